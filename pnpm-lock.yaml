@@ -70,6 +70,9 @@ importers:
       '@synod/checklist':
         specifier: workspace:*
         version: link:../../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
       '@synod/model-testing':
         specifier: workspace:*
         version: link:../model-testing

@@ -153,10 +153,10 @@ function createEventValidator(
   // A target with its own validation function (`judge`) builds its state space from the whole trace.
   if (header.order !== 'total' || 'judge' in target) return undefined;
   // Throws if the header does not match the model.
-  target.admit?.({ header });
-  // Prefer the state space that is explored on demand (`searched`), if there is one.
+  target.checkHeader?.({ header });
+  // Prefer the state space that is explored on demand, if there is one.
   const follower = interruptible(search.expired, () =>
-    followTrace(header, (target.searched ?? target).space, search),
+    followTrace(header, (target.onDemand ?? target).space, search),
   );
   return (event) => interruptible(search.expired, () => follower.push(event));
 }
@@ -172,7 +172,7 @@ function createInvariantValidator(
 ): ((event: TraceEvent) => boolean) | undefined {
   if (options.invariants === false || header.order !== 'total' || 'judge' in target) return undefined;
   const { expired } = options;
-  const space = interruptible(expired, () => withoutViolations((target.searched ?? target).space, options));
+  const space = interruptible(expired, () => withoutViolations((target.onDemand ?? target).space, options));
   if (space === undefined) return undefined;
   const follower = followTrace(header, space, options);
   const push = (event: TraceEvent): boolean => {

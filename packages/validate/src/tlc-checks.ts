@@ -1,8 +1,10 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
+
 import { join } from 'node:path';
 import { openSpecification } from '@synod/conformance';
 import {
   checkSafety,
+  type ExtendedSpace,
   heldInvariants,
   type InvariantOptions,
   type ModelValidation,
@@ -10,7 +12,6 @@ import {
   openModule,
   type SafetyResult,
   type SearchOptions,
-  type StateSpace,
   type TlcModel,
   type TlcTraceOutcome,
   type Trace,
@@ -19,7 +20,7 @@ import {
 } from '@synod/conformance/internal';
 import { formatError, InputError } from '@synod/tla';
 
-export interface TlcChecks extends Pick<StateSpace, 'checks'> {
+export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
   /** Whether a trace that TLC rejects may have crossed a constraint, and the reason or a warning if so. */
   readonly constraintCause: (
     trace: Trace,

@@ -31,14 +31,14 @@ export async function validateExecutions(
   const tlcCases: (TlcCase & { readonly index: number })[] = [];
   for (const [index, input] of inputTraces.entries()) {
     if ('error' in input) {
-      reports[index] = unreadableReport(input.files, input.error, engine);
+      reports[index] = unreadableReport({ files: input.files }, input.error, engine);
       continue;
     }
     progress(`${input.files.join(', ')}: ${eventCount(input.trace)} events`);
     const choice = await tryChoose(() => choose(input.trace), options);
     if (choice instanceof InputError) {
       const { files, trace } = input;
-      reports[index] = { ...unreadableReport(files, choice, engine), ...traceReportFields(files, trace) };
+      reports[index] = unreadableReport(traceReportFields(files, trace), choice, engine);
     } else if (choice.engine === 'tlc') {
       tlcCases.push({ index, execution: input, ...choice });
     } else {
@@ -77,12 +77,11 @@ async function tryChoose(
 
 /** Creates the report for an execution that could not be read. */
 function unreadableReport(
-  files: readonly string[],
+  known: Pick<TraceReport, 'files'>,
   error: InputError,
   engine: TraceReport['engine'],
 ): TraceReport {
   return concludeTrace({
-    files,
     spec: '',
     against: '',
     engine,
@@ -90,6 +89,7 @@ function unreadableReport(
     events: 0,
     matched: 0,
     warnings: [],
+    ...known,
     ...inconclusiveVerdict(error),
     seconds: 0,
   });

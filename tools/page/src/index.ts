@@ -10,8 +10,7 @@ import type { BundledFiles } from './bundled-files.js';
 import type { PageContent } from './types.js';
 
 export * from './deprecated.js';
-export { toBehaviour } from './describe/check-result.js';
-export type { Behaviour, ModelSource, PageContent, TraceStep, ValidatedTrace, Violation } from './types.js';
+export type { ModelSource, PageContent, TraceStep, ValidatedTrace, Violation } from './types.js';
 export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
 
 /**

@@ -3,7 +3,7 @@ import { emitProgram } from './codegen/program.js';
 import type { Engine, OperatorRequest } from './engine.js';
 import { constant } from './ir/formula.js';
 import type { Lowered } from './ir/model.js';
-import { load, type ModelPrograms } from './load-program.js';
+import { loadEngine, type ModelPrograms } from './load-program.js';
 import { lower } from './lower/model.js';
 import { readsTlcGet, rejectChangingConstants } from './lower/tlc-get.js';
 import { specializeForQueries } from './plan/query/specialize.js';
@@ -91,7 +91,7 @@ export function compileModel({
   const program = emitProgram(lowered, { labels, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values: program, packed: undefined };
-  const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });
+  const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });
   const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {
     engine,

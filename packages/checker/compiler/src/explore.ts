@@ -7,27 +7,15 @@
 
 export type { Program } from './codegen/program.js';
 export { type CompiledModel, type CompileOptions, compileModel } from './compile.js';
-// oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-export { type FoundGraph, inTime } from './deprecated.js';
+export * from './deprecated-explore.js';
 export type { Engine } from './engine.js';
 export type { Lowered, Unchecked } from './ir/model.js';
 export type { ModelPrograms } from './load-program.js';
 export { rejectUnavailableStatistics } from './lower/tlc-get.js';
 export type { Module } from './parse/syntax.js';
 export { loadModules, type Modules, type ModuleText, type ReadModule } from './resolve/load-modules.js';
-export type {
-  CheckOptions,
-  /** A violation of an invariant or a property. */
-  CheckViolation as Complaint,
-  /** The search reached the goal named by `until`. */
-  GoalReached as Reached,
-} from './search/checks.js';
-export {
-  type TimeLimit,
-  /** Runs a function under a time limit. */
-  type TimeLimitedRunner as InTime,
-  withTimeLimit,
-} from './search/deadline.js';
+export type { CheckOptions, CheckViolation, GoalReached } from './search/checks.js';
+export { type TimeLimit, type TimeLimitedRunner, withTimeLimit } from './search/deadline.js';
 export { exploreEngine } from './search/explore.js';
 export { type Simulation, type SimulationOptions, simulateEngine } from './search/simulate.js';
 export type { ExploredGraph } from './search/state-graph.js';

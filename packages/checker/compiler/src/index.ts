@@ -5,50 +5,14 @@
  */
 
 export type { EmitOptions } from './codegen/program.js';
-export {
-  /** @deprecated Use `SuccessorQuery`. */
-  type AskedSteps,
-  /** @deprecated Use the `asked` option of `compileModel`. */
-  askable,
-  /** @deprecated Use `withSuccessorQuery`. */
-  askFor,
-  /** @deprecated Use `FinishedRun`. */
-  type EndedRun,
-  /** @deprecated Engines no longer provide operator tables. Use `Engine.operator`. */
-  type EngineTable,
-  /** @deprecated Use `programs` of the result of `compileModel`. */
-  emitValues,
-  /** @deprecated Use `Formula`. */
-  type Ir,
-  /** @deprecated Use the `bounds` of a `Formula`. */
-  type IrBound,
-  /** @deprecated Use the `definition` of a `Formula`. */
-  type IrDefinition,
-  /** @deprecated Use the `actions` of an `Engine`. */
-  type LoweredAction,
-  /** @deprecated Use `engine` of the result of `compileModel`. */
-  loadValues,
-  /** @deprecated Use the source text, `definition.body.span.text`. */
-  printDefinition,
-  /** @deprecated Use the source text, `formula.span.text`. */
-  printIr,
-  /** @deprecated Use the `code` of a `Program`, where each plan is compiled to nested loops. */
-  printPlan,
-  /** @deprecated Use `QueryDiagnostics`. */
-  type StepNotes,
-  /** @deprecated Use `withSearchEngine`. */
-  searching,
-  /** @deprecated Engines no longer provide operator tables. Use `Engine.operator`. */
-  type TableColumn,
-} from './deprecated.js';
+export * from './deprecated.js';
 export type { Atoms, Behaviour, Temporal } from './engine.js';
 export {
   type BoundOperator,
   type Emit,
   type EngineOperator,
   type EngineProperty,
-  /** An operator with the argument lists for which it will be evaluated. */
-  type OperatorRequest as AskedOperator,
+  type OperatorRequest,
   type StatePredicate,
   type StepPredicate,
   withSearchEngine,
@@ -74,7 +38,7 @@ export * from './explore.js';
 export type { Formula, Local } from './ir/formula.js';
 export type { LoweredOperator, Named, Property } from './ir/model.js';
 export type { Plan, PlanLabel } from './ir/plan.js';
-export { load as loadEngine } from './load-program.js';
+export { loadEngine } from './load-program.js';
 export { lower } from './lower/model.js';
 export { parseModule } from './parse/module.js';
 export type { Constants, Instance, Statement, Unit, Variables } from './parse/syntax.js';

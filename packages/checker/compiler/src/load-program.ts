@@ -31,7 +31,7 @@ export interface ModelPrograms {
 }
 
 /** Creates the evaluation engine for a compiled model. It can be called in any thread. */
-export function load({ values, joined: shared }: ModelPrograms): Engine {
+export function loadEngine({ values, joined: shared }: ModelPrograms): Engine {
   return loadProgram(values, shared);
 }
 

@@ -1,7 +1,7 @@
 import { compileModel, type Engine, exploreEngine, loadModules } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { load } from '../src/load-program.js';
+import { loadEngine } from '../src/load-program.js';
 import type { SharedEncoding } from '../src/memo/shared-values.js';
 
 // Either thread may be the first to see the strings, sets, records, sequences and large integers in these states.
@@ -43,7 +43,7 @@ it('constraints are evaluated on values that another thread interned', async () 
   const config = parseConfig('INIT Init NEXT Next CONSTRAINT Some ACTION_CONSTRAINT Longer', 'Values.cfg');
   const { engine, programs } = compileModel({ modules, root: 'Values', config });
   const main = engine.forSearch?.() as Engine;
-  const worker = load({ ...programs, joined: main.share?.() as SharedEncoding });
+  const worker = loadEngine({ ...programs, joined: main.share?.() as SharedEncoding });
   let state = new Int32Array();
   main.init(() => void (state = main.successor.slice()));
   const result: boolean[] = [];

@@ -5,7 +5,6 @@
  * @packageDocumentation
  */
 
-// Selects the failing conjuncts to show in a report.
 export {
   type Model,
   type ModelOfOptions,
@@ -19,17 +18,12 @@ export {
 export {
   type BehaviourStep,
   type CheckedTrace,
-  /** @deprecated Renamed to `CheckedTrace`. */
-  type CheckedTrace as JudgedTrace,
   type CoveredRange,
   checkTrace,
-  /** @deprecated Renamed to `checkTrace`. */
-  checkTrace as judgeTrace,
   type DivergenceReport,
   type EventLog,
   type EventParameters,
-  // The payload of an event: its action, parameters and observed values.
-  type EventPayload as Said,
+  type EventPayload,
   type EventReport,
   type ExactTimes,
   eventCount,
@@ -39,8 +33,6 @@ export {
   type LaneReport,
   type MismatchReport,
   type ModelValidation,
-  /** @deprecated Renamed to `ModelValidation`. */
-  type ModelValidation as Judgement,
   type NearestReport,
   type PrefixReport,
   type RecordCoverage,
@@ -49,8 +41,7 @@ export {
   readMappedLog,
   reportTrace,
   type ShrunkReport,
-  // Input lines that were skipped, but may have been meant as events.
-  type SkippedLines as LeftOut,
+  type SkippedLines,
   type StateReport,
   type SuggestionReport,
   type Trace,
@@ -58,3 +49,4 @@ export {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 export { type Mapping, readMapping } from '@synod/trace-validation/schemas/internal';
+export * from './deprecated-browser.js';

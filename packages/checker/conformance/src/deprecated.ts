@@ -6,8 +6,6 @@
 export {
   /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
   behaviourOf,
-  /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
-  behaviourTrace,
   /** @deprecated Renamed to `CoverageCriterion`. */
   type CoverageCriterion as Cover,
   /** @deprecated Use `CoverageSuiteOptions`. */
@@ -26,6 +24,8 @@ export {
   // The list of observation modes.
   /** @deprecated Pass the string literal to `traceTexts`. */
   observationModes as observations,
+  /** @deprecated Renamed to `ProcessAdapterOptions`. */
+  type ProcessAdapterOptions as ConversationOptions,
   /** @deprecated Use `missedThresholds`: its messages include the rates. */
   rateText,
   /** @deprecated Use `assertDriven` from `@synod/conformance/fast-check`: it accepts labels as `examples`, and shrinks. */
@@ -38,6 +38,8 @@ export {
   type UncoveredGoal as Uncovered,
 } from '@synod/model-testing/internal';
 export {
+  /** @deprecated Renamed to `ActionSignature`. */
+  type ActionSignature as ActionVocabulary,
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   assertConstantsMatch as refuseOtherConstants,
   // Checks a trace header against the model.
@@ -54,8 +56,6 @@ export {
   engineSpace,
   /** @deprecated Use `OpenModelOptions`. */
   type GraphSpaceOptions,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  graphOfEngine,
   /** @deprecated Use `openSpecification`: see the model's `space`. */
   graphSpace,
   /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
@@ -86,6 +86,8 @@ export {
   type OperatorTable,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   operatorTable,
+  /** @deprecated Renamed to `ParsedLabel`. */
+  type ParsedLabel as LabelMeaning,
   // A graph file and its detected format.
   /** @deprecated Use `ExportedGraph`. */
   type RecognisedGraph as Recognised,
@@ -101,6 +103,8 @@ export {
   type Signature,
   /** @deprecated Use `Model`. */
   type StepGraph as EngineGraph,
+  /** @deprecated Renamed to `StepQuery`. */
+  type StepQuery as StepQuestion,
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   specSpace,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
@@ -126,8 +130,6 @@ export {
   type TlcExportSource,
 } from '@synod/state-space/node/internal';
 export {
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  buffersOf,
   /** @deprecated Use `TranscriptionOptions`. */
   type CertifiedSource,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
@@ -192,14 +194,10 @@ export {
   type PackedCompiledResult as PackedText,
   /** @deprecated Use `TranscriptionReport`. */
   type PackedSideResult as PackedFound,
-  /** @deprecated Use `TranscriptionReport`. */
-  type PackedTypeScriptResult as PackedCode,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   packCompiledResult as packText,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   packSideResult as packFound,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  packTypeScriptResult as packCode,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
   pathTo,
   /** @deprecated Use `TranscriptionReport`. */
@@ -226,8 +224,6 @@ export {
   unpackCompiledResult as unpackText,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   unpackSideResult as unpackFound,
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  unpackTypeScriptResult as unpackCode,
   /** @deprecated Use `TranscriptionReport`. */
   type Verdict,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
@@ -313,3 +309,21 @@ export {
   /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
   traceSchema,
 } from '@synod/trace-validation/schemas/internal';
+export {
+  /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
+  behaviourTrace,
+} from './legacy/behaviour-trace.js';
+export {
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  graphOfEngine,
+} from './legacy/graph-of-engine.js';
+export {
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  buffersOf,
+  /** @deprecated Use `TranscriptionReport`. */
+  type PackedTypeScriptResult as PackedCode,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  packTypeScriptResult as packCode,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  unpackTypeScriptResult as unpackCode,
+} from './legacy/packed-results.js';

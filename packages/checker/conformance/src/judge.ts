@@ -1,13 +1,13 @@
 /**
  * Low-level API for validating a trace against a state graph. This subset of `synod/conformance` loads faster than the
- * whole package. In `a as b`, `a` is the descriptive name, and `b` is the released name, kept for compatibility.
+ * whole package.
  *
  * @packageDocumentation
  */
 
 export {
-  assertConstantsMatch as refuseOtherConstants,
-  closestMatch as nearest,
+  assertConstantsMatch,
+  closestMatch,
   graphSpace,
   headerConstants,
   type PackedGraph,
@@ -16,15 +16,16 @@ export {
 } from '@synod/state-space/internal';
 export { graphBytes, openGraph, standardInput } from '@synod/state-space/node/internal';
 export {
-  boundHint as nearBound,
-  corruptLineReason as damagedBefore,
+  boundHint,
+  corruptLineReason,
   eventCount,
   explainTrace,
   joinTraces,
-  observesOperators as asksForOperators,
-  outOfBoundsReason as beyondModel,
+  observesOperators,
+  outOfBoundsReason,
   readExecution,
   shrinkTrace,
   suggestHidden,
   validateTrace,
 } from '@synod/trace-validation/internal';
+export * from './deprecated-judge.js';

@@ -1,5 +1,4 @@
 // The supported public API. Nothing here is deprecated.
-// In `A as B`, `A` is the descriptive name, and `B` is the released name, kept for compatibility.
 
 export {
   type ActionCoverage,
@@ -28,7 +27,7 @@ export {
   type NativeAdapter,
   type ObservationMode,
   type ProcessAdapter,
-  type ProcessAdapterOptions as ConversationOptions,
+  type ProcessAdapterOptions,
   processAdapter,
   randomBehaviour,
   type SpaceBehaviour,
@@ -41,7 +40,7 @@ export {
 } from '@synod/model-testing/internal';
 export {
   type ActionName,
-  type ActionSignature as ActionVocabulary,
+  type ActionSignature,
   type AnyVocabulary,
   type Behaviour,
   behaviourTo,
@@ -69,7 +68,7 @@ export {
   type Observation,
   type Observed,
   type ObservedState,
-  type ParsedLabel as LabelMeaning,
+  type ParsedLabel,
   type Pattern,
   type PatternEntry,
   type ResultCache,
@@ -79,7 +78,7 @@ export {
   type StateInvariant,
   type StateSpace,
   type StateValues,
-  type StepQuery as StepQuestion,
+  type StepQuery,
   type TraceHeader,
   type TraceOrder,
   type Vocabulary,

@@ -108,8 +108,8 @@ it('keeps a divergence if the adapter breaks while it is shrunk', async () => {
 });
 
 it('keeps a divergence that cannot be explained', async () => {
-  const admit = (): never => {
+  const checkHeader = (): never => {
     throw new InputError('limit', 'too many states');
   };
-  expect((await driveBehaviours({ ...model, admit }, stairs(4), all)).verdict).toBe('diverges');
+  expect((await driveBehaviours({ ...model, checkHeader }, stairs(4), all)).verdict).toBe('diverges');
 });

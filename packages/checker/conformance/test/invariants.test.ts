@@ -10,7 +10,7 @@ const overdraw = { action: 'Pay', params: [3] };
 
 describe.each([
   ['spec', model],
-  ['graph', { ...model, searched: undefined }],
+  ['graph', { ...model, onDemand: undefined }],
 ])('invariants with the engine %s', (_, target) => {
   it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, reason: message = '' }) => {
     const trace = traceOfLines({ ...header, ...headerFields }, events);
@@ -34,7 +34,7 @@ it('is inconclusive if an enforced invariant cannot be evaluated', async () => {
 });
 
 it('is inconclusive if invariants are enforced but the model does not provide them', () => {
-  const bare = { ...model, searched: undefined, space: { ...model.space, invariants: undefined } };
+  const bare = { ...model, onDemand: undefined, space: { ...model.space, invariants: undefined } };
   expect(reportTrace(traceOfLines(header, [overdraw]), bare, ['run'], { invariants: true }).verdict).toBe(
     'could not tell',
   );

@@ -1,6 +1,7 @@
 import type { Model } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
 import { checkTrace, reportTrace } from '@synod/trace-validation/internal';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { modelOfText, traceOfLines } from '../../trace-validation/test/text-model.js';
 import { toConformTo } from '../src/vitest/trace-matchers.js';
 
@@ -27,4 +28,49 @@ it('a model and options may have their members on a prototype', () => {
   const options = Object.create({ invariants: true }) as { invariants: true };
   expect(checkTrace(trace, inherited, ['run'], options).report.verdict).toBe('diverges');
   expect(toConformTo(trace, inherited, options).pass).toBe(false);
+});
+
+const reject = (): never => {
+  throw new InputError('other-spec', 'rejected by the copy');
+};
+const otherTrace = traceOfLines({ trace: 1, spec: 'Other' }, [{ action: 'Flip' }]);
+const { spec, name, space, graph, guards, warnings } = model;
+const built: Model = { spec, name, space, graph, guards, warnings };
+
+describe.each(['checkHeader', 'admit'] as const)('the header check, under the name %s', (field) => {
+  it('is a member of a model that Synod opens', () => {
+    expect(() => model[field]?.(otherTrace)).toThrow('the trace is for Other');
+  });
+
+  it.each([
+    ['a copy', { ...model, [field]: reject }],
+    ['a model built from its parts', { ...built, [field]: reject }],
+    ['a prototype', Object.create({ ...model, [field]: reject }) as Model],
+  ])('can be set in %s', (_, custom) => {
+    expect(reportTrace(trace, custom, ['run']).reason).toContain('rejected by the copy');
+    expect(() => checkTrace(trace, custom, ['run'])).toThrow('rejected by the copy');
+  });
+
+  it('can be removed in a copy', () => {
+    expect(reportTrace(otherTrace, { ...model }, ['run']).verdict).toBe('could not tell');
+    expect(reportTrace(otherTrace, { ...model, [field]: undefined }, ['run']).verdict).toBe('conforms');
+  });
+});
+
+it.each(['onDemand', 'searched'] as const)(
+  'the on-demand state space can be replaced under the name %s',
+  (field) => {
+    const stuck = { space: { ...space, steps: () => [] }, guards: undefined };
+    expect(model[field]?.space.initial).toHaveLength(1);
+    expect(reportTrace(trace, { ...model, [field]: stuck }, ['run']).verdict).toBe('diverges');
+    expect(reportTrace(trace, { ...built, [field]: stuck }, ['run']).verdict).toBe('diverges');
+  },
+);
+
+it('a report lists skipped lines under both names', () => {
+  const lines = [{ file: 'run', count: 1, lines: [2], reason: 'not JSON' }];
+  expect(reportTrace({ ...trace, leftOut: lines }, model, ['run'])).toMatchObject({
+    skippedLines: lines,
+    leftOut: lines,
+  });
 });

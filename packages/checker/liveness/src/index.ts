@@ -20,26 +20,15 @@ export {
   findDeadEnd,
   type PossibilityProblem,
   type PossibilityVerdict,
-  /** For each state, 1 if the goal is reachable from it, and 0 otherwise. */
-  statesReachingGoal as withinReach,
+  statesReachingGoal,
 } from './dead-ends.js';
 export * from './deprecated.js';
 export { evaluateOnLasso } from './evaluate-on-lasso.js';
-export {
-  type Fairness,
-  /** A predicate on step labels that selects the steps of an action. */
-  type LabelPredicate as IsOfAction,
-  never,
-  strongFairness,
-  weakFairness,
-} from './fairness.js';
+export { type Fairness, type LabelPredicate, never, strongFairness, weakFairness } from './fairness.js';
 export { findLasso, type LivenessVerdict } from './find-lasso.js';
 export { isFairLasso } from './is-fair-lasso.js';
 export { type Lasso, type UnrolledLasso, unroll } from './lasso.js';
-export type {
-  /** The structure of a state graph (initial states and edges), without values and labels. */
-  GraphStructure as Steps,
-} from './predicates.js';
+export type { GraphStructure } from './predicates.js';
 export type { Goal, LivenessProblem } from './problem.js';
 export type { GraphAtoms, Temporal } from './temporal-formula.js';
 export { maxDecisions, type Valence, type ValenceProblem, valenceOf } from './valence.js';

@@ -1,6 +1,6 @@
 import type { Checklist } from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
-import { constraintNames, type StateSpace } from '@synod/state-space/internal';
+import { constraintNames, type ExtendedSpace, type StateSpace } from '@synod/state-space/internal';
 
 /** Coverage and model-based tests use the state graph that a cfg file defines, and make none of its checks. */
 const graphPolicy: Policy = {
@@ -25,7 +25,7 @@ export const coveragePolicy: Policy = graphPolicy;
 export const drivePolicy: Policy = graphPolicy;
 
 /** Names the constraints that bound a state graph, such as `CONSTRAINT Bound`. Empty if none is known. */
-export function constraintsOf({ checks, exportedUnder }: StateSpace): string {
+export function constraintsOf({ checks, exportedUnder }: ExtendedSpace): string {
   return (exportedUnder ?? constraintNames(checks?.config)).join(', ');
 }
 

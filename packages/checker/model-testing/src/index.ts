@@ -10,7 +10,7 @@ export { endOf, type SpaceBehaviour } from './behaviour/behaviour.js';
 export { behaviourOf } from './behaviour/by-labels.js';
 export { randomBehaviour } from './behaviour/random.js';
 export { shrinkCandidates } from './behaviour/shrink.js';
-export { behaviourTrace, paramsJson, stateJson } from './behaviour/to-trace.js';
+export { eventLine, headerLine, paramsJson, stateJson } from './behaviour/to-trace.js';
 export { concludeCoverage } from './coverage/conclusion.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export type {

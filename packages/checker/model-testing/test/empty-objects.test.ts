@@ -8,7 +8,7 @@ const model = await modelOfText(shelfModule, shelfConfig);
 
 describe.each([
   ['spec', model],
-  ['graph', { ...model, searched: undefined }],
+  ['graph', { ...model, onDemand: undefined }],
 ])('{} with the engine %s', (_, target) => {
   it.each(emptyObjectCases)('$title', ({ header, events, verdict, warning }) => {
     const trace = traceOfLines({ trace: 1, spec: 'Shelf', ...header }, events);

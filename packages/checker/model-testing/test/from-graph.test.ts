@@ -74,12 +74,14 @@ describe('openModel', () => {
       const header = `{"trace":1,"spec":"TwoPhase","constants":{"Participant":${participants}}}`;
       return readTrace({ file: 'run.ndjson', chunks: [fileOf(header, '{"action":"AskAll"}')] });
     };
-    expect(model.admit?.(await trace('["p1","p2","p3"]'))).toEqual([]);
+    expect(model.checkHeader?.(await trace('["p1","p2","p3"]'))).toEqual([]);
     // For compatibility, mismatched constants cause only a warning unless the cfg file is passed explicitly.
     const other = await trace('["p1"]');
-    expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, but .*export has/)]);
+    expect(model.checkHeader?.(other)).toEqual([
+      expect.stringMatching(/the trace has \{p1\}, but .*export has/),
+    ]);
     const named = await openModel({ graph, spec, cfg });
-    expect(() => named.admit?.(other)).toThrow(/the trace has \{p1\}/);
+    expect(() => named.checkHeader?.(other)).toThrow(/the trace has \{p1\}/);
 
     const parent = await openModel({ graph, spec: inExample('TwoPhase.tla') });
     expect(parent.spec).toBe('TwoPhase');

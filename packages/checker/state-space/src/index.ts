@@ -8,13 +8,7 @@
 export { type Conjunct, shownConjuncts, withRelativePath } from './conjunct.js';
 export { type Deadline, deadlineAt, interruptible, limitError, timeoutMessage } from './deadline.js';
 export { closestMatch, didYouMean } from './did-you-mean.js';
-export {
-  assertNoViewOrSymmetry,
-  graphOfEngine,
-  type StepGraph,
-  type StepGraphOptions,
-  stepGraphOf,
-} from './engine/state-graph.js';
+export { assertNoViewOrSymmetry, type StepGraph, stepGraphOf } from './engine/state-graph.js';
 export type {
   Behaviour,
   ExportedGraph,
@@ -37,26 +31,13 @@ export { isArray } from './is-array.js';
 export { lookAhead, lookaheadLength } from './look-ahead.js';
 export { getOrCreate, memoize, once } from './memoize.js';
 export { engineAssumptions } from './model/assumptions.js';
+export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
-export {
-  engineModel,
-  type ModelOfOptions,
-  modelOf,
-  modulesModel,
-  specSpace,
-  stateLimitError,
-} from './model/from-spec.js';
+export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from './model/fields.js';
+export { type ModelOfOptions, modelOf, modulesModel, specSpace, stateLimitError } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
-export {
-  checkHeader,
-  compiledEngine,
-  extendedModules,
-  type OpenedEngine,
-  type OpenedModule,
-  openedModule,
-} from './model/module.js';
-export { onDemandOf } from './model/on-demand.js';
+export { checkHeader, extendedModules, type OpenedEngine, type OpenedModule } from './model/module.js';
 export type { Observation, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {
   ActionName,
@@ -108,6 +89,7 @@ export {
 export type {
   ActionSignature,
   CoarseLabels,
+  ExtendedSpace,
   SpaceProperty,
   SpaceStep,
   StateInvariant,

@@ -17,8 +17,16 @@ export {
 export {
   /** @deprecated Renamed to `findJsonSyntaxError`. */
   findJsonSyntaxError as jsonFault,
+  /** @deprecated Renamed to `JsonSyntaxError`. */
+  type JsonSyntaxError as JsonFault,
+  /** @deprecated Renamed to `ScanResult`. */
+  type ScanResult as Scanned,
 } from './text/json-scanner.js';
 export {
   /** @deprecated Renamed to `ValueInterner`. */
   type ValueInterner as Understand,
 } from './tlc-output/printed-column.js';
+export {
+  /** @deprecated Renamed to `TransitionAction`. */
+  type TransitionAction as ExplainingAction,
+} from './tlc-output/transitions.js';

@@ -33,11 +33,9 @@ export { counted, thousands } from './text/format.js';
 export {
   findJsonSyntaxError,
   JsonScanner,
-  /** A JSON syntax error. */
-  type JsonSyntaxError as JsonFault,
+  type JsonSyntaxError,
   parseJson,
-  /** The result of scanning one line of a JSON text. */
-  type ScanResult as Scanned,
+  type ScanResult,
 } from './text/json-scanner.js';
 export { type DumpHandler, readDump } from './tlc-output/dump.js';
 export {
@@ -53,8 +51,7 @@ export { type PrintedHandler, readPrinted, readPrintedBytes } from './tlc-output
 export { PrintedColumn, type ValueInterner } from './tlc-output/printed-column.js';
 export {
   readTransitions,
-  /** An action instance that a transition satisfies. */
-  type TransitionAction as ExplainingAction,
+  type TransitionAction,
   type TransitionCounts,
   type TransitionHandler,
 } from './tlc-output/transitions.js';

@@ -5,5 +5,5 @@
  */
 
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
-export { type Section as ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
+export { type ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
 export { checkOptions } from './options.js';

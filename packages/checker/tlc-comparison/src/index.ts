@@ -21,13 +21,7 @@ export { checkModule } from './check-module.js';
 export { checkPolicy, notComparedConclusion } from './checklist.js';
 export { compareGraphs, type GraphComparison } from './compare-graphs.js';
 export { compareOperators } from './compare-operators.js';
-export {
-  type CheckOptions,
-  check,
-  compareResults,
-  compareWithTlc,
-  type Verdict,
-} from './compare-with-tlc.js';
+export { type CheckOptions, check, compareResults, type Verdict } from './compare-with-tlc.js';
 export {
   type Divergence,
   type InitialDivergence,
@@ -55,16 +49,12 @@ export { filterMemoized } from './read-tracking/memoize-by-reads.js';
 export { checkRefinement, type RefinementCheck, type RefinementView, refinementViews } from './refinement.js';
 export { type ExploreCompiledOptions, exploreCompiled, withArgumentTuples } from './sides/compiled.js';
 export {
-  buffersOf,
   type PackedCompiledResult,
   type PackedSideResult,
-  type PackedTypeScriptResult,
   packCompiledResult,
   packSideResult,
-  packTypeScriptResult,
   unpackCompiledResult,
   unpackSideResult,
-  unpackTypeScriptResult,
 } from './sides/pack.js';
 export type { CompiledResult, SideResult, TypeScriptResult } from './sides/result.js';
 export { readTlcExport, type TlcExport } from './sides/tlc-export.js';

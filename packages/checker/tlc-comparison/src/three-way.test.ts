@@ -4,14 +4,7 @@ import { type CounterOverrides, constants, counter } from '../../state-space/tes
 import { compareSides } from './compare-graphs.js';
 import { compareResults } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
-import {
-  packCompiledResult,
-  packSideResult,
-  packTypeScriptResult,
-  unpackCompiledResult,
-  unpackSideResult,
-  unpackTypeScriptResult,
-} from './sides/pack.js';
+import { packCompiledResult, packSideResult, unpackCompiledResult, unpackSideResult } from './sides/pack.js';
 import type { CompiledResult, TypeScriptResult } from './sides/result.js';
 import { exploreTypeScript } from './sides/typescript.js';
 
@@ -149,7 +142,7 @@ it('results give the same verdict after a structured clone', () => {
     const afterClone = compareResults(
       system,
       unpackSideResult(structuredClone(packSideResult(explored({})))),
-      unpackTypeScriptResult(structuredClone(packTypeScriptResult(code))),
+      unpackSideResult(structuredClone(packSideResult(code))) as typeof code,
       unpackCompiledResult(structuredClone(packCompiledResult(compiled))),
     );
     expect(afterClone).toEqual(compareResults(system, explored({}), code, compiled));

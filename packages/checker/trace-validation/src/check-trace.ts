@@ -1,4 +1,11 @@
-import { interruptible, type Model, onDemandOf, type Vocabulary } from '@synod/state-space/internal';
+import {
+  headerCheckOf,
+  interruptible,
+  isCompiledModel,
+  type Model,
+  onDemandOf,
+  type Vocabulary,
+} from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { concludeTrace, type MatchReport, strictReasons } from './conclude-trace.js';
@@ -42,16 +49,12 @@ export interface ModelValidation extends ExplainableValidation {
  */
 export function validateAgainstSpace(
   trace: Trace,
-  {
-    admit: checkHeader,
-    space,
-    guards,
-    constants,
-  }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
+  model: Pick<Model, 'checkHeader' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
   advice?: BoundAdvice,
 ): ModelValidation {
-  const warnings = [...(checkHeader?.(trace) ?? [])];
+  const { space, guards, constants } = model;
+  const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
   const search = searchOptionsOf(options);
   const result = interruptible(search.expired, () => validateTrace(trace, space, search));
   const warn = (warning: string): void => void warnings.push(warning);
@@ -142,7 +145,7 @@ function validateAndReport(
   needsGraph = false,
 ): { readonly report: TraceReport; readonly result: ModelValidation | InputError } {
   const started = performance.now();
-  const engine = needsGraph ? 'graph' : (options.engine ?? ('searched' in model ? 'spec' : 'graph'));
+  const engine = needsGraph ? 'graph' : (options.engine ?? (isCompiledModel(model) ? 'spec' : 'graph'));
   const warnings = [...trace.warnings];
   const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
   const seconds = (): number => (performance.now() - started) / 1000;
@@ -187,7 +190,7 @@ function matchOutcome(
 }
 
 /**
- * Validates a trace, preferring the model's lazily explored state space (`model.searched`) if it has one.
+ * Validates a trace, preferring the model's lazily explored state space (`model.onDemand`) if it has one.
  *
  * @throws InputError if the trace cannot be validated against the model
  */
@@ -202,18 +205,22 @@ export function validateAgainstModel(
     const target = onDemandOf(model) ?? model;
     return { space: target.space, guards: target.guards };
   });
-  const { admit, constants } = model;
-  return validateAgainstSpace(trace, { space, guards, constants, ...(admit && { admit }) }, options);
+  const { constants } = model;
+  return validateAgainstSpace(
+    trace,
+    { space, guards, constants, checkHeader: headerCheckOf(model) },
+    options,
+  );
 }
 
 /** The fields of a report that describe the trace itself. */
 export function traceReportFields(
   files: readonly string[],
   trace: Trace,
-): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'leftOut'> {
+): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'skippedLines'> {
   const { header, leftOut: skippedLines = [] } = trace;
   const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
-  return skippedLines.length === 0 ? base : { ...base, leftOut: skippedLines };
+  return skippedLines.length === 0 ? base : { ...base, skippedLines };
 }
 
 /** The verdict and reason for a trace that could not be validated. */

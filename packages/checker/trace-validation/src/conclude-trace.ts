@@ -1,11 +1,12 @@
 // The verdict on one trace, for every validation engine.
+
 import { type Check, Checklist, describeCheck } from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
 import {
+  type CheckedSpace,
   conjunctChecks,
   ignoredConjunctReason,
   modelChecklist,
-  type StateSpace,
 } from '@synod/state-space/internal';
 import type { SafetyResult } from './invariants.js';
 import type { TraceReport } from './report.js';
@@ -35,7 +36,7 @@ export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants'>;
 /** What was checked besides the events. */
 export interface TraceEvidence {
   /** Absent if the engine uses no model with a cfg file, or failed before it had one. */
-  readonly space?: Pick<StateSpace, 'checks'> | undefined;
+  readonly space?: CheckedSpace | undefined;
   readonly safety?: SafetyResult | undefined;
   /** A message for each part of the trace that was skipped or not compared. */
   readonly uncompared?: readonly string[] | undefined;
@@ -87,12 +88,19 @@ export function concludeTrace(
   const reason = reasons[verdict];
   return {
     ...match,
+    ...skippedLinesFields(match),
     verdict: reportedVerdicts[verdict],
     ...(reason === undefined ? {} : { reason }),
     ...(problems.length === 0 ? {} : { invariants: problems }),
     warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],
     unchecked,
   };
+}
+
+/** Every report passes through `concludeTrace`, so this is where it gets the deprecated name of its field too. */
+// oxlint-disable-next-line typescript/no-deprecated
+function skippedLinesFields({ leftOut, skippedLines = leftOut }: MatchReport): Partial<TraceReport> {
+  return skippedLines === undefined ? {} : { skippedLines, leftOut: skippedLines };
 }
 
 /**

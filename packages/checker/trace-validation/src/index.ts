@@ -49,8 +49,8 @@ export { detectTraceFormat, readExecution } from './read/any-format.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { joinTraces } from './read/join.js';
 export { readTrace } from './read/parser.js';
-export { createSequenceChecker, type SequenceChecker } from './read/sequence-numbers.js';
-export { type Line, LineSplitter, splitLines } from './read/split-lines.js';
+export { createSequenceChecker } from './read/sequence-numbers.js';
+export { type Line, splitLines } from './read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
 export type {
   BehaviourStep,

@@ -1,4 +1,9 @@
-import { interruptible, type SpaceProperty, type StateSpace } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  interruptible,
+  type SpaceProperty,
+  type StateSpace,
+} from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
 import type { InvariantReport } from './report.js';
 import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
@@ -42,7 +47,8 @@ export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
  * states and steps that violate it.
  */
 export function checkSafety(validation: Validation, options: InvariantOptions): SafetyResult {
-  const { trace, space, outcome, search } = validation;
+  const { trace, outcome, search } = validation;
+  const space: ExtendedSpace = validation.space;
   const hasBehaviour = outcome.conforms || (trace.header.order === 'total' && search.starts.length > 0);
   if (options.invariants === false || !hasBehaviour) return { problems: [], held: [] };
   const place = { file: validation.order.event(0, 0)?.place.file };
@@ -79,7 +85,7 @@ export function checkSafety(validation: Validation, options: InvariantOptions): 
 
 /** The properties to evaluate, and a problem for each that cannot be evaluated completely. */
 function enforcedProperties(
-  space: StateSpace,
+  space: ExtendedSpace,
   { invariants, expired }: InvariantOptions,
   place: Place,
 ): { readonly properties: readonly SpaceProperty[]; readonly problems: readonly InvariantReport[] } {

@@ -24,6 +24,8 @@ export interface TraceReport {
   readonly matched: number;
   readonly warnings: readonly string[];
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
+  readonly skippedLines?: readonly SkippedLines[];
+  /** @deprecated Renamed to `skippedLines`. */
   readonly leftOut?: readonly SkippedLines[];
   readonly divergence?: DivergenceReport;
   /** Invariants and safety properties that are violated along the trace, or that could not be decided. */

@@ -84,10 +84,10 @@ describe('a model of a TypeScript specification', () => {
       order: 'total',
       place: {},
     } as const;
-    const admit = (found: ReadonlyMap<string, string | number | readonly string[]>): unknown =>
-      model.admit?.({ header: { ...header, constants: found } });
-    expect(admit(new Map([['By', ['a']]]))).toEqual([]);
-    expect(() => admit(new Map([['Max', 3]]))).toThrow('constants.Max: the trace has 3');
-    expect(() => admit(new Map([['Min', 3]]))).toThrow('Counter has no constant Min');
+    const checkHeader = (found: ReadonlyMap<string, string | number | readonly string[]>): unknown =>
+      model.checkHeader?.({ header: { ...header, constants: found } });
+    expect(checkHeader(new Map([['By', ['a']]]))).toEqual([]);
+    expect(() => checkHeader(new Map([['Max', 3]]))).toThrow('constants.Max: the trace has 3');
+    expect(() => checkHeader(new Map([['Min', 3]]))).toThrow('Counter has no constant Min');
   });
 });

@@ -19,6 +19,8 @@ export {
   type HandshakeEffect as AcquaintanceEffect,
   /** @deprecated Use `HandshakeInput`. */
   type HandshakeInput as AcquaintanceInput,
+  /** @deprecated Renamed to `HandshakeStep`. */
+  type HandshakeStep as AcquaintanceStep,
   /** @deprecated Use `IdentityHandshake`. */
   type IdentityHandshake as Acquaintance,
   /** @deprecated Use `identityHandshake`. */
@@ -45,10 +47,14 @@ export {
   selectRecoveryProposer as helperOf,
 } from './learner.js';
 export {
+  /** @deprecated Renamed to `FrameResult`. */
+  type FrameResult as FoundFrame,
   /** @deprecated Use `frameInPlace`. */
   frameInPlace as frameWithin,
   /** @deprecated Use `lengthWithoutTrailingZeros`. */
   lengthWithoutTrailingZeros as writtenLength,
+  /** @deprecated Renamed to `maxPayloadBytes`. */
+  maxPayloadBytes as longestPayload,
 } from './ledger/frame.js';
 export {
   /** @deprecated Use `ParsedLedger`. */
@@ -61,6 +67,8 @@ export {
   encodeLedgerHeader as encodeHead,
   /** @deprecated Use `LedgerHeader`. */
   type LedgerHeader as LedgerHead,
+  /** @deprecated Renamed to `LedgerIdentityFields`. */
+  type LedgerIdentityFields as LedgerLife,
   /** @deprecated Use `parseHandshakeRecord`. */
   parseHandshakeRecord as parseAcquaintance,
 } from './ledger/records.js';
@@ -68,6 +76,16 @@ export {
   /** @deprecated Use `truncateTornTail`. */
   truncateTornTail as mendLedger,
 } from './ledger/rewrite.js';
+export {
+  /** @deprecated Renamed to `ChosenMessage`. */
+  type ChosenMessage as Chosen,
+  /** @deprecated Renamed to `FinishMessage`. */
+  type FinishMessage as Request,
+  /** @deprecated Renamed to `NothingChosenMessage`. */
+  type NothingChosenMessage as Nothing,
+  /** @deprecated Renamed to `QueryMessage`. */
+  type QueryMessage as Question,
+} from './message.js';
 export {
   /** @deprecated Use `ReportedVote`. */
   type ReportedVote as Reported,

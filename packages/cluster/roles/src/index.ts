@@ -12,8 +12,7 @@ export { type EffectQueue, effectQueue, type ReadyEffect } from './effect-queue.
 export {
   type HandshakeEffect,
   type HandshakeInput,
-  // The result of one step of the identity handshake.
-  type HandshakeStep as AcquaintanceStep,
+  type HandshakeStep,
   type IdentityHandshake,
   identityHandshake,
   requiresVoter,
@@ -27,15 +26,13 @@ export {
 } from './identity/state.js';
 export { type LearnerState, learner, newLearner, selectRecoveryProposer, type Votes } from './learner.js';
 export {
-  // The result of reading a write-ahead log (WAL) frame: intact, torn or corrupt.
-  type FrameResult as FoundFrame,
+  type FrameResult,
   frame,
   frameAt,
   frameHeaderLength,
   frameInPlace,
   lengthWithoutTrailingZeros,
-  // The maximum payload size of a frame, in bytes.
-  maxPayloadBytes as longestPayload,
+  maxPayloadBytes,
 } from './ledger/frame.js';
 export * from './ledger/read.js';
 export {
@@ -43,28 +40,24 @@ export {
   encodeHandshakeRecord,
   encodeLedgerHeader,
   type LedgerHeader,
-  // The WAL header's identity and compaction offset.
-  type LedgerIdentityFields as LedgerLife,
+  type LedgerIdentityFields,
   ledgerVersion,
   parseHandshakeRecord,
   type StoredEntry,
 } from './ledger/records.js';
 export * from './ledger/rewrite.js';
 export type {
-  ChosenMessage as Chosen,
-  // A learner's request that a proposer run a ballot.
-  FinishMessage as Request,
+  ChosenMessage,
+  FinishMessage,
   Message,
   Message1a,
   Message1b,
   Message2a,
   Message2b,
   NodeId,
-  // A proposer's notification that no value was chosen below a ballot.
-  NothingChosenMessage as Nothing,
+  NothingChosenMessage,
   PaxosMessage,
-  // A learner's query for the last vote or the chosen value.
-  QueryMessage as Question,
+  QueryMessage,
   Rejection,
 } from './message.js';
 export { type NodeState, node } from './node.js';

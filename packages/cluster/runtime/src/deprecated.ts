@@ -1,6 +1,10 @@
 // Exports of earlier releases, kept for compatibility.
 
 export {
+  /** @deprecated Renamed to `QueryResult`. */
+  type QueryResult as Answer,
+} from './client/client.js';
+export {
   /** @deprecated Use `formatLogLine`. */
   formatLogLine as logText,
 } from './node/logger.js';
@@ -19,4 +23,6 @@ export {
 export {
   /** @deprecated Use `ByteRequestHandler`. */
   type ByteRequestHandler as AnswerBytes,
+  /** @deprecated Renamed to `ClientRequestHandler`. */
+  type ClientRequestHandler as AnswerRequest,
 } from './transport/transport.js';

@@ -5,14 +5,7 @@
  * @packageDocumentation
  */
 
-export type {
-  Client,
-  ClientRequest,
-  ClientResponse,
-  NodeStatus,
-  // The result of a query for the chosen value.
-  QueryResult as Answer,
-} from './client/client.js';
+export type { Client, ClientRequest, ClientResponse, NodeStatus, QueryResult } from './client/client.js';
 export * from './client/connect.js';
 export type { Configuration } from './config/configuration.js';
 export { parseConfiguration, readConfiguration } from './config/configuration.js';
@@ -57,8 +50,7 @@ export type {
   ByteChannel,
   ByteRequestHandler,
   ClientFlowControl,
-  // The function that handles a client's request.
-  ClientRequestHandler as AnswerRequest,
+  ClientRequestHandler,
   Envelope,
   NextMembers,
   Transport,

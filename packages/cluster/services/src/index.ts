@@ -8,11 +8,7 @@
 // In each `X as Y` below, X is the descriptive name used in the source. Y is the public name from an earlier release,
 // which is kept for backward compatibility.
 
-export {
-  type BackupOptions as BackUpOptions,
-  type BackupResult as BackedUp,
-  backUp,
-} from './client/backup.js';
+export { type BackupOptions, type BackupResult, backUp } from './client/backup.js';
 export type { Send } from './client/command-queue.js';
 export { connectService, type ServiceClient } from './client/connect.js';
 export type { ServiceClientOptions } from './client/options.js';
@@ -24,57 +20,52 @@ export type { EtcdImportProgress } from './etcd/import/progress.js';
 export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';
 export {
   CommandRejectedError,
-  type OutcomeDetails as Known,
+  type OutcomeDetails,
   ServiceError,
   type ServiceErrorCode,
 } from './protocol/errors.js';
 export type {
   AlarmType,
-  DiskSpace as Space,
-  Divergence as Difference,
-  HealthWarning as Trouble,
-  MemberHealth as Condition,
+  DiskSpace,
+  Divergence,
+  HealthWarning,
+  MemberHealth,
   ServiceStatus,
 } from './protocol/status.js';
 export { replicate, type ServiceMember } from './replicate.js';
-export { type RestoreOptions, type RestoreResult as Restored, restoreBackup } from './restore-backup.js';
+export { type RestoreOptions, type RestoreResult, restoreBackup } from './restore-backup.js';
 export * from './serve-store.js';
 export type { ElectionSettings } from './server/election-timing.js';
 export type { Gauges } from './server/metrics.js';
 export type { ReplicateOptions, ServiceEvents } from './server/options.js';
-export type {
-  CommandContext,
-  DetachedSessions as Unowned,
-  QueryContext as QuestionContext,
-  StateMachine,
-} from './state/application.js';
+export type { CommandContext, DetachedSessions, QueryContext, StateMachine } from './state/application.js';
 export type { LockOptions } from './store/client/acquire-lock.js';
 export type { Data, Keys } from './store/client/arguments.js';
 export { connectStore, type StoreClient } from './store/client/connect.js';
-export type { DetachedLeaseClient as GrantClient } from './store/client/detached-leases.js';
+export type { DetachedLeaseClient } from './store/client/detached-leases.js';
 export type { Election } from './store/client/election.js';
 export type { Lock } from './store/client/held-lock.js';
 export type {
-  DeleteResponse as DeleteAnswer,
+  DeleteResponse,
   KeyValueClient,
   Lease,
-  NestedOperation as NestedPart,
+  NestedOperation,
   NestedTransaction,
-  NestedTransactionResponse as NestedAnswer,
+  NestedTransactionResponse,
   PutOptions,
-  PutResponse as PutAnswer,
+  PutResponse,
   QuotaLimits,
   RangeOptions,
-  RangeResponse as RangeAnswer,
+  RangeResponse,
   ReadOptions,
   StoredKeyValue,
   Transaction,
-  TransactionOperation as TransactionPart,
-  TransactionResponse as TransactionAnswer,
+  TransactionOperation,
+  TransactionResponse,
   WatchOptions,
   WatchResponse,
 } from './store/client/key-value.js';
-export type { LockEntry as LockPlace, LockState } from './store/client/lock-queue.js';
+export type { LockEntry, LockState } from './store/client/lock-queue.js';
 export {
   getMemberStatuses,
   type MemberReport,
@@ -88,7 +79,7 @@ export type {
   KeyRange,
   KeyValue,
   Operation,
-  RangeQuery as RangeQuestion,
+  RangeQuery,
   RangeReply,
   RevisionBounds,
   StoreCommand,

@@ -40,8 +40,7 @@ export type {
 export { outcomeOf, traceOf } from './paxos/run.js';
 export { type SimulateOptions, simulate } from './paxos/simulate.js';
 export {
-  // The result of a move: the records written, the effects run and the events traced.
-  type MoveResult as Happened,
+  type MoveResult,
   type NodeView,
   openWorld,
   replay,
@@ -60,23 +59,17 @@ export {
   productionLogProtocol,
   productionProtocol,
 } from './simulation/protocols.js';
-export {
-  type ShrinkOptions,
-  // The result of shrinking a failing schedule.
-  type ShrinkResult as Shrunk,
-  shrinkLog,
-  shrinkSchedule,
-} from './simulation/shrink.js';
+export { type ShrinkOptions, type ShrinkResult, shrinkLog, shrinkSchedule } from './simulation/shrink.js';
 // A story is a narrated scenario.
 export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
 // `Answer` is an acceptor's promise (1b), and `Fact` is a narrated event.
-export type { AcceptorPromise as Answer, StoryEvent as Fact, Vote } from './stories/event.js';
+export type { AcceptorPromise, StoryEvent, Vote } from './stories/event.js';
 export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
 export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
 // The state that a story has reached, against which its assertions are checked.
-export type { StoryState as Standing } from './stories/state.js';
+export type { StoryState } from './stories/state.js';
 export type { Part, Story } from './stories/story.js';
 // A study program is a simple consensus algorithm, written for teaching, that is simulated to find its failures.
 export { studyPrograms } from './study/programs.js';
@@ -90,12 +83,10 @@ export {
   simulateStudy,
 } from './study/run.js';
 // `Surroundings` is the context that a node can read during a step.
-export type { StepContext as Surroundings, StudyCluster, StudyProgram } from './study/world.js';
+export type { StepContext, StudyCluster, StudyProgram } from './study/world.js';
 export {
-  // The moves that are enabled in a state.
-  enabledMoves as movesFrom,
-  // The results that a client's query can return in a state.
-  queryResults as answersIn,
+  enabledMoves,
+  queryResults,
   type StudyMove,
   type StudySystem,
   type StudyWorld,

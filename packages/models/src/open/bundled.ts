@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Model, ResultCache } from '@synod/conformance';
-import { assertConstantsMatch, closestMatch } from '@synod/conformance/internal';
+import { assertConstantsMatch, closestMatch, withDeprecatedFields } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
 import { folderOf, type ModelEntry, type Project } from '../project.js';
@@ -62,10 +62,10 @@ export async function verifyFreshness(
 
 /** Restricts a bundled model to traces of its own module and constants. */
 export function restrictToBundled(model: Model, { name, module }: ModelEntry): Model {
-  return {
+  return withDeprecatedFields({
     ...model,
     spec: module,
-    admit(trace) {
+    checkHeader(trace) {
       const { spec = module, place } = trace.header;
       if (spec !== module && spec !== name) {
         const message = `spec: the trace is for ${spec}, but is being validated against ${module}. Pass a model or a graph of ${spec}.`;
@@ -74,7 +74,7 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
       if (model.constants !== undefined) assertConstantsMatch(trace, model.constants, name);
       return [];
     },
-  };
+  });
 }
 
 /**

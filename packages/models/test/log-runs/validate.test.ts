@@ -138,8 +138,8 @@ describe('a run of the replicated log', () => {
 
   it('may end in a truncated line, which is reported', async () => {
     const truncate = forProcess('a3', (lines) => lines.join('\n').slice(0, -20));
-    const { verdict, matched, events, leftOut } = await validateChanged(truncate);
-    expect([verdict, events - matched, leftOut?.[0]?.reason]).toEqual([
+    const { verdict, matched, events, skippedLines } = await validateChanged(truncate);
+    expect([verdict, events - matched, skippedLines?.[0]?.reason]).toEqual([
       'conforms',
       0,
       expect.stringContaining('truncated'),

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export * from './deprecated.js';
 export { RecorderError } from './errors.js';
 export { type OpenedRecorder, type OpenRecorderOptions, openRecorder } from './open-recorder.js';
 export {
@@ -18,8 +19,7 @@ export {
   type WrittenEvent,
 } from './recorder.js';
 export {
-  // The result of reading an existing trace, exported under its released name.
-  type ResumedTrace as Resumed,
+  type ResumedTrace,
   type ResumeOptions,
   resumeTrace,
   type TraceResumer,

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import ts from 'typescript6';
 import { describe, expect, it } from 'vitest';
-import { packageDir, packageDirs } from '../packages.mjs';
+import { entryPoints, packageDir, packageDirs } from '../packages.mjs';
 import { repositoryFiles } from './repository-files.js';
 import { root } from './run.js';
 
@@ -27,7 +27,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/trace-validation': 'checklist tla spec compiler state-space',
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':
-    'checklist tla spec state-space tlc-comparison trace-validation model-testing',
+    'checklist tla spec compiler state-space tlc-comparison trace-validation model-testing',
   'packages/checker/linearizable': 'options',
   'packages/checker/tlc': 'signals tla',
   'packages/consensus': 'tla spec',
@@ -236,6 +236,40 @@ it('the CLI loads the self-check packages only on demand', () => {
   expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([
     'tools/trace/src/cluster/local/fault-injection.ts',
   ]);
+});
+
+describe('old names', () => {
+  const isDeprecated = (file: string) => /\/deprecated(?:-[a-z]+)?\.ts$/.test(file);
+
+  it('no entry file except deprecated.ts renames an export', () => {
+    const entryFiles = new Set(
+      entryPoints(root).map(({ dir, module }) => join(dir, module.replace(/dist(.*)\.js/, 'src$1.ts'))),
+    );
+    const renames: string[] = [];
+    // Iterating a set also visits the elements added meanwhile.
+    for (const file of entryFiles) {
+      const { statements } = ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest);
+      for (const { exportClause, moduleSpecifier } of statements.filter(isExportDeclaration)) {
+        const specifier = (moduleSpecifier as ts.StringLiteral | undefined)?.text ?? '';
+        const target = join(dirname(file), specifier.replace(/\.js$/, '.ts'));
+        if (exportClause === undefined && specifier.startsWith('.') && !isDeprecated(target))
+          entryFiles.add(target);
+        const names =
+          exportClause !== undefined && ts.isNamedExports(exportClause) ? exportClause.elements : [];
+        for (const { name, propertyName } of names)
+          if (propertyName !== undefined) renames.push(`${file}: ${name.text}`);
+      }
+    }
+    expect(renames).toEqual([]);
+  });
+
+  it('only deprecated.ts imports from legacy/', () => {
+    const importers = importsIn(sourcesIn('(?:packages|tools)/.*/src')).filter(
+      ({ file, target }) => target.includes('/legacy/') && !file.includes('/legacy/'),
+    );
+    expect(importers).not.toEqual([]);
+    expect(listed(importers.filter(({ file }) => !isDeprecated(file)))).toEqual([]);
+  });
 });
 
 describe('verdicts', () => {

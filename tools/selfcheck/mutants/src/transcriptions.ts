@@ -13,7 +13,5 @@ export {
   transcriptionOf,
   transcriptions,
 } from '@synod/models/internal';
-export {
-  /** The bounded models that mutants are tested against. */
-  mutationModels as triedModels,
-} from './models.js';
+export * from './deprecated-transcriptions.js';
+export { mutationModels } from './models.js';

@@ -1,7 +1,7 @@
 import { operations } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
-import { boundBy, type Name, subformulas } from '../ir/traverse.js';
 import type { Definition, Formula, Local } from './formula.js';
+import { boundBy, type Name, subformulas } from './traverse.js';
 
 /** The indices of the variables that a formula reads in the current and in the next state. */
 export interface Reads {

@@ -1,10 +1,10 @@
 import { getOrCompute } from '../cache.js';
-import { inlineCall, substitute } from '../ir/substitute.js';
-import { mapChildren } from '../ir/traverse.js';
 import type { Lowering } from '../lower/environment.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { contains } from './analysis.js';
 import type { Definition, Formula } from './formula.js';
+import { inlineCall, substitute } from './substitute.js';
+import { mapChildren } from './traverse.js';
 
 /** An action in which the WITH substitutions for the variables of instantiated modules have been undone. */
 export interface BoundAction {

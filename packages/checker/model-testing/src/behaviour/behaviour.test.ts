@@ -1,6 +1,5 @@
 import { modelSpace, type StateSpace } from '@synod/state-space/internal';
 import { key, type TlaValue } from '@synod/tla';
-import { readTrace, validateTrace } from '@synod/trace-validation/internal';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../trace-validation/test/ticks.js';
 import { graphModel, mailbox, seededRandom } from '../../test/mailbox.js';
@@ -8,7 +7,6 @@ import { endOf, type SpaceBehaviour } from './behaviour.js';
 import { behaviourOf, stepLookup } from './by-labels.js';
 import { randomBehaviour } from './random.js';
 import { shrinkCandidates } from './shrink.js';
-import { behaviourTrace } from './to-trace.js';
 
 const model = graphModel(mailbox(3, ['a', 'b']));
 const { space } = model;
@@ -204,18 +202,5 @@ describe('behaviourOf', () => {
   it('returns undefined if no behaviour has the labels', () => {
     expect(behaviourOf(space, ['Send(1)', 'Clear'])).toBeUndefined();
     expect(behaviourOf(space, [])).toEqual({ start: space.initial[0], steps: [] });
-  });
-
-  it('a behaviour written as a trace conforms', async () => {
-    const behaviour = randomBehaviour(space, 20, seededRandom(5));
-    const lines = behaviourTrace(model, behaviour);
-    expect(lines).toHaveLength(21);
-    const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'behaviour' });
-    expect(validateTrace(trace, space).outcome.conforms).toBe(true);
-    expect(JSON.parse(lines[0] as string)).toEqual({
-      trace: 1,
-      spec: 'Mailbox',
-      init: { sent: { '#set': [] }, last: { a: 0, b: 0 } },
-    });
   });
 });

@@ -1,7 +1,6 @@
 import type { Label } from '@synod/spec';
 import type { Model, StateSpace } from '@synod/state-space/internal';
 import { type Json, type TlaValue, toJson } from '@synod/tla';
-import type { SpaceBehaviour } from './behaviour.js';
 
 /** Values by name, in the trace format's JSON encoding. */
 export type JsonValues = { readonly [name: string]: Json };
@@ -36,16 +35,4 @@ export function eventLine(space: StateSpace, label: Label, state: JsonValues | u
     ...(hasParams ? { params } : {}),
     ...(state === undefined ? {} : { state }),
   });
-}
-
-/** Returns the lines of a trace that records every state of the behaviour in full (docs/trace-format.md). */
-export function behaviourTrace(
-  model: Pick<Model, 'spec' | 'space'>,
-  { start, steps }: SpaceBehaviour,
-): readonly string[] {
-  const { space } = model;
-  return [
-    headerLine(model, stateJson(space, start)),
-    ...steps.map(({ label, to }) => eventLine(space, label, stateJson(space, to))),
-  ];
 }

@@ -1,6 +1,6 @@
 // What a model-based test without a failure has left untested.
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
-import type { SpaceStep, StateSpace } from '@synod/state-space/internal';
+import type { ExtendedSpace, SpaceStep, StateSpace } from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
 import type { DriveContext } from './run.js';
@@ -61,7 +61,8 @@ export function waiveUntested(
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
       waive('transitions', 'the disabled steps of some states', cause);
     // A TLC dump lists the next-state relation among its actions, because TLC may label a transition with it.
-    const requested = new Set([...labels.map(({ action }) => action), space.checks?.config?.next ?? 'Next']);
+    const { checks }: ExtendedSpace = space;
+    const requested = new Set([...labels.map(({ action }) => action), checks?.config?.next ?? 'Next']);
     for (const action of space.actions.keys())
       if (!requested.has(action)) waive('transitions', `the disabled steps of ${action}`, ['no-transition']);
   }

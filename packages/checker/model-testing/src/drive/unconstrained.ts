@@ -1,6 +1,7 @@
 // A constraint only bounds the search: the specification still allows the steps that the state graph omits.
+
 import type { Label } from '@synod/spec';
-import { getOrCreate, matches, type StateSpace } from '@synod/state-space/internal';
+import { type ExtendedSpace, getOrCreate, matches, type StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { stepLookup } from '../behaviour/by-labels.js';
 import type { Observation } from './observer.js';
@@ -24,7 +25,7 @@ export interface UnconstrainedStates {
  * cannot be compiled or does not fit the graph
  */
 export function openUnconstrained(
-  graph: StateSpace,
+  graph: ExtendedSpace,
   labels: readonly Label[],
 ): ((start: number) => UnconstrainedStates) | undefined {
   const space = unlessInputError(() => graph.unconstrained?.(() => {}));

@@ -1,11 +1,10 @@
 import { basename } from 'node:path';
-import { type AskedOperator, loadEngine, type Modules, parseModule } from '@synod/compiler';
+import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import { type Deadline, whileOpening } from '../deadline.js';
 import { once } from '../memoize.js';
-import type { FileReference } from '../model/files.js';
-import { pathOf, readConfig } from '../model/files.js';
+import { type FileReference, pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 import { checkFileOptions } from '../model/source-options.js';
@@ -23,7 +22,7 @@ export interface EngineFiles {
   /** @deprecated Has no effect: there is only one state representation. */
   readonly tier?: 'best' | 'packed' | 'values' | undefined;
   /** @deprecated Has no effect: every operator is available. */
-  readonly operators?: readonly AskedOperator[] | undefined;
+  readonly operators?: readonly OperatorRequest[] | undefined;
   /**
    * Whether to compile goal-directed successor functions, which trace validation uses to find the steps that match an
    * event.

@@ -59,11 +59,6 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
   return { graph, states, expanded, isCut: (number) => hasExcludedStep.has(number) };
 }
 
-/** Like `stepGraphOf`, with the state limit as the only option. */
-export function graphOfEngine(engine: Engine, limit?: number): StepGraph {
-  return stepGraphOf(engine, { limit });
-}
-
 /** Collects distinct transitions, ordered by source state. */
 function createTransitionList(): {
   from: () => void;

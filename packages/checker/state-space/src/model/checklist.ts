@@ -1,8 +1,11 @@
 import { type Check, Checklist } from '@synod/checklist/internal';
 import { checklistFor, type Policy } from '@synod/compiler/internal';
-import type { SpaceChecks, StateSpace } from '../space/state-space.js';
+import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { engineAssumptions } from './assumptions.js';
 import type { OpenedEngine, OpenedModule } from './module.js';
+
+/** A state space, or only its checks. */
+export type CheckedSpace = ExtendedSpace | Pick<ExtendedSpace, 'checks'>;
 
 /** What a module and its cfg file ask for. */
 export function spaceChecks(
@@ -13,7 +16,7 @@ export function spaceChecks(
 }
 
 /** The conjuncts of the specification that a behaviour of the state space need not satisfy. */
-export function conjunctChecks({ checks }: Pick<StateSpace, 'checks'>): readonly Check[] {
+export function conjunctChecks({ checks }: CheckedSpace): readonly Check[] {
   return (checks?.ignoredConjuncts ?? []).map((text) => ({ kind: 'cfg', name: `the conjunct ${text}` }));
 }
 
@@ -26,7 +29,7 @@ export const ignoredConjunctReason =
  * @throws InputError if the cfg file has a section that the policy rejects
  */
 export function modelChecklist(
-  { space: { checks } }: { readonly space: Pick<StateSpace, 'checks'> },
+  { space: { checks } }: { readonly space: CheckedSpace },
   policy: Policy,
 ): Checklist {
   const checklist = checks === undefined ? new Checklist() : checklistFor(checks, policy);

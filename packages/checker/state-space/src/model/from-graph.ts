@@ -10,13 +10,13 @@ import { excludedStatesText } from '../graph/read/dot.js';
 import { memoize, once } from '../memoize.js';
 import { graphSpace } from '../space/graph.js';
 import { engineProperties } from '../space/properties.js';
-import type { StateSpace } from '../space/state-space.js';
+import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
 import { namedValues } from '../state-values.js';
 import { exportAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { constraintNames, isConstrained } from './config.js';
-import type { FileReference } from './files.js';
-import { pathOf, readConfig } from './files.js';
+import { withDeprecatedFields } from './fields.js';
+import { type FileReference, pathOf, readConfig } from './files.js';
 import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
@@ -76,19 +76,22 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     await assertSameConstants(specFile, cfg, spec?.constants, exportCfg, options.library);
   const { graph, known } = exported;
   const operators = spec?.constants && operatorsOf(spec, graph.variables, (state) => graph.values(state));
-  // If the module is available, clear the graph's name: `admit` below checks the trace's module name more accurately.
-  const space = graphSpace(spec === undefined ? graph : { ...graph, name: '' }, {
+  // If the module is available, clear the graph's name: `checkHeader` below checks the trace's module name more accurately.
+  const explicit = graphSpace(spec === undefined ? graph : { ...graph, name: '' }, {
     parameters: known.parameters,
     formals: new Map([...exported.formals, ...(spec === undefined ? [] : actionsOf(spec, graph, file))]),
     // `synod export` labels every transition with its action.
     ...(exportDirectory(file) === undefined ? { coarse: unidentifiedActionLabels(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
+  });
+  const space: ExtendedSpace = {
+    ...explicit,
     ...(spec?.constants === undefined
       ? { exportedUnder: await exportConstraints(exported, cfg) }
       : whileOpening(options.expired, () => moduleChecks(spec, specFile as string, graph))),
-  });
+  };
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
-  return {
+  return withDeprecatedFields<V>({
     spec: spec?.root ?? graph.name,
     name,
     space,
@@ -100,8 +103,8 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
       ...(known.complete ? [] : [incompleteWarning]),
       ...(isCfgUnused ? [otherModuleWarning(cfg, spec.root)] : []),
     ],
-    admit: (trace) => (cfg === undefined ? checkHeaderLeniently : checkHeader)(trace, spec, name),
-  };
+    checkHeader: (trace) => (cfg === undefined ? checkHeaderLeniently : checkHeader)(trace, spec, name),
+  });
 }
 
 /** Opens the module with the given cfg file or, by default, with the export's cfg file if it fits the module. */
@@ -244,7 +247,7 @@ function moduleChecks(
   spec: OpenedModule,
   file: string,
   graph: StateGraph,
-): Pick<StateSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained'> {
+): Pick<ExtendedSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained'> {
   const compiled = once(() => compiledEngine(spec, file, true));
   return {
     checks: spaceChecks(spec, exportAssumptions(spec)),

@@ -1,5 +1,4 @@
-import type { Engine, Modules } from '@synod/compiler';
-import { type EngineStates, forEachSuccessor } from '@synod/compiler/internal';
+import type { Modules } from '@synod/compiler';
 import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
 import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -9,14 +8,14 @@ import { once } from '../memoize.js';
 import { engineInvariants, engineSpace } from '../space/compiled.js';
 import { graphSpace } from '../space/graph.js';
 import { engineProperties } from '../space/properties.js';
-import type { ExcludedStep, StateSpace } from '../space/state-space.js';
+import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
 import { operatorNames, operatorOf, systemChecks, systemInvariants } from '../space/typescript.js';
 import { engineAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
+import { withDeprecatedFields } from './fields.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
-import { equivalentTo } from './on-demand.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**
@@ -56,44 +55,46 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
         [operatorName, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const,
       ];
     });
-    const space = graphSpace(
+    const explicit = graphSpace(
       { ...graph, name: '' },
       {
         parameters: true,
         formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
         operators: new Map(operators),
         invariants: engineInvariants(engine, states),
-        properties: () => engineProperties(engine, opened.lowered, states.words),
-        excluded: (state) => excludedSteps(engine, states, state),
-        unconstrained: (onExcluded) => specSpace(opened, onExcluded),
       },
     );
+    const space: ExtendedSpace = {
+      ...explicit,
+      properties: () => engineProperties(engine, opened.lowered, states.words),
+      unconstrained: (onExcluded) => specSpace(opened, onExcluded),
+    };
     return { graph, space };
   });
-  // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
+  // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
   const space = lazySpace({ name: '', variables: engine.variables, checks }, () => explored().space);
   const onDemandModel = once(() => {
     const onDemand = { ...specSpace(opened), checks };
     return { space: onDemand, guards: moduleGuards(spec, onDemand) };
   });
-  return {
+  return withDeprecatedFields<V>({
     spec: spec.root,
     name: displayName,
     space,
     graph: () => explored().graph,
     guards: moduleGuards(spec, space),
-    searched: equivalentTo(space, {
+    onDemand: {
       get space() {
         return onDemandModel().space;
       },
       get guards() {
         return onDemandModel().guards;
       },
-    }),
+    },
     constants: spec.constants,
     warnings: [],
-    admit: (trace) => checkHeader(trace, spec, displayName),
-  };
+    checkHeader: (trace) => checkHeader(trace, spec, displayName),
+  });
 }
 
 function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph {
@@ -104,15 +105,6 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
     const message = `evaluation error while exploring ${file}: ${error.message}`;
     throw new InputError('evaluation', message, error.place, { cause: error });
   }
-}
-
-function excludedSteps(engine: Engine, states: EngineStates, state: number): readonly ExcludedStep[] {
-  const steps: ExcludedStep[] = [];
-  forEachSuccessor(engine, states.words(state).slice(), (label, by) => {
-    if (by !== undefined)
-      steps.push({ label: engine.label(label), by, values: engine.decode(engine.successor, 0) });
-  });
-  return steps;
 }
 
 /**
@@ -126,14 +118,14 @@ export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => voi
   const space = engineSpace(engine, {
     operators: spec.formulas.operators,
     asked: isGoalDirected,
-    lowered: () => opened.lowered,
     onExcluded,
+    lowered: () => opened.lowered,
     modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
   });
   const { unfound: explainNoStep } = space;
-  return {
+  const extended: ExtendedSpace = {
     ...space,
-    // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
+    // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
     name: '',
     called: spec.root,
     unconstrained: (listener) => specSpace(opened, listener),
@@ -144,6 +136,7 @@ export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => voi
         return { ...reason, outside: reason.outside.map(withRelativePath) };
       }),
   };
+  return extended;
 }
 
 /** Options for creating a bounded model. */
@@ -185,7 +178,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     });
     return { graph, space };
   });
-  return {
+  return withDeprecatedFields<V>({
     spec: system.name,
     name,
     space: lazySpace(
@@ -195,11 +188,11 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     graph: (): StateGraph => explored().graph,
     guards: undefined,
     warnings: [],
-    admit(trace) {
+    checkHeader(trace) {
       assertConstantsMatch(trace, constants, name);
       return [];
     },
-  };
+  });
 }
 
 export function stateLimitError(name: string, limit: number): InputError {
@@ -209,9 +202,9 @@ export function stateLimitError(name: string, limit: number): InputError {
 
 /** A state space that is created on first use. */
 function lazySpace(
-  metadata: Pick<StateSpace, 'name' | 'variables' | 'checks'>,
-  space: () => StateSpace,
-): StateSpace {
+  metadata: Pick<ExtendedSpace, 'name' | 'variables' | 'checks'>,
+  space: () => ExtendedSpace,
+): ExtendedSpace {
   return {
     ...metadata,
     get actions() {
@@ -228,9 +221,6 @@ function lazySpace(
     },
     get properties() {
       return space().properties;
-    },
-    get excluded() {
-      return space().excluded;
     },
     get unconstrained() {
       return space().unconstrained;

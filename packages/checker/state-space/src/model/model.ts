@@ -27,7 +27,7 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
    * A state space that is explored on demand, for validating a trace without enumerating all states. It has its own
    * state IDs.
    */
-  readonly searched?: Pick<Model, 'space' | 'guards'> | undefined;
+  readonly onDemand?: Pick<Model, 'space' | 'guards'> | undefined;
   /** The values of the constants, if known. */
   readonly constants?: Constants | undefined;
   /** Warnings about the model, such as that its graph may be incomplete. */
@@ -39,7 +39,11 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
    * @returns a message for each part of the trace's header that could not be compared
    * @throws InputError `other-spec`, `other-constants`, `unknown-constant`
    */
+  readonly checkHeader?: ((trace: { readonly header: TraceHeader }) => readonly string[]) | undefined;
+  /** @deprecated Renamed to `checkHeader`. */
   readonly admit?: (trace: { readonly header: TraceHeader }) => readonly string[];
+  /** @deprecated Renamed to `onDemand`. */
+  readonly searched?: Pick<Model, 'space' | 'guards'> | undefined;
   /** A phantom field that carries the type parameter. It is never set. */
   readonly vocabulary?: V;
 }

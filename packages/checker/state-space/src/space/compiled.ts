@@ -16,7 +16,14 @@ import { interpretations } from './interpretations.js';
 import { integerKey, matches, type Pattern, resolveModelValues, traceKey } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
-import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
+import type {
+  ExtendedSpace,
+  NoStepReason,
+  SpaceStep,
+  StateInvariant,
+  StateSpace,
+  StepQuery,
+} from './state-space.js';
 
 /** The memory limit: this many transitions take about a gigabyte. */
 const maxSteps = 20_000_000;
@@ -70,7 +77,7 @@ export function engineSpace(engine: Engine, options: EngineSpaceOptions): StateS
     }
     return [...values.values()];
   };
-  return {
+  const space: ExtendedSpace = {
     name: engine.name,
     variables: engine.variables,
     actions: new Map(
@@ -112,6 +119,7 @@ export function engineSpace(engine: Engine, options: EngineSpaceOptions): StateS
     invariants: engineInvariants(engine, states),
     properties: lowered && (() => engineProperties(engine, lowered(), states.words)),
   };
+  return space;
 }
 
 /** The invariants of a compiled specification, evaluated by state ID. */

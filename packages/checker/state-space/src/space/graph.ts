@@ -6,11 +6,7 @@ import { matchesQuery } from './query.js';
 import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
 /** Information about a graph in addition to its states and transitions. */
-export interface GraphSpaceOptions
-  extends Pick<
-    StateSpace,
-    'invariants' | 'checks' | 'properties' | 'excluded' | 'unconstrained' | 'exportedUnder'
-  > {
+export interface GraphSpaceOptions extends Pick<StateSpace, 'invariants'> {
   /** Whether its labels include the actions' arguments. */
   readonly parameters: boolean;
   /** The parameter names of each action, where known. */
@@ -31,11 +27,6 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
       coarse: 'object',
       operators: 'object',
       invariants: 'array',
-      checks: 'object',
-      properties: 'function',
-      excluded: 'function',
-      unconstrained: 'function',
-      exportedUnder: 'strings',
     },
     'graphSpace',
   );
@@ -65,11 +56,6 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
     operator: (name) => options.operators?.get(name),
     operators: options.operators && [...options.operators.keys()],
     invariants: options.invariants,
-    checks: options.checks,
-    properties: options.properties,
-    excluded: options.excluded,
-    unconstrained: options.unconstrained,
-    exportedUnder: options.exportedUnder,
   };
 }
 

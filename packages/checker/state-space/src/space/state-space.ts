@@ -84,6 +84,13 @@ export interface StateSpace {
   readonly operators: readonly string[] | undefined;
   /** The invariants of the model; undefined if they are not known. */
   readonly invariants?: readonly StateInvariant[] | undefined;
+}
+
+/**
+ * What Synod's own state spaces know beyond the public interface. Every member is optional, so any `StateSpace` is
+ * assignable to it.
+ */
+export interface ExtendedSpace extends StateSpace {
   /** What the model asks to have checked; undefined if its module and cfg file are not known. */
   readonly checks?: SpaceChecks | undefined;
   /**
@@ -92,8 +99,6 @@ export interface StateSpace {
    * @throws InputError if they cannot be compiled
    */
   readonly properties?: (() => readonly SpaceProperty[]) | undefined;
-  /** Returns the transitions from a state that the specification allows and a constraint excludes, if they are known. */
-  readonly excluded?: ((state: number) => readonly ExcludedStep[]) | undefined;
   /**
    * Returns a new state space of the same model without its constraints, with its own state IDs. `onExcluded` receives
    * the constraint whenever that space returns a state or a transition that this one excludes.
@@ -128,15 +133,6 @@ export interface SpaceProperty {
   readonly hasLiveness: boolean;
   /** A part that is neither of these, with its location. */
   readonly unsupported?: string | undefined;
-}
-
-/** A transition that only a CONSTRAINT or an ACTION_CONSTRAINT excludes. */
-export interface ExcludedStep {
-  readonly label: Label;
-  /** The cfg entry, such as `CONSTRAINT Bound`. */
-  readonly by: string;
-  /** The values of the variables after the step. */
-  readonly values: readonly TlaValue[];
 }
 
 /** An invariant, evaluated in the states of a space. */

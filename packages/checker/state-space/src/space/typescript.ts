@@ -2,7 +2,14 @@ import { type Action, type Label, labelKey, type TransitionSystem } from '@synod
 import { InputError, key, parseConfig, product, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../memoize.js';
 import { matches } from './pattern.js';
-import type { SpaceChecks, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
+import type {
+  ExtendedSpace,
+  SpaceChecks,
+  SpaceStep,
+  StateInvariant,
+  StateSpace,
+  StepQuery,
+} from './state-space.js';
 
 /** The memory limit, in characters of state text. At this limit, the states take more than 1 GB in total. */
 const maxStateChars = 200_000_000;
@@ -50,7 +57,7 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
       }
     }
   }
-  return {
+  const space: ExtendedSpace = {
     name: system.name,
     variables: system.variables,
     actions: new Map(
@@ -74,6 +81,7 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     invariants: systemInvariants(system, (state) => states.at(state)),
     checks: systemChecks(system),
   };
+  return space;
 }
 
 /** The checks of a TypeScript specification, as a cfg file would list them. `instantiate` has checked its assumptions. */

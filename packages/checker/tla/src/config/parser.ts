@@ -51,9 +51,9 @@ export function assertExactExport({ symmetry, view, places }: Config): void {
 type ListField = 'invariants' | 'properties' | 'constraints' | 'actionConstraints' | 'postconditions';
 type NameField = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'periodic';
 /** A section of a cfg file. */
-export type Section = 'constants' | 'checkDeadlock' | ListField | NameField;
+export type ConfigSection = 'constants' | 'checkDeadlock' | ListField | NameField;
 
-const keywords: Readonly<Record<Section, string>> = {
+const keywords: Readonly<Record<ConfigSection, string>> = {
   constants: 'CONSTANT CONSTANTS',
   specification: 'SPECIFICATION',
   init: 'INIT',
@@ -71,21 +71,21 @@ const keywords: Readonly<Record<Section, string>> = {
 };
 
 /** The keyword that starts a section, in the singular. */
-export function sectionKeyword(section: Section): string {
+export function sectionKeyword(section: ConfigSection): string {
   return keywords[section].replace(/ .*/, '');
 }
 
 /** The names that a section lists. The deadlock check is on by default, and its name is `deadlock`. */
-export function sectionEntries(config: Config, section: Section): readonly string[] {
+export function sectionEntries(config: Config, section: ConfigSection): readonly string[] {
   if (section === 'constants')
     return [...Object.keys(config.constants), ...config.substitutions.map(({ constant }) => constant)];
   if (section === 'checkDeadlock') return config.checkDeadlock ? ['deadlock'] : [];
   return [config[section] ?? []].flat();
 }
 
-const sections: ReadonlyMap<string, Section> = new Map(
+const sections: ReadonlyMap<string, ConfigSection> = new Map(
   Object.entries(keywords).flatMap(([section, words]) =>
-    words.split(' ').map((word) => [word, section as Section]),
+    words.split(' ').map((word) => [word, section as ConfigSection]),
   ),
 );
 
@@ -191,7 +191,7 @@ function sectionContinues(cursor: ConfigCursor): boolean {
   return token.type !== 'end' && !isKeyword(token);
 }
 
-function isList(section: Section, { lists }: Draft): section is ListField {
+function isList(section: ConfigSection, { lists }: Draft): section is ListField {
   return Object.hasOwn(lists, section);
 }
 

@@ -4,19 +4,9 @@
  * @packageDocumentation
  */
 
+export * from './deprecated.js';
 export * from './export/manifest.js';
-export {
-  /** @deprecated Renamed to `SearchStatistics`. */
-  type SearchStatistics as Figures,
-} from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
-export {
-  type FindModule,
-  findModules,
-  /** The text and path of a module. */
-  type ModuleFile as FoundModule,
-  readModuleText,
-  specFile,
-} from './find-modules.js';
+export { type FindModule, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
 export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';

@@ -1,5 +1,5 @@
 import {
-  type AskedOperator,
+  type OperatorRequest as AskedOperator,
   type Engine,
   type EngineOperator,
   type StatePredicate,

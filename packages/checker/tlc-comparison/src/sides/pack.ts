@@ -6,7 +6,7 @@ import {
   unpackGraph,
 } from '@synod/state-space/internal';
 import { key, parseValue, TlaFunction, TlaSet } from '@synod/tla';
-import type { CompiledResult, SideResult, TypeScriptResult } from './result.js';
+import type { CompiledResult, SideResult } from './result.js';
 
 /** The result of exploring one specification (TLA+ or TypeScript), as plain data that can be sent to another thread. */
 export interface PackedSideResult {
@@ -19,13 +19,6 @@ export interface PackedCompiledResult extends PackedSideResult {
   readonly expanded: number;
   /** The invariant and property violations. */
   readonly broken: readonly unknown[];
-}
-
-export interface PackedTypeScriptResult extends PackedSideResult {
-  /** The number of fully explored states. */
-  readonly expanded: number;
-  readonly invariants: readonly unknown[];
-  readonly refinements: readonly unknown[];
 }
 
 function pack({ graph, operators, ...rest }: SideResult): unknown {
@@ -41,10 +34,8 @@ function unpack({ graph, operators, ...rest }: PackedSideResult): unknown {
 }
 
 export const packSideResult = pack as (side: SideResult) => PackedSideResult;
-export const packTypeScriptResult = pack as (side: TypeScriptResult) => PackedTypeScriptResult;
 export const packCompiledResult = pack as (side: CompiledResult) => PackedCompiledResult;
 export const unpackSideResult = unpack as (packed: PackedSideResult) => SideResult;
-export const unpackTypeScriptResult = unpack as (packed: PackedTypeScriptResult) => TypeScriptResult;
 export const unpackCompiledResult = unpack as (packed: PackedCompiledResult) => CompiledResult;
 
 /** Marks a serialized value. It cannot collide with a record field, because it is not a valid TLA+ name. */
@@ -66,12 +57,4 @@ function mapChildren(value: unknown, transform: (part: unknown) => unknown): unk
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(transform);
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, transform(part)]));
-}
-
-/** The buffers of a packed result, to be transferred to another thread. */
-export function buffersOf({ graph, operators }: PackedSideResult): readonly ArrayBuffer[] {
-  const { tuples, offsets, stepLabels, targets } = graph;
-  const columns = operators.columns.map(({ numbers }) => numbers);
-  const arrays = [tuples, offsets, stepLabels, targets, ...columns];
-  return [...new Set(arrays.map(({ buffer }) => buffer as ArrayBuffer))];
 }

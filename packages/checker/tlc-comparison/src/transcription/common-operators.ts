@@ -1,11 +1,11 @@
 import type { Check } from '@synod/checklist/internal';
 import {
-  type AskedOperator,
   type Definition,
   type EngineOperator,
   type Expression,
   type Lowered,
   type Modules,
+  type OperatorRequest,
   subexpressions,
 } from '@synod/compiler';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
@@ -31,7 +31,7 @@ export interface CommonOperators<S> {
   /** The system, restricted to these operators. */
   readonly system: TransitionSystem<S>;
   /** The operators to evaluate in the compiled module, each with its argument tuples. */
-  readonly requests: readonly AskedOperator[];
+  readonly requests: readonly OperatorRequest[];
   /** Resolves one of these operators in the compiled module, given the module's own lookup. */
   readonly find: (
     name: string,
@@ -51,7 +51,7 @@ export function commonOperators<S>(
   lowered: Lowered,
   except: ReadonlySet<string>,
 ): CommonOperators<S> {
-  const requests: AskedOperator[] = [];
+  const requests: OperatorRequest[] = [];
   const missing: string[] = [];
   const [first] = system.init();
   const common = restrict(system, '', first);

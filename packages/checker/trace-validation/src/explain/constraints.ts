@@ -1,4 +1,9 @@
-import { constraintNames, limitError, type StateSpace } from '@synod/state-space/internal';
+import {
+  constraintNames,
+  type ExtendedSpace,
+  limitError,
+  type StateSpace,
+} from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { SearchOptions } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
@@ -13,7 +18,8 @@ import { formatLocation } from './inconclusive.js';
  * @throws InputError if that search gives up. The divergence then stands, within the constraints
  */
 export function beyondConstraints(validation: Validation, options: SearchOptions): string | undefined {
-  const { space, outcome } = validation;
+  const { outcome } = validation;
+  const space: ExtendedSpace = validation.space;
   const constraints = space.exportedUnder ?? constraintNames(space.checks?.config);
   if (outcome.conforms || constraints.length === 0) return undefined;
   const mayExplain = (cause: string): InputError =>

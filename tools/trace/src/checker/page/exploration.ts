@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
 import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
-import { type ModelSource, pageText, toBehaviour } from '@synod/page';
+import { type ModelSource, pageText } from '@synod/page';
+import { toBehaviour } from '@synod/page/internal';
 import { decodeText, formatError } from '@synod/tla';
 
 /**

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
-import { standardInput } from '@synod/conformance/judge';
+import { standardInput } from '@synod/conformance/internal';
 import { divergenceText, escapeInvisible, filesText, shorten } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';

@@ -13,8 +13,8 @@ export function skippedFilesText(skipped: readonly SkippedFile[]): string | unde
 
 /** Formats `3 lines skipped`, to print next to a verdict. Returns undefined if none were skipped. */
 export function skippedLinesText({
-  leftOut: skippedLines = [],
-}: Pick<TraceReport, 'leftOut'>): string | undefined {
+  skippedLines = [],
+}: Pick<TraceReport, 'skippedLines'>): string | undefined {
   const count = skippedLines.reduce((sum, lines) => sum + lines.count, 0);
   return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;
 }

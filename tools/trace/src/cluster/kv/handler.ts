@@ -1,5 +1,10 @@
 import { buffer } from 'node:stream/consumers';
-import type { Keys, NestedAnswer, StoredKeyValue, WatchResponse } from '@synod/services';
+import type {
+  Keys,
+  NestedTransactionResponse as NestedAnswer,
+  StoredKeyValue,
+  WatchResponse,
+} from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';

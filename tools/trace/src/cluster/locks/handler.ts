@@ -1,4 +1,4 @@
-import type { LockPlace } from '@synod/services';
+import type { LockEntry as LockPlace } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { colours } from '../../terminal/display.js';
 import { printResult, successJson } from '../../terminal/json-result.js';

@@ -1,4 +1,4 @@
-import type { AlarmType, MemberReport, Trouble } from '@synod/services';
+import type { AlarmType, MemberReport, HealthWarning as Trouble } from '@synod/services';
 import { divergenceProblems } from './divergence.js';
 import type { Problem } from './problem.js';
 

@@ -7,8 +7,8 @@ import {
   type ModelEntry,
 } from '@synod/models/internal';
 import {
-  answersIn,
   hasFailed,
+  queryResults,
   replayStudy,
   type StudyFailure,
   type StudySystem,
@@ -114,7 +114,7 @@ function implementationFails(
   // of the cycle has no visible decision.
   return cycle.some((_, step) => {
     const { world } = replayStudy(system, proposed, moves.slice(0, moves.length - step));
-    return world.answers.length === 0 && answersIn(system, world).length === 0;
+    return world.answers.length === 0 && queryResults(system, world).length === 0;
   });
 }
 

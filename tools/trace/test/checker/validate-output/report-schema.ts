@@ -69,6 +69,18 @@ const unchecked = z.array(
   }),
 );
 
+const skippedLines = z
+  .array(
+    z.strictObject({
+      file: z.string(),
+      count: z.int().positive(),
+      lines: z.array(z.int().positive()),
+      reason: z.string(),
+      damaged: z.int().positive().optional(),
+    }),
+  )
+  .optional();
+
 const execution = z.strictObject({
   files: z.array(z.string()),
   spec: z.string(),
@@ -81,17 +93,8 @@ const execution = z.strictObject({
   events: z.int().nonnegative(),
   matched: z.int().nonnegative(),
   warnings: z.array(z.string()),
-  leftOut: z
-    .array(
-      z.strictObject({
-        file: z.string(),
-        count: z.int().positive(),
-        lines: z.array(z.int().positive()),
-        reason: z.string(),
-        damaged: z.int().positive().optional(),
-      }),
-    )
-    .optional(),
+  skippedLines,
+  leftOut: skippedLines,
   divergence: z
     .strictObject({
       first: event,

@@ -1,0 +1,48 @@
+// Programs build models, and copy them with a spread. Such a copy may replace a field under its standard name or under
+// its deprecated one, or replace the state space that `onDemand` stands for. The readers below allow for all three.
+/* oxlint-disable typescript/no-deprecated -- this is the only file that knows the deprecated names */
+import type { Model } from './model.js';
+import type { Vocabulary } from './vocabulary.js';
+
+/** The fields as Synod set them. A spread copies this property too, so a copy shows what was replaced. */
+const original: unique symbol = Symbol('original fields');
+
+type Marked = Pick<Model, 'space' | 'checkHeader' | 'admit' | 'onDemand' | 'searched'> & {
+  readonly [original]?: Pick<Model, 'checkHeader' | 'onDemand'>;
+};
+
+/** For each on-demand state space, the `space` that has the same behaviours. */
+const equivalentSpaces = new WeakMap<object, Model['space']>();
+
+/** Adds the deprecated names of a model's fields. Every model that Synod creates passes through here. */
+export function withDeprecatedFields<V extends Vocabulary>(model: Model<V>): Model<V> {
+  const { space, checkHeader, onDemand } = model;
+  if (onDemand !== undefined) equivalentSpaces.set(onDemand, space);
+  return {
+    ...model,
+    ...(checkHeader && { admit: checkHeader }),
+    ...(onDemand && { searched: onDemand }),
+    ...{ [original]: { checkHeader, onDemand } },
+  };
+}
+
+export function headerCheckOf(model: Marked): Model['checkHeader'] {
+  return current(model.checkHeader, model.admit, model[original]?.checkHeader);
+}
+
+/** The model's on-demand state space, unless it has none or its `space` has been replaced. */
+export function onDemandOf(model: Marked): Model['onDemand'] {
+  const onDemand = current(model.onDemand, model.searched, model[original]?.onDemand);
+  const space = onDemand && equivalentSpaces.get(onDemand);
+  return space === undefined || space === model.space ? onDemand : undefined;
+}
+
+/** Only the model of a compiled module has an on-demand state space. */
+export function isCompiledModel(model: object): boolean {
+  return 'onDemand' in model || 'searched' in model;
+}
+
+/** The value under whichever name a program has set. The standard name wins if it has set both. */
+function current<T>(standard: T, deprecated: T, initial: T): T {
+  return standard === initial ? deprecated : standard;
+}
