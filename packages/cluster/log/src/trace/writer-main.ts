@@ -4,15 +4,10 @@ import { readSync, writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { clockUpperBounds, segmentFiles } from './segment-files.js';
 import { createCommandRunner } from './writer-commands.js';
+import { createPacer } from './writer-pacing.js';
 import type { Reply } from './writer-protocol.js';
 
 const [directory = '', id = '', maxBytes, memberPid] = process.argv.slice(2);
-
-/**
- * After a small read, the writer pauses so that events accumulate in the pipe: waking up for each message would cost
- * more than recording it. A large read means that the pipe may be filling up.
- */
-const [pauseMs, largeReadBytes] = [20, 12_288];
 
 /** How long the writer may outlive its member. Otherwise each crash would leave a process behind while the disk hangs. */
 const maxOrphanSeconds = 5;
@@ -51,8 +46,9 @@ const run = createCommandRunner(
   reply,
 );
 const buffer = Buffer.allocUnsafe(262_144);
+const pauseAfter = createPacer();
 const sleeper = new Int32Array(new SharedArrayBuffer(4));
 for (let length = read(buffer); length > 0; length = read(buffer)) {
   run(buffer.subarray(0, length));
-  if (length < largeReadBytes) Atomics.wait(sleeper, 0, 0, pauseMs);
+  Atomics.wait(sleeper, 0, 0, pauseAfter(length, performance.now()));
 }

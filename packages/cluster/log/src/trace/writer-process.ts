@@ -1,4 +1,5 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { writeSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -55,7 +56,7 @@ function spawnWriter(
     .on('error', () => {});
   child.unref();
   return {
-    write: (text) => void stdin.write(text),
+    write: (text) => writeToPipe(stdin, text),
     get queuedLength() {
       return stdin.writableLength;
     },
@@ -66,4 +67,20 @@ function spawnWriter(
       stdout.destroy();
     },
   };
+}
+
+/**
+ * Writes to the descriptor, which does not block, because the stream would double the cost of recording. The stream takes
+ * what does not fit, and everything if the descriptor is unavailable, as on Windows.
+ */
+function writeToPipe(pipe: Socket, text: string): void {
+  const descriptor = (pipe as { readonly _handle?: { readonly fd?: number } | null })._handle?.fd ?? -1;
+  if (descriptor < 0 || pipe.writableLength > 0) return void pipe.write(text);
+  let written = 0;
+  try {
+    written = writeSync(descriptor, text);
+  } catch {
+    // The pipe is full or broken. The stream handles both.
+  }
+  if (written < Buffer.byteLength(text)) pipe.write(Buffer.from(text).subarray(written));
 }

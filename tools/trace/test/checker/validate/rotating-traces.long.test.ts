@@ -1,7 +1,10 @@
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ids, tracedMembers, validate } from './traced-members.js';
+
+/** The files of running members are written with a delay. */
+const eventually = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 120_000 });
 
 const filesOf = (files: readonly string[], id: string): readonly string[] =>
   files.filter((file) => basename(file).startsWith(`${id}.`));
@@ -63,19 +66,22 @@ test('tracing can be switched on by a rolling restart, and a member that later r
     await members.start(id);
     await members.write(10);
   }
+  await eventually(async () =>
+    expect(await validate(members.files())).toMatchObject({ verdict: 'conforms' }),
+  );
   const report = await validate(members.files());
-  expect(report).toMatchObject({ verdict: 'conforms' });
   expect(report.covered?.trusted.map(({ member }) => member)).toEqual(ids);
   expect(report.covered?.slots?.from).toBeGreaterThan(60);
 
   await members.stop('a1');
   await members.start('a1', false);
   await members.write(10);
-  expect((await validate(members.files())).reason).toContain('a1 is running without recording a trace');
+  const reason = async (): Promise<string | undefined> => (await validate(members.files())).reason;
+  await eventually(async () => expect(await reason()).toContain('a1 is running without recording a trace'));
   await members.stop('a1');
   await members.start('a1');
   await members.write(10);
-  expect((await validate(members.files())).reason).toContain('events of a1 are missing');
+  await eventually(async () => expect(await reason()).toContain('events of a1 are missing'));
 });
 
 test('the files stay within their size limit', async () => {
@@ -98,8 +104,9 @@ test('members keep running when their trace directory is unusable', async () => 
   const events: string[] = [];
   const members = tracedMembers(65_536, { log: ({ event }) => void events.push(event) });
   for (const id of ids) await members.start(id);
+  await eventually(() => expect(members.files()).toHaveLength(3));
   rmSync(members.directory, { recursive: true });
   writeFileSync(members.directory, '');
   await members.write(100);
-  expect(events.filter((event) => event === 'trace-gap')).toHaveLength(3);
+  await eventually(() => expect(events.filter((event) => event === 'trace-gap')).toHaveLength(3));
 });
