@@ -23,6 +23,8 @@ export interface TracedStore {
   kill(id: string, signal?: NodeJS.Signals): Promise<void>;
   /** Kills a member together with its trace writer, as the end of a container does. */
   killWithWriter(id: string): Promise<void>;
+  /** Waits until a member exits by itself. */
+  exitCode(id: string): Promise<number | null>;
   /** Opens a native client. The caller closes it. */
   connect(): Promise<StoreClient>;
   /** Writes and reads some keys. */
@@ -67,6 +69,11 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
       await exited;
     },
     connect,
+    async exitCode(id) {
+      const child = children.get(id) as ChildProcess;
+      if (child.exitCode === null) await once(child, 'exit');
+      return child.exitCode;
+    },
     async start(id, ...patches) {
       const loader = ['--import', new URL('seeded-bug-loader.mjs', import.meta.url).href];
       const program =
