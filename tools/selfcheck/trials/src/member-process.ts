@@ -12,6 +12,7 @@ import type {
   StoreResult,
 } from '@synod/services';
 import type { MemberMessage, MemberTask, ReadResponse } from './cluster.js';
+import { isInjected, withCorruption } from './faults/corrupted-value.js';
 import { installFailedAllocation } from './faults/failed-allocation.js';
 import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
 
@@ -105,7 +106,7 @@ async function runStore(task: MemberTask): Promise<void> {
     import('@synod/services'),
   ]);
   const log = await pinoLog(id, 'warn');
-  const started = await replicate(store, {
+  const started = await replicate(() => withCorruption(store(), () => member?.status().disk), {
     ...options,
     id,
     log,
@@ -115,7 +116,8 @@ async function runStore(task: MemberTask): Promise<void> {
   member = started;
   installFailedAllocation(() => started.readStale({ type: 'status' }));
   let divergence: unknown;
-  started.events.once('different', (details) => {
+  started.events.on('different', (details) => {
+    if (isInjected(details, options.data)) return;
     divergence = details;
     void started.stop();
   });

@@ -4,23 +4,13 @@ import { connectStore, type StoreClient } from '@synod/services';
 import { readFromBackup } from '../checks/backup.js';
 import type { TestCluster } from '../cluster.js';
 import { failAllocationSignal, failingValueBytes } from '../faults/failed-allocation.js';
-import type { FaultTestHost } from '../host.js';
-
-export interface FailedCommandOptions {
-  readonly host: Pick<FaultTestHost, 'freePorts'>;
-  readonly members: TestCluster;
-  readonly folder: string;
-  /** Wipes a member's data and adds it back as its own replacement. */
-  readonly replace: (id: string) => Promise<void>;
-}
+import type { EventOptions, LifecycleEvent } from './lifecycle-event.js';
 
 /** The time limit for a member to exit, and for a client to get its result. */
 const timeoutMs = 60_000;
 
 /** Lifecycle events in which members run out of memory in the middle of a transaction. */
-export function failedCommandEvents(
-  options: FailedCommandOptions,
-): readonly { readonly name: string; readonly run: () => Promise<void> }[] {
+export function failedCommandEvents(options: EventOptions): readonly LifecycleEvent[] {
   const { members, replace } = options;
   const event = (name: string, victims: (leader: string) => readonly string[], recover: Recover) => ({
     name,
@@ -40,7 +30,7 @@ type Recover = (id: string) => Promise<void>;
 
 /** Each victim must exit. The client must get the result, and it and a backup must find the transaction applied once. */
 async function failTransaction(
-  { host, members, folder }: FailedCommandOptions,
+  { host, members, folder }: EventOptions,
   name: string,
   victims: readonly string[],
   recover: Recover,

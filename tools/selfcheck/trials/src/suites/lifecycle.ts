@@ -15,7 +15,9 @@ import type { FaultTestHost } from '../host.js';
 import { ensureEmptyDirectory, eventually } from '../processes.js';
 import { createFindings, type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 import { openClients, runWorkload } from '../workload/clients.js';
+import { divergenceEvents } from './divergence.js';
 import { failedCommandEvents } from './failed-command.js';
+import type { LifecycleEvent } from './lifecycle-event.js';
 
 export interface LifecycleTestOptions extends FaultTestOptions {
   readonly minutes: number;
@@ -122,12 +124,6 @@ async function measureWriteLatency(
   return writing;
 }
 
-/** An operational event of the lifecycle test. */
-interface LifecycleEvent {
-  readonly name: string;
-  readonly run: () => Promise<void>;
-}
-
 interface LifecycleEventOptions {
   readonly host: FaultTestHost;
   readonly members: TestCluster;
@@ -164,7 +160,9 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
     ...perMember('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
     ...perMember('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
     ...perMember('replaced', (id) => wipeAndReplace(options, id)),
-    ...failedCommandEvents({ ...options, replace: (id) => wipeAndReplace(options, id) }),
+    ...[failedCommandEvents, divergenceEvents].flatMap((events) =>
+      events({ ...options, replace: (id) => wipeAndReplace(options, id) }),
+    ),
     { name: 'a2 runs out of disk space', run: () => fillDisk(options, 'a2') },
     { name: 'a backup is restored to a new cluster', run: () => restoreToNewCluster(options) },
   ];
