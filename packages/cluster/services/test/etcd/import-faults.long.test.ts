@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { copyStore } from '../../src/etcd/import/copy-store.js';
 import type { EtcdImportProgress } from '../../src/etcd/import/progress.js';
 import { RetryingClient, type RetryingClientOptions } from '../../src/etcd/import/retrying-client.js';
@@ -192,8 +192,21 @@ describe('a silent connection', () => {
   });
 
   it('is replaced, until the third timeout', async () => {
-    const { result } = startCopy(await grpcProxy(await startSource(), () => 'handled'), { timeoutMs: 1000 });
-    await expect(result).rejects.toThrow('no response within 1 s. Gave up after 3 attempts');
+    const source = await startSource();
+    // A request times out as soon as the proxy has swallowed it.
+    let timeout = new AbortController();
+    const spy = vi
+      .spyOn(AbortSignal, 'timeout')
+      .mockImplementation(() => (timeout = new AbortController()).signal);
+    onTestFinished(() => spy.mockRestore());
+    let isSilent = false;
+    const url = await grpcProxy(source, (call) => {
+      isSilent ||= isSecondPage(call);
+      if (!isSilent) return undefined;
+      timeout.abort();
+      return 'handled';
+    });
+    await expect(startCopy(url).result).rejects.toThrow('no response within 60 s. Gave up after 3 attempts');
   });
 });
 

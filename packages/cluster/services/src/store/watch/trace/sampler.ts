@@ -22,7 +22,7 @@ const places = 8;
 /** After this many intervals, a watch gives up its place if there are more watches than places. */
 const intervalsPerTurn = 20;
 
-/** The changes that all samples together examine per interval. This takes a few milliseconds. */
+/** The changes that all samples together examine per interval. If all of them match, this takes about 10 ms. */
 const changesPerInterval = 16_384;
 
 /** Every sample but the oldest pays this much for each match, so that a write is not recorded many times under load. */
