@@ -113,10 +113,10 @@ class WatchDriver {
     return true;
   }
 
-  #onReply({ revision, events, isBehind = false }: WatchReplyV2): boolean {
+  #onReply({ revision, events, isBehind }: WatchReplyV2): boolean {
     const watch = this.#watch;
     if (events.length === 0) {
-      this.#isCatchingUp = isBehind;
+      this.#isCatchingUp = isBehind === true;
       // The specification has only the progress notification that ends a subscription's catch-up.
       if (watch.status !== 'synced') watch.next = Math.max(watch.next, revision + 1);
       watch.status = 'synced';
