@@ -7,7 +7,7 @@ import { electionOptions } from './server/election-timing.js';
 import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
 import type { Service } from './server/service.js';
-import { createTraceRecords } from './server/trace-records.js';
+import { createTraceRecords, type DigestState } from './server/trace-records.js';
 import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
 import { digestStore } from './store/live-digest.js';
 import { reportAlarms } from './store/server/alarms.js';
@@ -52,6 +52,8 @@ export async function serveStore(configuration: ServeOptions, log: NodeLog): Pro
   }
 }
 
+const digestState: DigestState = (machine) => digestStore(machine.query(stateQuery) as State);
+
 async function startStore(
   configuration: Omit<ServeOptions, 'maxConnections' | 'trace' | 'traceMaxBytes'> &
     Pick<ReplicateOptions, 'rotatingTrace'>,
@@ -90,9 +92,7 @@ async function startStore(
     stopOnError: true,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
-  const trace = createTraceRecords(options, ['watches'], (machine) =>
-    digestStore(machine.query(stateQuery) as State),
-  );
+  const trace = createTraceRecords(options, ['watches'], digestState);
   // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
   // later commands and get different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));

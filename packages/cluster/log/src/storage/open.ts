@@ -156,16 +156,12 @@ async function open(
     get isRead() {
       return snapshots.hasReaders;
     },
-    async close() {
-      try {
-        await snapshots.close();
-        await wal.close();
-      } finally {
-        await purger.close();
-        await release();
-      }
-    },
+    close: () => closeInOrder(snapshots, wal).finally(() => closeInOrder(purger, { close: release })),
   };
+}
+
+async function closeInOrder(...parts: readonly { close(): Promise<void> }[]): Promise<void> {
+  for (const part of parts) await part.close();
 }
 
 /** The previous process's files that are obsolete after startup. The latest snapshot has been renamed by then. */

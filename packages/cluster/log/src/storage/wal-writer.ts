@@ -79,17 +79,7 @@ export async function startWalWriter(
   const dropCovered = (snapshot: number): Promise<void> =>
     queue.runExclusive(() => segments.dropCovered(snapshot));
   return {
-    origin: {
-      identity: firstHeader.identity,
-      acquaintances: options.handshakeRecords,
-      get position() {
-        return queue.durable;
-      },
-      remember(record) {
-        queue.push([encodeHandshakeRecord(record)], 0);
-        retainHandshakeRecord(retained, record);
-      },
-    },
+    origin: originOf(options, queue, retained),
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
       queuedMaxima = mergeMaxima(queuedMaxima, maximaOf(appended));
@@ -121,6 +111,24 @@ export async function startWalWriter(
       return segments.size + queue.pendingBytes;
     },
     close: () => queue.close(),
+  };
+}
+
+function originOf(
+  { firstHeader, handshakeRecords }: WalWriterOptions,
+  queue: WriteQueue,
+  retained: Map<string, HandshakeRecord>,
+): LedgerOrigin {
+  return {
+    identity: firstHeader.identity,
+    acquaintances: handshakeRecords,
+    get position() {
+      return queue.durable;
+    },
+    remember(record) {
+      queue.push([encodeHandshakeRecord(record)], 0);
+      retainHandshakeRecord(retained, record);
+    },
   };
 }
 

@@ -93,6 +93,8 @@ export type SegmentEvent = { readonly clock: Clock; readonly wallTime?: number }
 const isCounts = (value: unknown, size: number): boolean =>
   Array.isArray(value) && value.length === size && value.every(isCount);
 
+const isBallot = (bal: unknown): boolean => bal === -1 || isCount(bal);
+
 const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isNonEmptyString(v);
 
 const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map([
@@ -174,7 +176,6 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
 function isCheckpoint(value: unknown): boolean {
   if (!isObject(value)) return false;
   const { maxBal, base, done, votes, proposed = { bal: 0, slot: 0 } } = value;
-  const isBallot = (bal: unknown): boolean => bal === -1 || isCount(bal);
   const isRun = (run: unknown): run is VoteRun =>
     Array.isArray(run) &&
     run.length === 4 &&

@@ -5,12 +5,12 @@ import { isMainThread } from 'node:worker_threads';
 if (isMainThread) register(import.meta.url);
 
 export async function load(url, context, nextLoad) {
-  let loaded = await nextLoad(url, context);
+  const loaded = await nextLoad(url, context);
   for (const { file, find, replace } of JSON.parse(process.env.SYNOD_PATCHES)) {
     if (!url.endsWith(file)) continue;
     const parts = String(loaded.source).split(find);
     if (parts.length !== 2) throw new Error(`${file} has changed: "${find}" must occur exactly once`);
-    loaded = { ...loaded, source: parts.join(replace) };
+    loaded.source = parts.join(replace);
   }
   return loaded;
 }

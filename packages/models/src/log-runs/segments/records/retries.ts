@@ -64,7 +64,10 @@ class RetryCheck implements MemberCheck<CommandRecord> {
 
   check(record: CommandRecord): RecordViolation | undefined {
     if (record.action === 'Retry') return this.#checkRetry(record);
-    if (record.action === 'SessionsRestored') return void this.interrupt();
+    if (record.action === 'SessionsRestored') {
+      this.interrupt();
+      return undefined;
+    }
     for (const run of record.runs) {
       const violation = this.#checkRun(run);
       if (violation !== undefined) return violation;
