@@ -121,9 +121,9 @@ test('leaked native leases fill the store, and their client and a new one can st
   expect(leases.at(-1)).toMatchObject({ reason: { code: 'no-space' } });
   for (const send of [leaking, operator]) {
     const session = createReopeningSession(send, options);
-    const { execute } = await session.current();
-    await expect(execute(put('a'))).rejects.toThrow('database space exceeded');
-    await execute({ type: 'delete', key: Buffer.from('a') });
+    const current = await session.current();
+    await expect(current.execute(put('a'))).rejects.toThrow('database space exceeded');
+    await current.execute({ type: 'delete', key: Buffer.from('a') });
     await session.close();
   }
   await Promise.all(opened.map((lease) => lease.close()));

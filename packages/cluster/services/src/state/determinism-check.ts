@@ -2,7 +2,7 @@ import { decodeData, encodeData } from '../protocol/data.js';
 import { type Result, toRejection } from '../protocol/results.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
-import { quotaPolicy, quotaPolicyOf } from './quota.js';
+import { quotaPolicy, quotaPolicyOf, type WithQuota } from './quota.js';
 import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
@@ -31,13 +31,8 @@ const maxCommandsBetweenRestores = 1000;
  * a clock, randomness or other outside input is then likely to return a different result. The shadow is also
  * periodically restored from a snapshot, as every member is after a restart, which exposes incomplete snapshots.
  */
-export function withShadowInstance({
-  create,
-  failed,
-  onDivergence,
-  onTooLarge,
-  onSnapshotError,
-}: DeterminismCheckOptions): StateMachine {
+export function withShadowInstance(options: DeterminismCheckOptions): StateMachine {
+  const { create, failed, onDivergence, onTooLarge, onSnapshotError } = options;
   const application = create();
   let [commandCount, nextRestoreAt, lastIndex] = [0, 1, 0];
   const recentQueries = createRecentQueries();
@@ -106,10 +101,10 @@ export function withShadowInstance({
 /** The read-only methods, which are not replayed. */
 function readOnlyMethods(
   application: StateMachine,
-): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe'> {
+): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe'> & WithQuota {
   return {
     ...optionalMethods(application),
-    ...{ [quotaPolicy]: quotaPolicyOf(application) },
+    [quotaPolicy]: quotaPolicyOf(application),
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
   };
 }

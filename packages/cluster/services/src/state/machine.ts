@@ -1,14 +1,14 @@
 import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
-import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
+import { decodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
-import { maxResultBytes, resultSizeProblem } from '../protocol/messages.js';
-import { type Outcome, type Result, toRejection, unsendableResult } from '../protocol/results.js';
-import type { CommandContext, QueryContext, StateMachine } from './application.js';
+import type { Outcome } from '../protocol/results.js';
+import type { QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
-import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
+import { ApplyFailedError } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
+import { type ErrorPolicy, executeCommand, isFatal } from './execute-command.js';
 import { chargedSessionBytes, quotaPolicyOf } from './quota.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
@@ -67,9 +67,7 @@ export interface Observer {
   onSessionEnded?(session: number, index: number): void;
 }
 
-export interface MachineOptions extends Observer {
-  /** Which exceptions of the application make an entry fail, instead of rejecting its command. See `ReplicateOptions`. */
-  readonly stopOnError?: boolean | undefined;
+export interface MachineOptions extends Observer, Pick<ErrorPolicy, 'stopOnError'> {
   /** The controller of `SessionStateMachine.failed`. */
   readonly failure?: AbortController;
 }
@@ -91,11 +89,7 @@ export function createStateMachine(
 ): SessionStateMachine {
   const { failure = new AbortController() } = options;
   const { signal: failed } = failure;
-  // An application may swallow an exception from a subscriber, which would then miss events without knowing it.
-  const sendErrors: unknown[] = [];
-  const subscribers = createSubscribers(application, failed, (error) => {
-    if (isFatal(error, options, true)) sendErrors[0] ??= error;
-  });
+  const subscribers = createSubscribers(application, failed, options);
   const fail = (error: unknown, index: number): never => {
     const reason = new ApplyFailedError(error, index);
     state.index = undefined;
@@ -116,10 +110,8 @@ export function createStateMachine(
     failed,
     apply(index, entry) {
       failed.throwIfAborted();
-      sendErrors.pop();
       try {
-        applyEntry(index, entry);
-        if (sendErrors.length > 0) throw sendErrors[0];
+        subscribers.whileNotifying(applyEntry, index, entry);
       } catch (error) {
         fail(error, index);
       }
@@ -175,7 +167,6 @@ function createApplier(
   onCommand: CommandListener | undefined,
 ): SessionStateMachine['apply'] {
   const { sessions, ended } = state;
-  const isOpen = (session: number): boolean => sessions.has(session);
   const table = new SessionTable(state, (session, index) => observer.onSessionEnded?.(session, index));
 
   const end = (session: number, index: number): void => {
@@ -186,26 +177,7 @@ function createApplier(
       observer.onError?.(index, error);
     }
   };
-  const run = (index: number, entry: Entry & { readonly type: 'run' }): void => {
-    const { session, sequence, ackedSequence, command } = entry;
-    const record = sessions.get(session);
-    if (record === undefined) return;
-    record.activity = index;
-    discardResults(state, record, ackedSequence);
-    if (sequence <= record.lastSequence) onCommand?.(index, session, sequence, false);
-    const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
-    if (sequence !== record.lastSequence + 1 || isCacheFull) return;
-    const { isUpgraded, isLowDisk } = state;
-    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
-    onCommand?.(index, session, sequence, true);
-    const result = executeCommand(application, command, { context, isLowDisk }, observer);
-    record.lastSequence = sequence;
-    record.results.set(sequence, result);
-    record.resultBytes += result.length;
-    state.cached.count += 1;
-    state.cached.bytes += result.length;
-    state.digest = crc32(result, state.digest);
-  };
+  const run = createRunner(state, application, table, observer, onCommand);
   return (index, bytes) => {
     const entry = decodeEntry(bytes);
     table.index = index;
@@ -247,6 +219,38 @@ function createApplier(
   };
 }
 
+/** Creates the function that executes a session's command, unless it is a retry or out of order. */
+function createRunner(
+  state: SessionState,
+  application: StateMachine,
+  table: SessionTable,
+  observer: ErrorPolicy,
+  onCommand: CommandListener | undefined,
+): (index: number, entry: Entry & { readonly type: 'run' }) => void {
+  const { sessions } = state;
+  const isOpen = (session: number): boolean => sessions.has(session);
+  return (index, entry) => {
+    const { session, sequence, ackedSequence, command } = entry;
+    const record = sessions.get(session);
+    if (record === undefined) return;
+    record.activity = index;
+    discardResults(state, record, ackedSequence);
+    if (sequence <= record.lastSequence) onCommand?.(index, session, sequence, false);
+    const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
+    if (sequence !== record.lastSequence + 1 || isCacheFull) return;
+    const { isUpgraded, isLowDisk } = state;
+    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
+    onCommand?.(index, session, sequence, true);
+    const result = executeCommand(application, command, { context, isLowDisk }, observer);
+    record.lastSequence = sequence;
+    record.results.set(sequence, result);
+    record.resultBytes += result.length;
+    state.cached.count += 1;
+    state.cached.bytes += result.length;
+    state.digest = crc32(result, state.digest);
+  };
+}
+
 /** Discards the cached results up to this sequence number, which the client has acknowledged. */
 function discardResults({ cached }: SessionState, session: Session, upTo: number): void {
   // The map is in sequence order.
@@ -284,8 +288,14 @@ function subjectSession(entry: Entry | undefined, sessions: SessionState['sessio
 function createSubscribers(
   application: StateMachine,
   failed: AbortSignal,
-  onSendError: (error: unknown) => void,
-): Pick<SessionStateMachine, 'subscribe' | 'subscriberCount'> & { readonly end: () => void } {
+  policy: ErrorPolicy,
+): Pick<SessionStateMachine, 'subscribe' | 'subscriberCount'> & {
+  readonly end: () => void;
+  /** Applies an entry, and throws a subscriber's fatal exception even if the application has swallowed it. */
+  readonly whileNotifying: (apply: SessionStateMachine['apply'], index: number, entry: Uint8Array) => void;
+} {
+  // Such a subscriber would miss events without knowing it.
+  const sendErrors: unknown[] = [];
   const { subscribe } = optionalMethods(application);
   const subscribers = new Set<() => void>();
   return {
@@ -295,7 +305,7 @@ function createSubscribers(
         try {
           return !failed.aborted && send(event);
         } catch (error) {
-          onSendError(error);
+          if (isFatal(error, policy, true)) sendErrors[0] ??= error;
           throw error;
         }
       };
@@ -308,86 +318,16 @@ function createSubscribers(
         stop();
       };
     },
+    whileNotifying(apply, index, entry) {
+      sendErrors.pop();
+      apply(index, entry);
+      if (sendErrors.length > 0) throw sendErrors[0];
+    },
     subscriberCount: () => subscribers.size,
     end() {
       for (const end of subscribers) end();
     },
   };
-}
-
-/**
- * Executes a command. Members compare checksums of their results, so every message that can appear in a result must
- * keep its exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence.
- * `rejectionText` rewords these messages for clients.
- *
- * @returns the encoded `Result`
- * @throws any exception that is fatal
- */
-function executeCommand(
-  application: StateMachine,
-  command: Uint8Array,
-  { context, isLowDisk }: { readonly context: CommandContext; readonly isLowDisk: boolean },
-  observer: MachineOptions,
-): Uint8Array {
-  const { index } = context;
-  let result: Result;
-  // Until `apply` is called, an exception means that the command is malformed.
-  let hasStarted = false;
-  try {
-    // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
-    // members.
-    const decoded = decodeData(Buffer.from(command));
-    if (isLowDisk && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
-      throw lowDiskRejection();
-    hasStarted = true;
-    const answer = application.apply(decoded, context);
-    result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };
-  } catch (error) {
-    if (!(error instanceof CommandRejectedError)) {
-      if (isFatal(error, observer, hasStarted)) throw error;
-      observer.onError?.(index, error);
-    }
-    result = toRejection(error);
-  }
-  return encodeResult(result, index, observer);
-}
-
-function encodeResult(result: Result, index: number, observer: MachineOptions): Uint8Array {
-  let problem: unknown;
-  try {
-    const encoded = encodeData(result);
-    if (encoded.length <= maxResultBytes) return encoded;
-    problem = new Error(resultSizeProblem(encoded.length));
-  } catch (error) {
-    if (isFatal(error, observer, !isUnencodable(error))) throw error;
-    problem = error;
-  }
-  observer.onError?.(index, problem);
-  const reason = problem instanceof EncodingError ? problem.storedMessage : (problem as Error).message;
-  return encodeData(toRejection(unsendableResult(reason)));
-}
-
-/**
- * Whether an exception makes its entry fail. By default most do not: programs reject commands with plain errors, and
- * their logs, which hold such commands, must still replay.
- *
- * @param isUnexpected false if the input alone explains the exception
- */
-function isFatal(error: unknown, { stopOnError }: MachineOptions, isUnexpected: boolean): boolean {
-  if (error instanceof ApplyFailedError || (stopOnError === true && isUnexpected)) return true;
-  return stopOnError !== false && isAllocationFailure(error);
-}
-
-function lowDiskRejection(): CommandRejectedError {
-  const message = 'the disks of the members are nearly full: delete something, or make room on them.';
-  return new CommandRejectedError('no-room', message);
-}
-
-/** Rejects a promise returned by `apply`, because asynchronous work would run in a different order on each member. */
-function rejectAsyncResult(promise: Promise<unknown>): Result {
-  promise.catch(() => {});
-  const message = '"apply" returned a promise: all of a command must be done when it returns.';
-  return { refused: { code: 'bad-answer', message } };
 }
 
 /**

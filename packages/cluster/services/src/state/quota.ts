@@ -6,8 +6,12 @@ import type { Session, SessionState } from './sessions.js';
 /** The property under which an application with a quota has its `QuotaPolicy`. Only the key-value store has one. */
 export const quotaPolicy: unique symbol = Symbol('quota policy');
 
+export interface WithQuota {
+  readonly [quotaPolicy]?: QuotaPolicy | undefined;
+}
+
 export function quotaPolicyOf(application: object): QuotaPolicy | undefined {
-  return (application as { readonly [quotaPolicy]?: QuotaPolicy })[quotaPolicy];
+  return (application as WithQuota)[quotaPolicy];
 }
 
 export interface QuotaPolicy {

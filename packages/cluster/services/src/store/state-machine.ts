@@ -3,14 +3,13 @@
 
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
-import { ApplyFailedError } from '../state/apply-failure.js';
-import { quotaPolicy } from '../state/quota.js';
+import { quotaPolicy, type WithQuota } from '../state/quota.js';
 import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
-import { freeCompacted, historyBytes, oldestRetainedChange } from './history.js';
+import { GuardedState } from './guarded-state.js';
+import { historyBytes } from './history.js';
 import { effectiveHistoryLimit, queryRetention } from './history-limit.js';
 import { fromBinaryString } from './keys.js';
-import { OversizedResultError } from './oversized-result.js';
 import { parseCommand, parseRange, type Request, usesV2Features } from './parse-command.js';
 import {
   badRequest,
@@ -31,8 +30,7 @@ import {
   type DetachedLease,
   endLease,
   oldestWatchable,
-  State,
-  trimHistory,
+  type State,
 } from './state.js';
 import { createWatchRegistry } from './watch/registry.js';
 
@@ -47,97 +45,47 @@ export function store(): StateMachine<StoreCommand, StoreResult, StoreQuery, Sto
 /** A query that returns the `State` itself, for incremental reads. It is a symbol, so remote clients cannot send it. */
 export const stateQuery: unique symbol = Symbol('state');
 
-/** The number of compacted changes whose memory is freed in one turn of the event loop. */
-const freedPerTurn = 2000;
-
 /**
  * Like `store`, typed with the complete command set.
  *
  * @param onFormatChange called when a command makes the state unreadable for earlier versions
  */
 export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, ResultV2, QueryV2, ReplyV2> {
-  let state = new State();
   const registry = createWatchRegistry();
-  let freeing: NodeJS.Immediate | undefined;
-  let failure: ApplyFailedError | undefined;
-  const intactState = (): State => {
-    if (failure !== undefined) throw failure;
-    return state;
-  };
-  // The store marks its own faults as fatal, so that they stop a member even if a program wraps the store.
-  const fail = (error: unknown): never => {
-    failure ??= new ApplyFailedError(error);
-    registry.clear();
-    throw failure;
-  };
-  // Each command frees only a little memory, which is too slow after a large compaction or in an idle store.
-  const scheduleFreeing = (): void => {
-    if (freeing !== undefined || state.history.freed >= oldestRetainedChange(state.history)) return;
-    freeing = setImmediate(() => {
-      freeing = undefined;
-      if (failure !== undefined) return;
-      freeCompacted(state.history, state.tombstones, freedPerTurn);
-      scheduleFreeing();
-    });
-  };
-  const afterChange = (before: number): void => {
-    try {
-      registry.notify(state, state.revision > before);
-      trimHistory(state);
-    } catch (error) {
-      fail(error);
-    }
-    scheduleFreeing();
-  };
+  const guarded = new GuardedState(registry);
   const subscribe = (query: unknown, send: (event: StoreReply) => boolean, end?: () => void): (() => void) =>
-    registry.subscribe(intactState(), query, send, end);
-  return {
+    registry.subscribe(guarded.state, query, send, end);
+  const machine: ReturnType<typeof storeV2> & WithQuota = {
     apply(command, context) {
-      const { revision, settings, history } = intactState();
-      const { end: changes } = history;
+      const { settings } = guarded.state;
       const { isOld: isLegacy = false } = context;
-      let result: ResultV2;
-      try {
+      const result = guarded.change((state) => {
         const request = parseCommand(command, settings, isLegacy);
-        result = runCommand(
-          state,
-          request,
-          context,
-          !isLegacy && 'large' in command && command.large === true,
-        );
-      } catch (error) {
-        if (error instanceof OversizedResultError) afterChange(revision);
-        else if (!(error instanceof CommandRejectedError) || history.end !== changes) fail(error);
-        throw error;
-      }
-      afterChange(revision);
-      if (
-        state.settings !== settings &&
-        hasVersionGatedSettings(state.settings) &&
-        !hasVersionGatedSettings(settings)
-      )
+        return runCommand(state, request, context, !isLegacy && 'large' in command && command.large === true);
+      });
+      const { settings: changed } = guarded.state;
+      if (changed !== settings && hasVersionGatedSettings(changed) && !hasVersionGatedSettings(settings))
         onFormatChange?.();
       return result;
     },
     allowedWhenDiskFull,
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     needsNoRoom: allowedWhenDiskFull,
-    ...{ [quotaPolicy]: createQuotaPolicy(intactState) },
+    [quotaPolicy]: createQuotaPolicy(() => guarded.state),
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
       query === stateQuery
-        ? (intactState() as never)
-        : runQuery(intactState(), parseObject(query, 'The query'), context),
+        ? (guarded.state as never)
+        : runQuery(guarded.state, parseObject(query, 'The query'), context),
     subscribe,
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: subscribe,
-    snapshot: () => takeSnapshot(intactState()),
+    snapshot: () => takeSnapshot(guarded.state),
     async restore(chunks) {
-      state = await readSnapshot(chunks);
-      failure = undefined;
-      registry.clear();
+      guarded.replace(await readSnapshot(chunks));
     },
     renumber(offset, cause) {
+      const { state } = guarded;
       state.revision += offset;
       state.restoredAt = state.revision;
       // A forced recovery is replayed from the log, and must give the same state as in earlier versions, which compacted here.
@@ -146,16 +94,9 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       state.notes.clear();
       state.settings = {};
     },
-    ended(session) {
-      const { revision } = intactState();
-      try {
-        endLease(state, session);
-      } catch (error) {
-        fail(error);
-      }
-      afterChange(revision);
-    },
+    ended: (session) => guarded.change((state) => endLease(state, session)),
   };
+  return machine;
 }
 
 /**
