@@ -94,6 +94,7 @@ read/shares-an-old-question (waiting reads): Serves a read using a read index th
 write/acknowledged-alone (members that are cut off): A follower executes and acknowledges a command before the leader has received it.
 @ server/service.js
 - const index = await log.propose(entry);
+-             options.leaseRecorder?.onProposed(index, sentAt);
 -             await log.applied(index);
 + const index = log.status().applied + 1;
 +                 void log.propose(entry).catch(() => { });
