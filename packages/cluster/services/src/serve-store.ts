@@ -116,12 +116,8 @@ async function startStore(
   });
   const stopped = member.stopped.finally(() => server.close());
   stopped.catch(() => {});
-  return {
-    ...member,
-    etcd: server.url,
-    stopped,
-    stop: () => server.close().then(() => opened.member.stop()),
-  };
+  const stop = (): Promise<void> => server.close().then(() => opened.member.stop());
+  return { ...member, etcd: server.url, stopped, stop };
 }
 
 function gaugesOf(service: Service | undefined): Gauges {
