@@ -40,7 +40,8 @@ const serviceNames = Object.keys(services) as ServiceName[];
 export async function openClients({ addresses }: Pick<TestCluster, 'addresses'>): Promise<Clients> {
   const open = async (name: ServiceName, callerName: string, timeout: number): Promise<ServiceClient> => {
     const connect = (): Promise<StoreClient> =>
-      connectStore(Object.values(addresses), { ttl: 5000, timeout });
+      // Some faults stop all members at once.
+      connectStore(Object.values(addresses), { ttl: 5000, timeout, wait: progressTimeoutMs });
     return { name, caller: { name: callerName, incarnation: 0 }, client: await connect(), connect };
   };
   const serviceClients = await Promise.all(
