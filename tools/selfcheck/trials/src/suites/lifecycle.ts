@@ -23,6 +23,8 @@ export interface LifecycleTestOptions extends FaultTestOptions {
   readonly minutes: number;
   /** The directory of a built checkout of an earlier version. Members start on that version and are upgraded. */
   readonly earlier?: string | undefined;
+  /** Runs only the events whose names match (default: all). */
+  readonly only?: RegExp;
 }
 
 /** The minimum time that clients run before and after each lifecycle event, such as an upgrade. */
@@ -44,7 +46,9 @@ export async function runLifecycleTest(options: LifecycleTestOptions): Promise<F
   const clusterOptions = { host, folder, program: 'store', snapshotEvery: 262_144, earlier } as const;
   await withCheckedCluster(clusterOptions, findings, async (members) => {
     const clients = await openClients(members);
-    const events = lifecycleEvents({ host, members, folder, testsUpgrade: earlier !== undefined });
+    const events = lifecycleEvents({ host, members, folder, testsUpgrade: earlier !== undefined }).filter(
+      ({ name }) => options.only?.test(name) ?? true,
+    );
     eventCount = events.length;
     for (const [i, event] of events.entries()) {
       if (signal.aborted || failures.length > 0 || members.failures.length > 0) break;
