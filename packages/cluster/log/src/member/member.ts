@@ -59,6 +59,21 @@ const snapshotRequestTicks = 10;
  */
 const traceGapTicks = 20;
 
+function createTraceTicker(
+  { options }: MemberOptions,
+  { recorder, peers }: Components,
+  peerIds: readonly NodeId[],
+): () => void {
+  let droppingTicks = 0;
+  return () => {
+    if (options.rotatingTrace === undefined) return;
+    recorder.flush();
+    if (recorder.isDropping !== true) droppingTicks = 0;
+    else if (droppingTicks++ % traceGapTicks === 0)
+      for (const peer of peerIds) peers.send(peer, { type: 'trace-gap' });
+  };
+}
+
 /** Creates a member from its recovered state and starts it. */
 export function startMember(context: MemberOptions): Member {
   const [components, start] = createComponents(context, (effect): void =>
@@ -68,22 +83,18 @@ export function startMember(context: MemberOptions): Member {
   const { recorder, host, requests, filter, versions } = components;
   const { transfers } = components.snapshots;
   const { id } = context.options;
-  const { tickMs } = timingOf(context.options);
   const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   const updateEligibility = trackEligibility(context, components);
+  const tickTrace = createTraceTicker(context, components, peerIds);
   let now = 0;
-  let droppingTicks = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
     updateEligibility();
     filter.tick();
-    if (context.options.rotatingTrace !== undefined) recorder.flush();
+    tickTrace();
     transfers.tick();
     versions.tick(components.diskSpace.isFull);
     now += 1;
-    if (recorder.isDropping !== true) droppingTicks = 0;
-    else if (droppingTicks++ % traceGapTicks === 0)
-      for (const peer of peerIds) components.peers.send(peer, { type: 'trace-gap' });
     if (now % diskCheckTicks === 0) void components.diskSpace.check();
     const shouldNotLead = components.diskSpace.isPausedForSpace || isQuarantined(context, id);
     if (shouldNotLead && components.replica.status.role === 'leading')
@@ -92,7 +103,7 @@ export function startMember(context: MemberOptions): Member {
       const peer = peerIds[Math.floor(now / snapshotRequestTicks) % peerIds.length];
       if (peer !== undefined) components.peers.send(peer, { type: 'want' });
     }
-  }, tickMs);
+  }, timingOf(context.options).tickMs);
   return {
     submit(command, settle, isStop) {
       const request = requests.add(settle);

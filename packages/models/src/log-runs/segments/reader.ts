@@ -139,19 +139,13 @@ export class SegmentReader {
 
   /** Checks that the files still contain what was read, and that nothing has been added before the current segment. */
   verify(): void {
-    const late = (file: string, change: string): InputError =>
-      new InputError(
-        'unreadable',
-        `this file ${change} after a later segment was read: validate the directory again.`,
-        { file },
-      );
     for (const segment of this.#segments.values()) {
       const { file, isSkipped } = segment;
       file.refresh(true);
-      if (file.hasGrown && !isSkipped && segment !== this.#current) throw late(file.path, 'grew');
+      if (file.hasGrown && !isSkipped && segment !== this.#current) throw lateChangeError(file.path, 'grew');
     }
     const added = this.#names.find(({ number }) => number < this.#number && !this.#segments.has(number));
-    if (added !== undefined) throw late(added.file, 'appeared');
+    if (added !== undefined) throw lateChangeError(added.file, 'appeared');
   }
 
   get #number(): number {
@@ -222,4 +216,9 @@ export class SegmentReader {
     if (this.files.length < 100 && !this.files.includes(name.file)) this.files.push(name.file);
     return true;
   }
+}
+
+function lateChangeError(file: string, change: 'grew' | 'appeared'): InputError {
+  const message = `this file ${change} after a later segment was read: validate the directory again.`;
+  return new InputError('unreadable', message, { file });
 }

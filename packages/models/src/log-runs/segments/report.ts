@@ -91,13 +91,13 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
   const trusted = [
     ...cursors
       .flatMap(({ member, firstHeader }) =>
-        firstHeader === undefined ? [] : checkpointOf(member, firstHeader),
+        firstHeader === undefined ? [] : trustedCheckpoint(member, firstHeader),
       )
       .filter(({ ballot, slot }) => ballot >= 0 || slot > 0),
     ...validator.lostTails
       .filter(({ restart }) => !restart.isGap)
       .map(({ member, restart }) => ({
-        ...checkpointOf(member, restart),
+        ...trustedCheckpoint(member, restart),
         afterCrash: true,
       })),
   ];
@@ -119,6 +119,10 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
     assumedEvents: validator.assumedEvents,
     gaps,
   };
+}
+
+function trustedCheckpoint(member: string, { file, header: { checkpoint, time } }: TrustedHeader): Trusted {
+  return { member, file, time, ballot: checkpoint.maxBal, slot: checkpoint.done };
 }
 
 function divergenceOf(

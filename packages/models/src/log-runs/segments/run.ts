@@ -214,7 +214,7 @@ export class ConfigurationValidator {
 
   #skipUncheckable(cursor: MemberCursor): void {
     const entry = cursor.head as EventEntry;
-    const { because } = cursor.violation?.problem as { readonly because: string };
+    const { because } = (cursor.violation as Violation).problem as { readonly because: string };
     this.#onGap(`${formatPosition(entry)}: this event cannot be checked: ${because}.`);
     this.#force(cursor, entry.event);
     this.#accept(cursor, entry);

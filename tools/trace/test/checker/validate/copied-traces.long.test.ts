@@ -54,6 +54,16 @@ function cut(segments: readonly Segment[], fraction: number): readonly Segment[]
   });
 }
 
+/** Makes the headers say that the member never wrote more than the files contain. */
+function asWritten(segments: readonly Segment[]): readonly Segment[] {
+  let previousBytes = 0;
+  return segments.map(({ name, text }) => {
+    const changed = text.replace(/"previousBytes":\d+/, `"previousBytes":${previousBytes}`);
+    previousBytes = changed.length;
+    return { name, text: changed };
+  });
+}
+
 async function withCopy<T>(
   traces: Traces,
   use: (files: string[], directory: string) => T,
@@ -144,7 +154,7 @@ test('any cut of a run conforms up to its longest consistent prefix, and shows a
 
 test('a half-written segment and a crash that loses events conform, but a truncated older segment is a gap', async () => {
   const traces = await record(false);
-  const seen = new Set<string>();
+  const seen = new Set<boolean>();
   for (const [which = 0, where = 0, fraction = 0] of rounds) {
     const member = Math.floor(which * ids.length);
     const segments = [...(traces[member] as readonly Segment[])];
@@ -155,26 +165,14 @@ test('a half-written segment and a crash that loses events conform, but a trunca
     if (kept === text.length) continue;
     const length = kept + Math.floor(fraction * (text.length - kept));
     segments[at] = { name, text: text.slice(0, length) };
+    const isRestart = next.text.includes('"cause":"start"');
+    seen.add(isRestart);
     const outcome = async (own: readonly Segment[]): Promise<string> =>
       summary(await validateCopy(traces.with(member, own)));
-    if (next.text.includes('"cause":"start"')) {
-      seen.add('restart');
-      expect(await outcome(segments)).toContain('a file was deleted or truncated');
-      const crashed = next.text.replace(/"previousBytes":\d+/, `"previousBytes":${length}`);
-      const resized = segments.with(at + 1, { ...next, text: crashed }).map((segment, i, all) => ({
-        ...segment,
-        text:
-          i === at + 2
-            ? segment.text.replace(/"previousBytes":\d+/, `"previousBytes":${all[at + 1]?.text.length}`)
-            : segment.text,
-      }));
-      expect(await outcome(resized), `${name} ${length}`).toBe('conforms');
-    } else {
-      seen.add('rotation');
-      expect(await outcome(segments.slice(0, at + 2)), `${name} ${length}`).toBe('conforms');
-      if (at + 2 < segments.length)
-        expect(await outcome(segments)).toContain('a file was deleted or truncated');
-    }
+    const harmless = isRestart ? asWritten(segments) : segments.slice(0, at + 2);
+    expect(await outcome(harmless), `${name} ${length}`).toBe('conforms');
+    const isGap = isRestart || at + 2 < segments.length;
+    expect(await outcome(segments)).toContain(isGap ? 'a file was deleted or truncated' : 'conforms');
   }
   expect(seen.size).toBe(2);
 });
