@@ -4,7 +4,15 @@ import { encodeEntry } from '../../src/protocol/entry.js';
 const numbers = [0, 1, -1, 0.5, Number.NaN, Infinity, 2 ** 32, 2 ** 48 - 1, 2 ** 48, 2 ** 53 - 1, 2 ** 64];
 const words = ['', '0', '1', '-1', 'keep', 'auto', 'txn'];
 const texts = ['9223372036854775807', '-9223372036854775808', '9'.repeat(19), 'constructor', '\ud800'];
-const containers = [[], [null], [[]], [{}], {}, { length: 2 ** 32 }, { toString: 1, valueOf: 1 }];
+const containers: readonly unknown[] = [
+  [],
+  [null],
+  [[]],
+  [{}],
+  {},
+  { length: 2 ** 32 },
+  { toString: 1, valueOf: 1 },
+];
 const buffers = [Buffer.of(), Buffer.of(0), Buffer.of(255, 255), Buffer.alloc(17_000, 1)];
 const deep: unknown = JSON.parse(`${'['.repeat(60)}${']'.repeat(60)}`);
 const extremes: readonly unknown[] = [
