@@ -77,14 +77,6 @@ function moreText(count: number, noun: string): string {
   return count === 1 ? `There is 1 more ${noun}` : `There are ${count} more ${noun}s`;
 }
 
-const checkpointOf = (member: string, { file, header: { checkpoint, time } }: TrustedHeader): Trusted => ({
-  member,
-  file,
-  time,
-  ballot: checkpoint.maxBal,
-  slot: checkpoint.done,
-});
-
 /** Summarizes what was validated. `trusted` lists the members' initial checkpoints, which are assumed to be correct. */
 function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]): CoveredRange {
   const { cursors, header, coveredSlots: slots, prefix } = validator;
