@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { packageDirs } from './tools/dev/setup/packages.mjs';
@@ -24,6 +25,10 @@ class SlowestFirst extends BaseSequencer {
 
 // npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
 for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
+
+// Vitest does not pass `--exclude` on to projects.
+const { values } = parseArgs({ strict: false, options: { exclude: { type: 'string', multiple: true } } });
+const excluded = (values.exclude ?? []).map(String);
 
 const testFiles = packageDirs(root)
   .flatMap((dir) => [`${dir}/src`, `${dir}/test`])
@@ -60,13 +65,18 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst },
       projects: [
-        { test: { ...common, name: 'isolated', include: isolated } },
+        { test: { ...common, name: 'isolated', include: isolated, exclude: excluded } },
         {
           test: {
             ...common,
             name: 'shared',
             include: [`{packages,tools}/{*,*/*}/{src,test}/**/${mode === 'long' ? '*.long' : '*'}.test.ts`],
-            exclude: ['**/node_modules/**', ...isolated, ...(runsLongTests ? [] : ['**/*.long.test.ts'])],
+            exclude: [
+              '**/node_modules/**',
+              ...excluded,
+              ...isolated,
+              ...(runsLongTests ? [] : ['**/*.long.test.ts']),
+            ],
             // Starting a process takes longer than most files' tests.
             isolate: false,
           },

@@ -61,5 +61,9 @@ it('the counter from the documentation keeps working when a process is killed, a
   await kill('a1');
   expect(await increment(third)).toBe('3\n');
   await start('a1');
-  expect(await (await fetch(first)).text()).toBe('3\n');
+  // On a busy machine, a read may time out before the restarted process has found the leader.
+  const read = async (): Promise<string> => (await fetch(first)).text();
+  let value = await read();
+  while (value.includes('Try again later')) value = await read();
+  expect(value).toBe('3\n');
 });

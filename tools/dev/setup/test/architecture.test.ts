@@ -107,7 +107,11 @@ function importsOf(file: string): Import[] {
       add(node.arguments[0], 'dynamic');
     forEachChild(node, visit);
   };
-  visit(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest));
+  // Parsing every file whole takes seconds, so stop after the statement of the last possible import.
+  const text = read(file);
+  const last = [...text.matchAll(/\b(?:from|import)\s*[('"][^;]*;?/g)].at(-1);
+  const head = last === undefined ? '' : text.slice(0, last.index + last[0].length);
+  visit(ts.createSourceFile(file, head, ts.ScriptTarget.Latest));
   return imports;
 }
 

@@ -48,6 +48,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'storage/free-space',
     'storage/make-folder',
     'storage/real-files',
+    'validate/seeded-store-bugs.long',
   ],
 };
 
