@@ -7,7 +7,7 @@ import {
   otherWarnings,
   strictVerdict,
 } from '@synod/explorer/internal';
-import { formatError, thousands } from '@synod/tla';
+import { counted, formatError, thousands } from '@synod/tla';
 import { toBehaviour } from '../describe/check-result.js';
 import { maxSearchStates } from '../limits.js';
 import type { Behaviour, ModelSource, SearchResult } from '../types.js';
@@ -83,8 +83,4 @@ function failureText({ result }: LoadedRun, { violation, states }: Behaviour, ma
     return `Inconclusive: the search stopped at its limit of ${thousands(maxStates)} states. "synod explore" has no such limit.`;
   if (result.reason === 'undecided') return 'Inconclusive: some checks could not be decided.';
   return `Inconclusive: ${result.message.replace(`${result.model}: `, '')}.`;
-}
-
-function counted(count: number, noun: string): string {
-  return `${thousands(count)} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -30,7 +30,7 @@ import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
-import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
+import { assertSpecificationOptions, cfgOf, openFromOptions, rejectOptions } from '../open/specification.js';
 import { withLocation } from '../validate/print-reports.js';
 import { skippedFilesText } from '../validate/skipped-text.js';
 import type { CoverageOptions } from './command.js';
@@ -109,10 +109,6 @@ function assertValidOptions(paths: readonly string[], options: CoverageOptions):
   if (paths.filter((file) => file === '-').length > 1)
     rejectOptions('standard input (-) can be read only once');
   if (out !== undefined && out === html) rejectOptions('--out and --html must be different files');
-}
-
-function rejectOptions(message: string): never {
-  throw new InputError('options', message);
 }
 
 /** Returns a line for each trace that was excluded from coverage, with the reason and the command that shows the details. */
