@@ -26,9 +26,10 @@ export function createImportRewriter({ onResolve, onLoad, resolveImport }) {
     const local = text.matchAll(/^export (?:async )?(?:function\*?|class|const) (\w+)/gm);
     const definitions = new Map(Array.from(local, ([, name]) => [name, { file: path, name }]));
     const code = text.replaceAll(/^\s*(?:\/\/.*|\/\*\*.*\*\/)$/gm, '');
-    for (const [, names, specifier] of code.matchAll(/^export (?:\*|\{([^}]*)\}) from '(.*)';$/gm)) {
+    for (const [, clause, specifier] of code.matchAll(/^export (\*|\{[^}]*\}) from '(.*)';$/gm)) {
       const source = await definitionsOf(specifier, dirname(path));
-      for (const [name, alias] of splitNames(names ?? [...source.keys()].join()))
+      const names = clause === '*' ? [...source.keys()].join() : clause.slice(1, -1);
+      for (const [name, alias] of splitNames(names))
         if (source.has(name)) definitions.set(alias, source.get(name));
     }
     return definitions;

@@ -95,10 +95,14 @@ export type Settings = {
 export function settingsOf(options: ValidateTracesOptions): Settings {
   checkOptions(options, optionKinds, 'validateTraces');
   // JavaScript callers may pass null for an omitted option, or for no options.
-  const given = Object.entries({ ...options }).filter(([, value]) => value !== undefined && value !== null);
-  const isFile = (name: string): boolean => fileOptions.includes(name as FileOption);
+  const given = Object.entries<unknown>({ ...options }).filter(
+    ([, value]) => value !== undefined && value !== null,
+  );
   const settings: Settings = Object.fromEntries(
-    given.map(([name, value]) => [name, isFile(name) ? pathOf(value as FileReference) : value]),
+    given.map(([name, value]) => [
+      name,
+      fileOptions.includes(name as FileOption) ? pathOf(value as FileReference) : value,
+    ]),
   );
   if (settings.signal !== undefined && settings.follow !== true)
     rejectOptions(

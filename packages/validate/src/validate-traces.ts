@@ -41,7 +41,8 @@ export async function concludeTraces(
   host?: ValidationHost,
 ): Promise<ConcludedTraces> {
   const options = settingsOf(given);
-  if (!arePaths(paths)) rejectOptions('validateTraces expects a non-empty array of paths or file URLs');
+  if (!Array.isArray(paths) || paths.length === 0 || !paths.every(isPath))
+    rejectOptions('validateTraces expects a non-empty array of paths or file URLs');
   const found = await validatePaths(paths.map(pathOf), {
     options,
     search: searchOptions(options),
@@ -54,9 +55,8 @@ export async function concludeTraces(
   };
 }
 
-function arePaths(paths: unknown): boolean {
-  const isPath = (path: unknown): boolean => typeof path === 'string' || 'href' in Object(path);
-  return Array.isArray(paths) && paths.length > 0 && paths.every(isPath);
+function isPath(path: unknown): boolean {
+  return typeof path === 'string' || 'href' in Object(path);
 }
 
 async function validatePaths(paths: readonly string[], context: ValidationContext): Promise<Findings> {

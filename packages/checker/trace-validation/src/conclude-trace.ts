@@ -97,11 +97,12 @@ export function concludeTrace(
   };
 }
 
+/* oxlint-disable typescript/no-deprecated */
 /** Every report passes through `concludeTrace`, so this is where it gets the deprecated name of its field too. */
-// oxlint-disable-next-line typescript/no-deprecated
 function skippedLinesFields({ leftOut, skippedLines = leftOut }: MatchReport): Partial<TraceReport> {
   return skippedLines === undefined ? {} : { skippedLines, leftOut: skippedLines };
 }
+/* oxlint-enable typescript/no-deprecated */
 
 /**
  * Lists a trace, with the outcome that its report gives.

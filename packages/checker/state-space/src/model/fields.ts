@@ -18,12 +18,13 @@ const equivalentSpaces = new WeakMap<object, Model['space']>();
 export function withDeprecatedFields<V extends Vocabulary>(model: Model<V>): Model<V> {
   const { space, checkHeader, onDemand } = model;
   if (onDemand !== undefined) equivalentSpaces.set(onDemand, space);
-  return {
+  const marked: Model<V> & Marked = {
     ...model,
     ...(checkHeader && { admit: checkHeader }),
     ...(onDemand && { searched: onDemand }),
-    ...{ [original]: { checkHeader, onDemand } },
+    [original]: { checkHeader, onDemand },
   };
+  return marked;
 }
 
 export function headerCheckOf(model: Marked): Model['checkHeader'] {

@@ -137,6 +137,14 @@ export function labelsOf(space: StateSpace, states: readonly number[], query: St
   return [...labels].toSorted();
 }
 
+function compareFit(a: Guards, b: Guards): number {
+  return (
+    (a.mismatches ?? 0) - (b.mismatches ?? 0) ||
+    Number(b.holds) - Number(a.holds) ||
+    b.satisfied - a.satisfied
+  );
+}
+
 /**
  * Evaluates the guards for each state and parameter tuple, and returns the result that best fits the logged state. Ties
  * go to the result in which the action is closest to being enabled.
@@ -149,17 +157,13 @@ function nearestGuards(
   isCandidate: (result: Guards) => boolean,
 ): Guards | undefined {
   if (guards === undefined || query.action === undefined) return undefined;
-  const order = (a: Guards, b: Guards): number =>
-    (a.mismatches ?? 0) - (b.mismatches ?? 0) ||
-    Number(b.holds) - Number(a.holds) ||
-    b.satisfied - a.satisfied;
   let best: Guards | undefined;
   let evaluations = 0;
   for (const parameters of space.parameters(query)) {
     for (const state of states) {
       if (++evaluations > maxGuardEvaluations) return best;
       const result = guards(query.action, parameters, state, query.after);
-      if (result !== undefined && isCandidate(result) && (best === undefined || order(result, best) < 0))
+      if (result !== undefined && isCandidate(result) && (best === undefined || compareFit(result, best) < 0))
         best = result;
     }
   }

@@ -10,8 +10,9 @@ import {
 import * as z from 'zod';
 import { readCompleteValue } from '../pattern/read.js';
 import type { Trace, TraceEvent } from '../trace.js';
+import { checkFields } from './check-fields.js';
 import { parseExactly } from './exact-numbers.js';
-import { abbreviate, appendToPath, checkFields, printable } from './field-errors.js';
+import { abbreviate, appendToPath, printable } from './field-errors.js';
 import { elements, linesOf, members } from './scan-json.js';
 
 /**

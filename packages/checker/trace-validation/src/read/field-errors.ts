@@ -1,55 +1,25 @@
-import { didYouMean } from '@synod/state-space/internal';
-import { InputError, type Place } from '@synod/tla';
-import type * as z from 'zod';
 import { longNumberText } from './exact-numbers.js';
 
 /**
- * Validates a line against its schema.
- *
- * @throws InputError that names the first invalid field
+ * What is used of a zod schema. The declarations of `synod/conformance` reach this file, and must not import zod's,
+ * which need the types of Node or of the DOM.
  */
-export function checkFields<T>(
-  json: unknown,
-  schema: z.ZodType<T>,
-  { subject, knownFields, place }: { subject: string; knownFields: readonly string[]; place: Place },
-): T {
-  const violation = firstViolation(json, schema);
-  // Return the original, because zod returns a copy.
-  if (violation === undefined) return json as T;
-  const { issue, actual } = violation;
-  if (issue.code === 'unrecognized_keys')
-    throw unknownField(issue.keys[0] ?? '', subject, knownFields, place);
-  const message =
-    issue.code === 'custom'
-      ? issue.message
-      : `${formatFieldPath(issue.path) || subject} ${issue.message}, but is ${actual}.`;
-  throw new InputError('trace-field', message, place);
+interface Schema<Issue> {
+  safeParse(json: unknown): { readonly error?: (Error & { readonly issues: readonly Issue[] }) | undefined };
 }
 
 /** Returns the first schema violation, and a short description of the value found there. */
-export function firstViolation(
-  json: unknown,
-  schema: z.ZodType,
-): { readonly issue: z.core.$ZodIssue; readonly actual: string } | undefined {
-  const { success, error } = schema.safeParse(json);
-  if (success) return undefined;
+export function firstViolation<
+  Issue extends { readonly code: string; readonly path: readonly PropertyKey[] },
+>(json: unknown, schema: Schema<Issue>): { readonly issue: Issue; readonly actual: string } | undefined {
+  const { error } = schema.safeParse(json);
+  if (error === undefined) return undefined;
   // Report an unknown field first: if it is a typo, it also explains why a required field is missing.
   const issue = error.issues.find(({ code }) => code === 'unrecognized_keys') ?? error.issues[0];
   if (issue === undefined) throw error;
   let actual = json;
   for (const step of issue.path) actual = (actual as Record<PropertyKey, unknown> | undefined)?.[step];
   return { issue, actual: describeValue(actual) };
-}
-
-function unknownField(
-  name: string,
-  subject: string,
-  knownFields: readonly string[],
-  place: Place,
-): InputError {
-  const short = truncate(name);
-  const message = `${subject} has an unknown field ${JSON.stringify(short)}${didYouMean(short, knownFields)}; put custom data in "meta".`;
-  return new InputError('trace-field', message, place);
 }
 
 /** Formats a path within a line: `state.maxBal`, `params[0]`, `clock["a 1"]`. */
@@ -84,7 +54,7 @@ function escapeControls(text: string): string {
   );
 }
 
-function truncate(text: string): string {
+export function truncate(text: string): string {
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 

@@ -4,8 +4,9 @@ import { zod } from '#zod';
 import { isMidRun } from '../events.js';
 import { type PatternReader, readCompleteValue } from '../pattern/read.js';
 import type { EventParameters, TraceEvent } from '../trace.js';
+import { checkFields } from './check-fields.js';
 import { extractExactTimes } from './exact-numbers.js';
-import { checkFields, describeValue, formatFieldPath } from './field-errors.js';
+import { describeValue, formatFieldPath } from './field-errors.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
 // Valid lines are recognized without the zod schema, which is slow to load. All other lines go to the schema, which
