@@ -60,7 +60,7 @@ export interface CoveredRange {
    * The number of events after the longest consistent prefix, and the members whose files end too early for them, as in a
    * copy of a running cluster. These events were checked only in part, and are not counted in the report's `events`.
    */
-  readonly leftOut?: { readonly events: number; readonly members: readonly string[] };
+  readonly omitted?: { readonly events: number; readonly members: readonly string[] };
   /** The numbers of checked read responses, compared digests and installed snapshots. */
   readonly checked: {
     readonly reads: number;

@@ -228,8 +228,8 @@ export function handleRejection(core: Core, from: NodeId, message: LogMessage & 
       return;
     // An implausibly high ballot must not depose this member.
     if (exceedsMaxJump(message.maxBal, role.bal)) return;
-    if (role.type === 'leading' && state.ineligibleSince === undefined)
-      return becomePreCandidate(core, message.maxBal);
+    if (state.ineligibleSince !== undefined) return stepDown(core);
+    if (role.type === 'leading') return becomePreCandidate(core, message.maxBal);
     const rival = cluster.proposers[message.maxBal % cluster.proposers.length] ?? from;
     becomeFollower(core, rival, message.maxBal);
     return;

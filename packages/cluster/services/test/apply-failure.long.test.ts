@@ -11,7 +11,7 @@ const receipt = '0'.repeat(20_000);
 
 /** Makes the store's allocation for `receipt` fail, once. */
 function failAllocation(onFailure: () => void): void {
-  const allocate = Buffer.allocUnsafeSlow;
+  const allocate = Buffer.allocUnsafeSlow.bind(Buffer);
   const spy = vi.spyOn(Buffer, 'allocUnsafeSlow').mockImplementation((size) => {
     if (size < 20_000 || size > 21_000 || !new Error('where').stack?.includes('addSlab'))
       return allocate(size);

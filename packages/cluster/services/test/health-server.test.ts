@@ -56,6 +56,8 @@ it('serves health, readiness and metrics', async () => {
     status: () => status,
     readBarrier: () => readBarrier(),
     watches: createWatchLimit(),
+    quarantine: { isActive: false, onActive: noop },
+    verifyState: async () => undefined,
     ballotPosition: () => undefined,
     unconfirmedReadPosition: () => undefined,
     send: () => Promise.resolve({ type: 'unknown' }),

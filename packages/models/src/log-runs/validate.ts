@@ -80,7 +80,7 @@ export async function validateLog(
       events: result.events,
       matched: result.matched,
       warnings,
-      ...(leftOut.length === 0 ? {} : { leftOut }),
+      ...(leftOut.length === 0 ? {} : { skippedLines: leftOut }),
     };
     report = { ...report, ...(await verdictOf(result, traces, openProject)) };
     const boundaries = report.verdict === 'conforms' ? boundariesOf(traces, constants) : undefined;

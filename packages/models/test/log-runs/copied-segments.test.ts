@@ -15,7 +15,7 @@ describe('a copy in which one member’s files end early', () => {
     expect(report).toMatchObject({
       verdict: 'conforms',
       events: 7,
-      covered: { slots: { from: 1, to: 1 }, leftOut: { events: 4, members: ['a2'] }, gaps: [] },
+      covered: { slots: { from: 1, to: 1 }, omitted: { events: 4, members: ['a2'] }, gaps: [] },
     });
     expect(report.unchecked?.map(({ waiver }) => waiver)).toContain('after-prefix');
   });
@@ -83,7 +83,7 @@ describe('a segment whose end is missing', () => {
   test('ends the prefix if only its successor follows', async () => {
     expect(await rotated().validate()).toMatchObject({
       verdict: 'conforms',
-      covered: { slots: { from: 1, to: 1 }, leftOut: { events: 4 } },
+      covered: { slots: { from: 1, to: 1 }, omitted: { events: 4 } },
     });
     expect(await rotated().event('a2', 'Phase1b', { b: 0 }).outcome()).toBe('a2:3 b > maxBal[a]');
   });
@@ -230,6 +230,6 @@ describe('--follow', () => {
     truncateSync(file, text.length - 20);
     script.header('a2', 'rotation', voted).commit('a1', 'a2', 0, 2);
     const { verdict, covered } = await follow(script, () => writeFileSync(file, text));
-    expect([verdict, covered?.slots, covered?.leftOut]).toEqual(['conforms', { from: 1, to: 2 }, undefined]);
+    expect([verdict, covered?.slots, covered?.omitted]).toEqual(['conforms', { from: 1, to: 2 }, undefined]);
   });
 });

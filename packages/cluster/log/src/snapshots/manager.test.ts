@@ -28,6 +28,7 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
       checkpoint: () => {},
     },
     serialize: state,
+    maySend: () => true,
     isConcurrent: true,
     thresholdBytes: 10,
     logAllowanceBytes: 100,

@@ -21,7 +21,10 @@ async function storeWithSnapshot(
 }
 
 /** Member a1 with a snapshot, and a lagging member a2. `shouldDrop` selects the messages to drop. */
-async function pair(shouldDrop: (message: Transfer, count: number) => boolean): Promise<{
+async function pair(
+  shouldDrop: (message: Transfer, count: number) => boolean,
+  maySend = () => true,
+): Promise<{
   readonly a1: Transfers;
   readonly a2: Transfers;
   readonly from: LogStore;
@@ -42,6 +45,7 @@ async function pair(shouldDrop: (message: Transfer, count: number) => boolean): 
     setImmediate(() => receiver().receive(sender, message));
   };
   const common = {
+    maySend,
     offeredSlot: () => 9,
     canAccept: async () => true,
     fail: (error: unknown) => {
@@ -94,6 +98,19 @@ test('a transfer completes even if a newer snapshot replaces its source', async 
   expect(installed).toEqual([{ meta: { slot: 7, index: 14 }, isIntact: true }]);
 });
 
+test('a member that is quarantined during a transfer sends nothing more', async () => {
+  const sent: string[] = [];
+  const { a1 } = await pair(
+    ({ type }) => sent.push(type) < 0,
+    () => !sent.includes('piece'),
+  );
+  a1.offer('a2');
+  while (sent.length < 4) await nextTurn();
+  a1.offer('a2');
+  for (let count = 0; count < 5; count += 1) await nextTurn();
+  expect(sent).toEqual(['offer', 'pull', 'piece', 'pull']);
+});
+
 test('a snapshot that is not ahead of the receiver is not requested', async () => {
   const sent: string[] = [];
   const { a1, a2 } = await pair((message) => {
@@ -111,6 +128,7 @@ test('files that are opened during shutdown are closed, and nothing is sent', as
   const open = new Set<string>();
   const sent: string[] = [];
   const subject = createTransfers({
+    maySend: () => true,
     store: {
       async readSnapshot() {
         const stored = await target.readSnapshot();

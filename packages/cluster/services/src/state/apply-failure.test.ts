@@ -102,7 +102,7 @@ test('a store that fails inside a transaction shows none of it, even through a w
   expect(run(machine, commandEntry(1, 1, {}))).toBe('refused');
   const success = [put('from', '50'), put('receipt', '0'.repeat(20_000)), put('to', '50')];
   const entry = commandEntry(1, 2, { type: 'txn', success });
-  const allocate = Buffer.allocUnsafeSlow;
+  const allocate = Buffer.allocUnsafeSlow.bind(Buffer);
   vi.spyOn(Buffer, 'allocUnsafeSlow').mockImplementation((size) =>
     size > 20_000 && size < 21_000 ? throws(bug)() : allocate(size),
   );
@@ -115,7 +115,7 @@ test('a store that fails inside a transaction shows none of it, even through a w
 test('a store that fails while a lease ends shows none of its deletions', () => {
   const machine = opened(store());
   run(machine, commandEntry(1, 1, { type: 'txn', success: [put('a', '', 1), put('b', '', 1)] }));
-  const { toString } = Buffer.prototype as Buffer;
+  const toString = Reflect.get(Buffer.prototype, 'toString') as Buffer['toString'];
   const failing = vi.spyOn(Buffer.prototype as Buffer, 'toString').mockImplementation(function (
     this: Buffer,
     ...args

@@ -98,7 +98,7 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
     members: header.members,
     ...(slots !== undefined && { slots }),
     ...(prefix !== undefined && {
-      leftOut: { events: validator.events - prefix.events, members: [...prefix.members] },
+      omitted: { events: validator.events - prefix.events, members: [...prefix.members] },
     }),
     trusted,
     checked: {

@@ -11,7 +11,7 @@ export function coveredRangeText(covered: CoveredRange): string {
     checked,
     records = [],
     assumedEvents,
-    leftOut,
+    omitted,
     gaps,
   } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;
@@ -30,7 +30,7 @@ export function coveredRangeText(covered: CoveredRange): string {
   const skippedCounts = records.flatMap(({ unit, skipped }) => (skipped > 0 ? counted(skipped, unit) : []));
   const rows = [
     ['covered', range],
-    ...(leftOut === undefined ? [] : [['omitted', leftOutText(leftOut)]]),
+    ...(omitted === undefined ? [] : [['omitted', omittedText(omitted)]]),
     ['checked', counts.join(', ')],
     ...(recordCounts.length > 0 ? [['checked', recordCounts.join(', ')]] : []),
     ...(skippedCounts.length > 0
@@ -43,6 +43,6 @@ export function coveredRangeText(covered: CoveredRange): string {
   return [`configuration ${configuration} (${members.join(', ')})`, ...lines].join('\n');
 }
 
-function leftOutText({ events, members }: NonNullable<CoveredRange['leftOut']>): string {
+function omittedText({ events, members }: NonNullable<CoveredRange['omitted']>): string {
   return `${counted(events, 'later event')} left out, because the files of ${members.join(', ')} end earlier`;
 }

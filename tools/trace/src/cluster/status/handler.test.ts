@@ -173,7 +173,7 @@ it('advises deleting data only for a quarantined member', () => {
     'alarm CORRUPT is raised: the members named above reject key requests from etcd clients',
   ]);
   const disputed = { ...different, isFirst: false, members: ['a1', 'a2'], isDisputed: true } as const;
-  const texts = problemTexts([member('a1', { different: disputed, alarms }), member('a2')]);
+  const texts = [...problemTexts([member('a1', { different: disputed, alarms }), member('a2')])];
   expect(texts[0]).toMatch(
     /^the states of a1 and a2 came to differ at or before index 7,000, and there is no clear/,
   );

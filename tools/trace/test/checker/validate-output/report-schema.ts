@@ -143,7 +143,7 @@ const execution = z.strictObject({
           afterCrash: z.boolean().optional(),
         }),
       ),
-      leftOut: z.strictObject({ events: z.int(), members: z.array(z.string()) }).optional(),
+      omitted: z.strictObject({ events: z.int(), members: z.array(z.string()) }).optional(),
       checked: z.strictObject({
         reads: z.int(),
         resultDigests: z.int(),

@@ -123,7 +123,7 @@ test('any cut of a run conforms up to its longest consistent prefix, and shows a
     const report = await validateCopy(copy);
     const prefix = consistentPrefix(copy);
     const events = copy.flatMap(linesOf).filter(({ action }) => action !== undefined);
-    expect([summary(report), report.events, report.covered?.leftOut?.events ?? 0], String(fractions)).toEqual(
+    expect([summary(report), report.events, report.covered?.omitted?.events ?? 0], String(fractions)).toEqual(
       ['conforms', prefix.length, events.length - prefix.length],
     );
     const executed = prefix.map(({ action, s = 0 }) => (action === 'Execute' ? s : 0));

@@ -7,8 +7,8 @@ import { outOfReach } from './classes.js';
 export function uncheckedProperties({
   records: coverage = [],
   configuration,
-  leftOut,
-}: Pick<CoveredRange, 'records' | 'configuration' | 'leftOut'>): readonly Unchecked[] {
+  omitted,
+}: Pick<CoveredRange, 'records' | 'configuration' | 'omitted'>): readonly Unchecked[] {
   const checklist = new Checklist();
   const where = `in configuration ${configuration}`;
   for (const { subject, status, examined, skipped, notRecordedBy } of coverage) {
@@ -23,10 +23,10 @@ export function uncheckedProperties({
       checklist.waive(check, 'nothing-to-check', `${reason} ${where}`);
     } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
   }
-  if (leftOut !== undefined) {
+  if (omitted !== undefined) {
     const check = { kind: 'property', name: 'the end of the traces' } as const;
     checklist.add(check);
-    checklist.waive(check, 'after-prefix', `the files of ${leftOut.members.join(', ')} end early ${where}`);
+    checklist.waive(check, 'after-prefix', `the files of ${omitted.members.join(', ')} end early ${where}`);
   }
   for (const { subject, reason } of outOfReach) {
     const check = { kind: 'property', name: subject } as const;
