@@ -35,6 +35,9 @@ export function loadEngine({ values, joined: shared }: ModelPrograms): Engine {
   return loadProgram(values, shared);
 }
 
+// A worker thread imports this module by URL, and calls `load`.
+export { loadEngine as load };
+
 /** The object that the generated code returns. Its property names appear as strings in the code generator. */
 interface GeneratedEngine
   extends Omit<MemoizableProgram, 'leaves'>,
