@@ -59,10 +59,12 @@ export class Quarantine {
   }
 
   membership(): Membership {
-    const { configuration, startIndex = 0, members = {} } = this.#log.status();
+    const { configuration, startIndex = 0, members = {}, joining } = this.#log.status();
     if (this.#membership?.configuration === configuration) return this.#membership;
     const sorted = Object.entries(members).toSorted(([a], [b]) => (a < b ? -1 : 1));
     const replicas = new Map(sorted.map(([id, { disk }]) => [id, replicaNumber(id, disk)]));
+    // Until its snapshot arrives, a member that has missed a membership change can only be replaying an earlier log.
+    if (joining !== undefined) return { configuration, startIndex: Infinity, replicas };
     const membership = { configuration, startIndex, replicas };
     // The disks of the first configuration become known during the handshake.
     if (sorted.every(([, { disk }]) => disk !== '')) this.#membership = membership;

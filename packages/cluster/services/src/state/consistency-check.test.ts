@@ -45,6 +45,7 @@ function createCluster(running: readonly string[], digests: Digests, ids = ['a1'
   };
   return {
     log,
+    cluster,
     member,
     restart,
     start: (id: string) => void members.set(id, start(id)),
@@ -204,4 +205,28 @@ test('a second fault in a cluster of five is quarantined too', async () => {
     await append(compare);
   }
   expect(finding()).toEqual({ in: 'answers', index: 2, members: ['a1', 'a4'], quarantined: ['a1', 'a4'] });
+});
+
+test('a member that replays its old log while it joins a later configuration does not blame a replacement', async () => {
+  const { append, cluster, log, member, replace, start } = createCluster(all, statesOf(['a1']));
+  await append(compare);
+  replace('a1', 'a2');
+  // a3 has missed the change, so it does not know at which index the new configuration starts.
+  Object.assign(cluster, { startIndex: 0, joining: {} });
+  start('a3');
+  for (const [i, entry] of log.entries()) member('a3').check.onApplied(i + 1, i + 1, entry);
+  expect(member('a3').quarantine.members()).toEqual([]);
+});
+
+test('a snapshot that records a quarantine settles the dispute of a lagging member', async () => {
+  const five = [...all, 'a4', 'a5'];
+  const { append, member, start, log } = createCluster(all, statesOf(['a1']), five);
+  await append(compare);
+  const lagging = member('a3').quarantine;
+  expect(lagging.isDisputed).toBe(true);
+  for (const id of ['a3', 'a4']) start(id);
+  await append(compare);
+  const { record, self } = member('a2').quarantine;
+  lagging.onRestore(record.store(self), log.length);
+  expect([lagging.members(), lagging.isDisputed]).toEqual([['a1'], false]);
 });

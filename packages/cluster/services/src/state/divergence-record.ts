@@ -58,7 +58,12 @@ export class DivergenceRecord {
   restore(self: number, stored: StoredDivergenceRecord | undefined, wasReceived: boolean): void {
     const origins = stored?.origins ?? (wasReceived ? [unknownOrigin] : []);
     this.origins = origins.filter((origin) => origin !== self);
-    for (const [replica, onset] of stored?.quarantined ?? []) this.quarantine(replica, onset);
+    for (const [replica, onset] of stored?.quarantined ?? []) {
+      // The snapshot skips the entries that settled this member's dispute.
+      if (!this.quarantined.has(replica) && this.dispute?.replicas.includes(replica) === true)
+        this.dispute = undefined;
+      this.quarantine(replica, onset);
+    }
     this.dispute ??= stored?.dispute;
   }
 
