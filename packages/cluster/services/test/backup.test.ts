@@ -108,7 +108,10 @@ test('distinguishes a member of an earlier version from a slow one', async () =>
   expect(readdirSync(dir)).toEqual([]);
 });
 
-const healthy = { quarantine: { isActive: false, onActive() {} }, verifyState: async () => undefined };
+const healthy = {
+  quarantine: { isActive: false, isDisputed: false, onActive() {} },
+  verifyState: async () => undefined,
+};
 
 test('a member respects flow control, and limits concurrent backups', async () => {
   const state = createStateMachine(store() as never);
@@ -142,6 +145,25 @@ test('a member respects flow control, and limits concurrent backups', async () =
   await first.done;
   clearInterval(acknowledging);
   expect(progress.sent).toBeGreaterThan(4_000_000);
+});
+
+test('a backup is not completed if a late report has started a dispute meanwhile', async () => {
+  const quarantine = { ...healthy.quarantine };
+  const source = {
+    ...healthy,
+    quarantine,
+    machine: createStateMachine(store() as never),
+    readBarrier: async () => {},
+    status() {
+      quarantine.isDisputed = true;
+      return { cluster: 'log', member: 'a1', configuration: 1 };
+    },
+  };
+  let last: unknown;
+  await sendBackup(source, (bytes) => {
+    last = bytes && decodeData(bytes);
+  }).done;
+  expect(last).toMatchObject({ refused: { code: 'no-backup' } });
 });
 
 test('the snapshot is taken after the read barrier', async () => {

@@ -1,16 +1,28 @@
 import type { LogStatus } from '@synod/log';
 import { expect, test } from 'vitest';
-import { decodeEntry } from '../protocol/entry.js';
+import { decodeEntry, type Entry, encodeEntry } from '../protocol/entry.js';
+import { replicaNumber } from '../state/divergence-record.js';
 import { ConsistencySchedule } from './consistency-schedule.js';
 import { Quarantine } from './quarantine.js';
+
+const members = { a1: { disk: 'd' }, a2: { disk: 'd' }, a3: { disk: 'd' } };
 
 /** A member with an idle log. The test may change its status and state. */
 function idleMember(role: string) {
   const sent: unknown[] = [];
-  const status = { member: 'a1', role, leader: 'a1', configuration: 1, applied: 5, index: 5 };
+  const status = {
+    member: 'a1',
+    disk: 'd',
+    members,
+    role,
+    leader: 'a1',
+    configuration: 1,
+    applied: 5,
+    index: 5,
+  };
   const state = { digest: 0, index: 5, async *snapshot() {} };
   const log = {
-    status: () => status as LogStatus,
+    status: () => status as unknown as LogStatus,
     propose: async (entry: Uint8Array | string) => sent.push(decodeEntry(entry as Uint8Array)),
     takeSnapshot() {},
   };
@@ -20,7 +32,7 @@ function idleMember(role: string) {
     for (let time = 0; time < ms; time += 100) schedule.tick(log.status(), 100);
     return sent.splice(0);
   };
-  return { status, state, quarantine, pass };
+  return { status, state, log, quarantine, schedule, pass };
 }
 
 test('checks consistency early under heavy load, before the retained digests are overwritten', () => {
@@ -43,4 +55,27 @@ test('a member that has received a snapshot requests comparisons of states until
   expect(pass(20_000)).toEqual([compare, compare]);
   quarantine.record.origins = [];
   expect(pass(30_000)).toEqual([]);
+});
+
+test('checks continue in an idle cluster while a member is quarantined, in case that member does not know it', () => {
+  const { quarantine, pass } = idleMember('leading');
+  expect(pass(30_000)).toEqual([]);
+  quarantine.record.quarantine(replicaNumber('a2', 'd'), { in: 'state', index: 3 });
+  expect(pass(100)).toEqual([{ type: 'compare', state: false }]);
+});
+
+test('a backup waits for a running member that was too busy to report its state, although a copy agrees', async () => {
+  const { log, schedule } = idleMember('follower');
+  let index = 5;
+  const apply = (entry: Entry): void => schedule.check.onApplied(++index, 0, encodeEntry(entry));
+  const statesOfA2 = [undefined, 2];
+  log.propose = async () => {
+    const checkpoint = ++index;
+    const report = { checkpoint, results: 0, state: 1 };
+    apply({ type: 'digest', member: 0, ...report });
+    apply({ type: 'digest', member: 1, ...report, state: statesOfA2.shift() });
+    apply({ type: 'copy-digest', member: 2, ...report, origins: [replicaNumber('a1', 'd')] });
+    return checkpoint;
+  };
+  expect(await schedule.verifyState()).toContain('no clear majority');
 });

@@ -76,7 +76,9 @@ export class ConsistencySchedule {
     }
     const isDue =
       elapsedMs.results >= compareEvery || applied - this.#checked.index >= maxEntriesBetweenChecks;
-    if (!isDue || role !== 'leading' || this.#checked.digest === state.digest) return;
+    if (!isDue || role !== 'leading') return;
+    // A member that ran an earlier version hears of its quarantine only when it next reports, so keep asking.
+    if (this.#checked.digest === state.digest && quarantine.members().length === 0) return;
     const stateIntervalMs = (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
     this.#start(applied, isAffordable && elapsedMs.state >= stateIntervalMs);
   }
@@ -91,13 +93,14 @@ export class ConsistencySchedule {
     const { quarantine, options } = this.#context;
     if (quarantine.membership().replicas.size < 2) return undefined;
     for (let attempt = 1; attempt <= maxVerifyAttempts; attempt += 1) {
-      const { isConfirmed, hasMismatch, agreeing } = await this.#compareNow();
+      const { isComplete, isConfirmed, hasMismatch, agreeing } = await this.#compareNow();
       if (quarantine.isActive) break;
       if (isConfirmed) return undefined;
       if (hasMismatch || quarantine.isDisputed)
         return 'the states of the members differ, and no clear majority shows which is correct';
-      // Some members are down. Those that form the quorum agree, or are quarantined.
-      if (agreeing >= (quarantine.members().length > 0 ? 1 : 2)) return undefined;
+      // Some members are down, and those that form the quorum agree or are quarantined. If all have reported, one has
+      // left out its state, and is asked again: it may be the only independent witness.
+      if (!isComplete && agreeing >= (quarantine.members().length > 0 ? 1 : 2)) return undefined;
       await sleep(Math.random() * (100 + 2 * this.#stateDigestMs));
     }
     return quarantine.isActive

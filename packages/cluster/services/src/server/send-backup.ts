@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { throttleChunks } from '@synod/log';
 import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
 import { encodeData } from '../protocol/data.js';
-import { ServiceError } from '../protocol/errors.js';
+import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { type Result, toRejection } from '../protocol/results.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { Service } from './service.js';
@@ -75,7 +75,7 @@ export function sendBackup(
         await send(part);
       }
     }
-    if (source.quarantine.isActive) throw noBackupError(`${member} has just been quarantined`);
+    checkNoNewFinding(source, member);
     await send({ bytes, checksum });
   };
   const count = activeBackups.get(machine) ?? 0;
@@ -89,7 +89,7 @@ export function sendBackup(
     try {
       await streamSnapshot();
     } catch (error) {
-      if (error instanceof ServiceError) sendResult(toRejection(error));
+      if (isForClient(error)) sendResult(toRejection(error));
       else if (!flow.isStopped) respond(undefined);
     } finally {
       activeBackups.set(machine, (activeBackups.get(machine) ?? 1) - 1);
@@ -122,8 +122,18 @@ async function verify({ readBarrier, verifyState }: BackupSource, keepAlive: () 
   if (problem !== undefined) throw noBackupError(problem);
 }
 
-function noBackupError(reason: string): ServiceError {
-  return new ServiceError('no-backup', `no backup was taken: ${reason}. Run "synod status".`);
+/** A slow member's report may arrive while the snapshot is sent. */
+function checkNoNewFinding({ quarantine }: BackupSource, member: string): void {
+  if (quarantine.isActive) throw noBackupError(`${member} has just been quarantined`);
+  if (quarantine.isDisputed) throw noBackupError('the states of the members differ');
+}
+
+function isForClient(error: unknown): boolean {
+  return error instanceof ServiceError || error instanceof CommandRejectedError;
+}
+
+function noBackupError(reason: string): CommandRejectedError {
+  return new CommandRejectedError('no-backup', `no backup was taken: ${reason}. Run "synod status".`);
 }
 
 function noop(): void {}
