@@ -1,6 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { encodeData } from '../protocol/data.js';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
 import { decodeServiceResponse, encodeServiceRequest, type ServiceRequest } from '../protocol/messages.js';
 import { createStateMachine } from '../state/machine.js';
 import { createWatchLimit } from './client-limits.js';
@@ -43,14 +44,8 @@ function connectClient() {
     const decoded = decodeServiceResponse(bytes);
     responses.push(`${decoded?.id} ${decoded?.type === 'outcome' ? decoded.outcome.type : decoded?.type}`);
   };
-  const request = async (type: ServiceRequest['type'], id: number, queryText = ''): Promise<void> => {
-    handleRequest(
-      service,
-      encodeServiceRequest({ type, id, body: encodeData(queryText) }),
-      answer,
-      disconnected.signal,
-      flow,
-    );
+  const request = async (type: ServiceRequest['type'], id: number, body = encodeData('')): Promise<void> => {
+    handleRequest(service, encodeServiceRequest({ type, id, body }), answer, disconnected.signal, flow);
     await turn();
   };
   return {
@@ -98,8 +93,22 @@ it('a reused id replaces the earlier watch, and a large watch request keeps its 
   const { subscribers, flow, responses, request } = connectClient();
   await request('subscribe', 1);
   expect(flow.reserved).toBe(0);
-  await request('subscribe', 1, 'x'.repeat(2000));
+  await request('subscribe', 1, encodeData('x'.repeat(2000)));
   expect([subscribers.size, flow.reserved, responses]).toEqual([1, 1, []]);
   await request('cancel', 1);
   expect([subscribers.size, flow.reserved]).toEqual([0, 0]);
+});
+
+it.each<[Entry, string]>([
+  [{ type: 'quarantine', replica: 1, index: 1, isFirst: true, isStateOnly: false }, 'not-executed'],
+  [{ type: 'digest', member: 0, checkpoint: 1, results: 1 }, 'not-executed'],
+  [{ type: 'lease-checkpoint', idle: [[9, 3_600_000]], ended: [] }, 'not-executed'],
+  [{ type: 'upgrade' }, 'not-executed'],
+  [{ type: 'open', ttl: 1000 }, 'unknown'],
+  [{ type: 'renew', sessions: [1] }, 'unknown'],
+  [{ type: 'close', session: 1 }, 'unknown'],
+])("proposes a client's entry only if it is not reserved for members: %j", async (entry, outcome) => {
+  const { flow, responses, request } = connectClient();
+  await request('send', 1, encodeEntry(entry));
+  expect([responses, flow.reserved]).toEqual([[`1 ${outcome}`], 0]);
 });

@@ -2,7 +2,7 @@ import type { BallotPosition } from '@synod/log';
 import type { ClientFlowControl } from '@synod/runtime';
 import { structureProblem } from '@synod/runtime/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
-import { decodeEntry } from '../protocol/entry.js';
+import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError } from '../protocol/errors.js';
 import {
   decodeServiceRequest,
@@ -29,6 +29,9 @@ const maxUnackedBytes = 1_048_576;
  * watch ends.
  */
 const smallWatchBytes = 1024;
+
+/** The other entries are reserved for members: they quarantine a member, expire leases, or change how commands run. */
+const clientEntries: ReadonlySet<Entry['type']> = new Set(['open', 'run', 'renew', 'close']);
 
 interface Client {
   readonly respond: (response: ServiceResponse) => void;
@@ -134,6 +137,7 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
 function admit(service: Service, client: Client, request: UnaryRequest): void {
   const { type, id, body } = request;
   const entry = type === 'send' ? decodeEntry(body) : undefined;
+  const isReserved = entry !== undefined && !clientEntries.has(entry.type);
   // A command must be checked before it reaches the log, where every member would decode it again after each restart.
   const rejection =
     type === 'send' ? (entry?.type === 'run' ? checkData(entry.command) : undefined) : checkData(body);
@@ -143,7 +147,7 @@ function admit(service: Service, client: Client, request: UnaryRequest): void {
         ? { type: 'outcome', id, outcome: { type: 'answered', answer: rejection } }
         : { type: 'result', id, body: rejection },
     );
-  } else if (client.requests >= maxRequestsPerClient || !client.flow.reserve(body.length)) {
+  } else if (isReserved || client.requests >= maxRequestsPerClient || !client.flow.reserve(body.length)) {
     client.respond(
       type === 'send'
         ? { type: 'outcome', id, outcome: { type: 'not-executed' } }
