@@ -43,7 +43,11 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   readStale(query: Query): Reply;
   status(): ServiceStatus;
   readonly events: EventEmitter<ServiceEvents>;
-  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if the session is not open. */
+  /**
+   * The approximate milliseconds until a session expires without a keep-alive. Undefined if the session is not open.
+   *
+   * @throws ServiceError if the member is quarantined
+   */
   timeToLive(session: number): number | undefined;
   /**
    * Changes the membership without downtime. Call it on the leader.
@@ -206,7 +210,10 @@ function createMemberApi<Command, Result, Query, Reply>(
     readStale: (query) => readLocal(service, query) as Reply,
     status: service.status,
     events,
-    timeToLive: service.machine.timeToLive,
+    timeToLive(id) {
+      if (service.quarantine.isActive) throw quarantinedError(options.id);
+      return service.machine.timeToLive(id);
+    },
     changeMembers: (change) => log.changeMembers(change),
     takeSnapshot: () => log.takeSnapshot(),
     async stop() {

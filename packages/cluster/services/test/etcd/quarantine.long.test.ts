@@ -123,6 +123,7 @@ test('a diverged leader gives up leadership for good, and serves nothing on eith
     await expect(member('a1').call(method, { key, serializable: true })).rejects.toThrow(corrupt);
   await expect(member('a1').read(query)).rejects.toThrow('a1 is quarantined');
   expect(() => member('a1').readStale(query)).toThrow('a1 is quarantined');
+  expect(() => member('a1').timeToLive(1)).toThrow('a1 is quarantined');
   expect(await member('a1').call('Check')).toMatchObject([{ status: 'NOT_SERVING' }]);
 
   // It still votes, so the cluster survives the loss of its leader.
