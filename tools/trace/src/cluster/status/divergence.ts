@@ -17,17 +17,25 @@ export function divergenceProblems(all: readonly ServiceStatus[], flags: string)
   const resolved = 'no member reports diverged states any more';
   const isSettled = divergence.members.some((id) => quarantined.includes(id));
   const advice =
-    'Any of them may hold the only correct state, so do not delete a data directory. Start the members that are down, ' +
-    'whose state may decide it. Otherwise see "Diverged members" in docs/operations.md';
+    'Any of them may hold the only correct state, so do not delete a data directory. Copy the data directories of the ' +
+    'members that are down, and then start them: their state may decide it. Otherwise see "Diverged members" in docs/operations.md';
   const isBetweenMembers = divergence.in === 'answers' || divergence.in === 'state';
   const text = `${describe(divergence)}${isBetweenMembers && !isSettled ? `. ${advice}` : ''}`;
   return [
     { key: 'diverged', text, resolved },
     ...quarantined.map((id) => ({
       key: `${id} quarantined`,
-      text: `${id} is quarantined: stop it, move its data directory aside, start it again, and run "synod member replace ${id}${flags}"`,
+      text: `${id} is quarantined: ${quarantineAdvice(id, statuses, flags)}`,
     })),
   ];
+}
+
+function quarantineAdvice(id: string, statuses: readonly ServiceStatus[], flags: string): string {
+  const size = Math.max(...statuses.map(({ addresses }) => Object.keys(addresses).length));
+  const otherVoters = statuses.filter(({ member, joining }) => member !== id && joining === undefined);
+  return 2 * otherVoters.length > size
+    ? `stop it, move its data directory aside, start it again, and run "synod member replace ${id}${flags}"`
+    : 'keep it running for now, because the quorum needs its vote. First start, replace or add another member';
 }
 
 function describe(divergence: NonNullable<ServiceStatus['different']>): string {

@@ -186,6 +186,17 @@ it('advises deleting data only for a quarantined member', () => {
   expect(texts.join('\n')).not.toMatch(/member replace|empty data directory/);
 });
 
+it('does not advise stopping a quarantined member whose vote the quorum needs', () => {
+  const status = {
+    different: { in: 'state', index: 7, members: ['a1'] },
+    quarantined: ['a1'],
+    addresses: { a1: 'a1:7501', a2: 'a2:7501', a3: 'a3:7501' },
+  } as const;
+  const running = [member('a1', status), member('a2', status)];
+  expect(problemTexts([...running, unreachable]).join()).toContain('a1 is quarantined: keep it running');
+  expect(problemTexts([...running, member('a3', status)]).join()).toContain('a1 is quarantined: stop it');
+});
+
 it('trusts the higher ballot if two members claim to be the leader', () => {
   const formerLeader = member('a1', { role: 'leading', leader: 'a1', ballot: 3 }, 'no quorum');
   expect(assessHealth([formerLeader, member('a2')]).leader).toBe('a2');
