@@ -56,7 +56,7 @@ it('serves health, readiness and metrics', async () => {
     status: () => status,
     readBarrier: () => readBarrier(),
     watches: createWatchLimit(),
-    quarantine: { isActive: false, onActive: noop },
+    quarantine: { isActive: false, isDisputed: false, onActive: noop },
     verifyState: async () => undefined,
     ballotPosition: () => undefined,
     unconfirmedReadPosition: () => undefined,
