@@ -2,7 +2,7 @@ import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync
 import { join } from 'node:path';
 import type { TraceReport } from '@synod/conformance';
 import { describe, expect, test } from 'vitest';
-import { fromStart, type Script } from './segment-script.js';
+import { fromStart, Script } from './segment-script.js';
 
 const voted = { maxBal: 0, votes: [[1, 1, 0, 0]] };
 
@@ -51,6 +51,15 @@ describe('a copy in which one member’s files end early', () => {
     // The members' clocks need not agree.
     script.event('a3', 'Ask', { wallTime: 9e9 }).event('a1', 'Ask', { wallTime: 5000 + ms });
     expect((await script.validate()).reason).toEqual(reason);
+  });
+
+  test.each([
+    [65_000, 'conforms'],
+    [65_001, 'could not tell'],
+  ])('counts the time for which the others are idle after it (%i ms)', async (ms, verdict) => {
+    const script = new Script().configuration(1, { previousBytes: 0 }).event('a1', 'Ask', { wallTime: 0 });
+    script.skip('a2', 1).send('a2', 'a1').event('a1', 'Ask', {}).event('a1', 'Ask', { wallTime: ms });
+    expect(await script.outcome()).toBe(verdict);
   });
 
   test('is a gap if the others go on for too long in the next configuration', async () => {

@@ -8,6 +8,9 @@ export const maxCopySkewMs = 60_000;
 /** The limit for segments whose events have no wall-clock times. */
 const maxUntimedEvents = 100_000;
 
+/** An event without a wall-clock time happened less than this long after the previous one with a time. */
+const wallTimeIntervalMs = 5000;
+
 /**
  * The files of a running cluster cannot be copied at one instant, so one member's trace ends before events on which the
  * others depend. So does a trace that has stopped, or has lost its newest segments. Only the length of what follows tells
@@ -16,7 +19,9 @@ const maxUntimedEvents = 100_000;
 export class CopySkew {
   /** Describes the first missing events. */
   #cause: string | undefined;
-  /** For each member, the first wall-clock time after the consistent prefix. */
+  /** The last wall-clock time of each trace before the end of the consistent prefix. */
+  readonly #lastTimes = new WeakMap<MemberCursor, number>();
+  /** For each member, the latest time at which its first event after that prefix can have happened. */
   readonly #firstTimes = new Map<string, number>();
   #untimedEvents = 0;
   #isReported = false;
@@ -27,12 +32,23 @@ export class CopySkew {
   }
 
   /** Call this for each accepted entry. @returns the message of a gap, once, if the traces go on for too long */
-  observe({ member, header }: MemberCursor, entry: Entry): string | undefined {
-    if (this.#cause === undefined || this.#isReported || entry.type === 'corrupt') return undefined;
-    if (header?.previousBytes === undefined) this.#untimedEvents += 1;
+  observe(cursor: MemberCursor, entry: Entry): string | undefined {
+    if (this.#isReported || entry.type === 'corrupt') return undefined;
+    const { member, header } = cursor;
+    const isTimed = header?.previousBytes !== undefined;
     const time =
       entry.type === 'header' ? Date.parse(entry.header.time) : (entry.event.wallTime ?? Number.NaN);
-    if (!Number.isNaN(time) && !this.#firstTimes.has(member)) this.#firstTimes.set(member, time);
+    if (this.#cause === undefined) {
+      if (!Number.isNaN(time)) this.#lastTimes.set(cursor, time);
+      return undefined;
+    }
+    if (!isTimed) this.#untimedEvents += 1;
+    if (!this.#firstTimes.has(member)) {
+      // The next event with a time may be much later, if the cluster is idle in between.
+      const previous = (isTimed ? this.#lastTimes.get(cursor) : undefined) ?? Number.NaN;
+      const first = Number.isNaN(time) ? previous + wallTimeIntervalMs : time;
+      if (!Number.isNaN(first)) this.#firstTimes.set(member, first);
+    }
     const isLate = Math.abs(time - (this.#firstTimes.get(member) ?? time)) > maxCopySkewMs;
     if (!isLate && this.#untimedEvents <= maxUntimedEvents) return undefined;
     this.#isReported = true;
