@@ -1,6 +1,15 @@
 import { basename } from 'node:path';
 import type { AcceptorCheckpoint } from '@synod/multipaxos';
-import { type Fields, isCount, isNonEmptyString, isObject, isStringArray } from './fields.js';
+import {
+  eventOf,
+  type FieldCheck,
+  type Fields,
+  hasOnly,
+  isCount,
+  isNonEmptyString,
+  isObject,
+  isStringArray,
+} from './fields.js';
 import { recordClasses } from './records/classes.js';
 import type { SegmentStart } from './records/record-class.js';
 
@@ -95,28 +104,40 @@ const isCounts = (value: unknown, size: number): boolean =>
 
 const isBallot = (bal: unknown): boolean => bal === -1 || isCount(bal);
 
-const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isNonEmptyString(v);
+const isProposal = eventOf(['b', 's', 'v'], ({ b, s, v }) => isCount(b) && isCount(s) && isNonEmptyString(v));
 
-const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map([
+/** An event whose fields are all counts. */
+const countsOf = (...names: readonly string[]): FieldCheck =>
+  eventOf(names, (fields) => names.every((name) => isCount(fields[name])));
+
+const eventChecks: ReadonlyMap<unknown, FieldCheck> = new Map([
   ...recordClasses.flatMap(({ actions }) => Object.entries(actions)),
   ...Object.entries({
-    Phase1a: ({ b }) => isCount(b),
-    Phase1b: ({ b }) => isCount(b),
+    Phase1a: countsOf('b'),
+    Phase1b: countsOf('b'),
     Phase2a: isProposal,
     Phase2b: isProposal,
-    Execute: ({ s, v, digest = 0 }) => isCount(s) && isNonEmptyString(v) && isCount(digest),
-    Snapshot: ({ s }) => isCount(s),
-    Install: ({ s }) => isCount(s),
-    Stop: ({ index, number, members }) => isCount(index) && isCount(number) && isStringArray(members),
-    Ask: () => true,
-    Confirm: ({ b }) => isCount(b),
+    Execute: eventOf(
+      ['s', 'v', 'digest'],
+      ({ s, v, digest = 0 }) => isCount(s) && isNonEmptyString(v) && isCount(digest),
+    ),
+    Snapshot: countsOf('s'),
+    Install: countsOf('s'),
+    Stop: eventOf(
+      ['index', 'number', 'members'],
+      ({ index, number, members }) => isCount(index) && isCount(number) && isStringArray(members),
+    ),
+    Ask: countsOf(),
+    Confirm: countsOf('b'),
     // A member that has never led records ballot -1.
-    Answer: ({ b, asked, seen, index }) =>
-      (b === -1 || isCount(b)) && isCount(asked) && isCount(seen) && isCount(index),
-    Applied: ({ s, digest }) => isCount(s) && isCount(digest),
-    State: ({ index, digest }) => isCount(index) && isCount(digest),
-    Untraced: ({ member }) => isNonEmptyString(member),
-  } satisfies Record<SegmentEvent['action'], (fields: Fields) => boolean>),
+    Answer: eventOf(
+      ['b', 'asked', 'seen', 'index'],
+      ({ b, asked, seen, index }) => isBallot(b) && isCount(asked) && isCount(seen) && isCount(index),
+    ),
+    Applied: countsOf('s', 'digest'),
+    State: countsOf('index', 'digest'),
+    Untraced: eventOf(['member'], ({ member }) => isNonEmptyString(member)),
+  } satisfies Record<SegmentEvent['action'], FieldCheck>),
 ]);
 
 function parseObject(text: string): Fields | undefined {
@@ -139,6 +160,29 @@ export function parseEvent(text: string, memberCount: number): SegmentEvent | un
 /** These limits are needed because the validator enumerates all majorities and expands the votes of a checkpoint. */
 const [maxMembers, maxVotes] = [15, 10_000_000];
 
+const headerFields = Object.keys({
+  segment: true,
+  clock: true,
+  cluster: true,
+  identity: true,
+  configuration: true,
+  before: true,
+  members: true,
+  member: true,
+  disk: true,
+  time: true,
+  cause: true,
+  error: true,
+  recovered: true,
+  started: true,
+  untraced: true,
+  records: true,
+  written: true,
+  saved: true,
+  previousBytes: true,
+  checkpoint: true,
+} satisfies Record<keyof SegmentHeader, true>);
+
 /** @returns undefined if the line is not a valid header of this segment */
 export function parseHeader(text: string, name: SegmentName): SegmentHeader | undefined {
   const fields = parseObject(text.trimStart()) ?? {};
@@ -156,6 +200,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
   } = fields;
   const isValid =
     segment === 1 &&
+    hasOnly(fields, headerFields) &&
     member === name.member &&
     configuration === name.configuration &&
     isStringArray(members) &&
@@ -174,7 +219,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
 }
 
 function isCheckpoint(value: unknown): boolean {
-  if (!isObject(value)) return false;
+  if (!isObject(value) || !hasOnly(value, ['maxBal', 'base', 'done', 'votes', 'proposed'])) return false;
   const { maxBal, base, done, votes, proposed = { bal: 0, slot: 0 } } = value;
   const isRun = (run: unknown): run is VoteRun =>
     Array.isArray(run) &&

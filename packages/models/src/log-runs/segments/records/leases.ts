@@ -1,4 +1,4 @@
-import { isCount } from '../fields.js';
+import { eventOf, isCount } from '../fields.js';
 import type { RecordClass, RecordViolation } from './record-class.js';
 
 /** Times are in milliseconds on the monotonic clock of one process, so a record can be checked on its own. */
@@ -59,9 +59,12 @@ export const leases: RecordClass<LeaseExpired> = {
   subject: 'the expiry of leases',
   unit: 'expired lease',
   actions: {
-    LeaseExpired: ({ lease, index, ttl, grantedAt = 0, renewedAt, expiredAt, exact }) =>
-      [lease, index, ttl, grantedAt, expiredAt].every(isCount) &&
-      (renewedAt === undefined ? exact === false : isCount(renewedAt) && typeof exact === 'boolean'),
+    LeaseExpired: eventOf(
+      ['lease', 'index', 'ttl', 'grantedAt', 'renewedAt', 'expiredAt', 'exact'],
+      ({ lease, index, ttl, grantedAt = 0, renewedAt, expiredAt, exact }) =>
+        [lease, index, ttl, grantedAt, expiredAt].every(isCount) &&
+        (renewedAt === undefined ? exact === false : isCount(renewedAt) && typeof exact === 'boolean'),
+    ),
   },
   start() {
     const tally = createTally();

@@ -1,4 +1,4 @@
-import { isCount, isNonEmptyString } from '../fields.js';
+import { eventOf, isCount, isNonEmptyString } from '../fields.js';
 import type { MemberCheck, RecordClass, RecordViolation } from './record-class.js';
 
 /** Where a read index came from: the answering member's clock entry at its request, and the leader's at the answer. */
@@ -35,10 +35,15 @@ export const readResponses: RecordClass<ReadRecord> = {
   subject: 'the responses to linearizable reads',
   unit: 'read response',
   actions: {
-    Read: ({ seen, applied, index = 0, leader, asked, answered }) =>
-      [seen, applied, index].every(isCount) &&
-      (leader === undefined || (isNonEmptyString(leader) && isCount(asked) && isCount(answered))),
-    LocalRead: ({ seen, applied }) => isCount(seen) && isCount(applied),
+    Read: eventOf(
+      ['seen', 'applied', 'index', 'leader', 'asked', 'answered'],
+      ({ seen, applied, index = 0, leader, asked, answered }) =>
+        [seen, applied, index].every(isCount) &&
+        (leader === undefined
+          ? asked === undefined && answered === undefined
+          : isNonEmptyString(leader) && isCount(asked) && isCount(answered)),
+    ),
+    LocalRead: eventOf(['seen', 'applied'], ({ seen, applied }) => isCount(seen) && isCount(applied)),
   },
   observes: ['Answer'],
   start(members) {

@@ -1,4 +1,4 @@
-import type { Fields } from '../fields.js';
+import type { FieldCheck } from '../fields.js';
 
 /** A line of a trace after its header. */
 export interface TraceRecord {
@@ -59,8 +59,8 @@ export interface RecordClass<R extends TraceRecord = TraceRecord> {
   readonly subject: string;
   /** What `examined` counts, as a singular noun whose plural ends in "s", such as `expired lease`. */
   readonly unit: string;
-  /** Validates the fields of each action of the class. A line that fails is corrupt. */
-  readonly actions: Readonly<Record<string, (fields: Fields) => boolean>>;
+  /** Validates the fields of each action of the class, with `eventOf`. A line that fails is corrupt. */
+  readonly actions: Readonly<Record<string, FieldCheck>>;
   /** The log's own events that the check needs too, such as `Phase2b`. It gets them from segments that list the class. */
   readonly observes?: readonly string[];
   /**

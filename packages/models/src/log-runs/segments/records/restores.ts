@@ -1,4 +1,4 @@
-import { type Fields, isCount } from '../fields.js';
+import { eventOf, isCount } from '../fields.js';
 import type { MemberCheck, Position, RecordClass, RecordViolation, SegmentStart } from './record-class.js';
 
 /** The digest of a member's live state after command `index`, when it took a snapshot or had restored one. */
@@ -16,7 +16,7 @@ interface Saved extends Position {
 /** Only a member's latest snapshot can be restored, but its trace may be checked ahead of the others. */
 const maxSnapshots = 1024;
 
-const isStateDigest = ({ index, digest }: Fields): boolean => isCount(index) && isCount(digest);
+const isStateDigest = eventOf(['index', 'digest'], ({ index, digest }) => isCount(index) && isCount(digest));
 
 /** A restored state equals the state of which the snapshot was taken, on the same member or on another. */
 export const restores: RecordClass<StateDigest> = {

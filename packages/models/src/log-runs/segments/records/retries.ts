@@ -1,4 +1,4 @@
-import { isCount } from '../fields.js';
+import { eventOf, isCount } from '../fields.js';
 import type { MemberCheck, RecordClass, RecordViolation } from './record-class.js';
 
 /** Consecutive executed commands of a session: the first and last sequence number, and their log indexes. */
@@ -39,9 +39,11 @@ export const retries: RecordClass<CommandRecord> = {
   subject: 'the deduplication of retries',
   unit: 'session command',
   actions: {
-    Commands: ({ runs }) => Array.isArray(runs) && runs.every(isRun),
-    Retry: ({ session, sequence, index }) => [session, sequence, index].every(isCount),
-    SessionsRestored: () => true,
+    Commands: eventOf(['runs'], ({ runs }) => Array.isArray(runs) && runs.every(isRun)),
+    Retry: eventOf(['session', 'sequence', 'index'], ({ session, sequence, index }) =>
+      [session, sequence, index].every(isCount),
+    ),
+    SessionsRestored: eventOf([]),
   },
   start: () => (member) => new RetryCheck(member),
 };

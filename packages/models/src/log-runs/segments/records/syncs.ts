@@ -1,4 +1,4 @@
-import { isCount } from '../fields.js';
+import { eventOf, isCount } from '../fields.js';
 import type { MemberCheck, Position, RecordClass, RecordViolation, SegmentStart } from './record-class.js';
 
 const methods = ['fdatasync', 'O_DSYNC', 'none', 'unknown'] as const;
@@ -41,12 +41,15 @@ export const syncs: RecordClass<Sync | Step> = {
   subject: 'the syncs of promises and votes',
   unit: 'synced vote',
   actions: {
-    Sync: ({ by, promises = [], votes = [] }) =>
-      methods.includes(by as Sync['by']) &&
-      Array.isArray(promises) &&
-      promises.every(isCount) &&
-      Array.isArray(votes) &&
-      votes.every(isRun),
+    Sync: eventOf(
+      ['by', 'promises', 'votes'],
+      ({ by, promises = [], votes = [] }) =>
+        methods.includes(by as Sync['by']) &&
+        Array.isArray(promises) &&
+        promises.every(isCount) &&
+        Array.isArray(votes) &&
+        votes.every(isRun),
+    ),
   },
   observes: ['Phase1b', 'Phase2b'],
   start: () => (member) => new SyncCheck(member),

@@ -1,5 +1,5 @@
 import { counted } from '@synod/tla';
-import { type Fields, isCount, isNonEmptyString } from '../fields.js';
+import { eventOf, type Fields, isCount, isNonEmptyString } from '../fields.js';
 import type { RecordClass, RecordViolation } from './record-class.js';
 
 /** A revision with one event, or a revision and its number of events. */
@@ -25,7 +25,9 @@ export const watches: RecordClass<WatchRecord> = {
   name: 'watches',
   subject: 'the events that watches are sent',
   unit: 'watch event',
-  actions: { Watch: isWatchRecord },
+  actions: {
+    Watch: eventOf(['watch', 'protocol', 'start', 'from', 'through', 'matched', 'sent'], isWatchRecord),
+  },
   start: () => (member) => {
     const check = {
       examined: 0,
