@@ -4,6 +4,7 @@ import { CommandRejectedError } from '../protocol/errors.js';
 import type { LiveDigest } from '../state/live-digest.js';
 import type { CommandV2 } from './commands-v2.js';
 import { digestStore } from './live-digest.js';
+import { settingNoteName } from './settings.js';
 import type { State } from './state.js';
 import { stateQuery, storeV2 } from './state-machine.js';
 
@@ -99,4 +100,17 @@ test('the digest covers every key of a large store, and ignores the commands tha
   for (let i = 0; i < 4000; i += 1)
     apply(store, { type: 'put', key: bytes(`key ${i};`), value: bytes(`other ${i};`) });
   expect(complete(digest)).toBe(expected);
+});
+
+test.each<[string, (state: State) => unknown]>([
+  ['the settings', (state) => (state.settings = {})],
+  ['the ids of leases', (state) => state.detachedLeaseIds.clear()],
+])('the digest reveals a restore that does not derive %s', async (_, forget) => {
+  const store = storeV2();
+  apply(store, { type: 'grant', id: '1', ttl: 5000 });
+  apply(store, { type: 'note', name: settingNoteName('maxTxnOps'), text: '200' });
+  const copy = await restored(store);
+  expect(digestOf(copy)).toBe(digestOf(store));
+  forget(stateOf(copy));
+  expect(digestOf(copy)).not.toBe(digestOf(store));
 });

@@ -33,7 +33,7 @@ export function digestStore(state: State): LiveDigest {
   };
 }
 
-/** Includes what a restore derives from the items, such as their size and the number of keys of each lease. */
+/** Includes what a restore derives from the items, such as their size, the number of keys of each lease, and the parsed settings. */
 function digestTotals(state: State): number {
   const { revision, compacted, quota, historyQuota, bytes, live, history, notes } = state;
   const totals = [revision, compacted, oldestWatchable(state), quota, historyQuota, bytes, live.size];
@@ -41,6 +41,8 @@ function digestTotals(state: State): number {
   for (const [name, text] of notes) digest = mixBytes(mixBytes(digest, name), text);
   for (const [id, { session, ttl }] of state.detachedLeases)
     digest = mix(mix(mixBytes(digest, id), session), ttl);
+  for (const [session, id] of state.detachedLeaseIds) digest = mixBytes(mix(digest, session), id);
+  digest = mixBytes(digest, JSON.stringify(state.settings));
   // A sum, because a restore adds the leases in another order.
   let leased = 0;
   for (const [lease, { size }] of state.keysByLease) leased = (leased + mix(mix(0, lease), size)) >>> 0;
