@@ -89,7 +89,11 @@ function keepAlive(member: EtcdMember, call: Call<Outgoing<'LeaseResponse'>>): L
 }
 
 async function renew(member: EtcdMember, ID: string, call: Call): Promise<Outgoing<'LeaseResponse'>> {
+  const { leaseRecorder, machine } = member.context.service;
+  const arrivedAt = performance.now();
   const lease = await ifLeaseExists(ID, () => member.execute({ type: 'renew', id: ID }, call));
+  if (lease !== undefined && machine.index !== undefined)
+    leaseRecorder?.onAcknowledged(member.state().detachedLeases.get(ID)?.session ?? 0, arrivedAt);
   return { header: member.header(lease?.revision), ID, TTL: lease && ttlSeconds(lease) };
 }
 

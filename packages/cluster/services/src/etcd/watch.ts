@@ -172,7 +172,8 @@ class Watch {
       protocol: 'etcd',
       key: startKey(request),
       rangeEnd: request.range_end,
-      start: next,
+      // Not `next`, which is under test.
+      start: request.start_revision || stream.member.size().revision + 1,
       omitsPuts: request.filters.includes('NOPUT'),
       omitsDeletions: request.filters.includes('NODELETE'),
       isSynced: () =>

@@ -2,13 +2,15 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Entry, encodeEntry } from '../protocol/entry.js';
 import type { StateMachine } from '../state/application.js';
 import { createStateMachine } from '../state/machine.js';
+import { SessionTable } from '../state/sessions.js';
 import { store } from '../store/state-machine.js';
-import { createLeaseRecorder } from './lease-recorder.js';
+import { createLeaseRecorder, type LeaseRecorder } from './lease-recorder.js';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'Date'] }));
 afterEach(() => void vi.useRealTimers());
 
 interface Member {
+  readonly recorder: LeaseRecorder;
   readonly records: readonly unknown[];
   /** Applies an entry a second after the previous one. With `isOwn`, this member proposed it at the start of that second. */
   readonly append: (entry: Entry, isOwn?: 'own') => void;
@@ -21,6 +23,7 @@ function member(): Member {
     write: (_, fields) => void records.push(JSON.parse(`{${fields}}`)),
   });
   return {
+    recorder,
     records,
     append(entry, isOwn) {
       const [index, sentAt, bytes] = [(state.index ?? 0) + 1, performance.now(), encodeEntry(entry)];
@@ -47,6 +50,27 @@ test('records when the grant and the last renewal were sent, and nothing if a re
   expect(records).toEqual([
     { lease: 1, index: 4, ttl: 5000, grantedAt: 0, renewedAt: 1000, expiredAt: 4000, exact: true },
   ]);
+});
+
+test('records a renewal that the session table has ignored', () => {
+  vi.spyOn(SessionTable.prototype, 'renew').mockReturnValue();
+  const { append, records } = member();
+  append(open, 'own');
+  append(renew, 'own');
+  append(expire(1));
+  expect(records).toMatchObject([{ renewedAt: 1000, expiredAt: 3000, exact: true }]);
+});
+
+test.each([
+  [0, 500],
+  [60_000, undefined],
+])('records an acknowledged keep-alive, unless the machine was suspended since (%i ms)', (ms, renewedAt) => {
+  const { append, records, recorder } = member();
+  append(open, 'own');
+  recorder.onAcknowledged(1, 500);
+  vi.setSystemTime(Date.now() + ms);
+  append(expire(1));
+  expect((records[0] as { readonly renewedAt?: number }).renewedAt).toBe(renewedAt);
 });
 
 test('bounds a renewal through another member by its own previous proposal', () => {

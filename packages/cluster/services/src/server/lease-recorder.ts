@@ -4,14 +4,19 @@
 // The time at which a member applies a renewal proves nothing, because the member may lag or replay its log. Its own
 // proposals do: no member can apply an entry before all earlier entries were proposed. So the time at which this member
 // proposed an entry is a lower bound for that entry and all later ones.
+//
+// The table may have missed a renewal, so the recorder also notes the renewals that it sees by itself.
 
 import { decodeEntryOf } from '../protocol/entry.js';
 import type { SessionStateMachine } from '../state/machine.js';
+import type { Session } from '../state/sessions.js';
 import type { TraceRecords } from './trace-records.js';
 
 export interface LeaseRecorder {
   /** Call this when a proposal of this member has its index. @param sentAt `performance.now()` before it was proposed */
   onProposed(index: number, sentAt: number): void;
+  /** Call this when a client is told that its lease is renewed. @param arrivedAt `performance.now()` at its request */
+  onAcknowledged(session: number, arrivedAt: number): void;
   /** @returns a function to call once the entry is applied, if it may expire leases */
   beforeApply(index: number, entry: Uint8Array): (() => void) | undefined;
 }
@@ -37,6 +42,9 @@ export function createLeaseRecorder(
 ): LeaseRecorder {
   const { sessions } = state;
   let bursts: Burst[] = [];
+  /** The index of each session's last `renew` entry, and the arrival of its last acknowledged keep-alive. */
+  const renewals = new WeakMap<Session, number>();
+  const acknowledgements = new WeakMap<Session, number>();
   let wallOffset = Date.now() - performance.now();
   let resumedAt = -Infinity;
   /** The monotonic clock stops while the machine is suspended, so a lease would seem to expire early afterwards. */
@@ -54,15 +62,19 @@ export function createLeaseRecorder(
       needed.add(burstAt(bursts, session)).add(burstAt(bursts, activity));
     bursts = bursts.filter((burst) => needed.has(burst) || burst.first > (state.index ?? 0));
   };
-  const record = (index: number, lease: number, ttl: number, activity: number): void => {
+  const record = (index: number, lease: number, session: Session): void => {
+    const activity = Math.max(session.activity, renewals.get(session) ?? 0);
     // A session's ID is the index of the entry that opened it.
     const [grant, renewal] = [burstAt(bursts, lease), burstAt(bursts, activity)];
+    const acknowledgedAt = acknowledgements.get(session) ?? -Infinity;
+    const renewedAt =
+      acknowledgedAt > Math.max(resumedAt, renewal?.sentAt ?? 0) ? acknowledgedAt : renewal?.sentAt;
     const fields = {
       lease,
       index,
-      ttl,
+      ttl: session.ttl,
       grantedAt: grant && Math.floor(grant.sentAt),
-      renewedAt: renewal && Math.floor(renewal.sentAt),
+      renewedAt: renewedAt && Math.floor(renewedAt),
       expiredAt: Math.ceil(performance.now()),
       exact: renewal !== undefined && activity <= renewal.last,
     };
@@ -76,7 +88,16 @@ export function createLeaseRecorder(
       if (latest !== undefined && sentAt < latest.sentAt + burstMs) latest.last = index;
       else if (bursts.push({ first: index, last: index, sentAt }) > 3 * sessions.size + spareBursts) prune();
     },
+    onAcknowledged(lease, arrivedAt) {
+      const session = sessions.get(lease);
+      if (session !== undefined)
+        acknowledgements.set(session, Math.max(arrivedAt, acknowledgements.get(session) ?? 0));
+    },
     beforeApply(index, entry) {
+      for (const lease of decodeEntryOf('renew', entry)?.sessions ?? []) {
+        const session = sessions.get(lease);
+        if (session !== undefined) renewals.set(session, index);
+      }
       // Use the table's last activity, not the entry's: the two differ if a renewal has overtaken the entry.
       const candidates = decodeEntryOf('expire', entry)?.sessions.map(
         ({ session }) => [session, sessions.get(session)] as const,
@@ -85,8 +106,7 @@ export function createLeaseRecorder(
       return () => {
         forgetIfSuspended();
         for (const [lease, session] of candidates)
-          if (session !== undefined && !sessions.has(lease))
-            record(index, lease, session.ttl, session.activity);
+          if (session !== undefined && !sessions.has(lease)) record(index, lease, session);
       };
     },
   };

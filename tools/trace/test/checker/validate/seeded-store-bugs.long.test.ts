@@ -138,6 +138,22 @@ const bugs: readonly SeededBug[] = [
     condition: 'NeverEarly',
   },
   {
+    name: 'a keep-alive that is acknowledged, but renews nothing',
+    patches: [
+      { file: 'services/dist/store/state-machine.js', find: 'sessions?.renew(session);', replace: '' },
+    ],
+    async workload(store) {
+      const { ID } = await store.etcd('a1', 'lease/grant', { TTL: 3 });
+      const hasExpired = async (): Promise<boolean> => {
+        await store.etcd('a1', 'lease/keepalive', { ID });
+        return store.traces().includes('"LeaseExpired"');
+      };
+      await vi.waitUntil(hasExpired, { timeout: 100_000, interval: 200 });
+    },
+    action: 'LeaseExpired',
+    condition: 'NeverEarly',
+  },
+  {
     name: 'a retry that is executed again',
     patches: [
       resendEverything,
@@ -188,6 +204,19 @@ const bugs: readonly SeededBug[] = [
     name: 'a native watch that skips its last event',
     patches: [skipEveryThirdRevision],
     workload: watchNatively,
+    action: 'Watch',
+    condition: 'NoSkip',
+  },
+  {
+    name: 'an etcd watch that starts one revision late',
+    patches: [
+      {
+        file: 'services/dist/etcd/watch.js',
+        find: 'start_revision || revision + 1',
+        replace: 'start_revision || revision + 2',
+      },
+    ],
+    workload: watchEtcd,
     action: 'Watch',
     condition: 'NoSkip',
   },
