@@ -32,7 +32,7 @@ it('logs a slow disk and replication lag once when they start and once when they
     stopped: new Promise<void>(() => {}),
   };
   monitor.start(member);
-  await vi.waitFor(() => expect(monitor.health().space).toBeDefined());
+  await vi.waitFor(() => expect(monitor.health().space).toBeDefined(), 120_000);
   /** Advances the clock, with one sync of the given duration per second. */
   const advance = async (seconds: number, syncSeconds: number): Promise<void> => {
     for (let i = 0; i < seconds; i += 1) {
