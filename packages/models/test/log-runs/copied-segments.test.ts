@@ -63,7 +63,8 @@ describe('a copy in which one member’s files end early', () => {
   });
 
   test('is a gap if the others go on for too long in the next configuration', async () => {
-    const script = early().event('a1', 'Ask', { wallTime: 0 }).stop('a1').configuration(2);
+    const script = fromStart().stop('a2').skip('a2', 1).send('a2', 'a1');
+    script.event('a1', 'Ask', { wallTime: 0 }).stop('a1').configuration(2);
     expect((await script.event('a1', 'Ask', { wallTime: 70_000 }).validate()).reason).toContain('60 s');
   });
 
@@ -71,6 +72,16 @@ describe('a copy in which one member’s files end early', () => {
     expect((await early().event('a1', 'Untraced', { member: 'a2' }).validate()).reason).toContain(
       'a2 is running without recording',
     );
+  });
+
+  test('is a gap if the member has a file of the next configuration, but has not recorded the change', async () => {
+    const { reason } = await early().stop('a1').configuration(2).validate();
+    expect(reason).toContain('events of a2 that are missing');
+  });
+
+  test('may end after the change, because the member then writes to both configurations', async () => {
+    const script = fromStart().stop('a2').skip('a2', 1).send('a2', 'a1').stop('a1').configuration(2);
+    expect((await script.validate()).reason ?? '').not.toContain('events of a2 that are missing');
   });
 
   test('may lack the next configuration, if the prefix ends before the change', async () => {
@@ -83,6 +94,18 @@ describe('a copy in which one member’s files end early', () => {
       writeFileSync(join(script.directory, name), '{"segm');
     expect(await script.outcome()).toBe('conforms');
   });
+});
+
+test('the deleted first segment of a configuration is a gap, unless all earlier ones are deleted too', async () => {
+  const script = fromStart().stop('a1');
+  const earlier = script.fileOf('a3');
+  const first = script.configuration(2, { before: 1 }).fileOf('a3');
+  script.header('a3', 'rotation');
+  expect(await script.outcome()).toBe('conforms');
+  rmSync(first);
+  expect((await script.validate()).reason).toContain('a3.c2.000002.ndjson:1: events of a3 are missing');
+  rmSync(earlier);
+  expect(await script.outcome()).toBe('conforms');
 });
 
 describe('a segment whose end is missing', () => {

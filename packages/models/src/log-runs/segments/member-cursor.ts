@@ -44,7 +44,7 @@ export class MemberCursor {
   /** The vector clock of the last consumed event. */
   clock: readonly number[] = [];
   /** The headers of the first and the latest segment (trace file). */
-  firstHeader: (FilePosition & { readonly header: SegmentHeader }) | undefined;
+  firstHeader: (Entry & { readonly type: 'header' }) | undefined;
   header: SegmentHeader | undefined;
   /** The number of the segment that has the latest header. */
   segment = 0;
@@ -57,6 +57,8 @@ export class MemberCursor {
   violation: Violation | undefined;
   /** When `head` was first found to be blocked while no other cursor could advance either. */
   blockedSince: number | undefined;
+  /** Whether the member has recorded the end of the configuration. */
+  hasStopped = false;
   /** Set after a corrupt line, until the next header. */
   isCorrupt = false;
   /** Why the validator stopped waiting for this member's events. Cleared when its trace resumes. */

@@ -13,7 +13,7 @@ import { uncheckedProperties } from './records/unchecked.js';
 import type { ConfigurationValidator } from './run.js';
 
 type Trusted = CoveredRange['trusted'][number];
-type TrustedHeader = NonNullable<MemberCursor['firstHeader']>;
+type TrustedHeader = Pick<NonNullable<MemberCursor['firstHeader']>, 'file' | 'header'>;
 
 /** The number of recent events that a divergence report shows for each member. */
 const contextEvents = 4;

@@ -327,6 +327,7 @@ export class ConfigurationValidator {
     const { event } = entry;
     this.executions.apply(cursor, event, entry);
     if (event.action === 'Install') this.installCount += 1;
+    if (event.action === 'Stop') cursor.hasStopped = true;
     cursor.clock = event.clock;
     if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
     this.events += 1;

@@ -148,10 +148,10 @@ function awaitedEnd(cursors: readonly MemberCursor[], stall: Stall): Diagnosis |
 }
 
 function missingEnd(cursor: MemberCursor, message: string, stall: Stall): Diagnosis {
-  // A member writes to two configurations during a membership change. Any other later file shows that this is no end.
+  // After its `Stop`, a member writes to two configurations. Any other later file shows that this is no end.
   const isEnd =
     incompleteTraceReason(cursor, stall.isExpected) === undefined &&
-    stall.laterConfigurations(cursor.member) <= (cursor.header === undefined ? 0 : 1);
+    stall.laterConfigurations(cursor.member) <= (cursor.hasStopped ? 1 : 0);
   if (isEnd && stall.missingEnd === 'wait') return { type: 'wait' };
   return { type: 'missing', cursor, message, isCopy: isEnd && stall.missingEnd === 'copy' };
 }

@@ -8,6 +8,7 @@ import type { Project } from '../../project.js';
 import { type ConfigurationBoundaries, reconfigurationReports } from '../reconfiguration.js';
 import { CopySkew, maxCopySkewMs } from './copy-skew.js';
 import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
+import { formatPosition } from './member-cursor.js';
 import { SegmentReader } from './reader.js';
 import { configurationReport } from './report.js';
 import { ConfigurationValidator } from './run.js';
@@ -217,7 +218,11 @@ class ClusterValidation {
       this.#retiredReaders.push(...validator.cursors.map(({ reader }) => reader));
       const report = configurationReport(
         validator,
-        [...this.#missingTraceReasons(validator), ...this.#missingSuccessorReasons(validator)],
+        [
+          ...this.#missingTraceReasons(validator),
+          ...this.#missingStartReasons(validator),
+          ...this.#missingSuccessorReasons(validator),
+        ],
         undefined,
       );
       this.#retired.set(number, {
@@ -298,6 +303,16 @@ class ClusterValidation {
     return cursors.flatMap((cursor) =>
       startsLater(cursor.member) ? [] : (incompleteTraceReason(cursor, isTraced) ?? []),
     );
+  }
+
+  /** Members delete their oldest segments first, so a trace that continues an earlier configuration has its start. */
+  #missingStartReasons({ cursors, header: { configuration } }: ConfigurationValidator): readonly string[] {
+    return cursors.flatMap(({ member, firstHeader: first }) => {
+      const continues = (this.#firstTraced.get(member) ?? Infinity) < configuration;
+      if (first === undefined || !continues || (first.number === 1 && first.header.cause === 'start'))
+        return [];
+      return `${formatPosition(first)}: events of ${member} are missing between the previous configuration and this checkpoint.`;
+    });
   }
 
   /** A stop command (the log entry that ends a configuration) proves that the configuration has a successor, even if the successor has no trace files. */
