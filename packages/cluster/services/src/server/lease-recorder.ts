@@ -28,6 +28,8 @@ interface Burst {
   readonly sentAt: number;
 }
 
+type SessionsAtIndex = Pick<SessionStateMachine, 'sessions' | 'index'>;
+
 const burstMs = 10;
 
 /** Bursts are pruned when there are this many more than the open sessions can need. */
@@ -37,7 +39,7 @@ const spareBursts = 1024;
 const suspendMs = 100;
 
 export function createLeaseRecorder(
-  state: Pick<SessionStateMachine, 'sessions' | 'index'>,
+  state: SessionsAtIndex,
   trace: Pick<TraceRecords, 'write'>,
 ): LeaseRecorder {
   const { sessions } = state;
@@ -55,12 +57,6 @@ export function createLeaseRecorder(
     if (wallOffset - previous <= suspendMs) return;
     bursts = [];
     resumedAt = now;
-  };
-  const prune = (): void => {
-    const needed = new Set([burstAt(bursts, state.index ?? 0)]);
-    for (const [session, { activity }] of sessions)
-      needed.add(burstAt(bursts, session)).add(burstAt(bursts, activity));
-    bursts = bursts.filter((burst) => needed.has(burst) || burst.first > (state.index ?? 0));
   };
   const record = (index: number, lease: number, session: Session): void => {
     const activity = Math.max(session.activity, renewals.get(session) ?? 0);
@@ -86,7 +82,8 @@ export function createLeaseRecorder(
       const latest = bursts.at(-1);
       if (sentAt < resumedAt || index <= (latest?.last ?? 0)) return;
       if (latest !== undefined && sentAt < latest.sentAt + burstMs) latest.last = index;
-      else if (bursts.push({ first: index, last: index, sentAt }) > 3 * sessions.size + spareBursts) prune();
+      else if (bursts.push({ first: index, last: index, sentAt }) > 3 * sessions.size + spareBursts)
+        bursts = neededBursts(bursts, state);
     },
     onAcknowledged(lease, arrivedAt) {
       const session = sessions.get(lease);
@@ -110,6 +107,14 @@ export function createLeaseRecorder(
       };
     },
   };
+}
+
+/** The bursts that the open sessions and the entries still to be applied refer to. */
+function neededBursts(bursts: readonly Burst[], { sessions, index = 0 }: SessionsAtIndex): Burst[] {
+  const needed = new Set([burstAt(bursts, index)]);
+  for (const [session, { activity }] of sessions)
+    needed.add(burstAt(bursts, session)).add(burstAt(bursts, activity));
+  return bursts.filter((burst) => needed.has(burst) || burst.first > index);
 }
 
 /** The latest burst that starts at or before this index. */
