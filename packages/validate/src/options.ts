@@ -1,6 +1,5 @@
 import { type FileReference, oneOf, pathOf } from '@synod/conformance/internal';
-import { InputError } from '@synod/tla';
-import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
 
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
@@ -143,8 +142,4 @@ export function assertValidOptions(files: readonly string[], options: Settings):
     rejectOptions('--follow cannot be used with --engine window, which validates only complete runs');
   if (follow === true && engine === 'tlc')
     rejectOptions('--follow requires --engine graph, model or spec: TLC validates only complete traces');
-}
-
-export function rejectOptions(message: string): never {
-  throw new InputError('options', message);
 }

@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import type { ValidationContext } from './context.js';
-import { rejectOptions, type Settings } from './options.js';
+import { type Settings } from './options.js';
 import { traceFiles } from './trace-files.js';
 import { untilStopped } from './until-stopped.js';
 

@@ -1,11 +1,12 @@
 import type { Conclusion } from '@synod/checklist/internal';
 import { type FileReference, pathOf, reportedVerdicts, type TraceReport } from '@synod/conformance/internal';
 import { openProject, segmentName } from '@synod/models/internal';
+import { rejectOptions } from '@synod/tla/internal';
 import { concludeReports } from './conclude.js';
 import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
 import { readExecutions } from './executions.js';
 import { separateReplicatedLogRuns } from './log-runs.js';
-import { assertValidOptions, rejectOptions, settingsOf, type ValidateTracesOptions } from './options.js';
+import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import type { ValidateTracesResult } from './result.js';
 import { followsDirectories, validateRotatingTraces } from './segments.js';
 import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';

@@ -5,6 +5,7 @@
  */
 
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
+export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { isPureLiveness } from './lower/liveness.js';

@@ -8,6 +8,7 @@ import {
   type PathState,
   type Property,
 } from '@synod/compiler';
+import { innermostConjuncts } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, formatError, InputError, key, TlaFunction, type TlaValue } from '@synod/tla';
 import { type BestEffort, bestEffort } from './best-effort.js';
@@ -197,7 +198,7 @@ function definitionNames(formulas: Property['initial']): readonly string[] {
 
 /** The first few distinct leaves of an explanation tree. */
 export function toFalseConditions(conjuncts: readonly Conjunct[]): readonly FalseCondition[] {
-  const conditions = leaves(conjuncts).map(
+  const conditions = innermostConjuncts(conjuncts).map(
     ({ text, place, bindings, note }): FalseCondition => ({
       text,
       file: place.file ?? '',
@@ -208,10 +209,4 @@ export function toFalseConditions(conjuncts: readonly Conjunct[]): readonly Fals
   );
   const distinct = new Map(conditions.map((condition) => [JSON.stringify(condition), condition]));
   return [...distinct.values()].slice(0, maxFalseConditions);
-}
-
-function leaves(conjuncts: readonly Conjunct[]): readonly Conjunct[] {
-  return conjuncts.flatMap((conjunct) =>
-    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
-  );
 }

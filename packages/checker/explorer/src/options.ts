@@ -1,6 +1,5 @@
 import type { OptionKinds, OptionRule } from '@synod/options/internal';
-import { InputError } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, rejectOptions } from '@synod/tla/internal';
 
 /** The options of `checkModel`. Unknown options are rejected. */
 export interface CheckModelOptions {
@@ -171,9 +170,4 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
     if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${optionName('workers')}`);
   }
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
-}
-
-/** @throws InputError `options` */
-export function rejectOptions(message: string): never {
-  throw new InputError('options', message);
 }

@@ -6,10 +6,10 @@ import {
   exploreEngine,
   simulateEngine,
 } from '@synod/compiler/explore';
+import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
 import type { LivenessResult } from './liveness/check.js';
-import { rejectOptions } from './options.js';
 
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
 export interface Search extends EngineExploration {

@@ -1,4 +1,5 @@
 import type { Conjunct as SpecificationConjunct } from '@synod/compiler';
+import { innermostConjuncts } from '@synod/compiler/internal';
 import { key } from '@synod/tla';
 
 /** A false conjunct that explains why a trace or a transcription diverges from the specification, with its source location. */
@@ -27,14 +28,7 @@ const maxConjuncts = 4;
 
 /** Selects the conjuncts to report: the distinct innermost ones that cause the failure. */
 export function shownConjuncts(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  return toReported(leaves(conjuncts));
-}
-
-/** The innermost failing conjuncts, after expanding definitions. */
-function leaves(conjuncts: readonly SpecificationConjunct[]): readonly SpecificationConjunct[] {
-  return conjuncts.flatMap((conjunct) =>
-    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
-  );
+  return toReported(innermostConjuncts(conjuncts));
 }
 
 function toReported(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {

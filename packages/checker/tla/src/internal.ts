@@ -6,4 +6,4 @@
 
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
 export { type ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
-export { checkOptions } from './options.js';
+export { checkOptions, rejectOptions } from './options.js';

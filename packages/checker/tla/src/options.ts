@@ -16,3 +16,8 @@ export function checkOptions<Options extends object>(
   if (problem !== undefined)
     throw new InputError(problem.isUnknown ? 'unknown-option' : 'options', problem.message);
 }
+
+/** Rejects an option's value, or a combination of options. */
+export function rejectOptions(message: string): never {
+  throw new InputError('options', message);
+}

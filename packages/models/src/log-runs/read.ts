@@ -13,6 +13,7 @@ import {
 } from '@synod/conformance/internal';
 import { formals, type LogEvent } from '@synod/multipaxos';
 import { InputError, type Json } from '@synod/tla';
+import { isCount } from './segments/fields.js';
 
 /** An event of a replicated-log trace. */
 export interface RecordedEvent {
@@ -197,10 +198,6 @@ function hasValidParams(action: string, params: unknown): boolean {
     count += 1;
   }
   return count === names.length;
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
 /**

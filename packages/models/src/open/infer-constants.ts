@@ -1,5 +1,6 @@
 import type { Trace } from '@synod/conformance/internal';
 import { InputError, type Json } from '@synod/tla';
+import { majorities } from '../majorities.js';
 
 /** The values that occur in a trace of Consensus, Voting or Paxos, grouped by the CONSTANT that they belong to. */
 export type MentionedValues = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
@@ -96,7 +97,7 @@ export function inferConstants(
       : values.length > 0
         ? values
         : ['v1'],
-    Quorum: canListMajorities ? subsets(acceptors, Math.floor(acceptors.length / 2) + 1) : undefined,
+    Quorum: canListMajorities ? majorities(acceptors) : undefined,
   };
   const unknown = missing.filter(
     (name) => candidates[name] === undefined && !(name === 'Quorum' && missing.includes('Acceptor')),
@@ -117,11 +118,6 @@ export function inferConstants(
 
 function isSameName(a: Json, b: Json): boolean {
   return JSON.stringify(a).replaceAll('"', '') === JSON.stringify(b).replaceAll('"', '');
-}
-
-function subsets(items: readonly Json[], size: number): readonly (readonly Json[])[] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
 }
 
 /** Lists inferred constants for the report. */

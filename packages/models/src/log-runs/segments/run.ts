@@ -7,6 +7,7 @@ import {
   type WindowLimits,
 } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
+import { majorities } from '../../majorities.js';
 import { ContinuityCheck, followsTruncatedFile } from './continuity.js';
 import type { CopySkew } from './copy-skew.js';
 import { diagnoseLateVotes, ExecutionCheck } from './executions.js';
@@ -95,7 +96,7 @@ export class ConfigurationValidator {
     this.#copySkew = copySkew;
     this.cursors = members.map((member, index) => new MemberCursor(member, index));
     const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
-    const quorums = subsets(members, Math.floor(members.length / 2) + 1);
+    const quorums = majorities(members);
     this.window = newCheckpointWindow({ acceptors: members, quorums, leaderOf }, limits);
     this.reads = new ReadCheck(this.cursors, this.window);
     this.executions = new ExecutionCheck(this.window);
@@ -374,9 +375,4 @@ function toLogEvent(a: string, event: SegmentEvent): LogEvent | undefined {
     default:
       return undefined;
   }
-}
-
-function subsets(items: readonly string[], size: number): readonly (readonly string[])[] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
 }

@@ -16,6 +16,7 @@ import {
 import { escapeInvisible, headline } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import {
   type Execution,
   eachExecution,
@@ -30,7 +31,7 @@ import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
-import { assertSpecificationOptions, cfgOf, openFromOptions, rejectOptions } from '../open/specification.js';
+import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
 import { withLocation } from '../validate/print-reports.js';
 import { skippedFilesText } from '../validate/skipped-text.js';
 import type { CoverageOptions } from './command.js';

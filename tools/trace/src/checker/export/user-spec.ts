@@ -1,8 +1,9 @@
 import { basename, dirname, join } from 'node:path';
 import { openModule } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import { findTlc } from '@synod/tlc';
-import { cfgOf, rejectOptions } from '../open/specification.js';
+import { cfgOf } from '../open/specification.js';
 import { planUserExport } from './module-plan.js';
 import { exportWithProgress } from './plan.js';
 

@@ -8,9 +8,10 @@ import {
 } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
-import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
+import { assertSpecificationOptions, openFromOptions } from '../open/specification.js';
 import type { GenerateCommandOptions } from './options.js';
 import { assertEmptyOrMissing, type NewFile, writeNewDirectory } from './output-directory.js';
 import { generatedText, statisticsJson, toStatistics } from './report.js';

@@ -7,6 +7,7 @@ import {
   type SpecificationSelection,
 } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import { createModelCache } from './cache.js';
 
 /** The command-line options that select a specification. */
@@ -80,9 +81,4 @@ export function assertSpecificationOptions(options: SpecificationOptions): void 
     rejectOptions('--cfg requires --spec or --graph');
   if (graph === undefined && (tlcOutput ?? variables) !== undefined)
     rejectOptions('--tlc-output and --variables require --graph');
-}
-
-/** @throws InputError with the code `options` */
-export function rejectOptions(message: string): never {
-  throw new InputError('options', message);
 }
