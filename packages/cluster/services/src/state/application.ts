@@ -31,6 +31,10 @@ export interface DetachedSessions {
 export interface QueryContext {
   /** The approximate time in milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   readonly timeToLive: (session: number) => number | undefined;
+}
+
+/** What the server tells the key-value store beyond the public interface. */
+export interface ExtendedQueryContext extends QueryContext {
   /** The memory of sessions, leases and cached results that counts against the key-value store's quota. */
   readonly sessionBytes?: () => number;
 }

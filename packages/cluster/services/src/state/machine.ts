@@ -4,7 +4,7 @@ import { decodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import type { Outcome } from '../protocol/results.js';
-import type { QueryContext, StateMachine } from './application.js';
+import type { ExtendedQueryContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { ApplyFailedError } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
@@ -123,7 +123,8 @@ export function createStateMachine(
     },
     query(query) {
       failed.throwIfAborted();
-      return application.query(query, { timeToLive: state.timeToLive, sessionBytes });
+      const context: ExtendedQueryContext = { timeToLive: state.timeToLive, sessionBytes };
+      return application.query(query, context);
     },
     timeToLive: (session) => state.sessions.get(session)?.ttl,
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),

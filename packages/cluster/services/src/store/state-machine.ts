@@ -2,7 +2,7 @@
 // `protocol/rejection-text.ts` rewrites them for clients.
 
 import { CommandRejectedError } from '../protocol/errors.js';
-import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
+import type { CommandContext, ExtendedQueryContext, StateMachine } from '../state/application.js';
 import { quotaPolicy, type WithQuota } from '../state/quota.js';
 import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
@@ -121,7 +121,7 @@ function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown
   );
 }
 
-function runQuery(state: State, fields: Fields, context: QueryContext | undefined): ReplyV2 {
+function runQuery(state: State, fields: Fields, context: ExtendedQueryContext | undefined): ReplyV2 {
   const { revision, keysByLease, detachedLeases } = state;
   const keysOf = (session: number): Bytes[] =>
     [...(keysByLease.get(session) ?? [])].sort().map(fromBinaryString);
