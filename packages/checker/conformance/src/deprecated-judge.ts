@@ -5,7 +5,7 @@ export {
   assertConstantsMatch as refuseOtherConstants,
   /** @deprecated Renamed to `closestMatch`. */
   closestMatch as nearest,
-} from '@synod/state-space/internal';
+} from '@synod/state-space/core/internal';
 export {
   /** @deprecated Renamed to `boundHint`. */
   boundHint as nearBound,
@@ -15,4 +15,4 @@ export {
   observesOperators as asksForOperators,
   /** @deprecated Renamed to `outOfBoundsReason`. */
   outOfBoundsReason as beyondModel,
-} from '@synod/trace-validation/internal';
+} from '@synod/trace-validation/core/internal';

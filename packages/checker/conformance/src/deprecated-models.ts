@@ -11,4 +11,4 @@ export {
   openModel,
   /** @deprecated Use `openSpecification` with `spec`. */
   specModel,
-} from '@synod/state-space/node/internal';
+} from './legacy/open-model.js';

@@ -15,4 +15,4 @@ export {
   orderedPrefixes as chiefFirst,
   /** @deprecated Renamed to `reportedStateText`. */
   reportedStateText as wholeState,
-} from '@synod/trace-validation/internal';
+} from '@synod/trace-validation/text/internal';

@@ -52,8 +52,6 @@ export {
   didYouMean,
   /** @deprecated Use `SpecModelOptions`. */
   type EngineSpaceOptions,
-  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
-  engineSpace,
   /** @deprecated Use `OpenModelOptions`. */
   type GraphSpaceOptions,
   /** @deprecated Use `openSpecification`: see the model's `space`. */
@@ -115,15 +113,11 @@ export {
   graphBytes,
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   openEngine,
-  /** @deprecated Use `openSpecification` with `graph`. */
-  openModel,
   // Loads a TLA+ module.
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   openModule as openForeignSpec,
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   readConfig,
-  /** @deprecated Use `openSpecification` with `spec`. */
-  specModel,
   /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
   standardInput,
   /** @deprecated Use `TranscriptionOptions`. */
@@ -315,8 +309,18 @@ export {
 } from './legacy/behaviour-trace.js';
 export {
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
+  engineSpace,
+} from './legacy/engine-space.js';
+export {
+  /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   graphOfEngine,
 } from './legacy/graph-of-engine.js';
+export {
+  /** @deprecated Use `openSpecification` with `graph`. */
+  openModel,
+  /** @deprecated Use `openSpecification` with `spec`. */
+  specModel,
+} from './legacy/open-model.js';
 export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   buffersOf,

@@ -13,8 +13,8 @@ export {
   type PackedGraph,
   packGraph,
   unpackGraph,
-} from '@synod/state-space/internal';
-export { graphBytes, openGraph, standardInput } from '@synod/state-space/node/internal';
+} from '@synod/state-space/core/internal';
+export { graphBytes, openGraph, standardInput } from '@synod/state-space/files/internal';
 export {
   boundHint,
   corruptLineReason,
@@ -27,5 +27,5 @@ export {
   shrinkTrace,
   suggestHidden,
   validateTrace,
-} from '@synod/trace-validation/internal';
+} from '@synod/trace-validation/core/internal';
 export * from './deprecated-judge.js';

@@ -4,7 +4,13 @@
  * @packageDocumentation
  */
 
-export { type Colours, changesText, conjunctText, noColours, stateText } from '@synod/state-space/internal';
+export {
+  type Colours,
+  changesText,
+  conjunctText,
+  noColours,
+  stateText,
+} from '@synod/state-space/text/internal';
 export {
   differenceText,
   differenceTitle,
@@ -40,5 +46,5 @@ export {
   stateDifferences,
   suggestionText,
   traceText,
-} from '@synod/trace-validation/internal';
+} from '@synod/trace-validation/text/internal';
 export * from './deprecated-text.js';

@@ -5,12 +5,7 @@
  * @packageDocumentation
  */
 
-export { assertDecided } from './assert-decided.js';
-export { endOf, type SpaceBehaviour } from './behaviour/behaviour.js';
-export { behaviourOf } from './behaviour/by-labels.js';
 export { randomBehaviour } from './behaviour/random.js';
-export { shrinkCandidates } from './behaviour/shrink.js';
-export { eventLine, headerLine, paramsJson, stateJson } from './behaviour/to-trace.js';
 export { concludeCoverage } from './coverage/conclusion.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export type {
@@ -30,13 +25,11 @@ export {
 export { missedThresholds, rateText, type Thresholds, thresholdKinds } from './coverage/thresholds.js';
 export type { Adapter, Awaitable, NativeAdapter, StepCall } from './drive/adapter.js';
 export { assertConforms } from './drive/assert-conforms.js';
-export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';
 export { driveBehaviours } from './drive/drive.js';
-export { createDriver, type DriveResult, driveAll } from './drive/driver.js';
-export { formatDriveFailure } from './drive/failure.js';
 export type { ProcessAdapterOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
 export type { DriveFailure, DriveOptions, DriveReport } from './drive/report.js';
+export * from './drive-internal.js';
 export {
   type GeneratedBound,
   type GeneratedSuite,
@@ -50,6 +43,4 @@ export {
   type TraceTextOptions,
   traceTexts,
 } from './generate/write-traces.js';
-export { coveragePolicy, drivePolicy, waiveExcludedSteps } from './graph-policy.js';
-export { printOnce, printUnchecked } from './print-once.js';
 export { generateTypes } from './types/generate-types.js';

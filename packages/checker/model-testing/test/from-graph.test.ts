@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type OpenModelOptions, openModel } from '@synod/state-space/node/internal';
+import { type OpenModelOptions, openSpecification } from '@synod/state-space/node/internal';
 import { readTrace, type Trace } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fileOf, rejectionOf } from '../../trace-validation/test/traces.js';
@@ -36,9 +36,9 @@ function copy(name: string): (file: string) => string {
   return (file) => join(root, file);
 }
 
-describe('openModel', () => {
+describe('openSpecification', () => {
   it('opens an export with its module: names, operators and guards', async () => {
-    const model = await openModel({ graph, spec, cfg });
+    const model = await openSpecification({ graph, spec, cfg });
     expect(model.spec).toBe('MCTwoPhase');
     expect(model.name).toMatch(/export$/);
     expect(model.name).not.toMatch(/^file:/);
@@ -50,16 +50,16 @@ describe('openModel', () => {
   });
 
   it('opens an export without its module, and accepts paths and URL strings', async () => {
-    const graphOnly = await openModel({ graph: fileURLToPath(graph) });
+    const graphOnly = await openSpecification({ graph: fileURLToPath(graph) });
     expect(graphOnly.guards).toBeUndefined();
     expect(graphOnly.space.operators).toBeUndefined();
-    const texts = await openModel({ graph: graph.href, spec: spec.href });
+    const texts = await openSpecification({ graph: graph.href, spec: spec.href });
     expect(texts.space.actions.get('Finish')?.formals).toEqual(['p', 'd']);
     expect(graphOnly.graph().size).toBe(texts.graph().size);
   });
 
   it('provides the actions and parameter values for type generation', async () => {
-    const text = generateTypes(await openModel({ graph, spec }), 'TwoPhase');
+    const text = generateTypes(await openSpecification({ graph, spec }), 'TwoPhase');
     expect(text).toContain(
       "readonly Finish: { readonly p: 'p1' | 'p2' | 'p3'; readonly d: 'abort' | 'commit' };",
     );
@@ -67,7 +67,7 @@ describe('openModel', () => {
   });
 
   it('defaults to the cfg file that the export was made with', async () => {
-    const model = await openModel({ graph, spec });
+    const model = await openSpecification({ graph, spec });
     expect(Object.keys(model.constants ?? {})).toEqual(['Participant']);
     expect(model.space.operators).toContain('TypeOK');
     const trace = (participants: string): Promise<Trace> => {
@@ -80,10 +80,10 @@ describe('openModel', () => {
     expect(model.checkHeader?.(other)).toEqual([
       expect.stringMatching(/the trace has \{p1\}, but .*export has/),
     ]);
-    const named = await openModel({ graph, spec, cfg });
+    const named = await openSpecification({ graph, spec, cfg });
     expect(() => named.checkHeader?.(other)).toThrow(/the trace has \{p1\}/);
 
-    const parent = await openModel({ graph, spec: inExample('TwoPhase.tla') });
+    const parent = await openSpecification({ graph, spec: inExample('TwoPhase.tla') });
     expect(parent.spec).toBe('TwoPhase');
     expect(parent.warnings).toEqual([]);
   });
@@ -99,14 +99,14 @@ describe('openModel', () => {
     );
     const options = { graph: pathIn('export'), spec: pathIn('MCTwoPhase.tla') };
     const originalCfg = pathIn('small/two phases.cfg');
-    expect((await openModel({ ...options, cfg: originalCfg })).constants).toBeDefined();
+    expect((await openSpecification({ ...options, cfg: originalCfg })).constants).toBeDefined();
 
     writeFileSync(pathIn('MCTwoPhase.cfg'), readFileSync(originalCfg, 'utf8').replace(/, p3\b/, ''));
-    expect(await rejectionOf(() => openModel({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
+    expect(await rejectionOf(() => openSpecification({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
       /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, but \{p1, p2, p3\} in the graph, .* exported with \S+small\/two phases\.cfg/,
     );
     appendFileSync(originalCfg, '\n');
-    expect(await rejectionOf(() => openModel(options))).toMatch(
+    expect(await rejectionOf(() => openSpecification(options))).toMatch(
       /two phases\.cfg: has changed .* --spec \S+MCTwoPhase\.tla --cfg \S+small\/two phases\.cfg --out/,
     );
   });
@@ -114,12 +114,12 @@ describe('openModel', () => {
   it('rejects an export whose source files have changed', async () => {
     const pathIn = copy('changed');
     const options = { graph: pathIn('export'), spec: pathIn('MCTwoPhase.tla') };
-    await openModel(options);
+    await openSpecification(options);
     appendFileSync(pathIn('TwoPhase.tla'), '\n\\* A remark.\n');
-    expect(await rejectionOf(() => openModel(options))).toMatch(
+    expect(await rejectionOf(() => openSpecification(options))).toMatch(
       /TwoPhase\.tla: has changed since MCTwoPhase was exported: run "synod export --spec \S+MCTwoPhase\.tla --out \S+export", or undo the change$/,
     );
-    await openModel({ graph: pathIn('export') });
+    await openSpecification({ graph: pathIn('export') });
   });
 
   it.each<[string, (pathIn: (file: string) => string) => OpenModelOptions, RegExp]>([
@@ -148,6 +148,6 @@ describe('openModel', () => {
     ],
     ['has a missing cfg file', (pathIn) => ({ graph: pathIn('export'), cfg: pathIn('No.cfg') }), /No\.cfg/],
   ])('rejects a graph that %s', async (name, options, message) => {
-    expect(await rejectionOf(() => openModel(options(copy(name))))).toMatch(message);
+    expect(await rejectionOf(() => openSpecification(options(copy(name))))).toMatch(message);
   });
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Model } from '@synod/state-space/internal';
-import { openModel } from '@synod/state-space/node/internal';
+import { openSpecification } from '@synod/state-space/node/internal';
 import { checkTrace, readTrace } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { dotFile, dotState, dotStep } from '../../state-space/test/graph-files.js';
@@ -59,7 +59,7 @@ describe('a graph with unlabelled transitions', () => {
     ['with its module', { graph: nameless, spec }],
     ['without its module', { graph: nameless }],
   ])('%s is inconclusive for a trace that names actions, valid or not', async (_, options) => {
-    const model = await openModel(options);
+    const model = await openSpecification(options);
     for (const events of [[turn, shut], [{ ...turn, state: { open: 0 } }]])
       expect(await rejectionOf(() => verdict(model, ...events))).toBe(
         'run:2: action: cannot determine whether Turn is enabled: the transitions of the graph have no label, so their actions are unknown. Run TLC with -dump dot,actionlabels, or use "synod export --spec MODULE.tla", which labels every transition. Alternatively, omit the actions from the trace to compare only states.',
@@ -67,7 +67,7 @@ describe('a graph with unlabelled transitions', () => {
   });
 
   it('validates a trace that names no actions', async () => {
-    const model = await openModel({ graph: nameless });
+    const model = await openSpecification({ graph: nameless });
     expect(await verdict(model, { state: { open: 1 } }, { state: { open: 0 } })).toBe('conforms');
     expect(await verdict(model, { state: { open: 3 } })).toBe('diverges');
   });
@@ -75,14 +75,14 @@ describe('a graph with unlabelled transitions', () => {
 
 describe('a graph in which TLC labelled some transitions Next', () => {
   it('is inconclusive if such a transition may be the one that the trace names', async () => {
-    const model = await openModel({ graph: coarse, spec });
+    const model = await openSpecification({ graph: coarse, spec });
     expect(await rejectionOf(() => verdict(model, turn, shut))).toContain(
       'run:2: action: cannot determine whether Turn is enabled here: some transitions of the graph are labelled Next',
     );
   });
 
   it('gives a verdict if the result does not depend on the transitions labelled Next', async () => {
-    const model = await openModel({ graph: coarse, spec });
+    const model = await openSpecification({ graph: coarse, spec });
     expect(await verdict(model, { state: { open: 2 } }, shut)).toBe('conforms');
     expect(await verdict(model, turn, { ...shut, state: { open: 3 } })).toBe('diverges');
   });
@@ -105,6 +105,6 @@ describe('an implementation', () => {
     [{ graph: bare, spec }, 'Turn needs by, but the transitions of the graph have no parameters'],
     [{ graph: bare }, 'the request may have lacked parameters'],
   ])('is not blamed for a step that %j cannot describe', async (options, message) => {
-    expect(await rejectionOf(async () => drive(await openModel(options)))).toContain(message);
+    expect(await rejectionOf(async () => drive(await openSpecification(options)))).toContain(message);
   });
 });

@@ -6,8 +6,7 @@
  */
 
 export { type Conjunct, shownConjuncts, withRelativePath } from './conjunct.js';
-export { type Deadline, deadlineAt, interruptible, limitError, timeoutMessage } from './deadline.js';
-export { closestMatch, didYouMean } from './did-you-mean.js';
+export * from './core-internal.js';
 export { assertNoViewOrSymmetry, type StepGraph, stepGraphOf } from './engine/state-graph.js';
 export type {
   Behaviour,
@@ -20,20 +19,16 @@ export type {
 } from './graph/exported-graph.js';
 export type { GraphDocument, GraphHeader, GraphStateLine, GraphStepLine } from './graph/format.js';
 export { type Numbering, numberStates } from './graph/numbering.js';
-export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
 export { type RecognisedGraph, readGraph, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
 export { readDotGraph } from './graph/read/dot.js';
 export { readPrintedTraces } from './graph/read/error-traces.js';
 export { createLabelReader } from './graph/read/labels.js';
 export { type Degree, type GraphStatistics, graphStatistics } from './graph/statistics.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write.js';
-export { isArray } from './is-array.js';
-export { lookAhead, lookaheadLength } from './look-ahead.js';
-export { getOrCreate, memoize, once } from './memoize.js';
+export { interruptible } from './interrupt.js';
 export { engineAssumptions } from './model/assumptions.js';
 export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
-export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
 export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from './model/fields.js';
 export { type ModelOfOptions, modelOf, modulesModel, specSpace, stateLimitError } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
@@ -48,7 +43,6 @@ export type {
   TraceValue,
   Vocabulary,
 } from './model/vocabulary.js';
-export { oneOf } from './one-of.js';
 export { parseAppliedName, resolveAppliedOperator } from './operators/applied-name.js';
 export {
   compiledColumns,
@@ -65,27 +59,8 @@ export {
   operatorTable,
   type Signature,
 } from './operators/table.js';
-export { type EngineSpaceOptions, engineSpace } from './space/compiled.js';
-export { type GraphSpaceOptions, graphSpace, matchingLabelMask } from './space/graph.js';
+export { compiledSpace, type EngineSpaceOptions } from './space/compiled.js';
 export { type ExplainGuards, type Guards, guardsOf } from './space/guards.js';
-export { countAmbiguous, interpretations } from './space/interpretations.js';
-export {
-  countEmptyObjects,
-  countIntegerKeyed,
-  type Difference,
-  differences,
-  entriesOf,
-  exactPattern,
-  integerKey,
-  isEmptyObject,
-  matches,
-  type Pattern,
-  type PatternEntry,
-  traceKey,
-  typedPattern,
-  withIntegerKeys,
-  withoutType,
-} from './space/pattern.js';
 export type {
   ActionSignature,
   CoarseLabels,
@@ -97,5 +72,5 @@ export type {
   StepQuery,
 } from './space/state-space.js';
 export { modelSpace } from './space/typescript.js';
-export { type Colours, changesText, conjunctText, noColours, stateText } from './state-text.js';
 export { namedValues, type StateValues, stateValues } from './state-values.js';
+export * from './text-internal.js';

@@ -6,13 +6,14 @@
  */
 
 export { type EngineFiles, openEngine, openModule } from './engine/open.js';
+export * from './files-internal.js';
 export { openExportDirectory, type TlcExportSource } from './graph/read/export-directory.js';
-export { type FileReference, graphBytes, pathOf, readConfig, standardInput } from './model/files.js';
-export { type OpenModelOptions, openModel } from './model/from-graph.js';
-export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
+export { type OpenModelOptions, openGraphModel } from './model/from-graph.js';
 export {
   openSpecification,
+  resolveModel,
   type SpecificationSource,
   type SpecModelOptions,
-  specModel,
+  toSpecOptions,
 } from './model/open-specification.js';
+export { checkFileOptions } from './model/source-options.js';

@@ -31,7 +31,7 @@ export const validatePolicy: Policy = {
 };
 
 /** What an engine found. Its `verdict` says only whether the events match; `concludeTrace` gives the final one. */
-export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants'>;
+export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants' | 'leftOut'>;
 
 /** What was checked besides the events. */
 export interface TraceEvidence {
@@ -88,7 +88,8 @@ export function concludeTrace(
   const reason = reasons[verdict];
   return {
     ...match,
-    ...skippedLinesFields(match),
+    // oxlint-disable-next-line typescript/no-deprecated -- every report passes through here to get the old name too
+    ...(match.skippedLines === undefined ? {} : { leftOut: match.skippedLines }),
     verdict: reportedVerdicts[verdict],
     ...(reason === undefined ? {} : { reason }),
     ...(problems.length === 0 ? {} : { invariants: problems }),
@@ -96,13 +97,6 @@ export function concludeTrace(
     unchecked,
   };
 }
-
-/* oxlint-disable typescript/no-deprecated */
-/** Every report passes through `concludeTrace`, so this is where it gets the deprecated name of its field too. */
-function skippedLinesFields({ leftOut, skippedLines = leftOut }: MatchReport): Partial<TraceReport> {
-  return skippedLines === undefined ? {} : { skippedLines, leftOut: skippedLines };
-}
-/* oxlint-enable typescript/no-deprecated */
 
 /**
  * Lists a trace, with the outcome that its report gives.

@@ -26,12 +26,8 @@ export {
   strictReasons,
   validatePolicy,
 } from './conclude-trace.js';
+export * from './core-internal.js';
 export { divergenceOf } from './divergence.js';
-export { eventCount, gapReason, gapText, isMidRun, observesOperators } from './events.js';
-export { eventReport, explainTrace } from './explain/explain.js';
-export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/inconclusive.js';
-export { shrinkTrace } from './explain/shrink.js';
-export { suggestHidden } from './explain/suggest.js';
 export {
   checkSafety,
   heldInvariants,
@@ -45,9 +41,7 @@ export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './
 export { type EventOrder, orderEvents } from './order.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
 export { readPattern } from './pattern/read.js';
-export { detectTraceFormat, readExecution } from './read/any-format.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
-export { joinTraces } from './read/join.js';
 export { readTrace } from './read/parser.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
 export { type Line, splitLines } from './read/split-lines.js';
@@ -81,31 +75,7 @@ export { searchOptionKinds } from './search/options.js';
 export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { commutativity } from './search/stubborn-sets.js';
-export {
-  cutText,
-  divergenceText,
-  orderedMismatches,
-  remediesText,
-  shrunkTitle,
-  suggestionText,
-} from './text/divergence.js';
-export {
-  contradictsInit,
-  divergencePlace,
-  eventText,
-  filesText,
-  firstMismatch,
-  headline,
-  mismatchLabels,
-  orderedPrefixes,
-  placeText,
-  type ReportPlace,
-  specText,
-} from './text/headline.js';
-export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
-export { escapeInvisible, shorten } from './text/layout.js';
-export { mismatchText } from './text/mismatch.js';
-export { readState, reportedStateText, setDifference, stateDifferences, traceText } from './text/values.js';
+export * from './text-internal.js';
 export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';
 export {
   cutOf,
@@ -124,11 +94,3 @@ export type {
   Trace,
   TraceEvent,
 } from './trace.js';
-export {
-  followTrace,
-  type IncrementalValidator,
-  nextEvents,
-  type SearchContext,
-  type Validation,
-  validateTrace,
-} from './validate.js';

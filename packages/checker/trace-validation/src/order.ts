@@ -1,4 +1,5 @@
-import { didYouMean, getOrCreate, type TraceOrder } from '@synod/state-space/internal';
+import { didYouMean, getOrCreate } from '@synod/state-space/core/internal';
+import type { TraceOrder } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { eventAt, eventCount } from './events.js';
 import { describeValue, printable } from './read/field-errors.js';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { specModel } from '@synod/state-space/node/internal';
+import { openSpecification } from '@synod/state-space/node/internal';
 import { afterAll, expect, it } from 'vitest';
 import { checkTrace } from '../src/check-trace.js';
 import { readTrace } from '../src/read/parser.js';
@@ -28,7 +28,7 @@ Next == \\E n \\in ${range} : Begin(n)
   const events = rounds.map((n) => ({ action: 'Begin', params: [n] }));
   const lines = [{ trace: 1, spec: name }, ...events].map((line) => `${JSON.stringify(line)}\n`);
   const trace = await readTrace({ chunks: lines, file: 'run' });
-  return checkTrace(trace, await specModel({ spec, config }), ['run']).report.verdict;
+  return checkTrace(trace, await openSpecification({ spec, config }), ['run']).report.verdict;
 }
 
 it.each([

@@ -1,16 +1,14 @@
 import {
-  type Adapter,
   assertDecided,
   createDriver,
-  type DriveFailure,
   drivePolicy,
   formatDriveFailure,
-  type NativeAdapter,
   printUnchecked,
   type SpaceBehaviour,
   uncoveredTransitions,
   waiveExcludedSteps,
-} from '@synod/model-testing/internal';
+} from '@synod/model-testing/drive/internal';
+import type { Adapter, DriveFailure, NativeAdapter } from '@synod/model-testing/internal';
 import {
   type AnyVocabulary,
   type Model,
@@ -18,7 +16,7 @@ import {
   once,
   type Vocabulary,
 } from '@synod/state-space/internal';
-import { type FileReference, specModel } from '@synod/state-space/node/internal';
+import { type FileReference, resolveModel } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
@@ -48,7 +46,7 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   options: AssertDrivenOptions<V> = {},
 ): Promise<void> {
   checkPropertyOptions(options, 'assertDriven');
-  const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
+  const opened = await resolveModel(model);
   const driver = createDriver(opened, adapter, { refusals: options.refusals ?? true, shrink: false });
   const property = driverProperty(opened, options, (behaviour) => driver.run(behaviour, new Set()));
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;

@@ -1,4 +1,4 @@
-import { endOf, type SpaceBehaviour, shrinkCandidates } from '@synod/model-testing/internal';
+import { endOf, type SpaceBehaviour, shrinkCandidates } from '@synod/model-testing/drive/internal';
 import type { AnyVocabulary, Model, SpaceStep, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { anyStep } from '@synod/trace-validation/internal';

@@ -4,7 +4,7 @@ import {
   paramsJson,
   type SpaceBehaviour,
   stateJson,
-} from '@synod/model-testing/internal';
+} from '@synod/model-testing/drive/internal';
 import type {
   ActionName,
   AnyVocabulary,

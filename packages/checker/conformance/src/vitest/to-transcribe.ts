@@ -5,11 +5,7 @@ import type { Specification, Vocabulary } from '@synod/spec';
 import type { FileReference } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import {
-  concludeTranscription,
-  type TranscriptionOptions,
-  transcriptionOptionKinds,
-} from '@synod/tlc-comparison/internal';
+import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import type { MatcherResult } from './trace-matchers.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
@@ -51,6 +47,8 @@ async function runCheck(
   module: FileReference,
   options: TranscriptionOptions | undefined,
 ): Promise<MatcherResult> {
+  // Every test file imports the matchers, and few use this one.
+  const { concludeTranscription, transcriptionOptionKinds } = await import('@synod/tlc-comparison/internal');
   checkOptions(options, transcriptionOptionKinds, 'toTranscribe');
   assertArguments(received, module);
   const { conclusion, report } = await concludeTranscription(received, module, options ?? {});

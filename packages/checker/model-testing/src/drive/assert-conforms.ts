@@ -1,5 +1,5 @@
 import type { AnyVocabulary, Model, Vocabulary } from '@synod/state-space/internal';
-import { type FileReference, specModel } from '@synod/state-space/node/internal';
+import { type FileReference, resolveModel } from '@synod/state-space/node/internal';
 import { checkOptions } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
@@ -24,7 +24,7 @@ export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   options: DriveOptions = {},
 ): Promise<void> {
   checkOptions(options, driveOptionKinds, 'assertConforms');
-  const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
+  const opened = await resolveModel(model);
   const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
   const { conclusion, report } = await driveAll(opened, adapter, { behaviours }, options);
   const { failure, left: abandoned } = report;

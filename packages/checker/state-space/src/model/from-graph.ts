@@ -3,10 +3,10 @@ import { dirname, join, resolve } from 'node:path';
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
-import { whileOpening } from '../deadline.js';
 import { type EngineFiles, openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { excludedStatesText } from '../graph/read/dot.js';
+import { whileOpening } from '../interrupt.js';
 import { memoize, once } from '../memoize.js';
 import { graphSpace } from '../space/graph.js';
 import { engineProperties } from '../space/properties.js';
@@ -21,11 +21,10 @@ import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
-import { checkFileOptions } from './source-options.js';
 import type { TraceHeader } from './trace-header.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
-/** The inputs of {@link openModel}, as paths or file URLs. */
+/** The inputs with which `openSpecification` opens a state graph, as paths or file URLs. */
 export interface OpenModelOptions {
   /** The output of TLC's `-dump dot,actionlabels`, a `synod export` directory, or a state graph file. */
   readonly graph: FileReference;
@@ -57,10 +56,9 @@ export interface OpenModelOptions {
  * @throws InputError if a file cannot be read, the graph is unsuitable for validation, or the source files in the
  * directory of `spec` have changed since the export
  */
-export async function openModel<V extends Vocabulary = AnyVocabulary>(
+export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
 ): Promise<Model<V>> {
-  checkFileOptions(options, 'openModel');
   const file = pathOf(options.graph);
   const { name = file, keep: cache, variables } = options;
   // `config` is the alias that a module without a graph accepts.

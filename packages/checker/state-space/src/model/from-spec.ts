@@ -5,7 +5,7 @@ import { checkOptions } from '@synod/tla/internal';
 import { withRelativePath } from '../conjunct.js';
 import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
-import { engineInvariants, engineSpace } from '../space/compiled.js';
+import { compiledSpace, engineInvariants } from '../space/compiled.js';
 import { graphSpace } from '../space/graph.js';
 import { engineProperties } from '../space/properties.js';
 import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
@@ -115,7 +115,7 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
 export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
   const { engine, spec, config, asked: isGoalDirected } = opened;
   const modelValues = modelValuesOf(config);
-  const space = engineSpace(engine, {
+  const space = compiledSpace(engine, {
     operators: spec.formulas.operators,
     asked: isGoalDirected,
     onExcluded,

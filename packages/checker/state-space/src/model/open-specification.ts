@@ -1,8 +1,8 @@
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { whileOpening } from '../deadline.js';
 import { type EngineFiles, openEngine } from '../engine/open.js';
+import { whileOpening } from '../interrupt.js';
 import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
@@ -37,33 +37,28 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
     return modelOf(source.model, source.constants, { limit: source.limit });
   }
   checkFileOptions(source, 'openSpecification');
-  if (source.graph !== undefined) return (await import('./from-graph.js')).openModel<V>(source);
+  if (source.graph !== undefined) return (await import('./from-graph.js')).openGraphModel<V>(source);
   if ((source as Partial<EngineFiles>).spec === undefined)
     throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
-  return specModel<V>(source);
-}
-
-/** The files and options for {@link specModel}. */
-export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
-  /** The model's name in reports. Default: the path of the module. */
-  readonly name?: string | undefined;
-}
-
-/**
- * Compiles a TLA+ module into a bounded model, without TLC or an export. Its states are explored on first use.
- *
- * @param model the module, with a cfg file of the same name in its directory, or an options object
- * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read or uses a construct that the compiler does not support. Exploring the
- * model throws an InputError with the code `limit` if it exceeds the state limit
- */
-export async function specModel<V extends Vocabulary = AnyVocabulary>(
-  model: FileReference | SpecModelOptions,
-): Promise<Model<V>> {
-  const options = typeof model === 'object' && !('href' in model) ? model : { spec: model };
-  checkFileOptions(options, 'specModel');
-  const { limit, name, ...files }: SpecModelOptions = options;
+  const { limit, name, ...files }: SpecModelOptions = source;
   // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
   const opened = await openEngine({ ...files, asked: true });
   return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
+}
+
+/** Returns a model as it is, and opens the path of a TLA+ module with the cfg file of the same name. */
+export async function resolveModel<V extends Vocabulary>(model: Model<V> | FileReference): Promise<Model<V>> {
+  if (typeof model === 'object' && 'space' in model) return model;
+  return openSpecification<V>(toSpecOptions(model));
+}
+
+/** Expands a path to the options that it stands for. */
+export function toSpecOptions(model: FileReference | SpecModelOptions): SpecModelOptions {
+  return typeof model === 'object' && !('href' in model) ? model : { spec: model };
+}
+
+/** The files and options with which {@link openSpecification} compiles a TLA+ module. */
+export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
+  /** The model's name in reports. Default: the path of the module. */
+  readonly name?: string | undefined;
 }

@@ -9,7 +9,6 @@ import {
 import { type EngineStates, engineStates, forEachSuccessor } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
-import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { Conjunct } from '../conjunct.js';
 import { getOrCreate } from '../memoize.js';
 import { interpretations } from './interpretations.js';
@@ -36,26 +35,21 @@ export interface EngineSpaceOptions {
   readonly modelValue: ModelValueLookup;
   /** Whether the engine has goal-directed successor functions, which generate only the steps that match a query. */
   readonly asked?: boolean | undefined;
+}
+
+/** The options that only Synod passes. */
+interface CompiledSpaceOptions extends EngineSpaceOptions {
   /** Returns the engine's source, which tells the liveness parts of a property from its other temporal parts. */
   readonly lowered?: (() => Lowered) | undefined;
   /** If given, the constraints exclude nothing, and this is called with each one that would. */
   readonly onExcluded?: ((by: string) => void) | undefined;
 }
 
-const optionKinds: OptionKinds<EngineSpaceOptions> = {
-  operators: 'strings',
-  modelValue: 'function',
-  asked: 'boolean',
-  lowered: 'function',
-  onExcluded: 'function',
-};
-
 /**
  * The state space of a compiled specification, explored on demand, so a trace can be validated against a model that is
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
-export function engineSpace(engine: Engine, options: EngineSpaceOptions): StateSpace {
-  checkOptions(options, optionKinds, 'engineSpace');
+export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): StateSpace {
   const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded } = options;
   const states = engineStates(engine);
   const initial = initialStates(engine, states, onExcluded);
@@ -133,7 +127,7 @@ export function engineInvariants(engine: Engine, states: EngineStates): readonly
 function initialStates(
   engine: Engine,
   states: EngineStates,
-  onExcluded: EngineSpaceOptions['onExcluded'],
+  onExcluded: CompiledSpaceOptions['onExcluded'],
 ): readonly number[] {
   const initial = new Set<number>();
   withEvaluationContext('the initial states', () =>

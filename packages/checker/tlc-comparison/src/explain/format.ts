@@ -1,11 +1,5 @@
-import {
-  type Colours,
-  type Conjunct,
-  changesText,
-  conjunctText,
-  type StateValues,
-  stateText,
-} from '@synod/state-space/internal';
+import type { Conjunct, StateValues } from '@synod/state-space/internal';
+import { type Colours, changesText, conjunctText, stateText } from '@synod/state-space/text/internal';
 import { counted } from '@synod/tla';
 import type { Divergence, Path, Side, Sides } from '../divergence.js';
 import { deadlockFreedom } from '../violation-names.js';

@@ -2,7 +2,7 @@ import type { Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
-import { type FileReference, openModel, pathOf } from '@synod/state-space/node/internal';
+import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';
 import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import {
@@ -114,11 +114,11 @@ async function compare(
     ...compared
   } = compareResults(system, expected, transcribed, tlc && compiled);
   const violations = tlc === undefined ? compiled.broken : (compiled.deadlocks ?? []);
-  // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
+  // `openSpecification` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
   const withTlc =
     graph === undefined
       ? undefined
-      : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled);
+      : compareWithTlc((await openSpecification({ graph, spec: file, cfg })).graph(), compiled);
   const checklist = exploredChecklist(sides.spec, compiled, tlc, except);
   const all = [...divergences, ...(withTlc?.divergences ?? [])];
   decideComparison(

@@ -1,9 +1,5 @@
-import {
-  constraintNames,
-  type ExtendedSpace,
-  limitError,
-  type StateSpace,
-} from '@synod/state-space/internal';
+import { constraintNames, limitError } from '@synod/state-space/core/internal';
+import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { SearchOptions } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';

@@ -1,11 +1,5 @@
-import {
-  differences,
-  type ExplainGuards,
-  getOrCreate,
-  type Pattern,
-  type StateSpace,
-  type StepQuery,
-} from '@synod/state-space/internal';
+import { differences, getOrCreate, type Pattern } from '@synod/state-space/core/internal';
+import type { ExplainGuards, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { payloadJson } from '../events.js';
 import type {

@@ -1,5 +1,6 @@
 import type { Constants } from '@synod/spec';
-import { getOrCreate, matches, type StateSpace, traceKey } from '@synod/state-space/internal';
+import { getOrCreate, matches, traceKey } from '@synod/state-space/core/internal';
+import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';

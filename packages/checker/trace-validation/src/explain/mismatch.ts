@@ -1,11 +1,5 @@
-import {
-  type Conjunct,
-  differences,
-  type ExplainGuards,
-  type Guards,
-  type StateSpace,
-  type StepQuery,
-} from '@synod/state-space/internal';
+import { differences } from '@synod/state-space/core/internal';
+import type { Conjunct, ExplainGuards, Guards, StateSpace, StepQuery } from '@synod/state-space/internal';
 import type { EventReport, MismatchReport, NearestReport } from '../report.js';
 import { type EventKind, satisfiesChecks } from '../search/bind.js';
 import { mistypedParameter, mistypedState } from './type-mismatch.js';

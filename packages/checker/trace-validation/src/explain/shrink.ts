@@ -1,4 +1,5 @@
-import { type ExplainGuards, getOrCreate } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { ExplainGuards } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceLines } from '../events.js';
 import { partitionPoint } from '../order.js';

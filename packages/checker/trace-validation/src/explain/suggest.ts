@@ -1,4 +1,5 @@
-import { getOrCreate, type StateSpace } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { StateSpace } from '@synod/state-space/internal';
 import { eventCount } from '../events.js';
 import type { SuggestionReport } from '../report.js';
 import { Matcher, sampledStepsQuery } from '../search/matcher.js';

@@ -1,12 +1,5 @@
-import {
-  integerKey,
-  matches,
-  type Pattern,
-  type SpaceStep,
-  type StateSpace,
-  type StepQuery,
-  traceKey,
-} from '@synod/state-space/internal';
+import { integerKey, matches, type Pattern, traceKey } from '@synod/state-space/core/internal';
+import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { EventKind } from '../search/bind.js';
 import type { Validation } from '../validate.js';

@@ -1,4 +1,5 @@
-import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/core/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
 import { type Json, parseJson } from '@synod/tla';
 import * as z from 'zod';
 import { createPatternReader } from '../pattern/read.js';

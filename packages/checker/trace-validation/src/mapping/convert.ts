@@ -1,4 +1,4 @@
-import { isArray } from '@synod/state-space/internal';
+import { isArray } from '@synod/state-space/core/internal';
 import { InputError, type Json } from '@synod/tla';
 import { readPattern } from '../pattern/read.js';
 import { longNumberText } from '../read/exact-numbers.js';

@@ -1,4 +1,4 @@
-import { didYouMean } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/core/internal';
 import { type Json, JsonScanner } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
 import { looksLikeJson, tryParse } from '../read/json-values.js';

@@ -1,4 +1,4 @@
-import { isArray } from '@synod/state-space/internal';
+import { isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
 import { decodeAdvice } from './format-advice.js';

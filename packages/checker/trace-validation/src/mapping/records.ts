@@ -1,4 +1,4 @@
-import { isArray } from '@synod/state-space/internal';
+import { isArray } from '@synod/state-space/core/internal';
 import type { Json, Place } from '@synod/tla';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from '../read/json-values.js';
 import type { Line } from '../read/split-lines.js';

@@ -1,4 +1,4 @@
-import { didYouMean } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/core/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue } from '../read/field-errors.js';

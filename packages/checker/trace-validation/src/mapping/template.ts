@@ -1,4 +1,4 @@
-import { didYouMean } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { longNumberText } from '../read/exact-numbers.js';
 import { appendToPath, describeValue } from '../read/field-errors.js';

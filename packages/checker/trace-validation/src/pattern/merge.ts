@@ -1,4 +1,4 @@
-import { exactPattern, matches, type Pattern, type PatternEntry } from '@synod/state-space/internal';
+import { exactPattern, matches, type Pattern, type PatternEntry } from '@synod/state-space/core/internal';
 import { type Json, set, toJson } from '@synod/tla';
 
 /** Returns a pattern that matches exactly when both patterns do, or undefined if they contradict each other. */

@@ -2,10 +2,10 @@ import {
   countEmptyObjects,
   countIntegerKeyed,
   isArray,
-  type Observation,
   type Pattern,
   type PatternEntry,
-} from '@synod/state-space/internal';
+} from '@synod/state-space/core/internal';
+import type { Observation } from '@synod/state-space/internal';
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
 import { abbreviate, appendToPath, printable } from '../read/field-errors.js';
 

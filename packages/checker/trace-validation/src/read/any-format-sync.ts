@@ -1,4 +1,4 @@
-import { lookaheadLength } from '@synod/state-space/internal';
+import { lookaheadLength } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
 import type { Trace } from '../trace.js';
 import { detectFormat } from './any-format.js';

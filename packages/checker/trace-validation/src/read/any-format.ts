@@ -1,4 +1,4 @@
-import { lookAhead } from '@synod/state-space/internal';
+import { lookAhead } from '@synod/state-space/core/internal';
 import { type Chunks, InputError, type Place } from '@synod/tla';
 import type { Trace } from '../trace.js';
 import { readTrace } from './parser.js';

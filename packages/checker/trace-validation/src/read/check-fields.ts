@@ -1,4 +1,4 @@
-import { didYouMean } from '@synod/state-space/internal';
+import { didYouMean } from '@synod/state-space/core/internal';
 import { InputError, type Place } from '@synod/tla';
 import type * as z from 'zod';
 import { firstViolation, formatFieldPath, truncate } from './field-errors.js';

@@ -1,4 +1,5 @@
-import { type Observation, type Pattern, type TraceHeader, typedPattern } from '@synod/state-space/internal';
+import { type Pattern, typedPattern } from '@synod/state-space/core/internal';
+import type { Observation, TraceHeader } from '@synod/state-space/internal';
 import {
   findJsonSyntaxError,
   InputError,

@@ -1,4 +1,4 @@
-import { isArray } from '@synod/state-space/internal';
+import { isArray } from '@synod/state-space/core/internal';
 import { findJsonSyntaxError, type Json, JsonScanner, type Place } from '@synod/tla';
 import { parseExactly } from './exact-numbers.js';
 import type { Line } from './split-lines.js';

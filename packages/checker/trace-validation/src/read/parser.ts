@@ -1,5 +1,6 @@
 import { IntList } from '@synod/spec';
-import { getOrCreate, type TraceHeader } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
 import { FastEventParser } from './fast-path/events.js';

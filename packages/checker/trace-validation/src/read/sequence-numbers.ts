@@ -1,4 +1,5 @@
-import { getOrCreate, type TraceOrder } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { TraceOrder } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import type { TraceEvent } from '../trace.js';
 import { printable } from './field-errors.js';

@@ -1,5 +1,5 @@
 import { TupleTable } from '@synod/spec';
-import { limitError, timeoutMessage } from '@synod/state-space/internal';
+import { limitError, timeoutMessage } from '@synod/state-space/core/internal';
 import type { Matcher } from './matcher.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
 

@@ -1,14 +1,11 @@
-import {
-  type ActionSignature,
-  type CoarseLabels,
-  didYouMean,
-  getOrCreate,
-  matches,
-  type Observation,
-  type Pattern,
-  type StateSpace,
-  type StepQuery,
-  type TraceHeader,
+import { didYouMean, getOrCreate, matches, type Pattern } from '@synod/state-space/core/internal';
+import type {
+  ActionSignature,
+  CoarseLabels,
+  Observation,
+  StateSpace,
+  StepQuery,
+  TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
 import type { EventParameters, TraceEvent } from '../trace.js';

@@ -1,10 +1,5 @@
-import {
-  getOrCreate,
-  limitError,
-  type StateSpace,
-  type StepQuery,
-  timeoutMessage,
-} from '@synod/state-space/internal';
+import { getOrCreate, limitError, timeoutMessage } from '@synod/state-space/core/internal';
+import type { StateSpace, StepQuery } from '@synod/state-space/internal';
 import { type EventKind, mayStutter, satisfiesChecks } from './bind.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
 

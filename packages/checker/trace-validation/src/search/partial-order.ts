@@ -1,5 +1,5 @@
 import { IntList, TupleTable } from '@synod/spec';
-import { getOrCreate, limitError } from '@synod/state-space/internal';
+import { getOrCreate, limitError } from '@synod/state-space/core/internal';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
 import { checkSearchOptions } from './options.js';

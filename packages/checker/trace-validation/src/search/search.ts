@@ -1,4 +1,4 @@
-import { limitError, timeoutMessage } from '@synod/state-space/internal';
+import { limitError, timeoutMessage } from '@synod/state-space/core/internal';
 import { InputError, type Place } from '@synod/tla';
 import type { TraceEvent } from '../trace.js';
 

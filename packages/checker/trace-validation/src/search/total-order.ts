@@ -1,5 +1,5 @@
 import { IntList } from '@synod/spec';
-import { limitError } from '@synod/state-space/internal';
+import { limitError } from '@synod/state-space/core/internal';
 import type { TraceEvent } from '../trace.js';
 import { BestFirstSearch } from './best-first.js';
 import type { Matcher } from './matcher.js';

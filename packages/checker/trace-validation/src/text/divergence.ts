@@ -1,4 +1,4 @@
-import { type Colours, noColours } from '@synod/state-space/internal';
+import { type Colours, noColours } from '@synod/state-space/text/internal';
 import { counted, thousands } from '@synod/tla';
 import type {
   DivergenceReport,

@@ -1,4 +1,6 @@
-import { type Colours, type Conjunct, conjunctText, type Difference } from '@synod/state-space/internal';
+import type { Difference } from '@synod/state-space/core/internal';
+import type { Conjunct } from '@synod/state-space/internal';
+import { type Colours, conjunctText } from '@synod/state-space/text/internal';
 import { thousands } from '@synod/tla';
 import type { MismatchReport, NearestReport } from '../report.js';
 import { mismatchLabels } from './headline.js';

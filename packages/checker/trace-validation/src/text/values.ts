@@ -1,4 +1,6 @@
-import { type Difference, type StateValues, stateText } from '@synod/state-space/internal';
+import type { Difference } from '@synod/state-space/core/internal';
+import type { StateValues } from '@synod/state-space/internal';
+import { stateText } from '@synod/state-space/text/internal';
 import {
   difference,
   fromJson,

@@ -1,5 +1,6 @@
 import type { StepFormulas } from '@synod/compiler';
-import { getOrCreate, type StateSpace, type StepQuery } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { StateSpace, StepQuery } from '@synod/state-space/internal';
 import type { TlaValue } from '@synod/tla';
 import type { EventOrder } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';

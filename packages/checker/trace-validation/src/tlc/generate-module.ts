@@ -1,5 +1,5 @@
 import type { StepFormulas } from '@synod/compiler';
-import { entriesOf } from '@synod/state-space/internal';
+import { entriesOf } from '@synod/state-space/core/internal';
 import { type Config, configValue, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
 import type { EventOrder } from '../order.js';
 import type { Trace } from '../trace.js';

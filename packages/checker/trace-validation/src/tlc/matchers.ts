@@ -7,7 +7,7 @@ import {
   isEmptyObject,
   type Pattern,
   withIntegerKeys,
-} from '@synod/state-space/internal';
+} from '@synod/state-space/core/internal';
 import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 import {
   type CallGenerator,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
-import { readConfig } from '@synod/state-space/node/internal';
+import { readConfig } from '@synod/state-space/files/internal';
 import { InputError } from '@synod/tla';
 import type { TraceModel } from './generate-module.js';
 

@@ -1,4 +1,4 @@
-import { entriesOf, withoutType } from '@synod/state-space/internal';
+import { entriesOf, withoutType } from '@synod/state-space/core/internal';
 import { isTuple, key, nameOf, quote, TlaSet, type TlaValue } from '@synod/tla';
 import type { CallGenerator } from './codegen.js';
 

@@ -1,0 +1,17 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Drives an implementation through behaviours. Importing it loads neither coverage nor zod.
+ *
+ * @packageDocumentation
+ */
+
+export { assertDecided } from './assert-decided.js';
+export { endOf, type SpaceBehaviour } from './behaviour/behaviour.js';
+export { behaviourOf } from './behaviour/by-labels.js';
+export { shrinkCandidates } from './behaviour/shrink.js';
+export { eventLine, headerLine, paramsJson, stateJson } from './behaviour/to-trace.js';
+export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';
+export { createDriver, type DriveResult, driveAll } from './drive/driver.js';
+export { formatDriveFailure } from './drive/failure.js';
+export { coveragePolicy, drivePolicy, waiveExcludedSteps } from './graph-policy.js';
+export { printOnce, printUnchecked } from './print-once.js';

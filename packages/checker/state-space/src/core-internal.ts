@@ -1,0 +1,34 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * The patterns, graphs and helpers that a search needs. Importing them does not load the compiler.
+ *
+ * @packageDocumentation
+ */
+
+export { type Deadline, deadlineAt, limitError, timeoutMessage } from './deadline.js';
+export { closestMatch, didYouMean } from './did-you-mean.js';
+export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
+export { isArray } from './is-array.js';
+export { lookAhead, lookaheadLength } from './look-ahead.js';
+export { getOrCreate, memoize, once } from './memoize.js';
+export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
+export { oneOf } from './one-of.js';
+export { type GraphSpaceOptions, graphSpace, matchingLabelMask } from './space/graph.js';
+export { countAmbiguous, interpretations } from './space/interpretations.js';
+export {
+  countEmptyObjects,
+  countIntegerKeyed,
+  type Difference,
+  differences,
+  entriesOf,
+  exactPattern,
+  integerKey,
+  isEmptyObject,
+  matches,
+  type Pattern,
+  type PatternEntry,
+  traceKey,
+  typedPattern,
+  withIntegerKeys,
+  withoutType,
+} from './space/pattern.js';

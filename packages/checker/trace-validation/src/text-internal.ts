@@ -1,0 +1,32 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Formats reports. Importing it loads neither the compiler nor the search.
+ *
+ * @packageDocumentation
+ */
+
+export {
+  cutText,
+  divergenceText,
+  orderedMismatches,
+  remediesText,
+  shrunkTitle,
+  suggestionText,
+} from './text/divergence.js';
+export {
+  contradictsInit,
+  divergencePlace,
+  eventText,
+  filesText,
+  firstMismatch,
+  headline,
+  mismatchLabels,
+  orderedPrefixes,
+  placeText,
+  type ReportPlace,
+  specText,
+} from './text/headline.js';
+export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
+export { escapeInvisible, shorten } from './text/layout.js';
+export { mismatchText } from './text/mismatch.js';
+export { readState, reportedStateText, setDifference, stateDifferences, traceText } from './text/values.js';
