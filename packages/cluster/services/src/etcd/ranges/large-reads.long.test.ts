@@ -34,6 +34,7 @@ function createMember(maxBytes?: number) {
   let index = 0;
   const service = {
     machine,
+    quarantine: { isActive: false, onActive() {} },
     readBarrier: async () => {},
     status: () => ({
       member: 'a1',
