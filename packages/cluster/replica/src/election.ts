@@ -202,8 +202,12 @@ function maybeBecomeLeader(core: Core): void {
   const previousHasPromised = previousLeader !== undefined && promises.has(previousLeader);
   if (previousLeader !== undefined && !previousHasPromised && elapsed < timing.electionTimeout.min) return;
   const otherMembers = [...promises.keys()].filter((member) => member !== previousLeader);
+  const members = previousHasPromised ? [...otherMembers, previousLeader] : otherMembers;
+  // The promise of a member that has compacted further is usable only after its snapshot arrives, and a quarantined
+  // member sends none.
+  const usable = members.filter((member) => (promises.get(member)?.base ?? 0) <= state.executed);
   // If there are more promises than needed, `quorumAmong` keeps the last ones.
-  const quorum = quorumAmong(quorums, previousHasPromised ? [...otherMembers, previousLeader] : otherMembers);
+  const quorum = quorumAmong(quorums, usable) ?? quorumAmong(quorums, members);
   if (quorum === undefined) return;
   becomeLeader(core, role.bal, new Map([...role.promises].filter(([member]) => quorum.has(member))));
 }

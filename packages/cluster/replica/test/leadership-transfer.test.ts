@@ -105,6 +105,16 @@ describe('a member that is barred from leadership', () => {
     expect(a1.sent('ask')).toHaveLength(2);
   });
 
+  it('does not keep the others from electing a leader if it has compacted further', () => {
+    const a1 = createMember();
+    a1.step({ type: 'lead' });
+    const bal = a1.replica.status.ballot;
+    a1.receive('a2', { type: '1b', bal, base: 5, votes: [] });
+    expect(a1.replica.status.role).toBe('preparing');
+    a1.receive('a3', { type: '1b', bal, base: 0, votes: [] });
+    expect(a1.replica.status.role).toBe('leading');
+  });
+
   it('steps down if no transfer succeeds, although its followers respond', () => {
     const a1 = createMember();
     const bal = elect(a1);

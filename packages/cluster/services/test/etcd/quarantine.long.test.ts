@@ -176,12 +176,17 @@ test('a quarantine survives restarts and membership changes, and ends when the m
   }
 });
 
-test('if the wrong state was copied before anyone noticed, nobody is blamed and the last backup is kept', async () => {
+// A new member asks a1 for a snapshot first, but turns to a2 if a1 is slow. The scenario must then start again.
+test('if the wrong state was copied before anyone noticed, nobody is blamed and the last backup is kept', {
+  retry: 4,
+}, async () => {
   const store = await storeWithFault();
   const { member } = store;
-  // A new member asks a1 first.
   await store.replace('a3');
-  await until(() => member('a2').status().different?.members.length === 3);
+  await until(
+    () => member('a2').status().quarantined ?? member('a2').status().different?.members.length === 3,
+  );
+  expect(member('a2').status().quarantined).toBeUndefined();
   await store.restart('a3');
   for (const id of ids) {
     await until(() => member(id).status().different?.isDisputed);
