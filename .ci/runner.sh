@@ -29,7 +29,7 @@ usage() {
 usage: .ci/run [--allow-missing NAME,…] [STAGE…]
 
   STAGE…                  run only these stages (default: all)
-  --allow-missing NAME,…  go on without these prerequisites, and skip what needs them
+  --allow-missing NAME,…  continue without these prerequisites, and skip what needs them
   --list                  list the stages and their prerequisites
 END
 }

@@ -46,7 +46,7 @@ describe('a copy in which one member’s files end early', () => {
   test.each([
     [60_000, undefined],
     [60_001, expect.stringMatching(/events of a2 that are missing.*more than 60 s/) as unknown],
-  ])('is a gap only if the others go on for more than 60 s (%i ms)', async (ms, reason) => {
+  ])('is a gap only if the others continue for more than 60 s (%i ms)', async (ms, reason) => {
     const script = early().event('a1', 'Ask', { wallTime: 5000 });
     // The members' clocks need not agree.
     script.event('a3', 'Ask', { wallTime: 9e9 }).event('a1', 'Ask', { wallTime: 5000 + ms });
@@ -62,7 +62,7 @@ describe('a copy in which one member’s files end early', () => {
     expect(await script.outcome()).toBe(verdict);
   });
 
-  test('is a gap if the others go on for too long in the next configuration', async () => {
+  test('is a gap if the others continue for too long in the next configuration', async () => {
     const script = fromStart().stop('a2').skip('a2', 1).send('a2', 'a1');
     script.event('a1', 'Ask', { wallTime: 0 }).stop('a1').configuration(2);
     expect((await script.event('a1', 'Ask', { wallTime: 70_000 }).validate()).reason).toContain('60 s');

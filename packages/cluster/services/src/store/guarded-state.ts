@@ -9,7 +9,7 @@ import type { WatchRegistry } from './watch/registry.js';
 const freedPerTurn = 2000;
 
 /**
- * Holds a store's state, and hides it for good once a change has failed halfway. The store marks its own faults as fatal,
+ * Holds a store's state, and hides it permanently once a change has failed halfway. The store marks its own faults as fatal,
  * so that they stop a member even if a program wraps the store.
  */
 export class GuardedState {

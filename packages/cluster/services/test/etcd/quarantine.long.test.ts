@@ -95,7 +95,7 @@ async function nativeConnection(address = '') {
   return connection;
 }
 
-test('a diverged leader gives up leadership for good, and serves nothing on either protocol', async () => {
+test('a diverged leader gives up leadership permanently, and serves nothing on either protocol', async () => {
   const store = await storeWithFault();
   const { member, members } = store;
   await eventually(() => store.moveLeader('a1'));

@@ -240,7 +240,7 @@ function lacksOnlyLostProposals(
   const { head, restarts } = leader;
   return (
     recoverySteps.length <= maxLostEvents / eventsPerSlot &&
-    // A vote in a later ballot would mean that the cluster went on without a trace.
+    // A vote in a later ballot would mean that the cluster continued without a trace.
     recoverySteps.every(({ action, params }) => action === 'Phase2b' && params.b === ballot) &&
     [...restarts, ...(head?.type === 'header' ? [head] : [])].some(
       ({ header, isPreviousWhole }) =>

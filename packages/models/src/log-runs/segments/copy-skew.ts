@@ -31,7 +31,7 @@ export class CopySkew {
     this.#cause ??= cause;
   }
 
-  /** Call this for each accepted entry. @returns the message of a gap, once, if the traces go on for too long */
+  /** Call this for each accepted entry. @returns the message of a gap, once, if the traces continue for too long */
   observe(cursor: MemberCursor, entry: Entry): string | undefined {
     if (this.#isReported || entry.type === 'corrupt') return undefined;
     const { member, header } = cursor;
@@ -53,6 +53,6 @@ export class CopySkew {
     if (!isLate && this.#untimedEvents <= maxUntimedEvents) return undefined;
     this.#isReported = true;
     const length = isLate ? `${maxCopySkewMs / 1000} s` : `${thousands(maxUntimedEvents)} events`;
-    return `${this.#cause} The traces go on for more than ${length} after that: the member has stopped recording, its newest segments were deleted, or its files were copied too early.`;
+    return `${this.#cause} The traces continue for more than ${length} after that: the member has stopped recording, its newest segments were deleted, or its files were copied too early.`;
   }
 }

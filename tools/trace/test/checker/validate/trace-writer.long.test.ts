@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ids, type TracedMembers, tracedMembers, validate } from './traced-members.js';
 
-const patiently = { timeout: 120_000 };
+const waitOptions = { timeout: 120_000 };
 
 /** Members, their log events, and the trace writer processes in the order in which they were started. */
 function setup(): {
@@ -28,17 +28,17 @@ test('a member whose trace writer hangs keeps serving, and the traces show a gap
   for (const id of ids) await members.start(id);
   await members.write(5);
   const reason = async (): Promise<string | undefined> => (await validate(members.files())).reason;
-  await vi.waitFor(async () => expect(await reason()).toBeUndefined(), patiently);
+  await vi.waitFor(async () => expect(await reason()).toBeUndefined(), waitOptions);
   writers[0]?.kill('SIGSTOP');
   await members.write(20);
-  await vi.waitFor(() => expect(count('trace-gap')).toBe(1), patiently);
+  await vi.waitFor(() => expect(count('trace-gap')).toBe(1), waitOptions);
   await members.write(20);
   await vi.waitFor(
     async () => expect(await reason()).toContain('a1 is running without recording'),
-    patiently,
+    waitOptions,
   );
   writers[0]?.kill('SIGCONT');
-  await vi.waitFor(() => expect(count('trace-resumed')).toBe(1), patiently);
+  await vi.waitFor(() => expect(count('trace-resumed')).toBe(1), waitOptions);
   await members.write(20);
   await Promise.all(ids.map((id) => members.stop(id)));
   const { covered } = await validate(members.files());
@@ -58,11 +58,11 @@ test('members start, serve and stop while opening a trace file hangs, and leave 
   );
   await Promise.all(ids.map((id) => members.start(id)));
   await members.write(10);
-  await vi.waitFor(() => expect(count('trace-gap')).toBe(3), patiently);
+  await vi.waitFor(() => expect(count('trace-gap')).toBe(3), waitOptions);
   await Promise.all(ids.map((id) => members.stop(id)));
   await vi.waitFor(
     () => expect(writers.map(({ signalCode }) => signalCode)).toEqual(ids.map(() => 'SIGKILL')),
-    patiently,
+    waitOptions,
   );
 });
 
