@@ -160,9 +160,14 @@ test('a writer process that exits is restarted after a gap', async () => {
 test('a hanging disk delays neither startup nor shutdown for more than 2 s', async () => {
   const setup = new Setup();
   setup.isHung = true;
-  await Promise.all([setup.start(), vi.advanceTimersByTimeAsync(2000)]);
+  // Advance synchronously: a turn of the event loop would let leftovers of other files add timers to the count.
+  const started = setup.start();
+  vi.advanceTimersByTime(2000);
+  await started;
   expect(setup.queue.channel(1).clockUpperBound).toBe(0);
-  const [error] = await Promise.all([setup.queue.close(), vi.advanceTimersByTimeAsync(2000)]);
+  const closed = setup.queue.close();
+  vi.advanceTimersByTime(2000);
+  const error = await closed;
   expect(error).toContain('has not responded');
   expect(vi.getTimerCount()).toBe(0);
 });
