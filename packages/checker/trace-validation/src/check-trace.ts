@@ -1,66 +1,18 @@
-import {
-  headerCheckOf,
-  interruptible,
-  isCompiledModel,
-  type Model,
-  onDemandOf,
-  type Vocabulary,
-} from '@synod/state-space/internal';
-import { formatError, InputError } from '@synod/tla';
+import type { Model, Vocabulary } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { concludeTrace, type MatchReport, strictReasons } from './conclude-trace.js';
-import {
-  type BoundAdvice,
-  divergenceOf,
-  type ExplainableValidation,
-  inconclusiveCause,
-} from './divergence.js';
-import { eventCount } from './events.js';
-import { checkSafety, type InvariantOptions } from './invariants.js';
+import type { InvariantOptions } from './invariants.js';
 import type { TraceReport } from './report.js';
-import { reportOptionKinds, searchOptionsOf } from './search/options.js';
-import type { SearchOptions } from './search/search.js';
+import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
+import { reportOptionKinds } from './search/options.js';
 import type { Trace } from './trace.js';
-import { type Validation, validateTrace } from './validate.js';
+import type { Validation } from './validate.js';
 
 /** The result of validating a trace against a model. */
 export interface CheckedTrace {
   readonly validation: Validation;
   /** The report. Its verdict is `conforms` or `diverges`, and it explains any divergence. */
   readonly report: TraceReport;
-}
-
-/** How far a trace matches a model, with the data needed to explain a divergence. */
-export interface ModelValidation extends ExplainableValidation {
-  /** The model's largest ballot number, if the model derives that bound from the trace. */
-  readonly ballots?: number;
-  /** Why the result is inconclusive. */
-  readonly reason?: string;
-  /** With `reason`: the code of the error that `checkTrace` throws. Default: `left-out`. */
-  readonly code?: string;
-  /** Assumptions to report as warnings. Unlike other warnings, they do not mean that something went unchecked. */
-  readonly assumptions?: readonly string[];
-}
-
-/**
- * Validates a trace against a model, and detects inconclusive results.
- *
- * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
- */
-export function validateAgainstSpace(
-  trace: Trace,
-  model: Pick<Model, 'checkHeader' | 'space' | 'guards' | 'constants'>,
-  options: SearchOptions = {},
-  advice?: BoundAdvice,
-): ModelValidation {
-  const { space, guards, constants } = model;
-  const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
-  const search = searchOptionsOf(options);
-  const result = interruptible(search.expired, () => validateTrace(trace, space, search));
-  const warn = (warning: string): void => void warnings.push(warning);
-  const cause = inconclusiveCause({ validation: result, guards, constants }, search, warn, advice);
-  const validation = { ...result, warnings: [...result.warnings, ...warnings] };
-  return { validation, guards, constants, ...cause };
 }
 
 /**
@@ -90,33 +42,13 @@ export function decideTrace(
   options: ReportOptions,
   needsGraph = false,
 ): CheckedTrace {
-  const { report, result } = validateAndReport(trace, model, files, options, needsGraph);
+  const { report, result } = reportRun(trace, model, files, options, needsGraph);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
   if (reason !== undefined) throw new InputError(code, reason, validation.outcome.first?.place);
   const isInvariant = report.invariants?.some(({ message }) => message === report.reason) === true;
   throw new InputError(isInvariant ? 'invariant' : 'unchecked', report.reason as string);
-}
-
-/** A custom validator, such as one that instantiates the specification with each trace's own constants. */
-export interface TraceValidator extends Pick<Model, 'name' | 'warnings'> {
-  /** Validates a trace. */
-  judge(trace: Trace, options: SearchOptions): ModelValidation;
-}
-
-/** Options for `reportTrace`. */
-export interface ReportOptions extends InvariantOptions {
-  /** Makes an otherwise conforming trace inconclusive if any of it was skipped or not compared. */
-  readonly strict?: boolean | undefined;
-  /** On a divergence, searches for an unrecorded action that would make the trace conform. */
-  readonly suggestHidden?: boolean | undefined;
-  /** On a divergence, searches for a minimal subtrace that diverges for the same reason. */
-  readonly shrink?: boolean | undefined;
-  /** The engine named in the report. Default: `spec` for a compiled module, otherwise `graph`. */
-  readonly engine?: TraceReport['engine'] | undefined;
-  /** Receives the underlying validation result, if there is one, for callers that also display its states. */
-  readonly onJudged?: ((result: ModelValidation) => void) | undefined;
 }
 
 /**
@@ -132,98 +64,5 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  return validateAndReport(trace, model, files, options).report;
-}
-
-type MatchOutcome = Pick<MatchReport, 'verdict' | 'reason' | 'divergence'>;
-
-function validateAndReport(
-  trace: Trace,
-  model: Model<Vocabulary> | TraceValidator,
-  files: readonly string[],
-  options: ReportOptions,
-  needsGraph = false,
-): { readonly report: TraceReport; readonly result: ModelValidation | InputError } {
-  const started = performance.now();
-  const engine = needsGraph ? 'graph' : (options.engine ?? (isCompiledModel(model) ? 'spec' : 'graph'));
-  const warnings = [...trace.warnings];
-  const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
-  const seconds = (): number => (performance.now() - started) / 1000;
-  try {
-    const result =
-      needsGraph && !('judge' in model)
-        ? validateAgainstSpace(trace, model, options)
-        : validateAgainstModel(model, trace, options);
-    options.onJudged?.(result);
-    const { validation, ballots, reason } = result;
-    const { space, outcome } = validation;
-    warnings.push(...model.warnings, ...validation.warnings, ...(result.assumptions ?? []));
-    const match = matchOutcome(result, options, (warning) => warnings.push(warning));
-    // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
-    // slow to evaluate with many ballots.
-    const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
-    const safety = skipsSafety ? undefined : checkSafety(validation, options);
-    const uncompared = [...strictReasons(trace), ...validation.warnings];
-    const bounds = ballots === undefined ? {} : { ballots };
-    const found = { ...common, matched: outcome.matched, ...bounds, ...match, seconds: seconds() };
-    return { report: concludeTrace(found, { space, safety, uncompared }, options), result };
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    const report = concludeTrace({
-      ...common,
-      matched: 0,
-      ...inconclusiveVerdict(error),
-      seconds: seconds(),
-    });
-    return { report, result: error };
-  }
-}
-
-function matchOutcome(
-  result: ModelValidation,
-  options: ReportOptions,
-  warn: (warning: string) => void,
-): MatchOutcome {
-  if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
-  if (result.validation.outcome.conforms) return { verdict: 'conforms' };
-  return { verdict: 'diverges', divergence: divergenceOf(result, options, warn) };
-}
-
-/**
- * Validates a trace, preferring the model's lazily explored state space (`model.onDemand`) if it has one.
- *
- * @throws InputError if the trace cannot be validated against the model
- */
-export function validateAgainstModel(
-  model: Model<Vocabulary> | TraceValidator,
-  trace: Trace,
-  options: SearchOptions = {},
-): ModelValidation {
-  if ('judge' in model) return model.judge(trace, options);
-  // The first use of that space generates the initial states.
-  const { space, guards } = interruptible(options.expired, () => {
-    const target = onDemandOf(model) ?? model;
-    return { space: target.space, guards: target.guards };
-  });
-  const { constants } = model;
-  return validateAgainstSpace(
-    trace,
-    { space, guards, constants, checkHeader: headerCheckOf(model) },
-    options,
-  );
-}
-
-/** The fields of a report that describe the trace itself. */
-export function traceReportFields(
-  files: readonly string[],
-  trace: Trace,
-): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'skippedLines'> {
-  const { header, leftOut: skippedLines = [] } = trace;
-  const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
-  return skippedLines.length === 0 ? base : { ...base, skippedLines };
-}
-
-/** The verdict and reason for a trace that could not be validated. */
-export function inconclusiveVerdict(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
-  return { verdict: 'could not tell', reason: formatError(error) };
+  return reportRun(trace, model, files, options).report;
 }

@@ -5,19 +5,7 @@
  * @packageDocumentation
  */
 
-export {
-  type CheckedTrace,
-  checkTrace,
-  decideTrace,
-  inconclusiveVerdict,
-  type ModelValidation,
-  type ReportOptions,
-  reportTrace,
-  type TraceValidator,
-  traceReportFields,
-  validateAgainstModel,
-  validateAgainstSpace,
-} from './check-trace.js';
+export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './check-trace.js';
 export {
   concludeTrace,
   type MatchReport,
@@ -62,6 +50,15 @@ export type {
   SuggestionReport,
   TraceReport,
 } from './report.js';
+export {
+  inconclusiveVerdict,
+  type ModelValidation,
+  type ReportOptions,
+  type TraceValidator,
+  traceReportFields,
+  validateAgainstModel,
+  validateAgainstSpace,
+} from './report-run.js';
 export {
   Binder,
   type Check,
