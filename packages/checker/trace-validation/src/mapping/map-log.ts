@@ -9,6 +9,7 @@ import { createRecordReader, withField } from './records.js';
 import { buildEvent, type Groups, matchRule, type Rule } from './rule.js';
 import { finishLog, LogTally } from './tally.js';
 import type { TemplateContext } from './template.js';
+import { UnreadableRecord } from './unreadable.js';
 
 /** An application log, and the file name to show in diagnostics. */
 export interface LogSource extends TraceSource {
@@ -95,15 +96,28 @@ async function* mapFile(
         tally.addUnreadable(isCorruptEvent(mapping.rules, item.record) ? { ...item, isCorrupt: true } : item);
         continue;
       }
-      const { json, place } = item;
-      if (usesFileName === true) withField(json, '#file', source.file);
-      const matched = firstMatchingRule(mapping.rules, item, tally);
-      tally.add(item, text, matched?.rule);
-      if (matched === undefined || matched.rule.ignore) continue;
-      const { rule, groups } = matched;
-      const event = buildEvent(rule, createContext(mapping, json, groups), { file: mapping.file, place });
-      yield { json: rule.counted ? withSeq(event, counts) : event, rule, place };
+      try {
+        const line = mapRecord(item, text);
+        if (line !== undefined) yield line;
+      } catch (error) {
+        if (!(error instanceof UnreadableRecord)) throw error;
+        tally.addUnreadableRecord(item.place, error.message);
+      }
     }
+  }
+  /** Counts the record last, because any step before that may throw `UnreadableRecord`. */
+  function mapRecord(item: LogValue, text: string): MappedLine | undefined {
+    const { json, place } = item;
+    if (usesFileName === true) withField(json, '#file', source.file);
+    const matched = firstMatchingRule(mapping.rules, item, tally);
+    if (matched === undefined || matched.rule.ignore) {
+      tally.add(item, text, matched?.rule);
+      return undefined;
+    }
+    const { rule, groups } = matched;
+    const event = buildEvent(rule, createContext(mapping, json, groups), { file: mapping.file, place });
+    tally.add(item, text, rule);
+    return { json: rule.counted ? withSeq(event, counts) : event, rule, place };
   }
   for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
   yield mapped(splitter.end());

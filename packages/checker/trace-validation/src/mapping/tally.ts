@@ -34,7 +34,10 @@ export class LogTally {
   readonly #unmatched: LineGroup;
   readonly #tooLongLines = group('too long for regular expressions');
   readonly #batches = group('OTLP batch that is not split');
+  readonly #unreadableRecords = group('unreadable');
   #batchPath = '';
+  /** Why the first unreadable record cannot be read. */
+  firstUnreadableRecord: string | undefined;
   /** The unreadable line that the warning quotes. Unlike `unreadable`, it is never an ignored line. */
   #warningExample: NonJsonLine | undefined;
 
@@ -65,6 +68,21 @@ export class LogTally {
     this.#warningExample = betterExample(this.#warningExample, line);
   }
 
+  /**
+   * Counts a record that may be an event, but cannot be read.
+   *
+   * @throws InputError if the mapping rejects such lines
+   */
+  addUnreadableRecord(place: Place, reason: string): void {
+    const { otherLines, file } = this.#mapping;
+    if (otherLines === 'refuse') {
+      const message = `this record is unreadable, and ${file} sets "otherLines" to "refuse": ${reason}.`;
+      throw new InputError('mapped-line', oneLine(message), place);
+    }
+    addDamagedLine(this.#unreadableRecords, place);
+    this.firstUnreadableRecord ??= oneLine(reason);
+  }
+
   /** Counts a record and its matching rule, if any. */
   add({ json, place }: LogValue, text: string, rule: Rule | undefined): void {
     if (rule === undefined) addLine(this.#unmatched, place);
@@ -84,7 +102,7 @@ export class LogTally {
 
   /** The skipped lines that may have been meant as events. */
   skippedLines(): readonly SkippedLines[] {
-    return [this.#unreadableLines, this.#unmatched, this.#tooLongLines, this.#batches]
+    return [this.#unreadableLines, this.#unreadableRecords, this.#unmatched, this.#tooLongLines, this.#batches]
       .filter(({ count }) => count > 0)
       .map((lines) => ({ file: this.file, ...lines }));
   }
@@ -96,6 +114,7 @@ export class LogTally {
         : describeUnreadable(this.#warningExample, this.#unreadableLines.count);
     const texts: readonly (readonly [LineGroup, string])[] = [
       [this.#unreadableLines, `skipped (${this.#unreadableLines.reason})${example}`],
+      [this.#unreadableRecords, `skipped (unreadable): ${this.firstUnreadableRecord}`],
       [
         this.#unmatched,
         `skipped (${this.#unmatched.reason}); if this is intended, add a final rule {"ignore": true}`,
@@ -132,6 +151,11 @@ export function finishLog(
   const rules = mapping.rules.filter((rule) => !rule.ignore);
   const unused = rules.filter((rule) => !tallies.some((tally) => tally.usedRules.has(rule)));
   if (unused.length === rules.length) {
+    const damaged = tallies.find(({ firstUnreadableRecord }) => firstUnreadableRecord !== undefined);
+    if (damaged !== undefined) {
+      const message = `no event could be read: ${damaged.warnings().join('; ')}.`;
+      throw new InputError('mapped-line', message, { file: damaged.file });
+    }
     const first = tallies.find(
       ({ firstUnmapped, unreadable }) => (firstUnmapped ?? unreadable) !== undefined,
     );
@@ -217,6 +241,11 @@ function group(reason: string): LineGroup {
 function addLine(lineGroup: LineGroup, { line }: Place): void {
   lineGroup.count += 1;
   if (lineGroup.lines.length < maxListedLines && line !== undefined) lineGroup.lines.push(line);
+}
+
+function addDamagedLine(lineGroup: LineGroup, place: Place): void {
+  addLine(lineGroup, place);
+  lineGroup.damaged ??= place.line ?? 0;
 }
 
 /** The start of a warning, such as `7 lines (17, 18, 20, 21, 30, …) were`. */
