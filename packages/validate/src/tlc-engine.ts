@@ -6,6 +6,7 @@ import {
   gapReason,
   getOrCreate,
   inconclusiveVerdict,
+  lineOrderReason,
   type MatchReport,
   type ModelValidation,
   strictReasons,
@@ -128,7 +129,7 @@ async function matchOutcome(
   const { trace } = execution;
   const { options, search, tlc, checks } = context;
   if (outcome.conforms) return { verdict: 'conforms' };
-  const gap = gapReason(trace);
+  const gap = gapReason(trace) ?? lineOrderReason(trace, options);
   if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
   if (result === undefined) {

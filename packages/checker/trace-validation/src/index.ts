@@ -24,6 +24,7 @@ export {
   uncheckedInvariants,
   withoutViolations,
 } from './invariants.js';
+export { lineOrderReason } from './line-order.js';
 export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents } from './order.js';
@@ -73,6 +74,7 @@ export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { commutativity } from './search/stubborn-sets.js';
 export * from './text-internal.js';
+export { narrowOrder } from './time-order.js';
 export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';
 export {
   cutOf,

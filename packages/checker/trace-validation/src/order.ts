@@ -1,7 +1,8 @@
 import { didYouMean, getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
-import { InputError } from '@synod/tla';
+import { formatError, InputError } from '@synod/tla';
 import { eventAt, eventCount } from './events.js';
+import { lineOrderWarnings } from './line-order.js';
 import { describeValue, printable } from './read/field-errors.js';
 import type { Cut } from './search/search.js';
 import { comparableTimes, compareDecimals, type Times, timeText } from './times.js';
@@ -51,7 +52,7 @@ export function orderEvents(trace: Trace): EventOrder {
   const logs = processes.map((process) =>
     (byProcess.get(process) as TraceEvent[]).toSorted((a, b) => (a.seq as number) - (b.seq as number)),
   );
-  if (order === 'clock') assertNoMissingEvents(trace.events, processes, logs);
+  if (order === 'clock') assertNoMissingEvents(trace, processes, logs);
   const countBefore =
     order === 'clock'
       ? clockPredecessors(processes, logs)
@@ -79,11 +80,13 @@ export function orderEvents(trace: Trace): EventOrder {
 
 /** Rejects a clock that refers to a missing event, because no verdict would then cover the entire execution. */
 function assertNoMissingEvents(
-  events: readonly TraceEvent[],
+  { header, events }: Trace,
   processes: readonly string[],
   logs: EventOrder['logs'],
 ): void {
   const latest = new Map(processes.map((name, i) => [name, logs[i]?.at(-1)?.clock?.get(name) ?? 0]));
+  for (const [name, { logged }] of header.loggedClocks ?? [])
+    if (logged > (latest.get(name) ?? 0)) latest.set(name, logged);
   for (const { clock = [], place } of events) {
     for (const [process, count] of clock) {
       const last = latest.get(process);
@@ -102,6 +105,22 @@ function assertNoMissingEvents(
       throw new InputError('missing-events', message, place);
     }
   }
+}
+
+/**
+ * Warnings about evidence against a trace's order: timestamps or clocks that contradict the line order, and ignored
+ * lines whose clocks refer to lines that are missing.
+ */
+export function orderWarnings(trace: Trace): readonly string[] {
+  const { order, loggedClocks = [] } = trace.header;
+  if (order === 'total') return lineOrderWarnings(trace);
+  return [...loggedClocks].flatMap(([process, { logged, seen, place }]) => {
+    if (seen <= logged) return [];
+    const problem =
+      logged === 0 ? 'the log has no lines of that process' : `its last line in the log has ${logged}`;
+    const message = `clock: this line depends on event ${seen} of process ${describeValue(process)}, but ${problem}. Its log is truncated, or one of its files is missing.`;
+    return formatError(new InputError('missing-events', message, place));
+  });
 }
 
 /** Returns how many events of `process` precede `event`. */
@@ -146,7 +165,7 @@ function assertTimesFollowSeq(log: readonly TraceEvent[], countBefore: (event: T
   const index = log.findIndex((event, i) => countBefore(event) > i + 1);
   const event = log[index];
   if (event === undefined) return;
-  const message = `start: this event, ${describeEvent(event)}, started after a later event of the same process had ended. Correct seq or the timestamps.`;
+  const message = `start: this event, ${describeEvent(event)}, started after a later event of the same process had ended. Correct seq or the timestamps, or use "orderBy" in a mapping.`;
   throw new InputError('trace-order', message, event.place);
 }
 

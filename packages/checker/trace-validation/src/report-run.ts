@@ -16,6 +16,7 @@ import {
 } from './divergence.js';
 import { eventCount } from './events.js';
 import { checkSafety, type InvariantOptions } from './invariants.js';
+import { lineOrderReason } from './line-order.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
@@ -141,6 +142,8 @@ function matchOutcome(
 ): MatchOutcome {
   if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
   if (result.validation.outcome.conforms) return { verdict: 'conforms' };
+  const reason = lineOrderReason(result.validation.trace, options);
+  if (reason !== undefined) return { verdict: 'could not tell', reason };
   if (!explains) return { verdict: 'diverges' };
   return { verdict: 'diverges', divergence: divergenceOf(result, options, warn) };
 }

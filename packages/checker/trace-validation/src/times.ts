@@ -20,6 +20,18 @@ export function comparableTimes(events: readonly TraceEvent[]): (event: TraceEve
   return (event) => ({ start: ranks.get(timeText(event, 'start')), end: ranks.get(timeText(event, 'end')) });
 }
 
+/** Compares a time of one event with a time of another, exactly. Returns -1, 0 or 1. */
+export function compareTimes(
+  a: TraceEvent,
+  aField: keyof ExactTimes,
+  b: TraceEvent,
+  bField: keyof ExactTimes,
+): number {
+  const [left, right] = [a[aField] as number, b[bField] as number];
+  if (left !== right) return left < right ? -1 : 1;
+  return (a.exact ?? b.exact) === undefined ? 0 : compareDecimals(timeText(a, aField), timeText(b, bField));
+}
+
 /** A time exactly as it was written. */
 export function timeText(
   event: Pick<TraceEvent, 'start' | 'end' | 'exact'>,

@@ -22,6 +22,8 @@ export interface TraceEvent {
   readonly end: number | undefined;
   /** The exact digits of `start` and `end`, if a number cannot hold them, as with nanoseconds since 1970. */
   readonly exact?: ExactTimes | undefined;
+  /** In a trace that is ordered by time, the process that logged the event. `process` is then one of its lanes. */
+  readonly laneOf?: string | undefined;
   /** Set if the event is marked with `midRun`: steps before it were not traced. */
   readonly midRun?: true;
   /** The source file and line. */
@@ -67,6 +69,8 @@ export interface EventLog {
   place(index: number): Place;
   /** Materializes an event. Repeated calls return the same object. */
   event(index: number): TraceEvent;
+  /** The events that have a vector clock or a timestamp, in line order. */
+  stamped?(): Iterable<TraceEvent>;
 }
 
 /** The `start` and `end` of an event at full precision. */

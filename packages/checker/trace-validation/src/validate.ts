@@ -1,6 +1,7 @@
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { type EventOrder, orderEvents } from './order.js';
+import { LineOrderChecker } from './line-order.js';
+import { type EventOrder, orderEvents, orderWarnings } from './order.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
 import {
   Binder,
@@ -171,10 +172,7 @@ function runValidation(
   const eventKinds =
     trace.header.order === 'total' && trace.log !== undefined
       ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header))]
-      : order.logs.map((log) => {
-          const markRepeat = binder.markRepeats(trace.header);
-          return log.map((event) => markRepeat(binder.kind(event), () => event));
-        });
+      : binder.kindsByProcess(trace, order.logs);
   const result =
     trace.header.order === 'total'
       ? matchTotal(trace, eventKinds[0] ?? [], matcher, starts, options)
@@ -183,7 +181,7 @@ function runValidation(
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
   const search = { binder, matcher, kinds: eventKinds, starts, walk };
-  return { trace, space, order, outcome, warnings: binder.warnings, search };
+  return { trace, space, order, outcome, warnings: [...binder.warnings, ...orderWarnings(trace)], search };
 }
 
 /** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
@@ -322,9 +320,11 @@ export function followTrace(
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalOrderSearch(matcher, starts, options);
   const markRepeat = binder.markRepeats(header);
+  const lineOrder = new LineOrderChecker(header);
   let isMatching = starts.length > 0;
   return {
     push(event) {
+      lineOrder.add(event);
       isMatching &&= search.push(
         markRepeat(binder.kind(event), () => event),
         event,
@@ -332,7 +332,7 @@ export function followTrace(
       return isMatching;
     },
     get warnings() {
-      return [...ignored, ...binder.warnings];
+      return [...ignored, ...binder.warnings, ...lineOrder.warnings];
     },
   };
 }

@@ -29,6 +29,15 @@ export interface TraceHeader {
   /** The actions whose events may duplicate an earlier event without a state change, as a retransmission does. */
   readonly repeatable?: readonly string[] | undefined;
   readonly order: TraceOrder;
+  /** Set if a log mapping has sorted the events by their timestamps. */
+  readonly byTime?: true | undefined;
+  /**
+   * What the vector clocks on all lines of a mapped log, events or not, say about each process: the highest entry on
+   * its own lines (`logged`), and the highest on any line (`seen`, at `place`). Complete once the log has been read.
+   */
+  readonly loggedClocks?:
+    | ReadonlyMap<string, { readonly logged: number; readonly seen: number; readonly place: Place }>
+    | undefined;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
   /** The location of a header with `midRun`, which means that earlier steps were not traced. It may be in any joined file. */

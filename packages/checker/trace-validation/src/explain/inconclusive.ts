@@ -243,13 +243,13 @@ export function boundHint(
  */
 export function corruptLineReason(
   { outcome: { first } }: Pick<Validation, 'outcome'>,
-  { leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>,
+  { leftOut: skippedLines = [], header }: Pick<Trace, 'leftOut'> & Partial<Pick<Trace, 'header'>>,
 ): string | undefined {
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
   const corrupt = skippedLines.find(
     ({ damaged: corruptLine, file: skippedFile }) =>
-      corruptLine !== undefined && (skippedFile !== file || corruptLine <= line),
+      corruptLine !== undefined && (skippedFile !== file || corruptLine <= line || header?.byTime === true),
   );
   if (corrupt === undefined) return undefined;
   return `the trace matches up to ${file}:${line}, but ${corrupt.file}:${corrupt.damaged} was skipped as corrupt${corrupt.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;

@@ -8,6 +8,7 @@ import { describeValue, firstViolation, formatFieldPath } from '../read/field-er
 import { readHeader } from '../read/parse-line.js';
 import { createFail, type Fail } from './errors.js';
 import { type CommonFields, commonFieldNames, type MappingFile, type RuleJson } from './file.js';
+import { readTimeOrder, type TimeOrder, withTimes } from './order-by.js';
 import { type LogLayout, readLayout } from './records.js';
 import type { Rule } from './rule.js';
 import { readCondition } from './rule.js';
@@ -34,6 +35,8 @@ export interface Mapping {
   readonly layout?: LogLayout;
   /** Whether the mapping refers to `#file`, the name of the log file. */
   readonly usesFileName?: boolean;
+  /** Set if timestamps determine the order of the events. */
+  readonly timeOrder?: TimeOrder | undefined;
 }
 
 /**
@@ -73,7 +76,10 @@ export function readMapping(text: string, file: string): Mapping {
     names.set(name, compileTemplate(value, `let.${name}`, scope));
     definedNames.add(name);
   }
-  const rules = lines.map((rule, index) => compileRule(rule, defaults, index + 1, scope));
+  const timeOrder = readTimeOrder(mapping, scope);
+  const rules = lines.map((rule, index) =>
+    withTimes(compileRule(rule, defaults, index + 1, scope), timeOrder),
+  );
   if (rules.every(({ ignore }) => ignore))
     fail('lines', 'every rule has "ignore"; at least one must produce an event.');
   const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
@@ -92,7 +98,8 @@ export function readMapping(text: string, file: string): Mapping {
     rules,
     names,
     headerLine,
-    header,
+    header: timeOrder?.times === undefined ? header : { ...header, order: 'interval', byTime: true },
+    timeOrder,
     otherLines,
     takesArrays: arraysAreRecords,
     layout,
@@ -152,7 +159,15 @@ function compileRule(rule: RuleJson, defaults: CommonFields, number: number, sco
     fields.set(field, compileTemplate(merged[field], `${ruleName}: ${field}`, inner));
   }
   const name = typeof merged.action === 'string' && /^\w+$/.test(merged.action) ? ` (${merged.action})` : '';
-  return { title: `${ruleName}${name}`, conditions, ignore: false, fields, counted: isSeqCounted };
+  const inheritsClock = rule.process === undefined && rule.clock === undefined;
+  return {
+    title: `${ruleName}${name}`,
+    conditions,
+    ignore: false,
+    fields,
+    counted: isSeqCounted,
+    inheritsClock,
+  };
 }
 
 /** Templates and conditions are validated when they are compiled. */
@@ -198,6 +213,7 @@ function exceedsDepth(json: Json, levels: number): boolean {
 const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
 const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'repeatable', 'order'];
 const conversionFields = [
+  'orderBy',
   'format',
   'decode',
   'split',

@@ -15,6 +15,8 @@ export interface MappingFile {
   readonly hidden?: unknown;
   readonly repeatable?: unknown;
   readonly order?: TraceOrder | undefined;
+  /** The timestamp by which events are ordered: a template, or an object with templates for `start` and `end`. */
+  readonly orderBy?: unknown;
   readonly format?: unknown;
   readonly decode?: { readonly [path: string]: unknown } | undefined;
   readonly split?: string | undefined;

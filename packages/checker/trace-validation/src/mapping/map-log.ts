@@ -5,6 +5,7 @@ import type { TraceSource } from '../read/stream.js';
 import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
+import type { ClockTally } from './logged-clocks.js';
 import { createRecordReader, withField } from './records.js';
 import { buildEvent, type Groups, matchRule, type Rule } from './rule.js';
 import { finishLog, LogTally } from './tally.js';
@@ -45,9 +46,10 @@ export interface MappedLog {
 /**
  * Converts log lines to trace events. Each line is mapped by the first rule that matches it, or skipped.
  *
+ * @param clocks collects the vector clocks of all lines
  * @throws InputError during iteration if a line lacks a field that its rule needs, or at the end if no line is an event
  */
-export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
+export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally): MappedLog {
   const warnings: string[] = [];
   const skippedLines: SkippedLines[] = [];
   const counts = source.counts ?? new Map<string, number>();
@@ -57,9 +59,11 @@ export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
       for (const { file, chunks } of [...(source.archives ?? []), source]) {
         const tally = new LogTally(mapping, file);
         tallies.push(tally);
-        yield* mapFile(mapping, { file: source.file, chunks }, counts, tally);
+        yield* mapFile(mapping, { file: source.file, chunks }, counts, tally, clocks);
       }
-      warnings.push(...finishLog(mapping, tallies, source.usedRules));
+      // A process that only relays messages has no events, but the clocks of the others refer to its lines.
+      const mayLackEvents = source.part === true && clocks !== undefined && clocks.entries.size > 0;
+      warnings.push(...finishLog(mapping, tallies, source.usedRules, mayLackEvents));
     } finally {
       // A reader that stops at a divergence still needs the corrupt lines, because one may have caused it.
       skippedLines.push(...tallies.flatMap((tally) => tally.skippedLines()));
@@ -79,6 +83,7 @@ async function* mapFile(
   source: TraceSource,
   counts: Map<string, number>,
   tally: LogTally,
+  clocks: ClockTally | undefined,
 ): AsyncGenerator<Iterable<MappedLine>> {
   const {
     layout = { format: undefined, decode: [], split: [] },
@@ -111,11 +116,13 @@ async function* mapFile(
     if (usesFileName === true) withField(json, '#file', source.file);
     const matched = firstMatchingRule(mapping.rules, item, tally);
     if (matched === undefined || matched.rule.ignore) {
+      clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
       tally.add(item, text, matched?.rule);
       return undefined;
     }
     const { rule, groups } = matched;
     const event = buildEvent(rule, createContext(mapping, json, groups), { file: mapping.file, place });
+    clocks?.addEvent(event, place);
     tally.add(item, text, rule);
     return { json: rule.counted ? withSeq(event, counts) : event, rule, place };
   }

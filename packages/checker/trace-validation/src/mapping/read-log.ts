@@ -1,3 +1,4 @@
+import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
@@ -5,9 +6,12 @@ import { readEvent } from '../read/parse-line.js';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
 import { checkTraceSource } from '../read/source-options.js';
 import type { TraceStream } from '../read/stream.js';
+import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
-import { type LogSource, type MappedLine, mapLog } from './map-log.js';
+import { ClockTally } from './logged-clocks.js';
+import { type LogSource, type MappedLine, type MappedLog, mapLog } from './map-log.js';
+import { applyTimeOrder } from './order-by.js';
 
 /**
  * Reads an application log as a trace, using a mapping. Each event's location is its line in the log.
@@ -17,33 +21,59 @@ import { type LogSource, type MappedLine, mapLog } from './map-log.js';
  */
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
   checkTraceSource(source, 'readMappedLog');
-  const { batches, warnings, skippedLines } = mapLog(mapping, source);
-  const reader = createEventReader(mapping, source);
-  const events: TraceEvent[] = [];
-  for await (const batch of batches) for (const line of batch) events.push(reader.read(line));
-  reader.finish();
-  return { header: mapping.header, events, warnings, leftOut: skippedLines };
+  const { header, clocks } = headerOf(mapping);
+  const { batches, warnings, skippedLines } = mapLog(mapping, source, clocks);
+  const events = await readEvents(mapping, source, batches);
+  const trace = { header, events, warnings, leftOut: skippedLines };
+  return source.part === true ? trace : narrowOrder(trace);
 }
 
 /**
  * Like `readMappedLog`, but yields each event as soon as its line is complete. The skipped lines are reported only
- * after the last event.
+ * after the last event. If timestamps order the events, any later line may come first, so none is yielded before the
+ * end of the log.
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
   checkTraceSource(source, 'streamMappedLog');
-  const { batches, warnings, skippedLines } = mapLog(mapping, source);
-  const reader = createEventReader(mapping, source);
+  const { header, clocks } = headerOf(mapping);
+  const { batches, warnings, skippedLines } = mapLog(mapping, source, clocks);
   async function* events(): AsyncGenerator<TraceEvent> {
+    if (mapping.timeOrder !== undefined) return yield* await readEvents(mapping, source, batches);
+    const reader = createEventReader(mapping, source);
     for await (const batch of batches) for (const line of batch) yield reader.read(line);
     reader.finish();
   }
-  return { header: mapping.header, warnings, leftOut: skippedLines, events: events() };
+  return { header, warnings, leftOut: skippedLines, events: events() };
+}
+
+/** The header of one log. With vector clocks, it has the clocks of the lines that `clocks` has seen so far. */
+function headerOf({ header, rules }: Mapping): {
+  readonly header: TraceHeader;
+  readonly clocks?: ClockTally;
+} {
+  if (header.order !== 'clock') return { header };
+  const clocks = new ClockTally(rules);
+  return { header: { ...header, loggedClocks: clocks.entries }, clocks };
+}
+
+async function readEvents(
+  mapping: Mapping,
+  source: LogSource,
+  batches: MappedLog['batches'],
+): Promise<readonly TraceEvent[]> {
+  const reader = createEventReader(mapping, source);
+  const events: TraceEvent[] = [];
+  for await (const batch of batches) for (const line of batch) events.push(reader.read(line));
+  reader.finish();
+  return mapping.timeOrder === undefined ? events : applyTimeOrder(events, mapping.timeOrder, source);
 }
 
 /** Parses mapped events and checks their sequence numbers. */
 function createEventReader({ header, file }: Mapping, { part: isPart }: LogSource) {
   const patternReader = createPatternReader();
-  const sequenceChecker = isPart === true ? undefined : createSequenceChecker(header.order);
+  // Events that are ordered by time get their `process` and `seq` when they are sorted.
+  const order = header.byTime === true ? 'total' : header.order;
+  const sequenceChecker = isPart === true ? undefined : createSequenceChecker(order);
   return {
     read({ json, place, rule }: MappedLine): TraceEvent {
       let event: TraceEvent;
@@ -57,7 +87,7 @@ function createEventReader({ header, file }: Mapping, { part: isPart }: LogSourc
         const message = `${error.message} (The event was produced by ${rule.title} of ${file}.${advice})`;
         throw new InputError(error.code, message, error.place, { cause: error });
       }
-      checkOrder(event, header.order);
+      checkOrder(event, order);
       sequenceChecker?.add(event);
       return event;
     },

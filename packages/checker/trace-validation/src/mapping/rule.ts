@@ -19,6 +19,8 @@ export interface Rule {
   readonly fields: ReadonlyMap<string, Template>;
   /** Whether the event's sequence number is assigned automatically (`"seq": "count"`). */
   readonly counted: boolean;
+  /** Whether `process` and `clock` both come from `every`, and so apply to ignored lines too. */
+  readonly inheritsClock?: boolean;
 }
 
 /** The named capture groups of a rule's regular expressions. An unmatched group is undefined. */

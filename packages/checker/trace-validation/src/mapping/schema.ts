@@ -50,6 +50,11 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .optional()
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
       ...layoutFields(parts.format),
+      orderBy: template
+        .optional()
+        .describe(
+          'Orders events by a timestamp instead of by line: its path, or {"start": …, "end": …} for events that take time.',
+        ),
       tables: z
         .record(z.string(), z.record(z.string(), value, mustBeObject), mustBeObject)
         .optional()

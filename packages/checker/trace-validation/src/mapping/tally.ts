@@ -102,7 +102,13 @@ export class LogTally {
 
   /** The skipped lines that may have been meant as events. */
   skippedLines(): readonly SkippedLines[] {
-    return [this.#unreadableLines, this.#unreadableRecords, this.#unmatched, this.#tooLongLines, this.#batches]
+    return [
+      this.#unreadableLines,
+      this.#unreadableRecords,
+      this.#unmatched,
+      this.#tooLongLines,
+      this.#batches,
+    ]
       .filter(({ count }) => count > 0)
       .map((lines) => ({ file: this.file, ...lines }));
   }
@@ -146,11 +152,12 @@ export function finishLog(
   mapping: Mapping,
   tallies: readonly LogTally[],
   usedRules?: Set<string>,
+  mayLackEvents = false,
 ): readonly string[] {
   const { file } = tallies.at(-1) as LogTally;
   const rules = mapping.rules.filter((rule) => !rule.ignore);
   const unused = rules.filter((rule) => !tallies.some((tally) => tally.usedRules.has(rule)));
-  if (unused.length === rules.length) {
+  if (unused.length === rules.length && !mayLackEvents) {
     const damaged = tallies.find(({ firstUnreadableRecord }) => firstUnreadableRecord !== undefined);
     if (damaged !== undefined) {
       const message = `no event could be read: ${damaged.warnings().join('; ')}.`;

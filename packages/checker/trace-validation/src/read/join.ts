@@ -2,6 +2,7 @@ import type { Observation, Pattern, TraceHeader } from '@synod/state-space/inter
 import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
 import { readCompleteValue } from '../pattern/read.js';
+import { narrowOrder, sortByTime } from '../time-order.js';
 import type { Trace } from '../trace.js';
 import { formatFieldPath, printable } from './field-errors.js';
 import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
@@ -23,7 +24,15 @@ export function joinTraces(traces: readonly Trace[]): Trace {
     checkAgreement(first.header, part.header);
     assertPartialOrder(first, part);
   }
-  const events = traces.flatMap((trace) => trace.events);
+  const events = traces.every(({ header }) => header.byTime === true)
+    ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))
+    : traces.flatMap((trace) => trace.events);
+  const clocks = joinLoggedClocks(traces);
+  if (events.length === 0 && clocks.loggedClocks !== undefined) {
+    const message =
+      'the mapping produces no events from any of the logs. Check the paths and values in "when".';
+    throw new InputError('mapping-fits-nothing', message, first.header.place);
+  }
   const find: FindEvent = (process, seq) =>
     events.find((event) => event.process === process && event.seq === seq)?.place;
   const sequenceChecker = createSequenceChecker(first.header.order, find);
@@ -33,9 +42,10 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
   const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];
   // If the files name different models, none is used.
-  return {
+  return narrowOrder({
     header: {
       ...first.header,
+      ...clocks,
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
       ...(gap && { gap }),
@@ -45,13 +55,24 @@ export function joinTraces(traces: readonly Trace[]): Trace {
     events,
     warnings: traces.flatMap((trace) => trace.warnings),
     leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
-  };
+  });
+}
+
+function joinLoggedClocks(traces: readonly Trace[]): Pick<TraceHeader, 'loggedClocks'> {
+  const entries = traces.flatMap(({ header }) => [...(header.loggedClocks ?? [])]);
+  const loggedClocks = new Map(entries);
+  for (const [process, entry] of entries) {
+    const other = loggedClocks.get(process) ?? entry;
+    const logged = Math.max(entry.logged, other.logged);
+    loggedClocks.set(process, { ...(entry.seen > other.seen ? entry : other), logged });
+  }
+  return entries.length === 0 ? {} : { loggedClocks };
 }
 
 function assertPartialOrder(first: Trace, part: Trace): void {
   if (part.header.order !== 'total') return;
   const firstFile = sourceLocation(first).file ?? 'the other file';
-  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval", or "orderBy" in their mapping. Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
   throw disagreement(['order'], message, sourceLocation(part));
 }
 

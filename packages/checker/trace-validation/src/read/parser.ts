@@ -153,6 +153,10 @@ class EventColumns implements EventLog {
     return this.#all?.[index] ?? getOrCreate(this.#materialized, index, () => this.#materialize(index));
   }
 
+  stamped(): Iterable<TraceEvent> {
+    return this.#fullEvents.values();
+  }
+
   events(): readonly TraceEvent[] {
     this.#all ??= Array.from(
       { length: this.length },

@@ -8,7 +8,7 @@ import type {
   TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
-import type { EventParameters, TraceEvent } from '../trace.js';
+import type { EventParameters, Trace, TraceEvent } from '../trace.js';
 
 /** A condition on one variable or operator after a step. */
 export interface Check {
@@ -97,8 +97,9 @@ export class Binder {
    * Returns a key that is equal for events that describe the same step. Undefined if the event does not identify its
    * step.
    */
-  stepKey(event: BoundEvent & Pick<TraceEvent, 'process'>): string | undefined {
-    const { process, parameters, state, derived } = event;
+  stepKey(event: BoundEvent & Pick<TraceEvent, 'process' | 'laneOf'>): string | undefined {
+    const { parameters, state, derived } = event;
+    const process = event.laneOf ?? event.process;
     const eventQuery = this.#query(event);
     const signature = this.#space.actions.get(eventQuery?.action ?? '');
     if (eventQuery === undefined || signature === undefined) return undefined;
@@ -136,6 +137,16 @@ export class Binder {
       seen.add(step);
       return id;
     };
+  }
+
+  /** The kinds of each process's events, with repeated steps marked. */
+  kindsByProcess(trace: Trace, logs: readonly (readonly TraceEvent[])[]): readonly number[][] {
+    const markRepeat = this.markRepeats(trace.header);
+    const kindOf = (event: TraceEvent): number => markRepeat(this.kind(event), () => event);
+    if (trace.header.byTime !== true) return logs.map((log) => log.map(kindOf));
+    // An event may repeat one in another lane of its process.
+    const kinds = new Map(trace.events.map((event) => [event, kindOf(event)]));
+    return logs.map((log) => log.map((event) => kinds.get(event) as number));
   }
 
   /** Converts observed variables to checks. */

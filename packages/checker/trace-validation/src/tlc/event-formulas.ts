@@ -2,7 +2,7 @@ import type { StepFormulas } from '@synod/compiler';
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
 import type { TlaValue } from '@synod/tla';
-import type { EventOrder } from '../order.js';
+import { type EventOrder, orderWarnings } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';
 import type { Trace } from '../trace.js';
 import { type NameAllocator, StringTable, tupleText } from './codegen.js';
@@ -155,17 +155,16 @@ export function buildEventTables(
   formulas: EventFormulas,
 ): EventTables {
   const [events, dependencies] = [new StringTable(), new StringTable()];
-  const bound = traces.map(({ trace: { header }, order }) => {
+  const bound = traces.map(({ trace, order }) => {
+    const { header } = trace;
     const binder = new Binder(space, header);
     const init = formulas.init(binder.observation(header.init, header.place, 'init'));
     const actions = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
     const hidden = formulas.hiddenSteps(actions.map(({ action }) => action as string));
     const kinds = new Map<number, number>();
-    const logs = order.logs.map((log, process) => {
-      const markRepeat = binder.markRepeats(header);
+    const logs = binder.kindsByProcess(trace, order.logs).map((ids, process) => {
       return tupleText(
-        log.map((event, index) => {
-          const id = markRepeat(binder.kind(event), () => event);
+        ids.map((id, index) => {
           const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const predecessors = order.needs(process, index);
           const isIndependent = predecessors.every((count, other) => other === process || count === 0);
@@ -175,7 +174,11 @@ export function buildEventTables(
         }),
       );
     });
-    return { logs: tupleText(logs), header: tupleText([init, hidden]), warnings: binder.warnings };
+    return {
+      logs: tupleText(logs),
+      header: tupleText([init, hidden]),
+      warnings: [...binder.warnings, ...orderWarnings(trace)],
+    };
   });
   return {
     events,
