@@ -514,12 +514,18 @@ importers:
       '@synod/tlc':
         specifier: workspace:*
         version: link:../../../packages/checker/tlc
+      '@synod/validate':
+        specifier: workspace:*
+        version: link:../../../packages/validate
       cli-table3:
         specifier: 0.6.5
         version: 0.6.5
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
       '@synod/linearizable':
         specifier: workspace:*

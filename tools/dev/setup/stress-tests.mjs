@@ -40,6 +40,7 @@ const testCommands = (seed) => {
     ['import from etcd', `${interop} etcd-import`],
     ['Kubernetes', `${interop} kubernetes`],
     ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
+    ['consensus libraries', `node tools/dev/bench/dist/libraries/main.js --first-seed ${seed}`],
     ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
     [
       'drive Python',

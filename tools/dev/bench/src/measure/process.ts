@@ -7,6 +7,8 @@ export interface RunCommand {
   readonly command: string;
   readonly arguments: readonly string[];
   readonly cwd: string;
+  /** Variables to add to the environment. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** A command to measure. */
@@ -64,7 +66,7 @@ export async function run(request: RunCommand, { signal, timeout }: Limits): Pro
   const start = performance.now();
   const child = spawn(request.command, [...request.arguments], {
     cwd: request.cwd,
-    env: { ...process.env, LC_ALL: 'C.UTF-8' },
+    env: { ...process.env, LC_ALL: 'C.UTF-8', ...request.env },
     stdio: ['ignore', 'pipe', 'pipe'],
     signal,
     ...(timeout === undefined ? {} : { timeout: timeout * 1000 }),

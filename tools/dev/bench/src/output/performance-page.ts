@@ -27,6 +27,8 @@ export const servicesMarkers: Markers = {
   end: '<!-- end: npm run bench services -->',
 };
 
+export const libraryMarkers: Markers = { begin: '<!-- libraries -->', end: '<!-- /libraries -->' };
+
 /**
  * Replaces the table between the markers in a page.
  *

@@ -1,0 +1,43 @@
+// Decides whether a trial has passed.
+import type { BugResult, ScenarioResult, SeedResult, Trial } from './trial.js';
+
+export const isRejected = ({ oneFile }: SeedResult): boolean => oneFile.verdict === 'diverges';
+
+export const isRejectedPerServer = ({ perServer }: SeedResult): boolean => perServer.verdict === 'diverges';
+
+/** One sentence for each result that differs from what the manifest expects. */
+export const problemsOf = ({ scenarios, bugs }: Pick<Trial, 'scenarios' | 'bugs'>): string[] => [
+  ...scenarios.flatMap((result) =>
+    scenarioProblems(result).map((text) => `${result.scenario.name}: ${text}`),
+  ),
+  ...bugs.flatMap((result) => bugProblems(result).map((text) => `seeded bug ${result.bug.name}: ${text}`)),
+];
+
+function scenarioProblems({ scenario: { exercises, knownBug }, runs }: ScenarioResult): string[] {
+  return [
+    ...runs.flatMap(({ seed, failure }) =>
+      failure === undefined ? [] : [`seed ${seed}: the harness failed: ${failure}`],
+    ),
+    ...exercises
+      .filter((feature) => !runs.some(({ counters }) => (counters[feature] ?? 0) > 0))
+      .map((feature) => `no run exercised "${feature}"`),
+    ...(knownBug === undefined ? runs.flatMap(alarms) : missedBug(runs)),
+  ];
+}
+
+function bugProblems({ bug, runs }: BugResult): string[] {
+  return bug.missed === undefined ? missedBug(runs) : runs.filter(isAccepted).flatMap(alarms);
+}
+
+const isAccepted = ({ oneFile }: SeedResult): boolean => oneFile.verdict === 'conforms';
+
+/** The real order is one way to merge the servers' files, so they must conform whenever it does, even with a bug. */
+const missedBug = (runs: readonly SeedResult[]): string[] => [
+  ...(runs.some(isRejected) ? [] : ['no run was rejected']),
+  ...runs.filter(isAccepted).flatMap(alarms),
+];
+
+const alarms = ({ seed, oneFile, perServer }: SeedResult): string[] =>
+  Object.entries({ 'one file': oneFile, 'one file per server': perServer })
+    .filter(([, { verdict }]) => verdict !== 'conforms')
+    .map(([layout, { verdict, reason }]) => `seed ${seed}, ${layout}: ${verdict} (${reason})`);
