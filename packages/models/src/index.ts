@@ -18,6 +18,8 @@ export { segmentName } from './log-runs/segments/format.js';
 export { validateSegments } from './log-runs/segments/validate.js';
 export { validateLog, validateLogs } from './log-runs/validate.js';
 export { constantTexts, type Model, openModel } from './model.js';
+export type { ObservedSource } from './observed/survey.js';
+export { validateObserved } from './observed/validate.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';

@@ -111,7 +111,7 @@ export async function* eachExecution(
 }
 
 /** Streams a file or standard input. @throws InputError `limit` at the deadline, even while no data arrives */
-async function* bytesUntil(expired: Deadline | undefined, file: string): AsyncGenerator<Uint8Array> {
+export async function* bytesUntil(expired: Deadline | undefined, file: string): AsyncGenerator<Uint8Array> {
   const remainingMs = Math.ceil((expired?.at ?? Number.POSITIVE_INFINITY) - performance.now());
   // Timers cannot wait longer than this.
   if (remainingMs >= 2 ** 31) return yield* graphBytes(file);
@@ -174,7 +174,7 @@ async function tryRead(files: readonly string[], read: () => Promise<Trace>): Pr
 }
 
 /** Imports the mapping code lazily, because most traces do not need it. */
-async function loadMapping(file: string): Promise<Mapping> {
+export async function loadMapping(file: string): Promise<Mapping> {
   const { readMapping } = await import('@synod/conformance');
   return readMapping(await readOptionFile(file, 'mapping', 'cannot read the mapping'), file);
 }

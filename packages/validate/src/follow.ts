@@ -22,6 +22,7 @@ import { counted, InputError } from '@synod/tla';
 import { createTargetChooser, type Target } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import { openTraceStream } from './executions.js';
+import { followObserved, isObserved } from './observed-runs.js';
 import type { Settings } from './options.js';
 import { untilAborted } from './until-aborted.js';
 import { untilStopped } from './until-stopped.js';
@@ -54,6 +55,12 @@ async function follow(file: string, context: ValidationContext, stop: AbortContr
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
   const name = file === '-' ? standardInput : file;
   const stream = await openTraceStream(options.map, { chunks, file: name });
+  const finish = (report: TraceReport): TraceReport => {
+    const timeout = `${name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
+    const isLate = stop.signal.reason === 'timeout';
+    return withUnreadLines(report, isLate ? timeout : undefined, [...dataLossWarnings], options);
+  };
+  if (isObserved(stream.header, options)) return finish(await followObserved(file, stream, context));
   const { header, events, warnings, leftOut: skippedLines } = stream;
   const received: TraceEvent[] = [];
   let isRejected = false;
@@ -95,13 +102,7 @@ async function follow(file: string, context: ValidationContext, stop: AbortContr
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
     if (stop.signal.reason === 'timeout') break;
   }
-  const timeout = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
-  return withUnreadLines(
-    reportNow(),
-    stop.signal.reason === 'timeout' ? timeout : undefined,
-    [...dataLossWarnings],
-    options,
-  );
+  return finish(reportNow());
 }
 
 /** Extends the deadline, so that the events read before it can still be validated. */

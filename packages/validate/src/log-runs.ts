@@ -1,8 +1,7 @@
-import { graphBytes, type TraceHeader } from '@synod/conformance/internal';
+import type { TraceHeader } from '@synod/conformance/internal';
 import { configurationNumber } from '@synod/models/internal';
-import { InputError } from '@synod/tla';
-import { nonTraceCodes } from './executions.js';
 import type { Settings } from './options.js';
+import { nonTraceReason, peekHeader } from './peek.js';
 import type { SkippedFile } from './result.js';
 
 /** Trace files, partitioned by the engine that validates them. */
@@ -61,35 +60,7 @@ export async function separateReplicatedLogRuns(
 
 /** Returns the header of a file if it is a ReplicatedLog trace that names no model. */
 async function readReplicatedLogHeader(file: string): Promise<TraceHeader | undefined> {
-  const prefix = file === '-' ? '' : await readPrefix(file).catch(() => '');
-  if (!/"spec"\s*:\s*"ReplicatedLog"/.test(prefix)) return undefined;
-  const { TraceLineReader, splitLines } = await import('@synod/conformance/internal');
-  const reader = new TraceLineReader({ file, part: true });
-  try {
-    for (const line of splitLines(file).push(prefix)) {
-      if (reader.header === undefined) reader.line(line);
-    }
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-  }
-  const { header } = reader;
+  const header = await peekHeader(file, ['ReplicatedLog']);
   const isLog = header?.spec === 'ReplicatedLog' && header.model === undefined && header.order !== 'interval';
   return isLog ? header : undefined;
-}
-
-async function readPrefix(file: string): Promise<string> {
-  for await (const bytes of graphBytes(file)) return new TextDecoder().decode(bytes.subarray(0, 65_536));
-  return '';
-}
-
-async function nonTraceReason(file: string): Promise<string | undefined> {
-  const { detectTraceFormat } = await import('@synod/conformance/internal');
-  try {
-    await detectTraceFormat(graphBytes(file), file);
-    return undefined;
-  } catch (error) {
-    if (error instanceof InputError && nonTraceCodes.has(error.code)) return error.message;
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
 }

@@ -11,6 +11,7 @@ import { InputError } from '@synod/tla';
 import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import type { ReadResult } from './executions.js';
+import { isObserved, validateObservedTrace } from './observed-runs.js';
 import type { Settings } from './options.js';
 import type { TlcCase } from './tlc-engine.js';
 
@@ -35,6 +36,10 @@ export async function validateExecutions(
       continue;
     }
     progress(`${input.files.join(', ')}: ${eventCount(input.trace)} events`);
+    if (isObserved(input.trace.header, options)) {
+      reports[index] = await validateObservedTrace(input, context);
+      continue;
+    }
     const choice = await tryChoose(() => choose(input.trace), options);
     if (choice instanceof InputError) {
       const { files, trace } = input;

@@ -6,6 +6,7 @@ import { concludeReports } from './conclude.js';
 import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
 import { readExecutions } from './executions.js';
 import { separateReplicatedLogRuns } from './log-runs.js';
+import { validateObservedFiles } from './observed-runs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import type { ValidateTracesResult } from './result.js';
 import { followsDirectories, validateRotatingTraces } from './segments.js';
@@ -78,7 +79,8 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   }
   host.beforeReading?.(files);
   const { expired } = search;
-  const separated = await separateReplicatedLogRuns(files, options, ambiguousFiles);
+  const observed = await validateObservedFiles(files, ambiguousFiles, context);
+  const separated = await separateReplicatedLogRuns(observed.files, options, ambiguousFiles);
   const runs: TraceReport[] = hasSegments ? [...(await validateRotatingTraces(paths, context))] : [];
   if (separated.runs.length > 0) {
     const { validateLogs } = await import('@synod/models/internal');
@@ -91,7 +93,7 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   );
   host.beforeMatching?.();
   return {
-    executions: [...runs, ...(await validateExecutions(executions, context))],
-    skippedFiles: [...skippedByName(inputs), ...separated.skipped, ...skipped],
+    executions: [...observed.reports, ...runs, ...(await validateExecutions(executions, context))],
+    skippedFiles: [...skippedByName(inputs), ...observed.skipped, ...separated.skipped, ...skipped],
   };
 }

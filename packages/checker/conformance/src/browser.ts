@@ -37,6 +37,7 @@ export {
   type PrefixReport,
   type RecordCoverage,
   type ReportOptions,
+  type RuleReport,
   readExecution,
   readMappedLog,
   reportTrace,

@@ -132,6 +132,7 @@ export {
   type PrefixReport,
   type RecordCoverage,
   type ReportOptions,
+  type RuleReport,
   readExecution,
   readMappedLog,
   reportTrace,

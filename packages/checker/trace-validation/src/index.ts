@@ -46,6 +46,7 @@ export type {
   NearestReport,
   PrefixReport,
   RecordCoverage,
+  RuleReport,
   ShrunkReport,
   StateReport,
   SuggestionReport,

@@ -109,6 +109,8 @@ export interface InvariantReport {
 export interface DivergenceReport {
   /** The first event that no behaviour matches. */
   readonly first: EventReport;
+  /** For ObservedRaft and ObservedLog, the rule that this event violates. */
+  readonly rule?: RuleReport;
   /** The longest (maximal) matching prefixes, largest first. With a partial order, there can be several, of different sizes. */
   readonly prefixes: readonly PrefixReport[];
   /** The total number of longest prefixes. If there are very many, not all are explained. */
@@ -121,6 +123,16 @@ export interface DivergenceReport {
   readonly repeated?: string;
   readonly suggestions?: readonly SuggestionReport[];
   readonly shrunk?: ShrunkReport;
+}
+
+/** A violated rule of a consensus protocol. */
+export interface RuleReport {
+  /** The operator that states the rule, such as `OneVotePerTerm`. */
+  readonly name: string;
+  /** What the rule requires, and where it is published. */
+  readonly requirement: string;
+  /** The earlier lines that led to the violation, and what each did. */
+  readonly evidence: readonly { readonly file: string; readonly line: number; readonly note: string }[];
 }
 
 /** An event as it was recorded. */

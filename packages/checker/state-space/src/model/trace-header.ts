@@ -29,6 +29,8 @@ export interface TraceHeader {
   /** The actions whose events may duplicate an earlier event without a state change, as a retransmission does. */
   readonly repeatable?: readonly string[] | undefined;
   readonly order: TraceOrder;
+  /** Set if the header says that the order is total, which is also the default. */
+  readonly declaresTotalOrder?: true;
   /** Set if a log mapping has sorted the events by their timestamps. */
   readonly byTime?: true | undefined;
   /**

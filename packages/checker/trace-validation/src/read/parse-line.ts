@@ -99,6 +99,7 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     hidden: [...new Set(header.hidden)],
     ...(header.repeatable === undefined ? {} : { repeatable: [...new Set(header.repeatable)] }),
     order: header.order ?? 'total',
+    ...(header.order === 'total' && { declaresTotalOrder: true }),
     ...(header.meta === undefined ? {} : { meta: header.meta as Json }),
     ...(isMidRun(header.meta) && { gap: place }),
     place,

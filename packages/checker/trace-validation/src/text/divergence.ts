@@ -4,6 +4,7 @@ import type {
   DivergenceReport,
   MismatchReport,
   PrefixReport,
+  RuleReport,
   ShrunkReport,
   StateReport,
   SuggestionReport,
@@ -57,7 +58,7 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
 const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Formats the debugging hints: possible causes of the divergence (an exceeded model bound, a repeated step or a missing
+ * Formats the debugging hints: the lines that led to a violated rule, possible causes of the divergence (an exceeded model bound, a repeated step or a missing
  * event), and a shorter trace that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
@@ -65,12 +66,23 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
   // Neither a missing event nor a shorter trace can explain a mismatch of the header's `init`.
   if (divergence === undefined || contradictsInit(divergence)) return [];
   return [
+    ...(divergence.rule === undefined ? [] : ruleText(divergence.rule, colours)),
     ...(divergence.bound === undefined ? [] : [`  ${colours.bold('model bound?')} ${divergence.bound}`]),
     ...(divergence.repeated === undefined
       ? []
       : [`  ${colours.bold('repeated step?')} ${divergence.repeated}`]),
     ...suggestionsText(divergence, report.events, colours),
     ...(divergence.shrunk === undefined ? [] : shrunkText(divergence.shrunk, report.events, colours)),
+  ];
+}
+
+function ruleText({ name, requirement, evidence }: RuleReport, colours: Colours): readonly string[] {
+  const lines = evidence.map(
+    ({ file, line, note }) => `      ${file}:${line}: ${shorten(note, maxLineLength)}`,
+  );
+  return [
+    `  ${colours.bold(`${name}:`)} ${requirement}`,
+    ...truncateList(lines, maxEvents, '      ', 'lines'),
   ];
 }
 

@@ -97,6 +97,7 @@ export function headline(report: TraceReport): string | undefined {
 
 function summary(divergence: DivergenceReport, spec: string): string {
   const { first } = divergence;
+  if (divergence.rule !== undefined) return `${eventText(first)} violates ${divergence.rule.name}`;
   const kind = firstMismatch(divergence)?.mismatch.kind;
   if (kind === 'init') return `no initial state of ${spec} matches the values in "init"`;
   if (first.action === undefined) return `${spec} cannot be in the logged state here`;

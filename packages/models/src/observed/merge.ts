@@ -1,0 +1,151 @@
+// Interleaves the servers' lines. A condition on another server can only become true, so a line that fails may wait, and
+// the first order that works is as good as any.
+
+import type { TraceEvent } from '@synod/conformance/internal';
+import { InputError } from '@synod/tla';
+import type { Monitor, Violation } from './monitor.js';
+import type { Step } from './steps.js';
+
+export interface Line {
+  readonly event: TraceEvent;
+  readonly step: Step;
+  /** The position among the events of all files. */
+  readonly index: number;
+}
+
+/** Lines that happened in this order: those of one server, or those of a totally ordered file. */
+export interface Lane {
+  readonly server?: string;
+  readonly lines: AsyncIterator<Line, void>;
+}
+
+/** A lane, and how far the merge has got in it. */
+export interface Cursor extends Lane {
+  head: Line | undefined;
+  priority: number;
+  taken: number;
+  /** The last lines taken, for the report. */
+  readonly recent: Line[];
+  /** The number of lines that the merge had taken when the head first failed, and when it is tried again. */
+  blockedAt: number | undefined;
+  retryAt: number;
+}
+
+export interface Failure {
+  readonly cursor: Cursor;
+  readonly line: Line;
+  readonly violation: Violation;
+}
+
+export interface MergeResult {
+  readonly cursors: readonly Cursor[];
+  readonly matched: number;
+  /** The lines that cannot be taken, starting with the likeliest cause. */
+  readonly failures: readonly Failure[];
+  /** A line that was taken although it violates a rule at that point, and whose damage later lines repaired. */
+  readonly repaired?: Failure | undefined;
+}
+
+/** Whether one event is known to have happened before another. */
+export type Precedes = (a: TraceEvent, b: TraceEvent) => boolean;
+
+const recentLines = 6;
+
+/** @param onLine called after each line that is taken, so that it can throw at a deadline */
+export async function merge(
+  lanes: readonly Lane[],
+  monitor: Monitor,
+  precedes: Precedes | undefined,
+  onLine: (matched: number) => void,
+): Promise<MergeResult> {
+  const cursors = lanes.map(
+    (lane): Cursor => ({
+      ...lane,
+      head: undefined,
+      priority: 0,
+      taken: 0,
+      recent: [],
+      blockedAt: undefined,
+      retryAt: 0,
+    }),
+  );
+  const advance = async (cursor: Cursor): Promise<void> => {
+    cursor.head = (await cursor.lines.next()).value ?? undefined;
+    cursor.priority =
+      cursor.head === undefined ? Number.POSITIVE_INFINITY : monitor.priority(cursor.head.step);
+    cursor.blockedAt = undefined;
+    cursor.retryAt = 0;
+  };
+  for (const cursor of cursors) await advance(cursor);
+  const queue = [...cursors];
+  const forced = new Map<Step, Failure>();
+  for (let matched = 0; ; matched += 1) {
+    queue.sort((a, b) => (a.priority === b.priority ? 0 : a.priority < b.priority ? -1 : 1));
+    const ready = queue.filter((cursor) => isReady(cursor, queue, precedes));
+    const due = ready.filter(({ retryAt }) => retryAt <= matched);
+    let outcome = takeOne(due, monitor, matched);
+    if (Array.isArray(outcome) && due.length < ready.length) outcome = takeOne(ready, monitor, matched);
+    if (Array.isArray(outcome)) {
+      const isFinal = lanes.length === 1 || outcome.some(({ violation }) => violation.status === 'final');
+      const repairable = isFinal
+        ? undefined
+        : outcome.find(({ violation }) => violation.status === 'repairable');
+      if (repairable === undefined) return resultOf(cursors, matched, outcome, monitor, forced);
+      monitor.step(repairable.line.step, true);
+      forced.set(repairable.line.step, repairable);
+      outcome = repairable.cursor;
+    }
+    outcome.taken += 1;
+    if (outcome.recent.push(outcome.head as Line) > recentLines) outcome.recent.shift();
+    onLine(matched + 1);
+    await advance(outcome);
+  }
+}
+
+function isReady({ head }: Cursor, cursors: readonly Cursor[], precedes: Precedes | undefined): boolean {
+  if (head === undefined) return false;
+  return (
+    precedes === undefined ||
+    !cursors.some(
+      (other) => other.head !== undefined && other.head !== head && precedes(other.head.event, head.event),
+    )
+  );
+}
+
+/** Takes the first head that the monitor accepts, and returns its cursor. Otherwise returns the failures. */
+function takeOne(cursors: readonly Cursor[], monitor: Monitor, matched: number): Cursor | Failure[] {
+  const failures: Failure[] = [];
+  for (const cursor of cursors) {
+    const line = cursor.head as Line;
+    const violation = monitor.step(line.step, false);
+    if (violation === undefined) return cursor;
+    if (violation.status === 'final') return [{ cursor, line, violation }];
+    failures.push({ cursor, line, violation });
+    // A line that waits for long is retried less and less often, because a failure can take a search through all terms.
+    cursor.blockedAt ??= matched;
+    cursor.retryAt = matched + ((matched - cursor.blockedAt) >>> 4);
+  }
+  return failures;
+}
+
+function resultOf(
+  cursors: readonly Cursor[],
+  matched: number,
+  blocked: readonly Failure[],
+  monitor: Monitor,
+  forced: ReadonlyMap<Step, Failure>,
+): MergeResult {
+  const waiting = cursors.find(({ head }) => head !== undefined)?.head;
+  if (blocked.length === 0 && waiting !== undefined) {
+    const message = "the clocks or timestamps contradict the order of a server's lines.";
+    throw new InputError('trace-clock', message, waiting.event.place);
+  }
+  const rank = ({ violation }: Failure): number => violation.rank ?? 0;
+  if (blocked.length > 0)
+    return { cursors, matched, failures: blocked.toSorted((a, b) => rank(a) - rank(b)) };
+  const unrepaired = monitor.unrepaired?.();
+  if (unrepaired === undefined)
+    return { cursors, matched, failures: [], repaired: forced.values().next().value };
+  const failure = { ...(forced.get(unrepaired.step) as Failure), violation: unrepaired.violation };
+  return { cursors, matched: matched - 1, failures: [failure] };
+}

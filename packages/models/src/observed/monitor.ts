@@ -1,0 +1,67 @@
+// What the merge and the report need from the implementation of a specification.
+
+import type { Place } from '@synod/tla';
+import type { EntryTable } from './entry-table.js';
+import type { Signatures, Step } from './steps.js';
+
+/** Checks the steps of one run. It accepts exactly the steps that its TLA+ module allows. */
+export interface Monitor {
+  /**
+   * Takes a step, or leaves the state unchanged and returns the rule that it violates.
+   *
+   * @param force take the step even if a violation is `repairable`
+   * @throws InputError if the step shows that lines are missing
+   */
+  step(step: Step, force: boolean): Violation | undefined;
+  /** Among concurrent steps, the one with the lowest priority is tried first. This keeps the servers close together. */
+  priority(step: Step): number;
+  /** The first forced step whose violation no later step has repaired. */
+  unrepaired?(): { readonly step: Step; readonly violation: Violation } | undefined;
+  /** The number of entries that some server has reported as committed. */
+  readonly committedCount: number;
+}
+
+export interface Violation {
+  /** The name of the false operator in the module. */
+  readonly rule: string;
+  /**
+   * What steps of other servers can do about it if their order is unknown. `pending`: they may provide what is missing.
+   * `repairable`: the same, but perhaps only after this step.
+   */
+  readonly status: 'final' | 'pending' | 'repairable';
+  /** Of several pending violations, the one with the lowest rank is most likely the cause of the others. */
+  readonly rank?: number;
+  /** A function, because most pending violations are never reported. */
+  readonly explain: () => Explanation;
+}
+
+export interface Explanation {
+  readonly message: string;
+  /** The earlier lines that matter, and what each did. Those without a place are omitted. */
+  readonly evidence: readonly (readonly [place: Place | undefined, note: string])[];
+}
+
+export interface Constants {
+  readonly voters: readonly string[];
+  readonly firstIndex: number;
+}
+
+export interface ObservedSpecification {
+  readonly name: string;
+  readonly signatures: Signatures;
+  /** What each rule requires, and its source. */
+  readonly rules: { readonly [rule: string]: string };
+  readonly createMonitor: (constants: Constants, table: EntryTable) => Monitor;
+}
+
+/** Formats a set of servers for a message. */
+export function serverList(servers: readonly string[]): string {
+  return servers.length === 0 ? 'no server' : servers.join(', ');
+}
+
+/** Whether more than half of the voters satisfy the predicate. */
+export function isMajority(voters: readonly string[], has: (server: string) => boolean): boolean {
+  let count = 0;
+  for (const voter of voters) if (has(voter)) count += 1;
+  return 2 * count > voters.length;
+}

@@ -1,0 +1,146 @@
+// The log replication rules of ObservedRaft.tla.
+
+import type { Place } from '@synod/tla';
+import { digestOf } from '../entry-table.js';
+import type { Violation } from '../monitor.js';
+import type { Entry } from '../steps.js';
+import { noLeader } from './elections.js';
+import { isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
+import { pending, violated } from './rules.js';
+import {
+  dropConfigsAfter,
+  election,
+  type Leader,
+  lastVote,
+  lastWrite,
+  type RaftState,
+  type Server,
+  seenTerm,
+} from './state.js';
+
+/** An entry that a write adds to a server's log. */
+interface Addition {
+  readonly leader: Leader;
+  readonly slot: number;
+  readonly digest: number;
+}
+
+/** Replaces a server's log from `index` on. */
+export function overwrite(
+  state: RaftState,
+  server: Server,
+  index: number,
+  entries: readonly Entry[],
+  place: Place,
+): Violation | undefined {
+  const start = state.slot(index - 1);
+  if (start > server.log.length) return gap(state, server, index);
+  let log = prefix(server.log, start);
+  const added: Addition[] = [];
+  for (const { term, command } of entries.slice(Math.max(0, state.firstIndex - index))) {
+    const slot = log.length + 1;
+    const leader = state.leaders.get(term);
+    if (leader === undefined)
+      return noLeader(state, term, `${server.name} stores entry ${state.index(slot)} of term ${term}`);
+    const addition = { leader, slot, digest: digestOf(command) };
+    const mismatch = logMismatch(state, server, log, addition);
+    if (mismatch !== undefined) return mismatch;
+    log = { length: slot, last: leader.branch };
+    if (added.length > 0 || !isPrefix(log, server.log)) added.push(addition);
+  }
+  const kept = log.length - added.length;
+  const violation =
+    (added.length > 0 ? staleLeader(state, server, log) : undefined) ?? removal(state, server, kept);
+  if (violation !== undefined) return violation;
+  if (kept < server.log.length) dropConfigsAfter(server, kept);
+  for (const { leader, slot, digest } of added) {
+    const { branch } = leader;
+    if (slot > branch.length) {
+      state.entries.set(branch.term, slot, digest, place);
+      branch.length = slot;
+    }
+    if (branch.term >= server.currentTerm && slot > (leader.acked.get(server.name)?.slot ?? 0))
+      leader.acked.set(server.name, { slot, place });
+  }
+  server.log = log;
+  server.logPlace = place;
+  return undefined;
+}
+
+function gap(state: RaftState, server: Server, index: number): Violation {
+  const advice =
+    server.logPlace === undefined
+      ? `. If ${index} is the index of the first entry that a leader creates, set the constant FirstIndex to ${index}`
+      : '';
+  return violated('ConsistencyCheck', () => ({
+    message: `${server.name} stores entry ${index}, but its log ends with ${state.entryText(server.log)}${advice}`,
+    evidence: [lastWrite(state, server)],
+  }));
+}
+
+/** Checks that the leader's log has the same entry, after the same predecessor. */
+function logMismatch(
+  state: RaftState,
+  server: Server,
+  previous: Log,
+  { leader, slot, digest }: Addition,
+): Violation | undefined {
+  const { branch } = leader;
+  const { base, term } = branch;
+  const entry = { length: slot, last: branch };
+  const expected = slot - 1 > base.length ? { length: slot - 1, last: branch } : base;
+  if (previous.length !== expected.length || previous.last !== expected.last) {
+    return violated('LogMatching', () => ({
+      message:
+        slot <= base.length
+          ? `${server.name} stores ${state.entryText(entry)}, but the leader of that term already had ${state.entryText(base)} when it was elected`
+          : `${server.name} stores ${state.entryText(entry)} after ${state.entryText(previous)}, but in the log of its leader it follows ${state.entryText(expected)}`,
+      evidence: [election(leader), lastWrite(state, server)],
+    }));
+  }
+  if (slot > branch.length || state.entries.digest(term, slot) === digest) return undefined;
+  return violated('LogMatching', () => ({
+    message: `${server.name} stores ${state.entryText(entry)} with a different command than before`,
+    evidence: [state.creation(entry)],
+  }));
+}
+
+function staleLeader(state: RaftState, server: Server, log: Log): Violation | undefined {
+  const term = seenTerm(server);
+  if (lastTerm(log) >= term) return undefined;
+  if (state.findLeaderFrom(term, ({ branch }) => isPrefix(log, branch.base)) !== undefined) return undefined;
+  return pending('RejectsStaleLeader', term, () => ({
+    message: `${server.name} stores ${state.entryText(log)} in term ${term}, but no leader of term ${term} or later has it. If one write saved both this entry and the term, log the entry first`,
+    evidence: [lastVote(server)],
+  }));
+}
+
+/** Whether a current leader lacks the entry that follows the first `kept` ones. */
+export function conflicts(state: RaftState, server: Server, kept: number): boolean {
+  const first = prefix(server.log, kept + 1);
+  return (
+    state.findLeaderFrom(seenTerm(server), ({ branch }) => !isPrefix(first, leaderLog(branch))) !== undefined
+  );
+}
+
+function removal(state: RaftState, server: Server, kept: number): Violation | undefined {
+  if (kept >= server.log.length || conflicts(state, server, kept)) return undefined;
+  const term = seenTerm(server);
+  const leader = state.leaders.get(term);
+  const rule = leader?.name === server.name ? 'LeaderAppendOnly' : 'TruncatesOnlyConflicts';
+  return pending(rule, term, () => {
+    const first = prefix(server.log, kept + 1);
+    const reason =
+      leader === undefined
+        ? `no leader of term ${term} or later contradicts it`
+        : `${leader.name === server.name ? 'it is' : `it is in the log of ${leader.name},`} the leader of term ${term}`;
+    return {
+      message: `${server.name} removes ${state.entryText(first)}, although ${reason}`,
+      evidence: [
+        ...(leader === undefined ? [] : [election(leader)]),
+        state.creation(first),
+        lastWrite(state, server),
+      ],
+    };
+  });
+}

@@ -1,0 +1,84 @@
+// ObservedRaft.tla for long traces: a step takes constant or logarithmic time, and no log is held in memory.
+
+import type { Monitor, ObservedSpecification, Violation } from '../monitor.js';
+import type { StepOf } from '../steps.js';
+import { apply, commit, snapshot } from './commitment.js';
+import { castVote, lead } from './elections.js';
+import { configure } from './membership.js';
+import { overwrite } from './replication.js';
+import { restart } from './restart.js';
+import { raftRules } from './rules.js';
+import { RaftState } from './state.js';
+
+const signatures = {
+  Enter: { server: 'server', term: 'term' },
+  Vote: { server: 'server', candidate: 'vote', term: 'term' },
+  Lead: { server: 'server', term: 'term' },
+  Store: { server: 'server', index: 'index', term: 'term', command: 'value' },
+  StoreBatch: { server: 'server', index: 'index', entries: 'entries' },
+  Truncate: { server: 'server', index: 'index' },
+  Commit: { server: 'server', index: 'index' },
+  Apply: { server: 'server', index: 'index', term: 'term', command: 'value' },
+  Snapshot: { server: 'server', index: 'index', term: 'term' },
+  Configure: { server: 'server', index: 'index', voters: 'servers', outgoing: 'servers' },
+  Restart: { server: 'server', term: 'term', vote: 'vote', index: 'index' },
+} as const;
+
+type RaftStep = StepOf<typeof signatures>;
+
+function take(state: RaftState, step: RaftStep): Violation | undefined {
+  const server = state.server(step.server);
+  const { place } = step;
+  switch (step.action) {
+    case 'Enter': {
+      const vote = step.term === server.currentTerm ? server.votedFor : null;
+      return castVote(state, server, { term: step.term, vote, place });
+    }
+    case 'Vote':
+      return castVote(state, server, { term: step.term, vote: step.candidate, place });
+    case 'Lead':
+      return lead(state, server, step.term);
+    case 'Store':
+      return overwrite(state, server, step.index, [step], place);
+    case 'StoreBatch':
+      return overwrite(state, server, step.index, step.entries, place);
+    case 'Truncate':
+      if (state.slot(step.index) >= server.log.length) return undefined;
+      return overwrite(state, server, step.index + 1, [], place);
+    case 'Commit':
+      return commit(state, server, step.index, place);
+    case 'Apply':
+      return apply(state, server, step, step.command);
+    case 'Snapshot':
+      return snapshot(state, server, step);
+    case 'Configure': {
+      const sets = step.outgoing.length === 0 ? [step.voters] : [step.voters, step.outgoing];
+      return configure(state, server, { slot: state.slot(step.index), sets, place });
+    }
+    case 'Restart':
+      return restart(state, server, step, step.index);
+  }
+}
+
+/** An entry is committed after the writes up to it, so that the leader has adopted the configuration that applies to it. */
+function priority(step: RaftStep): number {
+  if (step.action === 'Store' || step.action === 'StoreBatch') return step.index;
+  const isClaim = step.action === 'Commit' || step.action === 'Apply' || step.action === 'Snapshot';
+  return isClaim ? step.index + 0.5 : Number.MIN_SAFE_INTEGER;
+}
+
+export const observedRaft: ObservedSpecification = {
+  name: 'ObservedRaft',
+  signatures,
+  rules: raftRules,
+  createMonitor(constants, entries): Monitor {
+    const state = new RaftState(constants, entries);
+    return {
+      step: (step) => take(state, step as RaftStep),
+      priority: (step) => priority(step as RaftStep),
+      get committedCount() {
+        return state.committed.length;
+      },
+    };
+  },
+};
