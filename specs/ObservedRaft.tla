@@ -245,7 +245,8 @@ IsCommitted(l) ==
    \/ IsPrefix(l, committed)
    \/ \E t \in DOMAIN led :
          /\ IsPrefix(l, led[t])
-         /\ \E n \in Len(l)..Len(led[t]) : led[t][n][1] = t /\ Replicated(t, n)
+         /\ \E n \in DOMAIN led[t] :
+               n >= Len(l) /\ led[t][n][1] = t /\ Replicated(t, n)
 
 (* 5.4.2: a majority has stored the last entry of l, or a later one, in    *)
 (* the term that created it. Replicas of older entries do not count.       *)
