@@ -1,6 +1,6 @@
 ------------------------------- MODULE MCRaft -------------------------------
 (* Raft with three servers, two terms and two slots; the constants are in  *)
-(* MCRaft.cfg.                                                             *)
+(* MCRaft.cfg. It has no constraint, so it allows every run within them.   *)
 EXTENDS Raft
 
 (* The refinement of Log, named for use in a cfg file.                     *)

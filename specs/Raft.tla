@@ -9,23 +9,22 @@
 (*                                                                         *)
 (* Clients, timers, snapshots and membership changes are omitted. So are   *)
 (* messages: everything that a leader sent is part of its latest log in    *)
-(* that term, which other servers may read late, repeatedly or never.      *)
+(* that term, which other servers may read late, repeatedly or never. They *)
+(* read a candidate's request for votes in the same way.                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS Server,       \* the set of servers
           Quorum,       \* the quorums, each a set of servers
-          Term,         \* the term numbers: 0, 1, 2, ...
+          Term,         \* the term numbers that servers may use
           MaxLen,       \* a bound on log length, so that the model is finite
-          None          \* the log of a term that has no leader
+          None          \* stands for no vote, no request or no leader
 
 ASSUME QuorumAssumption ==
        /\ \A Q \in Quorum : Q \subseteq Server
        /\ \A Q1, Q2 \in Quorum : Q1 \cap Q2 # {}
 
-ASSUME TermAssumption ==
-       /\ Term \subseteq Nat
-       /\ \A t \in Term : 0..t \subseteq Term
+ASSUME TermAssumption == Term \subseteq Nat
 
 Slot == 1..MaxLen
 
@@ -36,22 +35,28 @@ Slot == 1..MaxLen
 Logs == {SubSeq(l, 1, n) : l \in [Slot -> Term], n \in 0..MaxLen}
 -----------------------------------------------------------------------------
 VARIABLES term,         \* term[s]: the current term of s, or -1
+          votedFor,     \* votedFor[s]: the vote of s in term[s], or None
           log,          \* log[s]: the entries that s stores
+          asked,        \* asked[t][c]: the log with which c stood in t, or None
           electors,     \* electors[s]: the servers that voted for s in term[s]
           sent,         \* sent[t]: the log of the leader of t, or None
           stored        \* stored[t][s]: how many entries of sent[t] server s
                         \* has acknowledged to the leader of t (matchIndex)
 
-vars == <<term, log, electors, sent, stored>>
+vars == <<term, votedFor, log, asked, electors, sent, stored>>
 
 TypeOK == /\ term \in [Server -> Term \cup {-1}]
+          /\ votedFor \in [Server -> Server \cup {None}]
           /\ log \in [Server -> Logs]
+          /\ asked \in [Term -> [Server -> Logs \cup {None}]]
           /\ electors \in [Server -> SUBSET Server]
           /\ sent \in [Term -> Logs \cup {None}]
           /\ stored \in [Term -> [Server -> 0..MaxLen]]
 
 Init == /\ term = [s \in Server |-> -1]
+        /\ votedFor = [s \in Server |-> None]
         /\ log = [s \in Server |-> <<>>]
+        /\ asked = [t \in Term |-> [s \in Server |-> None]]
         /\ electors = [s \in Server |-> {}]
         /\ sent = [t \in Term |-> None]
         /\ stored = [t \in Term |-> [s \in Server |-> 0]]
@@ -59,8 +64,7 @@ Init == /\ term = [s \in Server |-> -1]
 (***************************************************************************)
 (* Leader election (5.2). A server that times out becomes a candidate for  *)
 (* a higher term. Other servers learn of that term when they vote or store *)
-(* entries in it; learning of it earlier would only disable actions. For   *)
-(* the same reason, no server campaigns or votes in a term with a leader.  *)
+(* entries in it; learning of it earlier would only disable actions.       *)
 (*                                                                         *)
 (* A server votes once per term, and then rejects requests from leaders of *)
 (* earlier terms. This corresponds to a promise in phase 1 of Paxos.       *)
@@ -73,8 +77,9 @@ Leads(s, t) == Elected(s, t) /\ sent[t] # None
 (* Server s becomes a candidate in term t.                                 *)
 Stand(s, t) ==
    /\ t > term[s]
-   /\ sent[t] = None
    /\ term' = [term EXCEPT ![s] = t]
+   /\ votedFor' = [votedFor EXCEPT ![s] = s]
+   /\ asked' = [asked EXCEPT ![t][s] = log[s]]
    /\ electors' = [electors EXCEPT ![s] = {s}]
    /\ UNCHANGED <<log, sent, stored>>
 
@@ -91,16 +96,24 @@ UpToDate(l, m) == \/ LastTerm(l) > LastTerm(m)
                   \/ /\ LastTerm(l) = LastTerm(m)
                      /\ Len(l) >= Len(m)
 
+(* The vote of s in term t. Entering a higher term clears the vote.        *)
+VoteIn(s, t) == IF term[s] = t THEN votedFor[s] ELSE None
+
+(* Server c still counts the votes of term t: it has not stepped down.     *)
+Campaigns(c, t) == term[c] = t /\ electors[c] # {}
+
 (* Server s votes for candidate c in term t.                               *)
 RequestVote(s, c, t) ==
-   /\ term[c] = t
-   /\ electors[c] # {}
-   /\ term[s] < t
-   /\ sent[t] = None
-   /\ UpToDate(log[c], log[s])
+   /\ asked[t][c] # None
+   /\ t >= term[s]
+   /\ VoteIn(s, t) \in {None, c}
+   /\ UpToDate(asked[t][c], log[s])
    /\ term' = [term EXCEPT ![s] = t]
-   /\ electors' = [electors EXCEPT ![c] = @ \cup {s}, ![s] = {}]
-   /\ UNCHANGED <<log, sent, stored>>
+   /\ votedFor' = [votedFor EXCEPT ![s] = c]
+   /\ electors' = [electors EXCEPT
+                      ![c] = IF Campaigns(c, t) THEN @ \cup {s} ELSE @,
+                      ![s] = IF t > term[s] THEN {} ELSE @]
+   /\ UNCHANGED <<log, asked, sent, stored>>
 
 (* Server s has a majority of the votes and becomes leader of term t.      *)
 Lead(s, t) ==
@@ -108,7 +121,7 @@ Lead(s, t) ==
    /\ sent[t] = None
    /\ sent' = [sent EXCEPT ![t] = log[s]]
    /\ stored' = [stored EXCEPT ![t][s] = Len(log[s])]
-   /\ UNCHANGED <<term, log, electors>>
+   /\ UNCHANGED <<term, votedFor, log, asked, electors>>
 -----------------------------------------------------------------------------
 (* Leader s appends a client command to its log in term t.                 *)
 Propose(s, t) ==
@@ -117,7 +130,7 @@ Propose(s, t) ==
    /\ log' = [log EXCEPT ![s] = Append(@, t)]
    /\ sent' = [sent EXCEPT ![t] = log'[s]]
    /\ stored' = [stored EXCEPT ![t][s] = Len(log'[s])]
-   /\ UNCHANGED <<term, electors>>
+   /\ UNCHANGED <<term, votedFor, asked, electors>>
 
 (***************************************************************************)
 (* Log replication (5.3). The leader of t asks s to store its entries      *)
@@ -148,9 +161,10 @@ AppendEntries(s, t, n) ==
          /\ Fits(s, t, k)
          /\ log' = [log EXCEPT ![s] = Merged(@, sent[t], k, n)]
    /\ term' = [term EXCEPT ![s] = t]
+   /\ votedFor' = [votedFor EXCEPT ![s] = VoteIn(s, t)]
    /\ electors' = [electors EXCEPT ![s] = {}]
    /\ stored' = [stored EXCEPT ![t][s] = IF n > @ THEN n ELSE @]
-   /\ UNCHANGED sent
+   /\ UNCHANGED <<asked, sent>>
 
 Next == \/ \E s \in Server, t \in Term :
               Stand(s, t) \/ Lead(s, t) \/ Propose(s, t)
@@ -207,7 +221,8 @@ VotesIn(i) ==
 
 V(i) == INSTANCE VotingSafe WITH
            votes <- VotesIn(i), maxBal <- term,
-           Acceptor <- Server, Ballot <- Term, Value <- Term
+           Acceptor <- Server, Value <- Term,
+           Ballot <- UNION {0..t : t \in Term}
 
 VotingStep == \A i \in Slot : \/ UNCHANGED <<VotesIn(i), term>>
                               \/ V(i)!SafeNext
@@ -250,6 +265,22 @@ Inv == /\ TypeOK /\ CommittedIsChosen
        /\ StateMachineSafety
 
 THEOREM Spec => []Inv /\ VotingInEachSlot /\ L!Spec
+-----------------------------------------------------------------------------
+(***************************************************************************)
+(* An ACTION_CONSTRAINT for the larger models. It omits elections that     *)
+(* fail and votes that come too late. Such steps only disable later ones,  *)
+(* so every combination of logs remains reachable.                         *)
+(***************************************************************************)
+NoWastedVotes ==
+   \A s \in Server :
+      LET t == term'[s]
+          c == votedFor'[s]
+      IN \* A new vote is for the only candidate of a term without a leader.
+         /\ c \notin {None, VoteIn(s, t)} =>
+               /\ sent[t] = None
+               /\ \A r \in Server \ {c} : asked[t][r] = None
+         \* A candidate stays in its term until it has won.
+         /\ electors[s] # {} /\ sent[term[s]] = None => t = term[s]
 -----------------------------------------------------------------------------
 (* Seeded bugs. Each overrides one definition: UpToDate <- AnyLog.         *)
 
