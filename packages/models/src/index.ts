@@ -29,6 +29,7 @@ export {
   openSelected,
   type SpecificationSelection,
 } from './open/selection.js';
+export { raftTarget } from './open/raft-target.js';
 export { typeScriptTarget } from './open/typescript-target.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
 export { type Algorithm, readAlgorithms, readStoryModels, type StoryModel } from './study/algorithms.js';

@@ -73,6 +73,8 @@ export function createTargetChooser({
       const { openModel, typeScriptTarget } = await import('@synod/models/internal');
       return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
     };
+    if (isUnboundedRaft(project, trace, options))
+      return { engine: 'spec', target: await once('Raft', () => openRaft(project, options)) };
     if (name === undefined) {
       const module = await bundledModuleOf(trace, engine);
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
@@ -119,6 +121,18 @@ async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): P
   if (engine === 'model') return header.spec;
   const message = `${error.message}, or --engine model for the bundled specification without bounds`;
   throw new InputError(error.code, message, error.place);
+}
+
+/** Whether a trace is validated against Raft.tla with its own constants, instead of those of a model. */
+function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settings): boolean {
+  const { model = header.model, engine } = options;
+  if (model === undefined) return header.spec === 'Raft' && engine !== 'graph' && engine !== 'tlc';
+  return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
+}
+
+async function openRaft(project: Project, { invariants }: Settings): Promise<Target> {
+  const { raftTarget } = await import('@synod/models/internal');
+  return withDisplayName(await raftTarget(project, invariants === true), 'spec');
 }
 
 /** Appends ", compiled" to the display name of a compiled specification. */

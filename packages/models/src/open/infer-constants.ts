@@ -51,7 +51,7 @@ export function findMentions(trace: Trace): MentionedValues {
 }
 
 /** The elements of a JSON array, or of a collection encoded with the tag `#set`, `#contains`, `#tup` or `#map`. */
-function elements(json: Json): readonly Json[] {
+export function elements(json: Json): readonly Json[] {
   if (typeof json !== 'object' || json === null) return [];
   if ('#exact' in json) return elements(json['#exact']);
   const content: unknown = Array.isArray(json)
@@ -60,7 +60,7 @@ function elements(json: Json): readonly Json[] {
   return Array.isArray(content) ? (content as readonly Json[]) : [];
 }
 
-function entries(json: Json): readonly (readonly [Json, Json])[] {
+export function entries(json: Json): readonly (readonly [Json, Json])[] {
   if (typeof json !== 'object' || json === null) return [];
   if (Array.isArray(json)) return json.map((value: Json, i) => [i + 1, value]);
   if ('#exact' in json) return entries(json['#exact']);
