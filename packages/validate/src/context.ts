@@ -37,6 +37,11 @@ export function searchOptions({
   };
 }
 
+/** Extends the deadline, so that the events read before it can still be validated. */
+export function withGrace(search: SearchOptions & { readonly expired: Deadline }): SearchOptions {
+  return { ...search, expired: deadlineAt(search.expired.at + 2000) };
+}
+
 /** Returns the options of `reportTrace`. */
 export function reportOptions(
   { strict, invariants, suggestHidden, shrink }: Settings,

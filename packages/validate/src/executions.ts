@@ -33,6 +33,8 @@ interface ReadFailure {
 
 /** How to read traces: with or without a mapping, and separately or as one execution. */
 export interface ReadOptions extends Pick<Settings, 'map' | 'together'> {
+  /** The mapping in the file `map`, if it has been read already. A pipe can be read only once. */
+  readonly mapping?: Mapping | undefined;
   /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
   readonly ambiguousFiles?: ReadonlySet<string>;
   readonly expired?: Deadline;
@@ -58,9 +60,9 @@ export async function readExecutions(
 /** Reads executions lazily, one at a time. */
 export async function* eachExecution(
   files: readonly string[],
-  { map, together, ambiguousFiles, expired }: ReadOptions,
+  { map, mapping: loaded, together, ambiguousFiles, expired }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
-  const mapping = map === undefined ? undefined : await loadMapping(map);
+  const mapping = loaded ?? (map === undefined ? undefined : await loadMapping(map));
   const isPart = together === true;
   // The per-process event counts carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
@@ -158,10 +160,12 @@ function isNonTrace(
 }
 
 /** Streams a trace, or an application log converted by the mapping, while it is being written. */
-export async function openTraceStream(map: string | undefined, source: TraceSource): Promise<TraceStream> {
+export async function openTraceStream(
+  mapping: Mapping | undefined,
+  source: TraceSource,
+): Promise<TraceStream> {
   const { streamMappedLog, streamTrace } = await import('@synod/conformance/internal');
-  if (map === undefined) return streamTrace(source);
-  return streamMappedLog(await loadMapping(map), source);
+  return mapping === undefined ? streamTrace(source) : streamMappedLog(mapping, source);
 }
 
 async function tryRead(files: readonly string[], read: () => Promise<Trace>): Promise<ReadResult> {

@@ -1,10 +1,10 @@
 import { waivers } from '@synod/checklist/internal';
 import {
-  type Deadline,
-  deadlineAt,
   followTrace,
   graphBytes,
+  InstanceValidator,
   interruptible,
+  type Mapping,
   type ReportOptions,
   reportTrace,
   type SearchOptions,
@@ -14,13 +14,14 @@ import {
   type TraceEvent,
   type TraceHeader,
   type TraceReport,
+  type TraceStream,
   tail,
   validateAgainstModel,
   withoutViolations,
 } from '@synod/conformance/internal';
 import { counted, InputError } from '@synod/tla';
 import { createTargetChooser, type Target } from './choose-target.js';
-import { reportOptions, type ValidationContext } from './context.js';
+import { reportOptions, type ValidationContext, withGrace } from './context.js';
 import { openTraceStream } from './executions.js';
 import { followObserved, isObserved } from './observed-runs.js';
 import type { Settings } from './options.js';
@@ -33,9 +34,13 @@ import { untilStopped } from './until-stopped.js';
  *
  * @returns after the signal, the verdict so far
  */
-export async function followFile(file: string, context: ValidationContext): Promise<TraceReport> {
+export async function followFile(
+  file: string,
+  mapping: Mapping | undefined,
+  context: ValidationContext,
+): Promise<TraceReport> {
   try {
-    return await untilStopped(context, (stop) => follow(file, context, stop));
+    return await untilStopped(context, (stop) => follow(file, mapping, context, stop));
   } finally {
     // The writing process may still hold standard input open.
     if (file === '-') process.stdin.destroy();
@@ -43,7 +48,12 @@ export async function followFile(file: string, context: ValidationContext): Prom
 }
 
 /** Validates events as they arrive, until one is rejected or `stop` is aborted. */
-async function follow(file: string, context: ValidationContext, stop: AbortController): Promise<TraceReport> {
+async function follow(
+  file: string,
+  mapping: Mapping | undefined,
+  context: ValidationContext,
+  stop: AbortController,
+): Promise<TraceReport> {
   const { options, search, progress } = context;
   const hooks: { onIdle?: () => void } = {};
   const dataLossWarnings = new Set<string>();
@@ -54,7 +64,7 @@ async function follow(file: string, context: ValidationContext, stop: AbortContr
   const chunks =
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
   const name = file === '-' ? standardInput : file;
-  const stream = await openTraceStream(options.map, { chunks, file: name });
+  const stream = await openTraceStream(mapping, { chunks, file: name });
   const finish = (report: TraceReport): TraceReport => {
     const timeout = `${name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
     const isLate = stop.signal.reason === 'timeout';
@@ -74,6 +84,13 @@ async function follow(file: string, context: ValidationContext, stop: AbortContr
   const { target } = choice;
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
+  if (header.partition !== undefined) {
+    const report = await followInstances(
+      { file, stream, target, engine: choice.engine, hooks, stop },
+      context,
+    );
+    return finish({ ...report, warnings: [...report.warnings, ...dataLossWarnings] });
+  }
   const validateEvent = createEventValidator(header, target, search);
   const finalOptions = { ...reportOptions(options, withGrace(search)), engine: choice.engine };
   const reportNow = (): TraceReport => reportTrace(trace(), target, [file], finalOptions);
@@ -105,9 +122,55 @@ async function follow(file: string, context: ValidationContext, stop: AbortContr
   return finish(reportNow());
 }
 
-/** Extends the deadline, so that the events read before it can still be validated. */
-function withGrace(search: SearchOptions & { readonly expired: Deadline }): SearchOptions {
-  return { ...search, expired: deadlineAt(search.expired.at + 2000) };
+interface FollowedLog {
+  readonly file: string;
+  readonly stream: TraceStream;
+  readonly target: Target;
+  readonly engine: TraceReport['engine'];
+  readonly hooks: { onIdle?: () => void };
+  readonly stop: AbortController;
+}
+
+/** Validates the instances of a partitioned log as their events arrive, until one diverges or `stop` is aborted. */
+async function followInstances(
+  { file, stream, target, engine, hooks, stop }: FollowedLog,
+  { options, search, progress }: ValidationContext,
+): Promise<TraceReport> {
+  let current: TraceEvent | undefined;
+  // Inherits the stream's other fields, which change as it is read.
+  const log = Object.create(stream, {
+    leftOut: {
+      get: () => (current === undefined ? stream.leftOut : markRotatedLines(current, stream.leftOut)),
+    },
+  }) as TraceStream;
+  const validator = new InstanceValidator({
+    log,
+    model: target,
+    files: [file],
+    options: { ...reportOptions(options, search), engine },
+    onWarning: (message) => options.onWarning?.(message),
+  });
+  hooks.onIdle = () => {
+    validator.checkPending();
+    if (validator.hasDiverged) stop.abort();
+  };
+  let error: InputError | undefined;
+  try {
+    for await (const event of stream.events) {
+      current = event;
+      validator.push(event);
+      if (validator.hasDiverged) break;
+      current = undefined;
+      progress(
+        `${event.place.file}: ${validator.events} events in ${validator.instances} instances; waiting for more`,
+      );
+      if (stop.signal.reason === 'timeout') break;
+    }
+  } catch (caught) {
+    if (!(caught instanceof InputError)) throw caught;
+    error = caught;
+  }
+  return validator.finish(error, withGrace(search).expired).report;
 }
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */

@@ -1,10 +1,10 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
 import type { TraceReport } from '@synod/conformance';
-import { standardInput, type TraceHeader, type TraceStream } from '@synod/conformance/internal';
+import { type Mapping, standardInput, type TraceHeader, type TraceStream } from '@synod/conformance/internal';
 import type { ObservedSource } from '@synod/models/internal';
 import type { ValidationContext } from './context.js';
-import { bytesUntil, type Execution, loadMapping, openTraceStream } from './executions.js';
+import { bytesUntil, type Execution, openTraceStream } from './executions.js';
 import type { Settings } from './options.js';
 import { nonTraceReason, peekHeader } from './peek.js';
 import type { SkippedFile } from './result.js';
@@ -28,19 +28,19 @@ export interface ObservedRuns {
 /** Validates those files that are traces of these specifications, streaming them from disk. */
 export async function validateObservedFiles(
   files: readonly string[],
+  mapping: Mapping | undefined,
   ambiguousFiles: ReadonlySet<string>,
   context: ValidationContext,
 ): Promise<ObservedRuns> {
   const { options, search } = context;
-  const mapped = options.map === undefined ? undefined : (await loadMapping(options.map)).header;
   const specs = new Map<string, string>();
   for (const file of files) {
-    const header = await peekHeader(file, observedSpecs, mapped);
+    const header = await peekHeader(file, observedSpecs, mapping?.header);
     if (isObserved(header, options)) specs.set(file, header?.spec as string);
   }
   const sourceOf = (file: string, part: boolean): ObservedSource => ({
     file,
-    open: () => openTraceStream(options.map, { chunks: bytesUntil(search.expired, file), file, part }),
+    open: () => openTraceStream(mapping, { chunks: bytesUntil(search.expired, file), file, part }),
   });
   const [spec] = specs.values();
   if (spec === undefined || options.together !== true) {

@@ -4,10 +4,11 @@ import { openProject, segmentName } from '@synod/models/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { concludeReports } from './conclude.js';
 import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
-import { readExecutions } from './executions.js';
+import { loadMapping, readExecutions } from './executions.js';
 import { separateReplicatedLogRuns } from './log-runs.js';
 import { validateObservedFiles } from './observed-runs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
+import { assertSupportsPartition, logsToStream, validatePartitionedLogs } from './partitioned-logs.js';
 import type { ValidateTracesResult } from './result.js';
 import { followsDirectories, validateRotatingTraces } from './segments.js';
 import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
@@ -73,23 +74,33 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   if (hasSegments && options.follow === true)
     rejectOptions('to follow the traces of "synod serve", pass their directory with --together');
   assertValidOptions(files, options);
+  const mapping = map === undefined ? undefined : await loadMapping(map);
+  assertSupportsPartition(mapping, options);
   if (options.follow === true) {
     const { followFile } = await import('./follow.js');
-    return { executions: [await followFile(files[0] as string, context)], skippedFiles: [] };
+    return { executions: [await followFile(files[0] as string, mapping, context)], skippedFiles: [] };
   }
   host.beforeReading?.(files);
   const { expired } = search;
-  const observed = await validateObservedFiles(files, ambiguousFiles, context);
+  const observed = await validateObservedFiles(files, mapping, ambiguousFiles, context);
   const separated = await separateReplicatedLogRuns(observed.files, options, ambiguousFiles);
   const runs: TraceReport[] = hasSegments ? [...(await validateRotatingTraces(paths, context))] : [];
   if (separated.runs.length > 0) {
     const { validateLogs } = await import('@synod/models/internal');
     runs.push(...(await validateLogs(host.openProject, separated.runs, options, { expired, progress })));
   }
+  const logs = logsToStream(separated.files, mapping, options);
+  if (mapping !== undefined && logs.length > 0) {
+    const found = await validatePartitionedLogs(logs, mapping, ambiguousFiles, context);
+    return {
+      executions: [...runs, ...found.executions],
+      skippedFiles: [...skippedByName(inputs), ...found.skipped],
+    };
+  }
   const { executions, skipped } = separateNonTraces(
     separated.files.length === 0
       ? []
-      : await readExecutions(separated.files, { ...options, ambiguousFiles, expired }),
+      : await readExecutions(separated.files, { ...options, mapping, ambiguousFiles, expired }),
   );
   host.beforeMatching?.();
   return {

@@ -176,6 +176,8 @@ export interface ValidatedTrace {
   readonly allowed: number;
   /** If the trace was converted from an application log by a mapping, the original text of the diverging line. */
   readonly loggedLine?: string;
+  /** For a partitioned log, the instances in `report.instances.reports`. The log itself has no steps. */
+  readonly instances?: readonly ValidatedTrace[];
 }
 
 /** Content that a CLI command embeds in the page. */

@@ -27,9 +27,12 @@ export {
   filesText,
   firstMismatch,
   headline,
+  instancesText,
+  keyText,
   type LaneRow,
   laneRows,
   lanesText,
+  listedRuns,
   mismatchLabels,
   mismatchText,
   orderedMismatches,
@@ -39,6 +42,7 @@ export {
   readState,
   remediesText,
   reportedStateText,
+  type SingleInstanceReport,
   setDifference,
   shorten,
   shrunkTitle,
@@ -46,5 +50,6 @@ export {
   stateDifferences,
   suggestionText,
   traceText,
+  withInstance,
 } from '@synod/trace-validation/text/internal';
 export * from './deprecated-text.js';

@@ -33,7 +33,7 @@ export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from
 export { type ModelOfOptions, modelOf, modulesModel, specSpace, stateLimitError } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
 export { checkHeader, extendedModules, type OpenedEngine, type OpenedModule } from './model/module.js';
-export type { Observation, TraceHeader, TraceOrder } from './model/trace-header.js';
+export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {
   ActionName,
   AnyVocabulary,

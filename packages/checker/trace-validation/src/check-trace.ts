@@ -2,6 +2,7 @@ import type { Model, Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { InvariantOptions } from './invariants.js';
+import { reportInstances } from './partition/validator.js';
 import type { TraceReport } from './report.js';
 import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
 import { reportOptionKinds } from './search/options.js';
@@ -10,6 +11,7 @@ import type { Validation } from './validate.js';
 
 /** The result of validating a trace against a model. */
 export interface CheckedTrace {
+  /** For a partitioned log, that of one instance: the first that diverges, if any does. */
   readonly validation: Validation;
   /** The report. Its verdict is `conforms` or `diverges`, and it explains any divergence. */
   readonly report: TraceReport;
@@ -42,7 +44,7 @@ export function decideTrace(
   options: ReportOptions,
   needsGraph = false,
 ): CheckedTrace {
-  const { report, result } = reportRun(trace, model, files, options, needsGraph);
+  const { report, result } = reporterOf(trace)(trace, model, files, options, needsGraph);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
@@ -64,5 +66,9 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  return reportRun(trace, model, files, options).report;
+  return reporterOf(trace)(trace, model, files, options).report;
+}
+
+function reporterOf({ header }: Trace): typeof reportInstances {
+  return header.partition === undefined ? reportRun : reportInstances;
 }

@@ -28,6 +28,9 @@ export { lineOrderReason } from './line-order.js';
 export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents } from './order.js';
+export { type InstanceTrace, splitInstances } from './partition/instances.js';
+export { assertSingleRun } from './partition/single-run.js';
+export { InstanceValidator } from './partition/validator.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
 export { readPattern } from './pattern/read.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
@@ -40,6 +43,9 @@ export type {
   CoveredRange,
   DivergenceReport,
   EventReport,
+  InstanceKey,
+  InstanceReport,
+  InstancesReport,
   InvariantReport,
   LaneReport,
   MismatchReport,

@@ -226,13 +226,16 @@ function undecidedReport(
  * if there are none to evaluate.
  */
 export function withoutViolations(space: StateSpace, options: InvariantOptions = {}): StateSpace | undefined {
-  const evaluator = new SafetyEvaluator(
-    space.invariants ?? [],
-    enforcedProperties(space, options, {}).properties,
-  );
+  const evaluator = safetyEvaluatorOf(space, options);
   if (evaluator.isEmpty) return undefined;
   const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
   return { ...evaluator.restrict(space, isFalse), initial };
+}
+
+/** An evaluator of the invariants and properties that the options ask for. */
+export function safetyEvaluatorOf(space: StateSpace, options: InvariantOptions): SafetyEvaluator {
+  const invariants = options.invariants === false ? [] : (space.invariants ?? []);
+  return new SafetyEvaluator(invariants, enforcedProperties(space, options, {}).properties);
 }
 
 function isFalse({ error }: Failure): boolean {

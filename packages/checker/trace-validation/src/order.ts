@@ -3,6 +3,7 @@ import type { TraceOrder } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
 import { eventAt, eventCount } from './events.js';
 import { lineOrderWarnings } from './line-order.js';
+import { assertSingleRun } from './partition/single-run.js';
 import { describeValue, printable } from './read/field-errors.js';
 import type { Cut } from './search/search.js';
 import { comparableTimes, compareDecimals, type Times, timeText } from './times.js';
@@ -31,6 +32,7 @@ export interface EventOrder {
  * @throws InputError if clocks or times contradict each other, or a clock refers to an event that the trace lacks
  */
 export function orderEvents(trace: Trace): EventOrder {
+  assertSingleRun(trace.header, 'this engine');
   const { order } = trace.header;
   if (order === 'total') {
     return {

@@ -33,6 +33,11 @@ export interface ModelValidation extends ExplainableValidation {
   readonly code?: string;
   /** Assumptions to report as warnings. Unlike other warnings, they do not mean that something went unchecked. */
   readonly assumptions?: readonly string[];
+  /**
+   * For a partitioned log: the result of each instance in the report's `instances.reports`, if it has one. The other
+   * fields are those of the first of them or, if all instances conform, of one instance.
+   */
+  readonly instances?: readonly (ModelValidation | undefined)[];
 }
 
 /**
@@ -99,7 +104,7 @@ export function reportRun(
   explains = true,
 ): ReportedRun {
   const started = performance.now();
-  const engine = needsGraph ? 'graph' : (options.engine ?? (isCompiledModel(model) ? 'spec' : 'graph'));
+  const engine = engineOf(model, options, needsGraph);
   const warnings = [...trace.warnings];
   const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
   const seconds = (): number => (performance.now() - started) / 1000;
@@ -132,6 +137,15 @@ export function reportRun(
     });
     return { report, result: error };
   }
+}
+
+/** The engine that a report names. */
+export function engineOf(
+  model: Model<Vocabulary> | TraceValidator,
+  { engine }: ReportOptions,
+  needsGraph = false,
+): TraceReport['engine'] {
+  return needsGraph ? 'graph' : (engine ?? (isCompiledModel(model) ? 'spec' : 'graph'));
 }
 
 function matchOutcome(

@@ -27,7 +27,10 @@ export interface TraceReport {
   readonly skippedLines?: readonly SkippedLines[];
   /** @deprecated Renamed to `skippedLines`. */
   readonly leftOut?: readonly SkippedLines[];
+  /** For a partitioned log, that of the first instance in `instances.reports`. */
   readonly divergence?: DivergenceReport;
+  /** Set if the mapping has `partitionBy`. `events` and `matched` are then sums over all instances. */
+  readonly instances?: InstancesReport;
   /** Invariants and safety properties that are violated along the trace, or that could not be decided. */
   readonly invariants?: readonly InvariantReport[];
   /** What the verdict does not cover, and why. */
@@ -35,6 +38,28 @@ export interface TraceReport {
   /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
   readonly seconds: number;
+}
+
+/** The results of the instances of a partitioned log. */
+export interface InstancesReport {
+  readonly total: number;
+  readonly diverging: number;
+  readonly inconclusive: number;
+  /** The number of instances without a final event, if any other has one. */
+  readonly unfinished?: number;
+  /** The first five diverging instances, then the first five inconclusive ones. */
+  readonly reports: readonly InstanceReport[];
+}
+
+/** The value of `partitionBy` as text; one text per path if it is a list. */
+export type InstanceKey = string | readonly string[];
+
+/** The result of one instance. Its line numbers are those of the log. */
+export interface InstanceReport
+  extends Pick<TraceReport, 'verdict' | 'reason' | 'events' | 'matched' | 'divergence' | 'invariants'> {
+  readonly key: InstanceKey;
+  /** Set if the report is about an event after the instance's final one. It covers only that event. */
+  readonly afterFinal?: true;
 }
 
 /** The range of the execution that the members' trace files cover, within one cluster configuration. */

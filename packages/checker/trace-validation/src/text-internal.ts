@@ -26,6 +26,13 @@ export {
   type ReportPlace,
   specText,
 } from './text/headline.js';
+export {
+  instancesText,
+  keyText,
+  listedRuns,
+  type SingleInstanceReport,
+  withInstance,
+} from './text/instances.js';
 export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
 export { escapeInvisible, shorten } from './text/layout.js';
 export { mismatchText } from './text/mismatch.js';

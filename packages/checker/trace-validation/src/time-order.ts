@@ -108,7 +108,11 @@ export function narrowOrder(trace: Trace): Trace {
  */
 export function renumberByTime(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const byProcess = new Map<string | undefined, TraceEvent[]>();
-  for (const event of events) getOrCreate(byProcess, event.process, () => []).push(event);
+  for (const event of events) {
+    // In a partitioned log, each instance has its own numbers.
+    const name = event.key === undefined ? event.process : JSON.stringify([event.key, event.process]);
+    getOrCreate(byProcess, name, () => []).push(event);
+  }
   const seqs = new Map<TraceEvent, number | undefined>();
   for (const log of byProcess.values()) {
     // Each event takes effect at the point of its interval that is closest to the latest start so far.

@@ -26,6 +26,10 @@ export interface TraceEvent {
   readonly laneOf?: string | undefined;
   /** Set if the event is marked with `midRun`: steps before it were not traced. */
   readonly midRun?: true;
+  /** In a partitioned log, the key of the event's instance: its text or, for a list of paths, a JSON array of texts. */
+  readonly key?: string | undefined;
+  /** Set if the event is the last of its instance. */
+  readonly final?: boolean | undefined;
   /** The source file and line. */
   readonly place: Place;
 }

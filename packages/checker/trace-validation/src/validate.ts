@@ -2,6 +2,7 @@ import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { LineOrderChecker } from './line-order.js';
 import { type EventOrder, orderEvents, orderWarnings } from './order.js';
+import { assertSingleRun } from './partition/single-run.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
 import {
   Binder,
@@ -62,6 +63,7 @@ export interface SearchContext {
  */
 export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
   const ignored = checkSearchOptions(options, 'validateTrace');
+  assertSingleRun(trace.header, 'validateTrace');
   assertSameSpec(trace, space);
   const order = orderEvents(trace);
   const exact = runValidation(trace, order, space, options);
@@ -185,7 +187,7 @@ function runValidation(
 }
 
 /** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
-function bindHeader(
+export function bindHeader(
   header: Trace['header'],
   space: StateSpace,
   options: SearchOptions = {},
@@ -199,7 +201,7 @@ function bindHeader(
 }
 
 /** Rejects a trace whose header names another module. */
-function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
+export function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
   if (header.spec === undefined || name === '' || header.spec === name) return;
   const message = `spec: the trace is for ${header.spec}, but is being validated against ${name}. Pass a model or a graph of ${header.spec}.`;
   throw new InputError('other-spec', message, header.place);
@@ -316,6 +318,7 @@ export function followTrace(
   options: SearchOptions = {},
 ): IncrementalValidator {
   const ignored = checkSearchOptions(options, 'followTrace');
+  assertSingleRun(header, 'followTrace');
   assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalOrderSearch(matcher, starts, options);

@@ -1,5 +1,6 @@
 import { uncheckedLines } from '@synod/checklist/internal';
-import type { TraceReport } from '@synod/conformance/internal';
+import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
+import { instancesText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -7,6 +8,7 @@ import type { BundledContent } from '../bundled-files.js';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
+import { InstanceTable } from '../components/instance-table.js';
 import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { Warnings } from '../components/verdict.js';
@@ -69,18 +71,34 @@ function useValidation(
       );
       const result = await worker.current.call('validate', traceFiles, source, { mapping });
       setValidated([result]);
-      const { divergence } = result.report;
-      if (divergence === undefined) return;
-      const { report } = await worker.current.call('validate', traceFiles, source, {
+      if (result.report.divergence === undefined) return;
+      const suggested = await worker.current.call('validate', traceFiles, source, {
         mapping,
         suggestTimeoutMs,
       });
-      const { suggestions = [] } = report.divergence ?? {};
-      setValidated([{ ...result, report: { ...result.report, divergence: { ...divergence, suggestions } } }]);
+      setValidated([withSuggestions(result, suggested)]);
     })().catch((error: unknown) => setProblem(problemOf(error)));
     return () => worker.current.stop();
   }, [selection]);
   return [selection.results ?? validated, problem];
+}
+
+/** Copies the suggestions from a second validation, which may have timed out before it reached the divergence. */
+function withSuggestions(result: ValidatedTrace, suggested: ValidatedTrace | undefined): ValidatedTrace {
+  const { report, instances } = result;
+  const keyOf = (trace: ValidatedTrace | undefined, index: number): string =>
+    JSON.stringify(trace?.report.instances?.reports[index]?.key);
+  if (instances !== undefined) {
+    const sameInstance = (index: number): ValidatedTrace | undefined =>
+      suggested?.instances?.find((_, other) => keyOf(suggested, other) === keyOf(result, index));
+    return {
+      ...result,
+      instances: instances.map((instance, i) => withSuggestions(instance, sameInstance(i))),
+    };
+  }
+  if (report.divergence === undefined) return result;
+  const { suggestions = [] } = suggested?.report.divergence ?? {};
+  return { ...result, report: { ...report, divergence: { ...report.divergence, suggestions } } };
 }
 
 /** Shows recorded traces and where each diverges: its first step that the specification does not allow. */
@@ -111,7 +129,10 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
   return (
     <>
       {results.length > 1 && <VerdictTable {...{ results, position, select }} />}
-      {result !== undefined && (
+      {result?.report.instances !== undefined && (
+        <PartitionedLogView key={position} result={result} instances={result.report.instances} />
+      )}
+      {result !== undefined && result.report.instances === undefined && (
         <TraceView
           key={position}
           result={result}
@@ -157,6 +178,35 @@ function VerdictTable(props: {
   );
 }
 
+/** Shows the totals of a partitioned log, and one of the instances that its report explains. */
+function PartitionedLogView(props: { result: ValidatedTrace; instances: InstancesReport }): JSX.Element {
+  const { result, instances } = props;
+  const { report } = result;
+  const [position, select] = useState(0);
+  const instance = result.instances?.[position];
+  return (
+    <>
+      <ViewHeader
+        headline={`${instancesText(instances)}.`}
+        isViolation={isViolation(report)}
+        description={`${report.files.join(', ')}: ${verdictText(report)}`}
+      />
+      <Warnings warnings={warningsOf(report)} />
+      {instance !== undefined && (
+        <>
+          <InstanceTable {...{ instances, position, select }} />
+          <TraceView key={position} result={instance} continueFrom={undefined} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** A report's warnings, and what it did not check. The headline already says why the trace itself is undecided. */
+function warningsOf({ warnings, unchecked = [] }: TraceReport): readonly string[] {
+  return [...warnings, ...uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'))];
+}
+
 interface TraceProps {
   readonly result: ValidatedTrace;
   readonly continueFrom: ((path: readonly string[]) => void) | undefined;
@@ -176,9 +226,7 @@ interface TracePosition {
 
 function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
-  const { divergence, warnings, unchecked = [] } = report;
-  // The headline already gives the reason why the trace itself is undecided.
-  const notChecked = uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'));
+  const { divergence } = report;
   const end = divergence === undefined ? steps.length : allowed + 1;
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
@@ -209,7 +257,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
           </button>
         )}
       </ViewHeader>
-      <Warnings warnings={[...warnings, ...notChecked]} />
+      <Warnings warnings={warningsOf(report)} />
       <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
         <Panel
           title="Trace"

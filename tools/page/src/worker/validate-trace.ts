@@ -13,7 +13,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import { escapeInvisible, shorten } from '@synod/conformance/text';
+import { escapeInvisible, listedRuns, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
@@ -101,6 +101,14 @@ export function withLoggedLine(
   result: ValidatedTrace,
   textOf: (file: string) => string | undefined,
 ): ValidatedTrace {
+  if (result.instances !== undefined) {
+    const texts = new Map<string, string | undefined>();
+    const textOnce = (file: string): string | undefined => {
+      if (!texts.has(file)) texts.set(file, textOf(file));
+      return texts.get(file);
+    };
+    return { ...result, instances: result.instances.map((instance) => withLoggedLine(instance, textOnce)) };
+  }
   const { file, line } = result.report.divergence?.first ?? {};
   if (file === undefined || line === undefined) return result;
   const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
@@ -118,6 +126,12 @@ export function toValidatedTrace(
   validationResult: ModelValidation | undefined,
 ): ValidatedTrace {
   const { divergence, matched } = report;
+  if (report.instances !== undefined) {
+    const instances = listedRuns(report).map((run, i) =>
+      toValidatedTrace(run, validationResult?.instances?.[i]),
+    );
+    return { report, start: undefined, steps: [], allowed: 0, instances };
+  }
   if (validationResult === undefined || report.verdict === 'could not tell')
     return { report, start: undefined, steps: listedSteps(report), allowed: matched };
   const { order, outcome, search, space } = validationResult.validation;

@@ -40,9 +40,19 @@ export interface TraceHeader {
   readonly loggedClocks?:
     | ReadonlyMap<string, { readonly logged: number; readonly seen: number; readonly place: Place }>
     | undefined;
+  /** Set if the events belong to several runs, one per key. */
+  readonly partition?: Partition | undefined;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
   /** The location of a header with `midRun`, which means that earlier steps were not traced. It may be in any joined file. */
   readonly gap?: Place | undefined;
   readonly place: Place;
+}
+
+/** How the events of a log are divided into instances, each of which is a run of its own. */
+export interface Partition {
+  /** The mapping's `partitionBy`. */
+  readonly by: string | readonly string[];
+  /** The mapping's `maxOpenInstances`. */
+  readonly maxOpen: number;
 }

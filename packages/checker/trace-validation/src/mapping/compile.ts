@@ -9,6 +9,7 @@ import { readHeader } from '../read/parse-line.js';
 import { createFail, type Fail } from './errors.js';
 import { type CommonFields, commonFieldNames, type MappingFile, type RuleJson } from './file.js';
 import { readTimeOrder, type TimeOrder, withTimes } from './order-by.js';
+import { readPartition, withKey } from './partition.js';
 import { type LogLayout, readLayout } from './records.js';
 import type { Rule } from './rule.js';
 import { readCondition } from './rule.js';
@@ -59,7 +60,11 @@ export function readMapping(text: string, file: string): Mapping {
   } as {
     readonly [field: string]: Json;
   };
-  const header = readHeader(headerLine, createPatternReader(), { file });
+  const partition = readPartition(mapping, fail);
+  const header = {
+    ...readHeader(headerLine, createPatternReader(), { file }),
+    ...(partition && { partition }),
+  };
   const definedNames = new Set<string>();
   const allTables = Object.entries(tables).map(
     ([name, table]) => [name, readTable(table, formatFieldPath(['tables', name]), fail)] as const,
@@ -78,7 +83,7 @@ export function readMapping(text: string, file: string): Mapping {
   }
   const timeOrder = readTimeOrder(mapping, scope);
   const rules = lines.map((rule, index) =>
-    withTimes(compileRule(rule, defaults, index + 1, scope), timeOrder),
+    withTimes(withKey(compileRule(rule, defaults, index + 1, scope), rule, partition, scope), timeOrder),
   );
   if (rules.every(({ ignore }) => ignore))
     fail('lines', 'every rule has "ignore"; at least one must produce an event.');
@@ -210,10 +215,12 @@ function exceedsDepth(json: Json, levels: number): boolean {
   return levels === 0 || Object.values(json).some((part: Json) => exceedsDepth(part, levels - 1));
 }
 
-const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
+const ruleFields = ['when', 'ignore', ...eventFields, 'final', 'comment'];
 const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'repeatable', 'order'];
 const conversionFields = [
   'orderBy',
+  'partitionBy',
+  'maxOpenInstances',
   'format',
   'decode',
   'split',

@@ -17,6 +17,9 @@ export interface MappingFile {
   readonly order?: TraceOrder | undefined;
   /** The timestamp by which events are ordered: a template, or an object with templates for `start` and `end`. */
   readonly orderBy?: unknown;
+  /** The path or paths of the key that divides the events into instances, each of which is a run of its own. */
+  readonly partitionBy?: string | readonly string[] | undefined;
+  readonly maxOpenInstances?: number | undefined;
   readonly format?: unknown;
   readonly decode?: { readonly [path: string]: unknown } | undefined;
   readonly split?: string | undefined;
@@ -38,6 +41,8 @@ export interface RuleJson extends CommonFields {
   readonly comment?: unknown;
   readonly when?: { readonly [path: string]: unknown } | undefined;
   readonly ignore?: true | undefined;
+  /** Marks the event as the last of its instance. */
+  readonly final?: true | undefined;
   readonly action?: unknown;
   readonly params?: unknown;
 }

@@ -6,6 +6,7 @@ import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
 import type { ClockTally } from './logged-clocks.js';
+import { forgetCounts, instanceCounts, keyOfLine } from './partition.js';
 import { createRecordReader, withField } from './records.js';
 import { buildEvent, type Groups, matchRule, type Rule } from './rule.js';
 import { finishLog, LogTally } from './tally.js';
@@ -30,6 +31,8 @@ export interface MappedLine {
   readonly json: { readonly [field: string]: Json };
   readonly rule: Rule;
   readonly place: Place;
+  /** With `partitionBy`, the key of the event's instance. */
+  readonly key?: string | undefined;
 }
 
 /** A log converted to trace JSON. */
@@ -121,10 +124,15 @@ async function* mapFile(
       return undefined;
     }
     const { rule, groups } = matched;
-    const event = buildEvent(rule, createContext(mapping, json, groups), { file: mapping.file, place });
+    const context = createContext(mapping, json, groups);
+    const key = keyOfLine(rule, context);
+    const event = buildEvent(rule, context, { file: mapping.file, place });
     clocks?.addEvent(event, place);
     tally.add(item, text, rule);
-    return { json: rule.counted ? withSeq(event, counts) : event, rule, place };
+    const numbered = rule.counted ? withSeq(event, instanceCounts(counts, key)) : event;
+    if (key !== undefined && rule.final === true && mapping.header.order === 'total')
+      forgetCounts(counts, key);
+    return { json: numbered, rule, place, key };
   }
   for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
   yield mapped(splitter.end());

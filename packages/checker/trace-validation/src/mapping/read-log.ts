@@ -73,9 +73,11 @@ function createEventReader({ header, file }: Mapping, { part: isPart }: LogSourc
   const patternReader = createPatternReader();
   // Events that are ordered by time get their `process` and `seq` when they are sorted.
   const order = header.byTime === true ? 'total' : header.order;
-  const sequenceChecker = isPart === true ? undefined : createSequenceChecker(order);
+  // Each instance of a partitioned log is numbered on its own, and checked when it is validated.
+  const sequenceChecker =
+    isPart === true || header.partition !== undefined ? undefined : createSequenceChecker(order);
   return {
-    read({ json, place, rule }: MappedLine): TraceEvent {
+    read({ json, place, rule, key }: MappedLine): TraceEvent {
       let event: TraceEvent;
       try {
         event = readEvent(json, patternReader, place);
@@ -89,7 +91,7 @@ function createEventReader({ header, file }: Mapping, { part: isPart }: LogSourc
       }
       checkOrder(event, order);
       sequenceChecker?.add(event);
-      return event;
+      return key === undefined ? event : Object.assign(event, { key, final: rule.final });
     },
     /** Call after the last event. */
     finish: (): void => sequenceChecker?.finish(),

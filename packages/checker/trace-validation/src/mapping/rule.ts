@@ -19,6 +19,10 @@ export interface Rule {
   readonly fields: ReadonlyMap<string, Template>;
   /** Whether the event's sequence number is assigned automatically (`"seq": "count"`). */
   readonly counted: boolean;
+  /** With `partitionBy`, computes the key of the event's instance. */
+  readonly key?: ((context: TemplateContext) => string | Absent) | undefined;
+  /** Whether the event is the last of its instance. */
+  readonly final?: boolean | undefined;
   /** Whether `process` and `clock` both come from `every`, and so apply to ignored lines too. */
   readonly inheritsClock?: boolean;
 }

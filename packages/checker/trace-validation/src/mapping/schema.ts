@@ -49,6 +49,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
         .optional()
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
+      ...partitionFields,
       ...layoutFields(parts.format),
       orderBy: template
         .optional()
@@ -97,6 +98,10 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
           'A line must satisfy all of these conditions, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
         ),
       ignore: z.literal(true, 'must be true').optional().describe('Matching lines produce no event.'),
+      final: z
+        .literal(true, 'must be true')
+        .optional()
+        .describe('With "partitionBy": the event is the last of its instance.'),
       action: template.optional().describe('The name of the action.'),
       params: template
         .optional()
@@ -110,6 +115,25 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
       description: 'Maps matching lines to events. The first rule that matches a line applies.',
     });
 }
+
+const mustBePaths = 'must be a path or a non-empty array of paths';
+const mustBePositive = 'must be a positive integer';
+
+const partitionFields = {
+  partitionBy: z
+    .union([z.string(), z.array(z.string()).min(1, mustBePaths)], mustBePaths)
+    .optional()
+    .describe(
+      "The path of a key, or a list of paths. Each key's events are validated as a run of their own.",
+    ),
+  maxOpenInstances: z
+    .int(mustBePositive)
+    .min(1, mustBePositive)
+    .optional()
+    .describe(
+      'With "partitionBy": the result is inconclusive if more instances are open at once. Default: 1,000,000.',
+    ),
+};
 
 function layoutFields(format: z.ZodType) {
   const text = z.string('must be a string').optional();

@@ -1,3 +1,4 @@
+import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
 import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
@@ -22,8 +23,9 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
   for (const part of rest) {
     checkAgreement(first.header, part.header);
-    assertPartialOrder(first, part);
+    if (first.header.partition === undefined) assertPartialOrder(first, part);
   }
+  if (first.header.partition !== undefined && first.header.order === 'total') assertSeparateInstances(traces);
   const events = traces.every(({ header }) => header.byTime === true)
     ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))
     : traces.flatMap((trace) => trace.events);
@@ -36,7 +38,8 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   const find: FindEvent = (process, seq) =>
     events.find((event) => event.process === process && event.seq === seq)?.place;
   const sequenceChecker = createSequenceChecker(first.header.order, find);
-  for (const event of events) sequenceChecker.add(event);
+  // Each instance of a partitioned log is numbered on its own, and checked when it is validated.
+  if (first.header.partition === undefined) for (const event of events) sequenceChecker.add(event);
   sequenceChecker.finish();
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
@@ -76,6 +79,19 @@ function assertPartialOrder(first: Trace, part: Trace): void {
   throw disagreement(['order'], message, sourceLocation(part));
 }
 
+/** Totally ordered logs can be joined if they are shards: no instance has events in two of them. */
+function assertSeparateInstances(traces: readonly Trace[]): void {
+  const owners = new Map<string | undefined, Trace>();
+  for (const trace of traces) {
+    for (const { key: instance, place } of trace.events) {
+      const owner = getOrCreate(owners, instance, () => trace);
+      if (owner === trace) continue;
+      const message = `instance ${printable(instance ?? '')} also has events in ${sourceLocation(owner).file}, and with "total" the lines of two files cannot be ordered. Set "orderBy" in the mapping, or "order" to "clock" or "interval"`;
+      throw disagreement(['order'], message, place);
+    }
+  }
+}
+
 /** The location of the header, or the log file if the header comes from a mapping. */
 function sourceLocation({ header: { place }, events }: Trace): Place {
   const file = events[0]?.place.file ?? place.file;
@@ -93,6 +109,8 @@ function checkAgreement(first: TraceHeader, part: TraceHeader): void {
       place,
     );
   }
+  if (JSON.stringify(part.partition?.by) !== JSON.stringify(first.partition?.by))
+    throw disagreement(['partitionBy'], `differs from ${firstFile}; ${agree}`, place);
   const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not set'));
   if (partSpec !== firstSpec)
     throw disagreement(['spec'], `${partSpec} here, but ${firstSpec} in ${firstFile}; ${agree}`, place);

@@ -1,10 +1,9 @@
 import { IntList } from '@synod/spec';
-import { limitError } from '@synod/state-space/core/internal';
 import type { TraceEvent } from '../trace.js';
 import { BestFirstSearch } from './best-first.js';
+import { Frontiers, initialFrontier, noFrontier } from './frontiers.js';
 import type { Matcher } from './matcher.js';
 import {
-  defaultMaxFrontier,
   defaultStrategyThreshold,
   type SearchOptions,
   timeoutError,
@@ -20,27 +19,20 @@ import {
 export class TotalOrderSearch {
   readonly #matcher: Matcher;
   readonly #options: SearchOptions;
-  /** The distinct frontiers. The same ones recur often. */
-  readonly #frontiers: (readonly number[])[];
-  readonly #frontierIds: Map<string, number>;
-  /** For each event kind, the successor of each frontier; -1 if there is none. */
-  readonly #next: Map<number, number>[] = [];
+  readonly #frontiers: Frontiers;
   /** The frontier ID at each position in the trace. */
   readonly #frontierIdByPosition = new IntList();
   /** The kind of each matched event. Events that place the same conditions on a step share a kind. */
   readonly #kinds = new IntList();
-  #current = 0;
+  #current = initialFrontier;
   #visited: number;
-  /** The number of states that hidden steps have reached. */
-  #hiddenStates = 0;
   #bestFirst: BestFirstSearch | undefined;
 
   constructor(matcher: Matcher, starts: readonly number[], options: SearchOptions = {}) {
     this.#matcher = matcher;
     this.#options = options;
-    this.#frontiers = [starts];
-    this.#frontierIds = new Map([[starts.join(), 0]]);
-    this.#frontierIdByPosition.push(0);
+    this.#frontiers = new Frontiers(matcher, starts, options);
+    this.#frontierIdByPosition.push(initialFrontier);
     this.#visited = starts.length;
   }
 
@@ -51,7 +43,7 @@ export class TotalOrderSearch {
 
   /** The possible states after the matched events, before any hidden step. */
   get states(): readonly number[] {
-    return this.#bestFirst?.states ?? (this.#frontiers[this.#current] as readonly number[]);
+    return this.#bestFirst?.states ?? this.#frontiers.states(this.#current);
   }
 
   /** The number of (position, state) pairs visited. */
@@ -77,8 +69,8 @@ export class TotalOrderSearch {
       states.push(state);
       const target = state;
       const kind = this.#kinds.at(position - 1);
-      const before = this.#frontiers[this.#frontierIdByPosition.at(position - 1)];
-      state = before?.find((from) => this.#matcher.after(kind, from).includes(target));
+      const before = this.#frontiers.states(this.#frontierIdByPosition.at(position - 1));
+      state = before.find((from) => this.#matcher.after(kind, from).includes(target));
     }
     if (state === undefined) return undefined;
     const steps = states.toReversed().map((reached) => ({ process: 0, state: reached }));
@@ -93,7 +85,7 @@ export class TotalOrderSearch {
    */
   push(kind: number, event: Pick<TraceEvent, 'place'>): boolean {
     if (this.#bestFirst !== undefined) return this.#pushBestFirst(this.#bestFirst, kind, event);
-    const cached = this.#next[kind]?.get(this.#current);
+    const cached = this.#frontiers.cached(this.#current, kind);
     // On a cache miss, the matcher checks the deadline too.
     if (this.matched % deadlineCheckInterval === deadlineCheckInterval - 1) this.#checkTime(event);
     const next = cached ?? this.#computeNextFrontier(kind, event);
@@ -101,7 +93,7 @@ export class TotalOrderSearch {
       this.#bestFirst = new BestFirstSearch(this.#matcher, this.states, this.#options);
       return this.#pushBestFirst(this.#bestFirst, kind, event);
     }
-    if (next < 0) return false;
+    if (next === noFrontier) return false;
     this.#current = next;
     this.#frontierIdByPosition.push(next);
     this.#kinds.push(kind);
@@ -117,60 +109,21 @@ export class TotalOrderSearch {
     );
   }
 
-  /** Returns the frontier after an event: -1 if it is empty, or undefined if hidden steps reach too many states. */
+  /** Returns the frontier after an event, or undefined if hidden steps reach too many states. */
   #computeNextFrontier(kind: number, { place }: Pick<TraceEvent, 'place'>): number | undefined {
-    const reached = withLimitLocation(
+    const { patience: strategyThreshold = defaultStrategyThreshold } = this.#options;
+    const maxHiddenStates = strategyThreshold * (1 + this.matched / 20) - this.#frontiers.hiddenStates;
+    return withLimitLocation(
       place,
       () => this.matched,
-      () => this.#successorStates(kind),
+      () => this.#frontiers.compute(this.#current, kind, maxHiddenStates),
     );
-    if (reached === undefined) return undefined;
-    const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
-    if (reached.size > maxFrontier) {
-      const message = `more than ${maxFrontier} states match the trace after this event. Increase --max-frontier, or log more actions or state.`;
-      throw limitError(message, place);
-    }
-    const next = reached.size === 0 ? -1 : this.#intern([...reached]);
-    (this.#next[kind] ??= new Map<number, number>()).set(this.#current, next);
-    return next;
-  }
-
-  #successorStates(kind: number): ReadonlySet<number> | undefined {
-    if (this.#matcher.hides) {
-      const { patience: strategyThreshold = defaultStrategyThreshold } = this.#options;
-      const result = this.#matcher.afterAny(
-        kind,
-        this.states,
-        strategyThreshold * (1 + this.matched / 20) - this.#hiddenStates,
-      );
-      this.#hiddenStates += result?.looked ?? 0;
-      return result?.after;
-    }
-    const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
-    const reached = new Set<number>();
-    for (const state of this.states) {
-      for (const next of this.#matcher.after(kind, state)) reached.add(next);
-      if (reached.size > maxFrontier) break;
-    }
-    return reached;
   }
 
   #checkTime(event: Pick<TraceEvent, 'place'>): void {
     if (this.#options.expired?.() === true) throw timeoutError(this.matched, event.place);
   }
-
-  #intern(states: readonly number[]): number {
-    const text = states.join();
-    const cached = this.#frontierIds.get(text);
-    if (cached !== undefined) return cached;
-    // Large frontiers rarely repeat, and their keys would take more memory than the frontiers themselves.
-    if (states.length <= maxInternedSize) this.#frontierIds.set(text, this.#frontiers.length);
-    return this.#frontiers.push(states) - 1;
-  }
 }
 
 /** The number of events between deadline checks. */
 const deadlineCheckInterval = 256;
-
-/** Larger frontiers are not deduplicated. */
-const maxInternedSize = 10_000;

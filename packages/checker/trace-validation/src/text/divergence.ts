@@ -18,6 +18,7 @@ import {
   orderedPrefixes,
   placeText,
 } from './headline.js';
+import { listedRuns } from './instances.js';
 import { lanesText } from './lanes.js';
 import { escapeInvisible, formatList, shorten, truncateList } from './layout.js';
 import { mismatchText } from './mismatch.js';
@@ -28,6 +29,11 @@ const [maxFullPrefixes, maxSummaryPrefixes] = [2, 5];
 
 /** Formats a trace's divergence for a terminal. Returns undefined if the trace does not diverge. */
 export function divergenceText(rawReport: TraceReport, colours: Colours = noColours): string | undefined {
+  if (rawReport.verdict === 'diverges' && rawReport.instances !== undefined) {
+    const texts = listedRuns(rawReport).flatMap((run) => divergenceText(run, colours) ?? []);
+    const rest = rawReport.instances.diverging - texts.length;
+    return [...texts, ...(rest > 0 ? [`and ${counted(rest, 'more diverging instance')}`] : [])].join('\n\n');
+  }
   const report = escapeInvisible(rawReport);
   const title = headline(report);
   if (title === undefined) return undefined;

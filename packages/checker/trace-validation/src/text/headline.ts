@@ -1,5 +1,6 @@
 import { thousands } from '@synod/tla';
 import type { DivergenceReport, EventReport, MismatchReport, PrefixReport, TraceReport } from '../report.js';
+import { keyText, listedRuns, type SingleInstanceReport, withInstance } from './instances.js';
 import { shorten } from './layout.js';
 
 /** The maximum length of an event's text when it is embedded in a longer line. */
@@ -84,15 +85,22 @@ export function divergencePlaceText(divergence: DivergenceReport): string {
 /** A one-line summary of where and how a trace diverges. Returns undefined if it does not diverge. */
 export function headline(report: TraceReport): string | undefined {
   if (report.verdict !== 'diverges') return undefined;
-  const { divergence } = report;
+  return runHeadline(listedRuns(report)[0] ?? report);
+}
+
+function runHeadline(report: SingleInstanceReport): string {
+  const { divergence, key, afterFinal } = report;
   const spec = specText(report);
   if (divergence === undefined) {
     const { reason } = report;
-    if (reason !== undefined && report.invariants !== undefined) return reason;
+    if (reason !== undefined && report.invariants !== undefined)
+      return key === undefined ? reason : withInstance(reason, key);
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
     return `${filesText(report)}: the trace does not conform to ${spec} (${matchedText(report)})`;
   }
-  return `${divergencePlaceText(divergence)}: ${summary(divergence, spec)} (${processText(divergence.first)}${matchedText(report)})`;
+  const instance = key === undefined ? '' : `instance ${keyText(key)}; `;
+  const progress = afterFinal === true ? 'after its final event' : matchedText(report);
+  return `${divergencePlaceText(divergence)}: ${summary(divergence, spec)} (${instance}${processText(divergence.first)}${progress})`;
 }
 
 function summary(divergence: DivergenceReport, spec: string): string {

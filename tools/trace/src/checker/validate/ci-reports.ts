@@ -8,6 +8,7 @@ import {
   escapeInvisible,
   firstMismatch,
   headline,
+  listedRuns,
   mismatchLabels,
   mismatchText,
   noColours,
@@ -18,7 +19,7 @@ import {
 import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { toPosixPath } from '../init/repository.js';
-import { reasonLine, warningLines } from './print-reports.js';
+import { instanceTotals, reasonLine, warningLines } from './print-reports.js';
 import { skippedFilesText } from './skipped-text.js';
 
 /** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
@@ -38,7 +39,7 @@ export function annotations(reports: readonly TraceReport[], root: string = work
   return reports
     .map((report) => escapeInvisible(report))
     .flatMap((report) => [
-      ...divergenceAnnotation(report, root),
+      ...listedRuns(report).flatMap((run) => divergenceAnnotation(run, root)),
       ...reasonAnnotation(report, root),
       ...warningLines(report).map((line) => warningAnnotation(report, line, root)),
     ]);
@@ -124,7 +125,11 @@ export function reportsJunit(
     const printable = escapeInvisible(report);
     const { files, seconds, verdict, reason } = printable;
     const message = headline(printable);
-    const output = [...warningLines(printable), ...uncheckedLines(uncheckedOf(printable))].join('\n');
+    const output = [
+      ...instanceTotals(printable),
+      ...warningLines(printable),
+      ...uncheckedLines(uncheckedOf(printable)),
+    ].join('\n');
     return {
       name: files.join(', '),
       seconds,

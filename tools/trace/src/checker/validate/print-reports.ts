@@ -2,7 +2,14 @@ import { writeFile } from 'node:fs/promises';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput } from '@synod/conformance/internal';
-import { divergenceText, escapeInvisible, filesText, shorten } from '@synod/conformance/text';
+import {
+  divergenceText,
+  escapeInvisible,
+  filesText,
+  instancesText,
+  shorten,
+  withInstance,
+} from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
 import { type ConcludedTraces, uncheckedOf } from '@synod/validate/internal';
@@ -39,8 +46,8 @@ export async function printReports(
   // If every trace is inconclusive, the messages above are the whole report.
   else if (
     reports.some(
-      ({ verdict, reason, covered }) =>
-        verdict !== 'could not tell' || reason === undefined || covered !== undefined,
+      ({ verdict, reason, covered, instances }) =>
+        verdict !== 'could not tell' || reason === undefined || (covered ?? instances) !== undefined,
     )
   )
     console.log(
@@ -93,7 +100,16 @@ export function reportText(reports: readonly TraceReport[], colours: Colours): s
   const table = [reportTable(printable, colours), ...uncheckedLines(printable.flatMap(uncheckedOf))].join(
     '\n',
   );
-  return [...divergences, ...ranges, table].join('\n\n');
+  return [...divergences, ...ranges, ...printable.flatMap(instanceTotals), table].join('\n\n');
+}
+
+/** For a partitioned log, formats the totals, and why the listed instances are inconclusive. */
+export function instanceTotals(report: TraceReport): readonly string[] {
+  if (report.instances === undefined) return [];
+  const reasons = report.instances.reports.flatMap(({ verdict, key, reason = '' }) =>
+    verdict === 'could not tell' ? [`  inconclusive: ${withInstance(reason, key)}`] : [],
+  );
+  return [[`${filesText(report)}: ${instancesText(report.instances)}`, ...reasons].join('\n')];
 }
 
 /** Returns an execution's warnings about values that could not be compared. They are printed for every verdict. */

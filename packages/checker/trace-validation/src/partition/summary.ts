@@ -1,0 +1,203 @@
+import { counted, InputError } from '@synod/tla';
+import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from '../conclude-trace.js';
+import type { SafetyResult } from '../invariants.js';
+import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report.js';
+import type { ModelValidation, ReportedRun, ReportOptions } from '../report-run.js';
+import { withInstance } from '../text/instances.js';
+import type { Trace } from '../trace.js';
+
+/** The number of diverging instances, and of inconclusive ones, that a report lists. */
+const maxListed = 5;
+
+/** The number of distinct warnings that a report keeps. Those with a location differ between instances. */
+const maxWarnings = 10;
+
+/** What the totals need to know about an instance. */
+export interface InstanceOutcome extends Pick<TraceReport, 'verdict' | 'matched'> {
+  readonly problems: readonly Problem[];
+}
+
+/** An invariant that is violated or undecided: the first report of it, and the number of instances that have one. */
+interface Problem {
+  readonly first: InvariantReport;
+  count: number;
+}
+
+interface Listed {
+  /** The position in the log at which the instance went wrong. */
+  readonly rank: number;
+  readonly report: InstanceReport;
+  readonly result: ReportedRun['result'];
+}
+
+/** What the report of a log takes from the log itself. */
+export interface LogFacts extends Pick<Trace, 'warnings' | 'leftOut'> {
+  readonly fields: Omit<MatchReport, 'verdict' | 'matched' | 'warnings'>;
+  readonly instances: number;
+  readonly unfinished: number | undefined;
+  /** Why the log was not read to its end. */
+  readonly stop: { readonly error: InputError; readonly reason: string } | undefined;
+}
+
+/** Adds up the results of a log's instances, in bounded memory. */
+export class Summary {
+  matched = 0;
+  diverging = 0;
+  inconclusive = 0;
+  /** Whether an instance has conformed with no problem. Its evidence then also stands for the clean runs. */
+  hasCleanEvidence = false;
+  readonly #listed: { readonly [verdict in TraceReport['verdict']]: Listed[] } = {
+    conforms: [],
+    diverges: [],
+    'could not tell': [],
+  };
+  readonly #problems = new Map<string, Problem>();
+  readonly #warnings = new Set<string>();
+  #omitsWarnings = false;
+  #uncompared: string | undefined;
+  #space: TraceEvidence['space'];
+  #safety: Omit<SafetyResult, 'problems'> | undefined;
+
+  /** Whether the report would list an instance with this verdict. */
+  lists(verdict: TraceReport['verdict'], rank: number): boolean {
+    const listed = this.#listed[verdict];
+    if (verdict === 'conforms') return listed.length === 0;
+    return rank < (listed[maxListed - 1]?.rank ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** Records the evidence of an instance that had a validation of its own. `count` adds it to the totals. */
+  record(key: InstanceKey, rank: number, run: ReportedRun, afterFinal = false): InstanceOutcome {
+    const { report, result, evidence: { space, safety } = {} } = run;
+    const { verdict, matched, invariants = [] } = report;
+    if (this.lists(verdict, rank)) {
+      const listed = this.#listed[verdict];
+      listed.push({ rank, result, report: instanceReport(key, report, afterFinal) });
+      listed.sort((a, b) => a.rank - b.rank).splice(maxListed);
+    }
+    for (const warning of report.warnings)
+      if (!invariants.some(({ message }) => message === warning)) this.#warn(warning);
+    if (!(result instanceof InputError)) this.addUncompared(result.validation.warnings);
+    this.#space ??= space;
+    if (safety !== undefined && !(result instanceof InputError) && result.validation.outcome.conforms)
+      this.#addSafety(safety);
+    if (verdict === 'conforms' && invariants.length === 0) this.hasCleanEvidence = true;
+    return { verdict, matched, problems: invariants.map((problem) => this.#problemLike(problem, key)) };
+  }
+
+  count({ verdict, matched, problems }: InstanceOutcome): void {
+    this.matched += matched;
+    if (verdict === 'diverges') this.diverging += 1;
+    if (verdict === 'could not tell') this.inconclusive += 1;
+    for (const problem of problems) problem.count += 1;
+  }
+
+  /** @param warnings a message for each part of the events that could not be compared */
+  addUncompared(warnings: readonly string[]): void {
+    this.#uncompared ??= warnings[0];
+    for (const warning of warnings) this.#warn(warning);
+  }
+
+  conclude(log: LogFacts, options: ReportOptions): ReportedRun {
+    const listed = [...this.#listed.diverges, ...this.#listed['could not tell']];
+    const { diverging, inconclusive, matched } = this;
+    const { unfinished, stop } = log;
+    const instances = {
+      total: log.instances,
+      diverging,
+      inconclusive,
+      ...(unfinished === undefined ? {} : { unfinished }),
+      reports: listed.map(({ report }) => report),
+    };
+    const omitted = this.#omitsWarnings ? ['the warnings of further instances are omitted'] : [];
+    const stopped = stop !== undefined && diverging > 0 ? [stop.reason] : [];
+    const warnings = [...log.warnings, ...this.#warnings, ...omitted, ...stopped];
+    const problems = [...this.#problems.values()]
+      .map(withCount)
+      .toSorted((a, b) => Number(b.status === 'violated') - Number(a.status === 'violated'));
+    const evidence = {
+      space: this.#space,
+      safety: { held: [], ...this.#safety, problems },
+      uncompared: [...strictReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],
+    };
+    const outcome = this.#outcome(listed[0]?.report, stop?.reason);
+    const report = concludeTrace(
+      { ...log.fields, matched, ...outcome, warnings, ...(log.instances > 0 && { instances }) },
+      evidence,
+      options,
+    );
+    const first = listed[0] ?? this.#listed.conforms[0];
+    const result =
+      stop !== undefined && diverging === 0 ? stop.error : resultOf(report, first as Listed, listed);
+    return { report, result };
+  }
+
+  #outcome(
+    first: InstanceReport | undefined,
+    stop: string | undefined,
+  ): Pick<MatchReport, 'verdict' | 'reason' | 'divergence'> {
+    if (stop !== undefined && this.diverging === 0) return { verdict: 'could not tell', reason: stop };
+    if (first === undefined) return { verdict: 'conforms' };
+    const { verdict, divergence, reason, key } = first;
+    return {
+      verdict,
+      ...(divergence === undefined ? {} : { divergence }),
+      ...(reason === undefined ? {} : { reason: withInstance(reason, key) }),
+    };
+  }
+
+  /** An invariant has held only if it has in every instance. */
+  #addSafety(safety: SafetyResult): void {
+    const held = (this.#safety ?? safety).held.filter(({ kind, name }) =>
+      safety.held.some((other) => other.kind === kind && other.name === name),
+    );
+    this.#safety = { ...safety, held };
+  }
+
+  #problemLike(report: InvariantReport, key: InstanceKey): Problem {
+    const name = JSON.stringify([report.status, report.names]);
+    const problem = this.#problems.get(name) ?? {
+      first: { ...report, message: withInstance(report.message, key) },
+      count: 0,
+    };
+    this.#problems.set(name, problem);
+    return problem;
+  }
+
+  #warn(warning: string): void {
+    if (this.#warnings.size < maxWarnings) this.#warnings.add(warning);
+    else this.#omitsWarnings ||= !this.#warnings.has(warning);
+  }
+}
+
+function withCount({ first, count }: Problem): InvariantReport {
+  if (count < 2) return first;
+  return { ...first, message: `${first.message}, and in ${counted(count - 1, 'other instance')}` };
+}
+
+/** Leaves out the skipped lines and the list of checks, which the log's report has. */
+function instanceReport(key: InstanceKey, report: TraceReport, afterFinal: boolean): InstanceReport {
+  const { verdict, reason, events, matched, divergence, invariants } = report;
+  return {
+    key,
+    verdict,
+    ...(reason === undefined ? {} : { reason }),
+    events,
+    matched,
+    ...(afterFinal ? { afterFinal } : {}),
+    ...(divergence === undefined ? {} : { divergence }),
+    ...(invariants === undefined ? {} : { invariants }),
+  };
+}
+
+/** The result of the instance that decides the verdict, with those of the listed instances. */
+function resultOf(
+  { reason }: TraceReport,
+  { result }: Listed,
+  listed: readonly Listed[],
+): ReportedRun['result'] {
+  if (result instanceof InputError) return result;
+  const instances = listed.map((entry): ModelValidation | undefined =>
+    entry.result instanceof InputError ? undefined : entry.result,
+  );
+  return { ...result, ...(result.reason !== undefined && reason !== undefined && { reason }), instances };
+}
