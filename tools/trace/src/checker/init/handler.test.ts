@@ -10,7 +10,10 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { initCommand, workflow } from './handler.js';
+import { initCommand } from './handler.js';
+import { tickets } from './tickets.js';
+
+const { workflow } = tickets;
 
 /** Removes the line that the example tells the user to delete. */
 const withBug = (program: string): string => program.replace(/(\/\/ Delete the next line.*\n).*\n/, '$1');

@@ -1,0 +1,58 @@
+// The starting point for the maintainer of a Raft library.
+
+import { type Template, workflowText } from './template.js';
+
+/** Has every kind of line, so that it serves as a reference for the storage wrapper. */
+const example = `{"trace":1,"spec":"ObservedRaft","order":"total","constants":{"Voters":["s1","s2","s3"],"FirstIndex":1}}
+{"action":"Vote","params":{"server":"s1","candidate":"s1","term":1},"meta":"term and vote are saved; a candidate votes for itself"}
+{"action":"Vote","params":{"server":"s2","candidate":"s1","term":1}}
+{"action":"Lead","params":{"server":"s1","term":1},"meta":"optional"}
+{"action":"Store","params":{"server":"s1","index":1,"term":1,"command":"x=1"},"meta":"one entry is saved"}
+{"action":"Store","params":{"server":"s2","index":1,"term":1,"command":"x=1"}}
+{"action":"Commit","params":{"server":"s1","index":1},"meta":"the commit index advances"}
+{"action":"Store","params":{"server":"s1","index":2,"term":1,"command":"x=2"}}
+{"action":"Vote","params":{"server":"s2","candidate":"s2","term":2}}
+{"action":"Vote","params":{"server":"s3","candidate":"s2","term":2}}
+{"action":"StoreBatch","params":{"server":"s2","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]},"meta":"several entries are saved in one write"}
+{"action":"Configure","params":{"server":"s2","index":3,"voters":["s1","s2"],"outgoing":[]},"meta":"the server adopts a configuration"}
+{"action":"Restart","params":{"server":"s1","term":1,"vote":"s1","index":2},"meta":"what the server has read from its disk"}
+{"action":"Enter","params":{"server":"s1","term":2},"meta":"a term is saved without a vote"}
+{"action":"Truncate","params":{"server":"s1","index":1},"meta":"the entries after this index are removed"}
+{"action":"StoreBatch","params":{"server":"s1","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]}}
+{"action":"Apply","params":{"server":"s2","index":2,"term":2,"command":"y=1"},"meta":"the state machine applies an entry"}
+{"action":"Snapshot","params":{"server":"s2","index":3,"term":2},"meta":"a snapshot is saved or installed"}
+`;
+
+export const raft: Template = {
+  files: [{ path: 'example.ndjson', text: example, purpose: 'a run of three servers, with every kind of line' }],
+  workflow: ({ dir, ...options }) =>
+    workflowText(
+      { dir, ...options },
+      {
+        purpose: 'Checks that the runs of the tests follow the rules of Raft.',
+        env: `  TEST_COMMAND: "" # <- runs your tests, which write one NAME.ndjson per cluster to $RAFT_TRACES
+  RAFT_TRACES: \${{ github.workspace }}/${dir}/traces
+`,
+        steps: `      - name: Run the tests and record their traces
+        run: |
+          mkdir -p "$RAFT_TRACES"
+          bash -ec "\${TEST_COMMAND:?set TEST_COMMAND in this workflow to the command that runs your tests}"
+
+      # GitHub annotates the line that violates a rule. The step also fails if there are no traces.
+      - name: Validate the traces
+        run: >-
+          ${dir}/node_modules/.bin/synod validate "$RAFT_TRACES"
+          --strict --junit ${dir}/report.xml --html ${dir}/report.html`,
+      },
+    ),
+  instructions: (path, workflowPath) => [
+    'Run this command, which should pass:',
+    `  npx synod validate ${path('example.ndjson')}`,
+    '',
+    `Then delete line 6 of ${path('example.ndjson')}, and run it again: s1 now commits an entry that only it has stored.`,
+    '',
+    'To check your library, wrap its storage so that it writes such lines after each write is durable.',
+    'The synod package has a guide, docs/check-your-raft.md, and wrappers to copy in examples/consensus-libraries.',
+    `Then set TEST_COMMAND in ${workflowPath}.`,
+  ],
+};

@@ -1,0 +1,42 @@
+// The default starting point: a specification of the user's own, with a program and a test.
+
+import { config, program, runScript, specification, test, trace } from './example.js';
+import { type Template, workflowText } from './template.js';
+
+export const tickets: Template = {
+  files: [
+    { path: 'Tickets.tla', text: specification, purpose: 'specification of a ticket shop' },
+    { path: 'Tickets.cfg', text: config, purpose: 'model: two buyers and two seats' },
+    { path: 'tickets.mjs', text: program, purpose: 'implementation' },
+    { path: 'tickets-test.mjs', text: test, purpose: 'model-based test of every transition' },
+    { path: 'run.mjs', text: runScript, purpose: 'runs the program and writes trace.ndjson' },
+    { path: 'trace.ndjson', text: trace, purpose: 'trace of that run' },
+  ],
+  workflow: ({ dir, ...options }) =>
+    workflowText(
+      { dir, ...options },
+      {
+        purpose: 'Checks that the program conforms to its specification.',
+        steps: `      - name: Run the program and record a trace
+        run: node ${dir}/run.mjs
+
+      # GitHub annotates the line at which the trace diverges. --strict also fails if anything could not be compared.
+      - name: Validate the trace against the specification
+        run: >-
+          ${dir}/node_modules/.bin/synod validate ${dir}/trace.ndjson --spec ${dir}/Tickets.tla
+          --strict --invariants --junit ${dir}/report.xml --html ${dir}/report.html
+
+      - name: Run the model-based test
+        run: node --test ${dir}/tickets-test.mjs`,
+      },
+    ),
+  instructions: (path) => [
+    'Run these three commands, which should all pass:',
+    `  node --test ${path('tickets-test.mjs')}`,
+    `  node ${path('run.mjs')}`,
+    `  npx synod validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
+    '',
+    `Then add a bug: delete the marked line in ${path('tickets.mjs')}, and run them again.`,
+    'A late payment can now buy a seat that another buyer holds, so the first and last commands fail.',
+  ],
+};
