@@ -3,7 +3,7 @@
 
 import type { TraceEvent } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import type { Monitor, Violation } from './monitor.js';
+import type { Explanation, Monitor, Violation } from './monitor.js';
 import type { Step } from './steps.js';
 
 export interface Line {
@@ -17,6 +17,8 @@ export interface Line {
 export interface Lane {
   readonly server?: string;
   readonly lines: AsyncIterator<Line, void>;
+  /** The number of lines, if it is known. */
+  readonly count: number | undefined;
 }
 
 /** A lane, and how far the merge has got in it. */
@@ -31,19 +33,28 @@ export interface Cursor extends Lane {
   retryAt: number;
 }
 
-export interface Failure {
+/** A line that the monitor has rejected, perhaps only for now. */
+interface Rejection {
   readonly cursor: Cursor;
   readonly line: Line;
   readonly violation: Violation;
 }
 
+export interface Failure extends Explanation {
+  /** The server of the line's lane. */
+  readonly server: string | undefined;
+  readonly line: Line;
+  readonly rule: string;
+  readonly isFinal: boolean;
+}
+
 export interface MergeResult {
   readonly cursors: readonly Cursor[];
   readonly matched: number;
-  /** The lines that cannot be taken, starting with the likeliest cause. */
-  readonly failures: readonly Failure[];
-  /** A line that was taken although it violates a rule at that point, and whose damage later lines repaired. */
-  readonly repaired?: Failure | undefined;
+  /** Of the lines that cannot be taken, the likeliest cause. The others mostly wait for it. */
+  readonly failure?: Failure;
+  /** A line that was taken although it violated a rule at that point, and whose damage later lines repaired. */
+  readonly repaired?: Failure;
 }
 
 /** Whether one event is known to have happened before another. */
@@ -78,7 +89,7 @@ export async function merge(
   };
   for (const cursor of cursors) await advance(cursor);
   const queue = [...cursors];
-  const forced = new Map<Step, Failure>();
+  const forced = new Map<Step, Rejection>();
   for (let matched = 0; ; matched += 1) {
     queue.sort((a, b) => (a.priority === b.priority ? 0 : a.priority < b.priority ? -1 : 1));
     const ready = queue.filter((cursor) => isReady(cursor, queue, precedes));
@@ -112,40 +123,45 @@ function isReady({ head }: Cursor, cursors: readonly Cursor[], precedes: Precede
   );
 }
 
-/** Takes the first head that the monitor accepts, and returns its cursor. Otherwise returns the failures. */
-function takeOne(cursors: readonly Cursor[], monitor: Monitor, matched: number): Cursor | Failure[] {
-  const failures: Failure[] = [];
+/** Takes the first head that the monitor accepts, and returns its cursor. Otherwise returns the rejections. */
+function takeOne(cursors: readonly Cursor[], monitor: Monitor, matched: number): Cursor | Rejection[] {
+  const rejections: Rejection[] = [];
   for (const cursor of cursors) {
     const line = cursor.head as Line;
     const violation = monitor.step(line.step, false);
     if (violation === undefined) return cursor;
     if (violation.status === 'final') return [{ cursor, line, violation }];
-    failures.push({ cursor, line, violation });
+    rejections.push({ cursor, line, violation });
     // A line that waits for long is retried less and less often, because a failure can take a search through all terms.
     cursor.blockedAt ??= matched;
     cursor.retryAt = matched + ((matched - cursor.blockedAt) >>> 4);
   }
-  return failures;
+  return rejections;
 }
 
 function resultOf(
   cursors: readonly Cursor[],
   matched: number,
-  blocked: readonly Failure[],
+  blocked: readonly Rejection[],
   monitor: Monitor,
-  forced: ReadonlyMap<Step, Failure>,
+  forced: ReadonlyMap<Step, Rejection>,
 ): MergeResult {
   const waiting = cursors.find(({ head }) => head !== undefined)?.head;
   if (blocked.length === 0 && waiting !== undefined) {
     const message = "the clocks or timestamps contradict the order of a server's lines.";
     throw new InputError('trace-clock', message, waiting.event.place);
   }
-  const rank = ({ violation }: Failure): number => violation.rank ?? 0;
-  if (blocked.length > 0)
-    return { cursors, matched, failures: blocked.toSorted((a, b) => rank(a) - rank(b)) };
+  const [cause] = blocked.toSorted((a, b) => (a.violation.rank ?? 0) - (b.violation.rank ?? 0));
+  if (cause !== undefined) return { cursors, matched, failure: failureOf(cause) };
   const unrepaired = monitor.unrepaired?.();
-  if (unrepaired === undefined)
-    return { cursors, matched, failures: [], repaired: forced.values().next().value };
-  const failure = { ...(forced.get(unrepaired.step) as Failure), violation: unrepaired.violation };
-  return { cursors, matched: matched - 1, failures: [failure] };
+  if (unrepaired !== undefined) {
+    const rejection = { ...(forced.get(unrepaired.step) as Rejection), violation: unrepaired.violation };
+    return { cursors, matched: matched - 1, failure: failureOf(rejection) };
+  }
+  const [repaired] = forced.values();
+  return repaired === undefined ? { cursors, matched } : { cursors, matched, repaired: failureOf(repaired) };
+}
+
+function failureOf({ cursor: { server }, line, violation: { rule, status, explain } }: Rejection): Failure {
+  return { server, line, rule, isFinal: status === 'final', ...explain() };
 }

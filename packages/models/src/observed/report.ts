@@ -5,52 +5,42 @@ import {
   type DivergenceReport,
   type EventReport,
   eventReport,
-  type MismatchReport,
-  type RuleReport,
 } from '@synod/conformance/internal';
 import { readModuleText } from '@synod/tla/node';
 import type { Project } from '../project.js';
 import type { Failure, Line, MergeResult } from './merge.js';
 import type { ObservedSpecification } from './monitor.js';
 
-/** @param counts the number of lines in each lane, if it is known */
 export async function divergenceReport(
-  { cursors, matched, failures }: MergeResult,
-  counts: readonly number[],
+  { cursors, matched }: MergeResult,
+  { line, server: rejectedBy, rule, message, evidence }: Failure,
   { name, rules }: ObservedSpecification,
   { specs }: Project,
 ): Promise<DivergenceReport> {
   const path = join(specs, `${name}.tla`);
   const moduleLines = ((await readModuleText(path)) ?? '').split('\n');
-  const mismatch = ({ cursor, line, violation: { rule, explain } }: Failure): MismatchReport => ({
-    event: lineReport(line, cursor.server),
-    kind: 'action',
-    message: explain().message,
-    conjuncts: [
-      {
-        text: rule,
-        file: relative(process.cwd(), path),
-        line: moduleLines.findIndex((text) => text.startsWith(`${rule}(`)) + 1,
-      },
-    ],
-    possible: [],
-  });
-  // The other lines that cannot be taken mostly wait for the first.
-  const [first] = failures as readonly [Failure];
-  const next = [mismatch(first)];
-  const requirement = rules[first.violation.rule] as string;
+  const definition = moduleLines.findIndex((text) => text.startsWith(`${rule}(`)) + 1;
+  const first = lineReport(line, rejectedBy);
+  const conjuncts = [{ text: rule, file: relative(process.cwd(), path), line: definition }];
+  const next = [{ event: first, kind: 'action', message, conjuncts, possible: [] }] as const;
   return {
-    first: lineReport(first.line, first.cursor.server),
-    rule: { name: first.violation.rule, requirement, evidence: evidenceOf(first) },
+    first,
+    rule: {
+      name: rule,
+      requirement: rules[rule] as string,
+      evidence: evidence.flatMap(([place, note]) =>
+        place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
+      ),
+    },
     prefixes: [{ matched, cut: cursors.map(({ taken }) => taken), states: [], stateCount: 1, next }],
     prefixCount: 1,
-    lanes: cursors.map(({ server, recent, head, taken }, lane) => {
+    lanes: cursors.map(({ server, recent, head, taken, count = 0 }) => {
       const lines = head === undefined ? recent : [...recent, head];
       const earlier = taken - recent.length;
-      const later = (counts[lane] ?? 0) - earlier - lines.length;
+      const later = count - earlier - lines.length;
       return {
         ...(server === undefined ? {} : { process: server }),
-        events: lines.map((line) => lineReport(line, server)),
+        events: lines.map((shown) => lineReport(shown, server)),
         ...(earlier > 0 ? { earlier } : {}),
         ...(later > 0 ? { later } : {}),
       };
@@ -60,12 +50,4 @@ export async function divergenceReport(
 
 function lineReport({ event, index }: Line, server: string | undefined): EventReport {
   return eventReport(server === undefined ? event : { ...event, process: server }, index, undefined);
-}
-
-function evidenceOf({ violation }: Failure): RuleReport['evidence'] {
-  return violation
-    .explain()
-    .evidence.flatMap(([place, note]) =>
-      place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
-    );
 }

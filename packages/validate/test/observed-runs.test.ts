@@ -1,0 +1,265 @@
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type ValidateTracesOptions, validateTraces } from '../src/index.js';
+
+type Line = readonly [action: string, server: unknown, ...params: unknown[]];
+type Fields = (line: Line, index: number) => object;
+
+function write(files: Record<string, string | Buffer>): string[] {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-observed-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  return Object.entries(files).map(([name, text]) => {
+    writeFileSync(join(dir, name), text);
+    return join(dir, name);
+  });
+}
+
+const eventOf = ([action, ...params]: Line) => ({ action, params });
+const ndjson = (values: readonly object[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
+const trace = (lines: readonly Line[], header = {}) =>
+  ndjson([{ trace: 1, spec: 'ObservedRaft', ...header }, ...lines.map(eventOf)]);
+
+/** One file per server, in the given order. */
+function split(lines: readonly Line[], servers: readonly string[], header = {}, fields: Fields = () => ({})) {
+  const events = lines.map((line, index) => ({ ...eventOf(line), ...fields(line, index) }));
+  const text = (server: string) => trace([], header) + ndjson(events.filter(({ params }) => params[0] === server));
+  return Object.fromEntries(servers.map((server) => [`${server}.ndjson`, text(server)]));
+}
+
+async function check(files: Record<string, string | Buffer>, options: ValidateTracesOptions = {}) {
+  const { executions } = await validateTraces(write(files), options);
+  expect(executions).toHaveLength(1);
+  return executions[0]!;
+}
+
+const total = { order: 'total' };
+const together = { together: true };
+const three = { constants: { Voters: ['a', 'b', 'c'] } };
+const violates = (name: string) => ({ verdict: 'diverges', divergence: { rule: { name } } });
+const inconclusive = (text: string) => ({ verdict: 'could not tell', reason: expect.stringContaining(text) });
+
+const election: Line[] = [
+  ['Vote', 'a', 'a', 1],
+  ['Vote', 'b', 'a', 1],
+  ['Enter', 'c', 1],
+];
+const correct: Line[] = [
+  ...election,
+  ['Store', 'a', 1, 1, 'x'],
+  ['Store', 'b', 1, 1, 'x'],
+  ['Commit', 'a', 1],
+  ['Store', 'a', 2, 1, 'lost'],
+  ['Vote', 'b', 'b', 2],
+  ['Vote', 'c', 'b', 2],
+  ['Store', 'c', 1, 1, 'x'],
+  ['Store', 'c', 2, 2, 'y'],
+  ['Store', 'a', 2, 2, 'y'],
+  ['Enter', 'a', 2],
+  ['Commit', 'b', 2],
+  ['Apply', 'c', 2, 2, 'y'],
+];
+/** The follower's write comes after the commit. */
+const earlyCommit: Line[] = [...election, ['Store', 'a', 1, 1, 'x'], ['Commit', 'a', 1], ['Store', 'b', 1, 1, 'x']];
+const orders = ['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].map((order) => order.split(''));
+
+it('infers the servers, and needs no model', async () => {
+  expect(await check({ 'run.ndjson': trace(correct) }, { strict: true })).toMatchObject({
+    verdict: 'conforms',
+    against: 'voters a, b, c',
+    events: correct.length,
+    matched: correct.length,
+    unchecked: [],
+  });
+});
+
+it('names the rule, its definition and the lines that led to it', async () => {
+  const { divergence } = await check({ 'run.ndjson': trace([...election, ['Vote', 'b', 'c', 1]]) });
+  expect(divergence).toMatchObject({
+    first: { line: 5, text: 'Vote(b, c, 1)' },
+    rule: {
+      name: 'OneVotePerTerm',
+      requirement: expect.stringContaining('section 5.2'),
+      evidence: [{ line: 3, note: 'b votes for a in term 1' }],
+    },
+  });
+  expect(divergence?.prefixes[0]?.next[0]?.conjuncts[0]?.line).toBeGreaterThan(1);
+});
+
+it('says so if nothing was committed', async () => {
+  const report = await check({ 'run.ndjson': trace(correct, { constants: { FirstIndex: 9 } }) });
+  expect(report).toMatchObject({ verdict: 'conforms', unchecked: [{ waiver: 'nothing-to-check' }] });
+});
+
+describe('the order of the lines', () => {
+  it.each(orders)('does not depend on the order of the files: %s %s %s', async (...servers) => {
+    expect(await check(split(correct, servers), together)).toMatchObject({ verdict: 'conforms' });
+    const concatenated = servers.flatMap((server) => correct.filter(([, name]) => name === server));
+    expect(await check({ 'all.ndjson': trace(concatenated) }, together)).toMatchObject({ verdict: 'conforms' });
+    expect(await check({ 'all.ndjson': trace(concatenated) })).toMatchObject(inconclusive('pass --together'));
+    const minority = earlyCommit.slice(0, -1);
+    expect(await check(split(minority, servers), together)).toMatchObject(violates('CommitRule'));
+  });
+
+  it('is binding if the header says so', async () => {
+    for (const options of [{}, together])
+      expect(await check({ 'run.ndjson': trace(earlyCommit, total) }, options)).toMatchObject(violates('CommitRule'));
+    expect(await check({ 'run.ndjson': trace(earlyCommit) })).toMatchObject(inconclusive('CommitRule'));
+    expect(await check(split(earlyCommit, ['a', 'b', 'c']), together)).toMatchObject({ verdict: 'conforms' });
+  });
+
+  /** Numbers each server's lines, and gives them the time of their position. */
+  function timed(): Fields {
+    const counts = new Map<unknown, number>();
+    return ([, process], index) => {
+      const seq = counts.get(process) ?? 0;
+      counts.set(process, seq + 1);
+      return { process, seq, start: index, end: index };
+    };
+  }
+
+  it('follows timestamps, but only warns unless the clock is shared', async () => {
+    const files = (lines: Line[], header = {}) => split(lines, ['a', 'b', 'c'], header, timed());
+    const interval = { order: 'interval' };
+    expect(await check(files(correct, interval), together)).toMatchObject({ verdict: 'conforms' });
+    expect(await check(files(earlyCommit, interval), together)).toMatchObject(violates('CommitRule'));
+    expect(await check(files(earlyCommit), together)).toMatchObject({
+      verdict: 'conforms',
+      warnings: [expect.stringContaining('CommitRule')],
+    });
+    expect(await check(files(earlyCommit), { ...together, strict: true })).toMatchObject(inconclusive('timestamps'));
+  });
+
+  it('follows vector clocks, and notices a truncated file by them', async () => {
+    const clocks = [{ a: 1 }, { a: 1, b: 1 }, { c: 1 }, { a: 2, b: 1 }, { a: 3, b: 1 }, { a: 3, b: 2 }];
+    const files = (lines: Line[], list: object[]) => {
+      const numbered = timed();
+      const fields: Fields = (line, index) => ({ ...numbered(line, index), start: undefined, end: undefined, clock: list[index] });
+      return split(lines, ['a', 'b', 'c'], { order: 'clock' }, fields);
+    };
+    expect(await check(files(earlyCommit, clocks), together)).toMatchObject(violates('CommitRule'));
+    const causal = clocks.with(4, { a: 3, b: 2 }).with(5, { a: 2, b: 2 });
+    expect(await check(files(earlyCommit, causal), together)).toMatchObject({ verdict: 'conforms' });
+    expect(await check(files(earlyCommit.slice(0, -1), causal), together)).toMatchObject(inconclusive('last lines of b'));
+  });
+
+  it('blames the line that the others wait for', async () => {
+    const lines: Line[] = [...correct.slice(0, 6), ['Truncate', 'b', 0], ['Vote', 'b', 'a', 2], ['Vote', 'a', 'a', 2], ['Lead', 'a', 2]];
+    const report = await check(split(lines, ['a', 'b', 'c']), together);
+    expect(report).toMatchObject(violates('TruncatesOnlyConflicts'));
+    expect(basename(report.divergence?.first.file ?? '')).toBe('b.ndjson');
+  });
+});
+
+describe('missing lines are no violation', () => {
+  it('a file is missing, unless it has only a header', async () => {
+    const minority = earlyCommit.slice(0, -1).filter(([, server]) => server !== 'c');
+    expect(await check(split(minority, ['a', 'b'], three), together)).toMatchObject(inconclusive('no lines of c'));
+    expect(await check(split(minority, ['a', 'b', 'c'], three), together)).toMatchObject(violates('CommitRule'));
+  });
+
+  it.each([{}, three])("one server's file is validated alone: %j", async (header) => {
+    expect(await check(split(correct, ['a'], header))).toMatchObject(inconclusive('--together'));
+  });
+
+  it('a crash comes between a write and its line', async () => {
+    const run = (...lines: Line[]) => check({ 'run.ndjson': trace([...correct, ...lines], total) });
+    expect(await run(['Restart', 'a', 3, 'a', 2])).toMatchObject({ verdict: 'conforms' });
+    expect(await run(['Restart', 'b', 2, 'b', 2])).toMatchObject(inconclusive('log the recovered entries'));
+    const recovered: Line = ['StoreBatch', 'b', 1, [[1, 'x'], [2, 'y']]];
+    expect(await run(recovered, ['Restart', 'b', 2, 'b', 2])).toMatchObject({ verdict: 'conforms' });
+  });
+});
+
+it.each<[string, Line[], object]>([
+  ['has no action Stor (did you mean Store?)', [['Stor', 'a', 1, 1, 'x']], {}],
+  ['exactly the parameters server, term', [['Enter', 'a', 1, 2]], {}],
+  ['term of Enter must be an integer', [['Enter', 'a', '1']], {}],
+  ['server of Enter must be', [['Enter', 'None', 1]], {}],
+  ['[term, command] pairs', [['StoreBatch', 'a', 1, ['x']]], {}],
+  ['only Voters and FirstIndex', election, { constants: { Quorum: [] } }],
+  ['non-empty array', election, { constants: { Voters: [] } }],
+  ['hidden: not supported', election, { hidden: ['Vote'] }],
+  ['the membership changes', [...election, ['Configure', 'a', 1, ['a'], []]], {}],
+  ['different initial configurations', [['Configure', 'a', 0, ['a'], []], ['Configure', 'b', 0, ['b'], []]], {}],
+  ['no events', [], {}],
+])('refuses invalid input: %s', async (text, lines, header) => {
+  expect(await check({ 'run.ndjson': trace(lines, header) })).toMatchObject(inconclusive(text));
+});
+
+it('refuses files that cannot be one run', async () => {
+  const files = split(correct, ['a', 'b', 'c']);
+  expect(await check({ ...files, 'again.ndjson': trace(election) }, together)).toMatchObject(inconclusive('also has lines'));
+  expect(await check({ ...files, 'd.ndjson': trace([], three) }, together)).toMatchObject(inconclusive('must agree'));
+});
+
+it.each<[string, (text: string) => Buffer]>([
+  ['BOM and CRLF', (text) => Buffer.from(`\ufeff\r\n${text.replaceAll('\n', '\r\n\r\n')}`)],
+  ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ['gzip', (text) => gzipSync(text)],
+])('reads %s', async (_, encode) => {
+  expect(await check({ 'run.ndjson': encode(trace(correct)) })).toMatchObject({ verdict: 'conforms' });
+  expect(await check({ 'run.ndjson': encode(trace(earlyCommit, total)) })).toMatchObject(violates('CommitRule'));
+});
+
+it('compares commands by value, and server numbers exactly', async () => {
+  const [a, b] = ['18446744073709551615', '18446744073709551614'];
+  const run = (command: object) =>
+    trace([...election.slice(0, 2), ['Store', 'a', 1, 1, { k: 1, v: 2 }], ['Store', 'b', 1, 1, command]])
+      .replaceAll('"a"', a)
+      .replaceAll('"b"', b);
+  expect(await check({ 'run.ndjson': run({ v: 2, k: 1 }) })).toMatchObject({ verdict: 'conforms', against: `voters ${b}, ${a}` });
+  expect(await check({ 'run.ndjson': run({ k: 1 }) })).toMatchObject(violates('LogMatching'));
+});
+
+it("reads the servers' own logs through a mapping", async () => {
+  const int = (path: string) => ({ '#from': path, as: 'int' });
+  const [map] = write({
+    'map.json': JSON.stringify({
+      map: 1,
+      spec: 'ObservedRaft',
+      format: 'logfmt',
+      lines: [
+        { when: { '$.msg': 'voted' }, action: 'Vote', params: { server: '$.node', candidate: '$.for', term: int('$.term') } },
+        { ignore: true },
+      ],
+    }),
+  });
+  const logs = (second: string) => ({
+    'a.log': 'node=a msg=started\nnode=a msg=voted for=a term=1\n',
+    'b.log': `node=b msg=voted for=a term=1\nnode=b msg=voted for=b term=${second}\n`,
+  });
+  expect(await check(logs('2'), { map, ...together })).toMatchObject({ verdict: 'conforms', events: 3 });
+  expect(await check(logs('1'), { map, ...together })).toMatchObject(violates('OneVotePerTerm'));
+});
+
+it('follows a growing trace until a line violates a rule', async () => {
+  const [file] = write({ 'run.ndjson': trace(election, { ...total, ...three }) }) as [string];
+  const onProgress = (status: string) => {
+    if (status.endsWith('3 events matched')) appendFileSync(file, ndjson([eventOf(['Enter', 'c', 0])]));
+  };
+  const { executions } = await validateTraces([file], { follow: true, onProgress });
+  expect(executions).toMatchObject([violates('TermNeverDecreases')]);
+  expect(await check({ 'run.ndjson': trace(election) }, { follow: true })).toMatchObject(inconclusive('Voters'));
+});
+
+describe('ObservedLog without a common order', () => {
+  const log = { spec: 'ObservedLog', ...three };
+  const run = (...lines: Line[]) => check(split(lines, ['a', 'b', 'c'], log), together);
+  const decided: Line[] = [['Write', 'a', 1, 'x'], ['Write', 'b', 1, 'x'], ['Decide', 'b', 1, 'x']];
+
+  it('accepts a value that is overwritten before it is decided', async () => {
+    const lines: Line[] = [['Write', 'a', 1, 'x'], ['Write', 'a', 2, 'z'], ['Write', 'a', 1, 'y'], ...decided];
+    expect(await run(...lines)).toMatchObject({ verdict: 'conforms' });
+  });
+
+  it('rejects a decided value that stays lost', async () => {
+    expect(await run(...decided, ['Truncate', 'b', 0])).toMatchObject(violates('DecidedEntrySurvives'));
+  });
+
+  it('does not pass one that is lost for a while', async () => {
+    expect(await run(...decided, ['Truncate', 'b', 0], ['Write', 'b', 1, 'x'])).toMatchObject(inconclusive('DecidedEntrySurvives'));
+  });
+});
