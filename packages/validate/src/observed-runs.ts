@@ -32,30 +32,50 @@ export async function validateObservedFiles(
   ambiguousFiles: ReadonlySet<string>,
   context: ValidationContext,
 ): Promise<ObservedRuns> {
-  const { options, search } = context;
   const specs = new Map<string, string>();
   for (const file of files) {
     const header = await peekHeader(file, observedSpecs, mapping?.header);
     if (isObserved(header, options)) specs.set(file, header?.spec as string);
   }
-  const sourceOf = (file: string, part: boolean): ObservedSource => ({
-    file,
-    open: () => openTraceStream(mapping, { chunks: bytesUntil(search.expired, file), file, part }),
-  });
   const [spec] = specs.values();
   if (spec === undefined || options.together !== true) {
     const reports: TraceReport[] = [];
-    for (const [file, name] of specs) reports.push(await validate(name, [sourceOf(file, false)], context));
+    for (const [file, name] of specs) reports.push(await validateFiles(name, [file], mapping, context));
     return { reports, files: files.filter((file) => !specs.has(file)), skipped: [] };
   }
   const skipped: SkippedFile[] = [];
-  const sources: ObservedSource[] = [];
+  const parts: string[] = [];
   for (const file of files) {
     const reason = ambiguousFiles.has(file) && !specs.has(file) ? await nonTraceReason(file) : undefined;
-    if (reason === undefined) sources.push(sourceOf(file, true));
+    if (reason === undefined) parts.push(file);
     else skipped.push({ file, reason });
   }
-  return { reports: [await validate(spec, sources, context)], files: [], skipped };
+  return { reports: [await validateFiles(spec, parts, mapping, context)], files: [], skipped };
+}
+
+async function validateFiles(
+  spec: string,
+  files: readonly string[],
+  mapping: Mapping | undefined,
+  context: ValidationContext,
+): Promise<TraceReport> {
+  const { options, search } = context;
+  const readers: AsyncGenerator<Uint8Array>[] = [];
+  const open = (file: string): Promise<TraceStream> => {
+    const chunks = bytesUntil(search.expired, file);
+    readers.push(chunks);
+    return openTraceStream(mapping, { chunks, file, part: options.together });
+  };
+  try {
+    return await validate(
+      spec,
+      files.map((file) => ({ file, open: () => open(file) })),
+      context,
+    );
+  } finally {
+    // A stream that is abandoned after its header does not close its file.
+    for (const reader of readers) await reader.return(undefined);
+  }
 }
 
 /** Validates a trace that is in memory because it can be read only once, as from a pipe. */

@@ -25,7 +25,8 @@ const trace = (lines: readonly Line[], header = {}) =>
 /** One file per server, in the given order. */
 function split(lines: readonly Line[], servers: readonly string[], header = {}, fields: Fields = () => ({})) {
   const events = lines.map((line, index) => ({ ...eventOf(line), ...fields(line, index) }));
-  const text = (server: string) => trace([], header) + ndjson(events.filter(({ params }) => params[0] === server));
+  const text = (server: string) =>
+    trace([], header) + ndjson(events.filter(({ params }) => params[0] === server));
   return Object.fromEntries(servers.map((server) => [`${server}.ndjson`, text(server)]));
 }
 
@@ -62,7 +63,12 @@ const correct: Line[] = [
   ['Apply', 'c', 2, 2, 'y'],
 ];
 /** The follower's write comes after the commit. */
-const earlyCommit: Line[] = [...election, ['Store', 'a', 1, 1, 'x'], ['Commit', 'a', 1], ['Store', 'b', 1, 1, 'x']];
+const earlyCommit: Line[] = [
+  ...election,
+  ['Store', 'a', 1, 1, 'x'],
+  ['Commit', 'a', 1],
+  ['Store', 'b', 1, 1, 'x'],
+];
 const orders = ['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].map((order) => order.split(''));
 
 it('infers the servers, and needs no model', async () => {
@@ -97,7 +103,9 @@ describe('the order of the lines', () => {
   it.each(orders)('does not depend on the order of the files: %s %s %s', async (...servers) => {
     expect(await check(split(correct, servers), together)).toMatchObject({ verdict: 'conforms' });
     const concatenated = servers.flatMap((server) => correct.filter(([, name]) => name === server));
-    expect(await check({ 'all.ndjson': trace(concatenated) }, together)).toMatchObject({ verdict: 'conforms' });
+    expect(await check({ 'all.ndjson': trace(concatenated) }, together)).toMatchObject({
+      verdict: 'conforms',
+    });
     expect(await check({ 'all.ndjson': trace(concatenated) })).toMatchObject(inconclusive('pass --together'));
     const minority = earlyCommit.slice(0, -1);
     expect(await check(split(minority, servers), together)).toMatchObject(violates('CommitRule'));
@@ -105,7 +113,9 @@ describe('the order of the lines', () => {
 
   it('is binding if the header says so', async () => {
     for (const options of [{}, together])
-      expect(await check({ 'run.ndjson': trace(earlyCommit, total) }, options)).toMatchObject(violates('CommitRule'));
+      expect(await check({ 'run.ndjson': trace(earlyCommit, total) }, options)).toMatchObject(
+        violates('CommitRule'),
+      );
     expect(await check({ 'run.ndjson': trace(earlyCommit) })).toMatchObject(inconclusive('CommitRule'));
     expect(await check(split(earlyCommit, ['a', 'b', 'c']), together)).toMatchObject({ verdict: 'conforms' });
   });
@@ -129,24 +139,39 @@ describe('the order of the lines', () => {
       verdict: 'conforms',
       warnings: [expect.stringContaining('CommitRule')],
     });
-    expect(await check(files(earlyCommit), { ...together, strict: true })).toMatchObject(inconclusive('timestamps'));
+    expect(await check(files(earlyCommit), { ...together, strict: true })).toMatchObject(
+      inconclusive('timestamps'),
+    );
   });
 
   it('follows vector clocks, and notices a truncated file by them', async () => {
     const clocks = [{ a: 1 }, { a: 1, b: 1 }, { c: 1 }, { a: 2, b: 1 }, { a: 3, b: 1 }, { a: 3, b: 2 }];
     const files = (lines: Line[], list: object[]) => {
       const numbered = timed();
-      const fields: Fields = (line, index) => ({ ...numbered(line, index), start: undefined, end: undefined, clock: list[index] });
+      const fields: Fields = (line, index) => ({
+        ...numbered(line, index),
+        start: undefined,
+        end: undefined,
+        clock: list[index],
+      });
       return split(lines, ['a', 'b', 'c'], { order: 'clock' }, fields);
     };
     expect(await check(files(earlyCommit, clocks), together)).toMatchObject(violates('CommitRule'));
     const causal = clocks.with(4, { a: 3, b: 2 }).with(5, { a: 2, b: 2 });
     expect(await check(files(earlyCommit, causal), together)).toMatchObject({ verdict: 'conforms' });
-    expect(await check(files(earlyCommit.slice(0, -1), causal), together)).toMatchObject(inconclusive('last lines of b'));
+    expect(await check(files(earlyCommit.slice(0, -1), causal), together)).toMatchObject(
+      inconclusive('last lines of b'),
+    );
   });
 
   it('blames the line that the others wait for', async () => {
-    const lines: Line[] = [...correct.slice(0, 6), ['Truncate', 'b', 0], ['Vote', 'b', 'a', 2], ['Vote', 'a', 'a', 2], ['Lead', 'a', 2]];
+    const lines: Line[] = [
+      ...correct.slice(0, 6),
+      ['Truncate', 'b', 0],
+      ['Vote', 'b', 'a', 2],
+      ['Vote', 'a', 'a', 2],
+      ['Lead', 'a', 2],
+    ];
     const report = await check(split(lines, ['a', 'b', 'c']), together);
     expect(report).toMatchObject(violates('TruncatesOnlyConflicts'));
     expect(basename(report.divergence?.first.file ?? '')).toBe('b.ndjson');
@@ -156,8 +181,12 @@ describe('the order of the lines', () => {
 describe('missing lines are no violation', () => {
   it('a file is missing, unless it has only a header', async () => {
     const minority = earlyCommit.slice(0, -1).filter(([, server]) => server !== 'c');
-    expect(await check(split(minority, ['a', 'b'], three), together)).toMatchObject(inconclusive('no lines of c'));
-    expect(await check(split(minority, ['a', 'b', 'c'], three), together)).toMatchObject(violates('CommitRule'));
+    expect(await check(split(minority, ['a', 'b'], three), together)).toMatchObject(
+      inconclusive('no lines of c'),
+    );
+    expect(await check(split(minority, ['a', 'b', 'c'], three), together)).toMatchObject(
+      violates('CommitRule'),
+    );
   });
 
   it.each([{}, three])("one server's file is validated alone: %j", async (header) => {
@@ -168,7 +197,15 @@ describe('missing lines are no violation', () => {
     const run = (...lines: Line[]) => check({ 'run.ndjson': trace([...correct, ...lines], total) });
     expect(await run(['Restart', 'a', 3, 'a', 2])).toMatchObject({ verdict: 'conforms' });
     expect(await run(['Restart', 'b', 2, 'b', 2])).toMatchObject(inconclusive('log the recovered entries'));
-    const recovered: Line = ['StoreBatch', 'b', 1, [[1, 'x'], [2, 'y']]];
+    const recovered: Line = [
+      'StoreBatch',
+      'b',
+      1,
+      [
+        [1, 'x'],
+        [2, 'y'],
+      ],
+    ];
     expect(await run(recovered, ['Restart', 'b', 2, 'b', 2])).toMatchObject({ verdict: 'conforms' });
   });
 });
@@ -183,7 +220,14 @@ it.each<[string, Line[], object]>([
   ['non-empty array', election, { constants: { Voters: [] } }],
   ['hidden: not supported', election, { hidden: ['Vote'] }],
   ['the membership changes', [...election, ['Configure', 'a', 1, ['a'], []]], {}],
-  ['different initial configurations', [['Configure', 'a', 0, ['a'], []], ['Configure', 'b', 0, ['b'], []]], {}],
+  [
+    'different initial configurations',
+    [
+      ['Configure', 'a', 0, ['a'], []],
+      ['Configure', 'b', 0, ['b'], []],
+    ],
+    {},
+  ],
   ['no events', [], {}],
 ])('refuses invalid input: %s', async (text, lines, header) => {
   expect(await check({ 'run.ndjson': trace(lines, header) })).toMatchObject(inconclusive(text));
@@ -191,8 +235,12 @@ it.each<[string, Line[], object]>([
 
 it('refuses files that cannot be one run', async () => {
   const files = split(correct, ['a', 'b', 'c']);
-  expect(await check({ ...files, 'again.ndjson': trace(election) }, together)).toMatchObject(inconclusive('also has lines'));
-  expect(await check({ ...files, 'd.ndjson': trace([], three) }, together)).toMatchObject(inconclusive('must agree'));
+  expect(await check({ ...files, 'again.ndjson': trace(election) }, together)).toMatchObject(
+    inconclusive('also has lines'),
+  );
+  expect(await check({ ...files, 'd.ndjson': trace([], three) }, together)).toMatchObject(
+    inconclusive('must agree'),
+  );
 });
 
 it.each<[string, (text: string) => Buffer]>([
@@ -201,7 +249,9 @@ it.each<[string, (text: string) => Buffer]>([
   ['gzip', (text) => gzipSync(text)],
 ])('reads %s', async (_, encode) => {
   expect(await check({ 'run.ndjson': encode(trace(correct)) })).toMatchObject({ verdict: 'conforms' });
-  expect(await check({ 'run.ndjson': encode(trace(earlyCommit, total)) })).toMatchObject(violates('CommitRule'));
+  expect(await check({ 'run.ndjson': encode(trace(earlyCommit, total)) })).toMatchObject(
+    violates('CommitRule'),
+  );
 });
 
 it('compares commands by value, and server numbers exactly', async () => {
@@ -210,7 +260,10 @@ it('compares commands by value, and server numbers exactly', async () => {
     trace([...election.slice(0, 2), ['Store', 'a', 1, 1, { k: 1, v: 2 }], ['Store', 'b', 1, 1, command]])
       .replaceAll('"a"', a)
       .replaceAll('"b"', b);
-  expect(await check({ 'run.ndjson': run({ v: 2, k: 1 }) })).toMatchObject({ verdict: 'conforms', against: `voters ${b}, ${a}` });
+  expect(await check({ 'run.ndjson': run({ v: 2, k: 1 }) })).toMatchObject({
+    verdict: 'conforms',
+    against: `voters ${b}, ${a}`,
+  });
   expect(await check({ 'run.ndjson': run({ k: 1 }) })).toMatchObject(violates('LogMatching'));
 });
 
@@ -222,7 +275,11 @@ it("reads the servers' own logs through a mapping", async () => {
       spec: 'ObservedRaft',
       format: 'logfmt',
       lines: [
-        { when: { '$.msg': 'voted' }, action: 'Vote', params: { server: '$.node', candidate: '$.for', term: int('$.term') } },
+        {
+          when: { '$.msg': 'voted' },
+          action: 'Vote',
+          params: { server: '$.node', candidate: '$.for', term: int('$.term') },
+        },
         { ignore: true },
       ],
     }),
@@ -242,16 +299,27 @@ it('follows a growing trace until a line violates a rule', async () => {
   };
   const { executions } = await validateTraces([file], { follow: true, onProgress });
   expect(executions).toMatchObject([violates('TermNeverDecreases')]);
-  expect(await check({ 'run.ndjson': trace(election) }, { follow: true })).toMatchObject(inconclusive('Voters'));
+  expect(await check({ 'run.ndjson': trace(election) }, { follow: true })).toMatchObject(
+    inconclusive('Voters'),
+  );
 });
 
 describe('ObservedLog without a common order', () => {
   const log = { spec: 'ObservedLog', ...three };
   const run = (...lines: Line[]) => check(split(lines, ['a', 'b', 'c'], log), together);
-  const decided: Line[] = [['Write', 'a', 1, 'x'], ['Write', 'b', 1, 'x'], ['Decide', 'b', 1, 'x']];
+  const decided: Line[] = [
+    ['Write', 'a', 1, 'x'],
+    ['Write', 'b', 1, 'x'],
+    ['Decide', 'b', 1, 'x'],
+  ];
 
   it('accepts a value that is overwritten before it is decided', async () => {
-    const lines: Line[] = [['Write', 'a', 1, 'x'], ['Write', 'a', 2, 'z'], ['Write', 'a', 1, 'y'], ...decided];
+    const lines: Line[] = [
+      ['Write', 'a', 1, 'x'],
+      ['Write', 'a', 2, 'z'],
+      ['Write', 'a', 1, 'y'],
+      ...decided,
+    ];
     expect(await run(...lines)).toMatchObject({ verdict: 'conforms' });
   });
 
@@ -260,6 +328,8 @@ describe('ObservedLog without a common order', () => {
   });
 
   it('does not pass one that is lost for a while', async () => {
-    expect(await run(...decided, ['Truncate', 'b', 0], ['Write', 'b', 1, 'x'])).toMatchObject(inconclusive('DecidedEntrySurvives'));
+    expect(await run(...decided, ['Truncate', 'b', 0], ['Write', 'b', 1, 'x'])).toMatchObject(
+      inconclusive('DecidedEntrySurvives'),
+    );
   });
 });

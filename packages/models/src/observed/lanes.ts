@@ -47,5 +47,6 @@ async function* linesOf(
     index += 1;
   }
   // A followed file has no count. Any other was truncated after the survey.
-  if (Number.isFinite(left)) throw new InputError('changed', 'a trace file changed while it was being validated.');
+  if (Number.isFinite(left))
+    throw new InputError('changed', 'a trace file changed while it was being validated.');
 }

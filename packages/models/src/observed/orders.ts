@@ -35,7 +35,8 @@ export function checkInOrder(run: Run, together: boolean): Promise<Attempt> {
   const { sources, streams, survey } = run;
   const [{ header }] = streams;
   const isDeclared = header.declaresTotalOrder === true;
-  if (survey === undefined || (isDeclared && sources.length === 1)) return attempt(run, [fileLane(run)], 'total');
+  if (survey === undefined || (isDeclared && sources.length === 1))
+    return attempt(run, [fileLane(run)], 'total');
   if (header.order === 'total' && sources.length === 1 && !together) return inLineOrderByDefault(run, survey);
   if (header.order === 'clock' || !survey.hasTimestamps) return inCausalOrder(run, survey);
   return inTimeOrder(run, survey, header.order === 'interval' && header.byTime !== true);
@@ -64,7 +65,12 @@ async function inTimeOrder(run: Run, survey: Survey, hasSharedClock: boolean): P
   return causal.failure === undefined ? { ...causal, warning } : causal;
 }
 
-async function attempt(run: Run, lanes: readonly Lane[], order: Attempt['order'], precedes?: Precedes): Promise<Attempt> {
+async function attempt(
+  run: Run,
+  lanes: readonly Lane[],
+  order: Attempt['order'],
+  precedes?: Precedes,
+): Promise<Attempt> {
   const table = new EntryTable();
   try {
     const monitor = run.specification.createMonitor(run.constants, table);

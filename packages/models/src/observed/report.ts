@@ -1,11 +1,7 @@
 // Reports a violated rule in the form that the other engines use.
 
 import { join, relative } from 'node:path';
-import {
-  type DivergenceReport,
-  type EventReport,
-  eventReport,
-} from '@synod/conformance/internal';
+import { type DivergenceReport, type EventReport, eventReport } from '@synod/conformance/internal';
 import { readModuleText } from '@synod/tla/node';
 import type { Project } from '../project.js';
 import type { Failure, Line, MergeResult } from './merge.js';

@@ -35,7 +35,15 @@ export async function validateObserved(
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   const files = sources.map(({ file }) => file);
-  const base = { files, spec, against: spec, engine: 'window', order: 'total', events: 0, matched: 0 } as const;
+  const base = {
+    files,
+    spec,
+    against: spec,
+    engine: 'window',
+    order: 'total',
+    events: 0,
+    matched: 0,
+  } as const;
   try {
     const run = await openRun(spec, sources as Run['sources'], options.follow === true, context);
     const attempt = await checkInOrder(run, options.together === true);
@@ -48,7 +56,11 @@ export async function validateObserved(
       order,
       events: run.survey?.events ?? matched + (failure === undefined ? 0 : 1),
       matched,
-      warnings: [...run.streams.flatMap(({ warnings }) => warnings), ...uncompared, ...ignoredOptions(attempt, options)],
+      warnings: [
+        ...run.streams.flatMap(({ warnings }) => warnings),
+        ...uncompared,
+        ...ignoredOptions(attempt, options),
+      ],
       ...(skippedLines.length === 0 ? {} : { skippedLines }),
       ...(await verdictOf(run, attempt, context)),
       seconds: seconds(),
@@ -98,7 +110,9 @@ function missingLines({ survey, sources, constants }: Run): string | undefined {
 
 function ignoredOptions({ failure }: Attempt, { shrink, suggestHidden }: ObservedOptions): readonly string[] {
   const isRequested = failure !== undefined && (shrink === true || suggestHidden === true);
-  return isRequested ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.'] : [];
+  return isRequested
+    ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
+    : [];
 }
 
 /** A wrong FirstIndex, or a missing kind of line, could otherwise look like a full check. */

@@ -16,7 +16,8 @@ function* termLines(term: number): Generator<Line> {
   const order = [leader, ...servers.filter((server) => server !== leader)];
   // The previous leader has a longer log, so it cannot vote.
   const previous = servers[(term - 1) % servers.length];
-  for (const server of order) yield server === previous ? ['Enter', server, term] : ['Vote', server, leader, term];
+  for (const server of order)
+    yield server === previous ? ['Enter', server, term] : ['Vote', server, leader, term];
   const last = term * entriesPerTerm;
   for (let index = last - entriesPerTerm + 1; index <= last; index += 1) {
     for (const server of order) yield ['Store', server, index, term, `put k${index}`];
@@ -38,7 +39,10 @@ function writeRun(dir: string, events: number): void {
     left -= lines.length;
     for (const { server, path } of files) {
       const own = lines.filter(([, name]) => server === undefined || name === server);
-      appendFileSync(path, own.map(([action, ...params]) => `${JSON.stringify({ action, params })}\n`).join(''));
+      appendFileSync(
+        path,
+        own.map(([action, ...params]) => `${JSON.stringify({ action, params })}\n`).join(''),
+      );
     }
   }
 }
@@ -58,6 +62,9 @@ export function raftKitBenchmarks({ root, scratch }: BenchContext): readonly Ben
       amount: { unit: 'events', count: events },
       goal: { type: 'duration', maxSeconds: (60 * events) / 1_000_000 },
     });
-    return [row('one', 'one file', [all]), row('each', 'a file per server', ['--together', join(dir, 'servers')])];
+    return [
+      row('one', 'one file', [all]),
+      row('each', 'a file per server', ['--together', join(dir, 'servers')]),
+    ];
   });
 }

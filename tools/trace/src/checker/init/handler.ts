@@ -80,7 +80,12 @@ function exists(file: string): boolean {
   }
 }
 
-function formatInstructions(template: Template, files: readonly NewFile[], source: string, installed: boolean): string {
+function formatInstructions(
+  template: Template,
+  files: readonly NewFile[],
+  source: string,
+  installed: boolean,
+): string {
   const width = Math.max(...files.map(({ path }) => path.length));
   const path = (name: string): string => files.find((file) => basename(file.path) === name)?.path ?? name;
   const yml = (files.at(-1) as NewFile).path;

@@ -15,11 +15,16 @@ it('writes a trace that conforms until the suggested line is deleted, and a work
   const deleted = Number(/delete line (\d+) of synod\/example.ndjson/.exec(log.mock.calls.join())?.[1]);
 
   const file = join(repository, 'synod/example.ndjson');
-  expect(await validateTraces([file], { strict: true })).toMatchObject({ verdict: 'conforms', unchecked: [] });
+  expect(await validateTraces([file], { strict: true })).toMatchObject({
+    verdict: 'conforms',
+    unchecked: [],
+  });
   const lines = readFileSync(file, 'utf8').split('\n');
   expect(new Set(lines.flatMap((line) => /"action":"(\w+)"/.exec(line)?.[1] ?? [])).size).toBe(11);
   writeFileSync(file, lines.toSpliced(deleted - 1, 1).join('\n'));
-  expect((await validateTraces([file])).executions).toMatchObject([{ divergence: { rule: { name: 'CommitRule' } } }]);
+  expect((await validateTraces([file])).executions).toMatchObject([
+    { divergence: { rule: { name: 'CommitRule' } } },
+  ]);
 
   const workflow = readFileSync(join(repository, '.github/workflows/synod.yml'), 'utf8');
   expect(workflow).toContain('TEST_COMMAND: ""');

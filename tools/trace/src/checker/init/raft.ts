@@ -24,7 +24,9 @@ const example = `{"trace":1,"spec":"ObservedRaft","order":"total","constants":{"
 `;
 
 export const raft: Template = {
-  files: [{ path: 'example.ndjson', text: example, purpose: 'a run of three servers, with every kind of line' }],
+  files: [
+    { path: 'example.ndjson', text: example, purpose: 'a run of three servers, with every kind of line' },
+  ],
   workflow: ({ dir, ...options }) =>
     workflowText(
       { dir, ...options },
