@@ -32,6 +32,7 @@ export async function validateObservedFiles(
   ambiguousFiles: ReadonlySet<string>,
   context: ValidationContext,
 ): Promise<ObservedRuns> {
+  const { options } = context;
   const specs = new Map<string, string>();
   for (const file of files) {
     const header = await peekHeader(file, observedSpecs, mapping?.header);

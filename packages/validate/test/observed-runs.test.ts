@@ -8,7 +8,7 @@ import { type ValidateTracesOptions, validateTraces } from '../src/index.js';
 type Line = readonly [action: string, server: unknown, ...params: unknown[]];
 type Fields = (line: Line, index: number) => object;
 
-function write(files: Record<string, string | Buffer>): string[] {
+function write(files: Record<string, string | Uint8Array>): string[] {
   const dir = mkdtempSync(join(tmpdir(), 'synod-observed-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   return Object.entries(files).map(([name, text]) => {
@@ -30,10 +30,10 @@ function split(lines: readonly Line[], servers: readonly string[], header = {}, 
   return Object.fromEntries(servers.map((server) => [`${server}.ndjson`, text(server)]));
 }
 
-async function check(files: Record<string, string | Buffer>, options: ValidateTracesOptions = {}) {
+async function check(files: Record<string, string | Uint8Array>, options: ValidateTracesOptions = {}) {
   const { executions } = await validateTraces(write(files), options);
   expect(executions).toHaveLength(1);
-  return executions[0]!;
+  return executions[0] as (typeof executions)[number];
 }
 
 const total = { order: 'total' };
@@ -243,7 +243,7 @@ it('refuses files that cannot be one run', async () => {
   );
 });
 
-it.each<[string, (text: string) => Buffer]>([
+it.each<[string, (text: string) => Uint8Array]>([
   ['BOM and CRLF', (text) => Buffer.from(`\ufeff\r\n${text.replaceAll('\n', '\r\n\r\n')}`)],
   ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['gzip', (text) => gzipSync(text)],
