@@ -7,7 +7,6 @@ import (
 	"io"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -20,8 +19,6 @@ type cluster struct {
 	// The delay of each copy of a message that arrives. A lost message has none.
 	route       func(from, to raft.ServerAddress, message any) []time.Duration
 	diskLatency func() time.Duration
-	// The next server that votes crashes between the two writes of its vote.
-	tearVote atomic.Bool
 
 	mutex    sync.Mutex
 	trace    io.Writer

@@ -24,6 +24,7 @@ import (
 var scenarios = map[string]func(*cluster){
 	"faults":     func(c *cluster) { simulate(c, *seed, false) },
 	"membership": func(c *cluster) { simulate(c, *seed, true) },
+	"torn-vote":  tornVote,
 }
 
 var (

@@ -18,6 +18,8 @@ type server struct {
 	disk      *raft.InmemStore
 	snapshots *snapshots
 	process   atomic.Pointer[process]
+	// The server will crash between the two writes of its next vote.
+	tearVote atomic.Bool
 }
 
 // process is one run of a server, from a start to a crash. It is the library's storage, transport and state machine.
