@@ -19,6 +19,8 @@ type cluster struct {
 	// The delay of each copy of a message that arrives. A lost message has none.
 	route       func(from, to raft.ServerAddress, message any) []time.Duration
 	diskLatency func() time.Duration
+	// Turns off the workaround in snapshots_test.go.
+	unguardedSnapshots bool
 
 	mutex    sync.Mutex
 	trace    io.Writer
@@ -31,7 +33,9 @@ func (c *cluster) bootstrap(size, voters int) {
 	var conf raft.Configuration
 	for at := range size {
 		name := fmt.Sprint("s", at+1)
-		c.servers = append(c.servers, &server{cluster: c, address: raft.ServerAddress(name), disk: raft.NewInmemStore(), snapshots: &snapshots{}})
+		s := &server{cluster: c, address: raft.ServerAddress(name), disk: raft.NewInmemStore()}
+		s.snapshots = &snapshots{server: s}
+		c.servers = append(c.servers, s)
 		if at < voters {
 			conf.Servers = append(conf.Servers, raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name)})
 		}

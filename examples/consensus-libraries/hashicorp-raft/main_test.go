@@ -22,9 +22,10 @@ import (
 )
 
 var scenarios = map[string]func(*cluster){
-	"faults":     func(c *cluster) { simulate(c, *seed, false) },
-	"membership": func(c *cluster) { simulate(c, *seed, true) },
-	"torn-vote":  tornVote,
+	"faults":        func(c *cluster) { simulate(c, *seed, false) },
+	"membership":    func(c *cluster) { simulate(c, *seed, true) },
+	"torn-vote":     tornVote,
+	"stale-entries": staleEntries,
 }
 
 var (

@@ -64,17 +64,19 @@ func (sc *script) elect(candidate *server) {
 	sc.settle()
 }
 
-func (sc *script) propose(leader *server, command string) {
-	leader.node().Apply([]byte(command), 0)
+func (sc *script) propose(leader *server, command string, times int) {
+	for range times {
+		leader.node().Apply([]byte(command), 0)
+	}
 	sc.settle()
 }
 
 // settle waits for longer than the library's longest retry interval.
 func (*script) settle() { time.Sleep(30 * time.Second) }
 
-func report(s *server) {
-	if entry, ok := s.process.Load().last.Load().(*raft.Log); ok {
-		fmt.Printf("%s applied %q at index %d\n", s.address, entry.Data, entry.Index)
+func report(s *server, index uint64) {
+	if command, ok := s.applied.Load(index); ok {
+		fmt.Printf("%s applied %q at index %d\n", s.address, command, index)
 	}
 }
 
@@ -96,8 +98,8 @@ func tornVote(c *cluster) {
 		return to == s3 && isVote || to == s1 && isAppend(message)
 	})
 	sc.elect(s2)
-	sc.propose(s2, "first")
-	report(s2)
+	sc.propose(s2, "first", 1)
+	report(s2, 4)
 
 	// Term 4: s3 starts to vote for s2, and crashes after the first write. Its disk now has a vote for s1 in term 4.
 	sc.connect(s2, s3)
@@ -107,6 +109,36 @@ func tornVote(c *cluster) {
 	// Term 4: s3 takes the request of s1 for a duplicate, and grants it without comparing logs.
 	sc.connect(s1, s3)
 	sc.elect(s1)
-	sc.propose(s1, "second")
-	report(s1)
+	sc.propose(s1, "second", 1)
+	report(s1, 4)
+}
+
+func staleEntries(c *cluster) {
+	c.config.TrailingLogs = 100
+	c.unguardedSnapshots = true
+	sc := newScript(c, 5)
+	s1, s2, s3, s4, s5 := c.servers[0], c.servers[1], c.servers[2], c.servers[3], c.servers[4]
+
+	// Term 2: s1 is cut off with a full batch of entries that will never be committed.
+	sc.elect(s1)
+	sc.connect()
+	sc.propose(s1, "never committed", c.config.MaxAppendEntries)
+
+	// Term 3: s2 commits other entries, and compacts its log.
+	sc.connect(s2, s3, s4)
+	sc.elect(s2)
+	sc.propose(s2, "committed", 200)
+	check(s2.node().Snapshot().Error())
+
+	// s1 installs the snapshot, but keeps its own entries as trailing logs.
+	sc.connect(s1, s2, s3, s4)
+	sc.settle()
+
+	// Term 4: s1 leads, and sends those entries to s5 with its commit index.
+	sc.connect(s1, s3, s4)
+	sc.elect(s1)
+	sc.connect(s1, s3, s4, s5)
+	sc.settle()
+	report(s3, 10)
+	report(s5, 10)
 }

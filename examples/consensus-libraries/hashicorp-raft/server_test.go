@@ -6,6 +6,7 @@ import (
 	"io"
 	"runtime"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -18,6 +19,8 @@ type server struct {
 	disk      *raft.InmemStore
 	snapshots *snapshots
 	process   atomic.Pointer[process]
+	// The command that the server last applied at each index.
+	applied sync.Map
 	// The server will crash between the two writes of its next vote.
 	tearVote atomic.Bool
 }
@@ -29,8 +32,6 @@ type process struct {
 	node    *raft.Raft
 	inbox   chan raft.RPC
 	crashed atomic.Bool
-	// The last command that the state machine has applied.
-	last atomic.Value
 }
 
 func (s *server) newProcess() *process {
@@ -101,7 +102,8 @@ func (p *process) DeleteRange(from, to uint64) error {
 	} else {
 		p.server.count("compaction")
 	}
-	return p.TracedStorage.DeleteRange(from, to)
+	// InmemStore miscomputes its last index if an empty log is compacted from 0.
+	return p.TracedStorage.DeleteRange(max(from, 1), to)
 }
 
 func (p *process) GetLog(index uint64, entry *raft.Log) error {
@@ -112,6 +114,9 @@ func (p *process) GetLog(index uint64, entry *raft.Log) error {
 func (p *process) Create(version raft.SnapshotVersion, index, term uint64, conf raft.Configuration,
 	confIndex uint64, transport raft.Transport) (raft.SnapshotSink, error) {
 	p.awaitDisk()
+	if index > must(p.LastIndex()) {
+		p.server.count("snapshot installed")
+	}
 	return p.TracedStorage.Create(version, index, term, conf, confIndex, transport)
 }
 
@@ -119,7 +124,7 @@ func (p *process) Apply(entry *raft.Log) any {
 	if !p.crashed.Load() {
 		p.server.count("apply")
 		p.Applied(entry)
-		p.last.Store(entry)
+		p.server.applied.Store(entry.Index, entry.Data)
 	}
 	return nil
 }

@@ -1,4 +1,6 @@
 // An in-memory snapshot store. The library's own publishes a snapshot before it is complete, so it cannot survive a crash.
+//
+// It also works around the library's keeping of conflicting entries when it installs a snapshot; see README.md.
 
 package harness
 
@@ -13,8 +15,9 @@ import (
 )
 
 type snapshots struct {
-	mutex sync.Mutex
-	saved []*snapshot // the newest first
+	server *server
+	mutex  sync.Mutex
+	saved  []*snapshot // the newest first
 }
 
 type snapshot struct {
@@ -56,5 +59,23 @@ func (s *snapshot) Close() error {
 	s.meta.Size = int64(s.Len())
 	s.store.saved = append(s.store.saved, s)
 	slices.SortFunc(s.store.saved, func(a, b *snapshot) int { return int(b.meta.Index - a.meta.Index) })
+	if disk := s.store.server.disk; !s.store.server.unguardedSnapshots && s.meta.Index > must(disk.LastIndex()) {
+		return disk.DeleteRange(1, s.meta.Index)
+	}
 	return nil
+}
+
+// download is the body of an InstallSnapshot request. It fails unless the snapshot is ahead of all that the receiver has.
+type download struct {
+	io.Reader
+	index    uint64
+	receiver *process
+}
+
+func (d download) Read(buffer []byte) (int, error) {
+	p := d.receiver
+	if !p.server.unguardedSnapshots && d.index <= max(must(p.LastIndex()), must(p.newestSnapshot()).Index) {
+		return 0, io.ErrUnexpectedEOF
+	}
+	return d.Reader.Read(buffer)
 }

@@ -28,7 +28,11 @@ func call[Request, Response any](p *process, target raft.ServerAddress, request 
 			return
 		}
 		c.countRequest(&sent)
-		receiver.inbox <- raft.RPC{Command: &sent, Reader: bytes.NewReader(data), RespChan: reply}
+		rpc := raft.RPC{Command: &sent, RespChan: reply}
+		if install, ok := rpc.Command.(*raft.InstallSnapshotRequest); ok {
+			rpc.Reader = download{bytes.NewReader(data), install.LastLogIndex, receiver}
+		}
+		receiver.inbox <- rpc
 		select {
 		case answer := <-reply:
 			receiver.exitIfCrashed()
@@ -59,8 +63,6 @@ func (c *cluster) countRequest(request any) {
 		c.count("pre-vote")
 	case *raft.TimeoutNowRequest:
 		c.count("leadership transfer")
-	case *raft.InstallSnapshotRequest:
-		c.count("snapshot installed")
 	}
 }
 

@@ -46,7 +46,7 @@ export function splitByServer(trace: string): Map<string, string> {
 }
 
 function outcomeOf({ verdict, executions: [report], unchecked }: ValidateTracesResult): Outcome {
-  const rule = (report?.divergence as { rule?: { name: string } } | undefined)?.rule?.name;
+  const rule = report?.divergence?.rule?.name;
   return {
     verdict,
     reason: rule ?? report?.reason ?? (verdict === 'conforms' ? '' : JSON.stringify(unchecked)),
