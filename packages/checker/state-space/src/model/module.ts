@@ -26,8 +26,8 @@ export interface OpenedModule {
   readonly formulas: StepFormulas;
   readonly config: Config | undefined;
   /**
-   * The values of its constants and of the sets that the cfg file overrides. Undefined if there is no cfg file for
-   * this module.
+   * The values of its constants and of the sets that the cfg file overrides. Infinite sets are omitted. Undefined
+   * if there is no cfg file for this module.
    */
   readonly constants: Constants | undefined;
   /** The evaluator for the module's TLA+ source text. Undefined if the constants are unknown. */
@@ -58,16 +58,26 @@ function evaluateConstants(
 ): { readonly text: Evaluator; readonly constants: Constants } | undefined {
   try {
     const specEvaluator = evaluator(modules, root, config.constants, config);
-    const values = declared.map((name): readonly [string, TlaValue] => [
-      name,
-      specEvaluator.evaluate(name, undefined),
-    ]);
+    const values = declared.flatMap((name) => {
+      const value = finiteValue(specEvaluator, name);
+      return value === undefined ? [] : [[name, value] as const];
+    });
     return {
       text: specEvaluator,
       constants: Object.fromEntries([...overriddenSets(specEvaluator, config), ...values]),
     };
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** The value of a constant. Undefined if it is or contains an infinite set, which formulas can still use. */
+function finiteValue(specEvaluator: Evaluator, name: string): TlaValue | undefined {
+  try {
+    return specEvaluator.evaluate(name, undefined);
+  } catch (error) {
+    if (error instanceof EvaluationError) return undefined;
     throw error;
   }
 }
@@ -155,10 +165,18 @@ export function checkHeader(
   name: string,
 ): readonly string[] {
   if (spec !== undefined) assertSameModule(trace, spec);
-  if (spec?.constants !== undefined) assertConstantsMatch(trace, spec.constants, name, constantsAdvice);
-  return trace.header.constants.size > 0 && spec?.constants === undefined
-    ? [uncomparedConstantsWarning(spec !== undefined)]
-    : [];
+  const { header } = trace;
+  const known = spec?.constants;
+  if (spec === undefined || known === undefined)
+    return header.constants.size > 0 ? [uncomparedConstantsWarning(spec !== undefined)] : [];
+  const infinite = spec.formulas.constants.filter(
+    (constant) => header.constants.has(constant) && !Object.hasOwn(known, constant),
+  );
+  const constants = new Map([...header.constants].filter(([constant]) => !infinite.includes(constant)));
+  assertConstantsMatch({ header: { ...header, constants } }, known, name, constantsAdvice);
+  return infinite.map(
+    (constant) => `constants.${constant} is not compared, because ${name} has no finite value for it.`,
+  );
 }
 
 function assertSameModule(

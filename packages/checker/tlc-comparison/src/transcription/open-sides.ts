@@ -71,7 +71,8 @@ export async function loadComparisonSides(
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
   assertSameModule(specification, spec, file);
   const modules = exposesMappings ? withMappings(spec.modules) : spec.modules;
-  if (spec.constants === undefined || spec.text === undefined) {
+  const isMissing = (name: string): boolean => spec.constants?.[name] === undefined;
+  if (spec.constants === undefined || spec.text === undefined || spec.formulas.constants.some(isMissing)) {
     const message = `cannot evaluate the constants of ${root}`;
     throw new InputError('constants', message, { file: cfg });
   }
