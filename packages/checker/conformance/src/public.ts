@@ -13,6 +13,7 @@ export {
   type CoverageSuiteOptions,
   type CoveredTrace,
   coverageSuite,
+  coverageSuiteFor,
   type DriveFailure,
   type DriveOptions,
   type DriveReport,

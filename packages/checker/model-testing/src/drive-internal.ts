@@ -8,6 +8,7 @@
 export { assertDecided } from './assert-decided.js';
 export { endOf, type SpaceBehaviour } from './behaviour/behaviour.js';
 export { behaviourOf } from './behaviour/by-labels.js';
+export { enabledSteps } from './behaviour/enabled.js';
 export { shrinkCandidates } from './behaviour/shrink.js';
 export { eventLine, headerLine, paramsJson, stateJson } from './behaviour/to-trace.js';
 export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';

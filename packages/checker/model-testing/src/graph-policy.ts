@@ -24,6 +24,13 @@ export const coveragePolicy: Policy = graphPolicy;
 
 export const drivePolicy: Policy = graphPolicy;
 
+/** A replay follows one behaviour, so it needs no graph, and works with the cfg file that gave the counterexample. */
+export const replayPolicy: Policy = {
+  ...graphPolicy,
+  symmetry: { waive: 'not-applied' },
+  view: { waive: 'not-applied' },
+};
+
 /** Names the constraints that bound a state graph, such as `CONSTRAINT Bound`. Empty if none is known. */
 export function constraintsOf({ checks, exportedUnder }: ExtendedSpace): string {
   return (exportedUnder ?? constraintNames(checks?.config)).join(', ');

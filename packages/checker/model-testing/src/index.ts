@@ -20,6 +20,7 @@ export {
   type CoverageSuite,
   type CoverageSuiteOptions,
   coverageSuite,
+  coverageSuiteFor,
   type TraceOutcome,
 } from './coverage/suite.js';
 export { missedThresholds, rateText, type Thresholds, thresholdKinds } from './coverage/thresholds.js';
@@ -28,6 +29,7 @@ export { assertConforms } from './drive/assert-conforms.js';
 export { driveBehaviours } from './drive/drive.js';
 export type { ProcessAdapterOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
+export { type ReplayReport, replayCounterexample } from './drive/replay.js';
 export type { DriveFailure, DriveOptions, DriveReport } from './drive/report.js';
 export * from './drive-internal.js';
 export {

@@ -29,8 +29,9 @@ export { interruptible } from './interrupt.js';
 export { engineAssumptions } from './model/assumptions.js';
 export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
+export { infinityIn, stateLimitError } from './model/enumeration.js';
 export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from './model/fields.js';
-export { type ModelOfOptions, modelOf, modulesModel, specSpace, stateLimitError } from './model/from-spec.js';
+export { type ModelOfOptions, modelOf, modulesModel, specSpace } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
 export { checkHeader, extendedModules, type OpenedEngine, type OpenedModule } from './model/module.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
@@ -70,6 +71,7 @@ export type {
   StateInvariant,
   StateSpace,
   StepQuery,
+  Unbounded,
 } from './space/state-space.js';
 export { modelSpace } from './space/typescript.js';
 export { namedValues, type StateValues, stateValues } from './state-values.js';

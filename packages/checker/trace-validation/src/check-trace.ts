@@ -1,4 +1,10 @@
-import type { Model, Vocabulary } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  interruptible,
+  type Model,
+  onDemandOf,
+  type Vocabulary,
+} from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { InvariantOptions } from './invariants.js';
@@ -18,7 +24,8 @@ export interface CheckedTrace {
 }
 
 /**
- * Validates a trace against a model's complete state graph, and evaluates the model's invariants along it.
+ * Validates a trace against a model, and evaluates the model's invariants along it. If the model has a complete state
+ * graph, the result has its state IDs. Otherwise, states are generated only as the trace reaches them.
  *
  * @param files the trace's file names, for messages
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
@@ -33,7 +40,14 @@ export function checkTrace(
 ): CheckedTrace {
   checkOptions<object>(options, reportOptionKinds, 'checkTrace');
   // Callers compute coverage from the result, so it must have the graph's state IDs.
-  return decideTrace(trace, model, files, options, true);
+  const needsGraph = interruptible(options.expired, () => hasGraph(model));
+  return decideTrace(trace, model, files, options, needsGraph);
+}
+
+function hasGraph(model: Model<Vocabulary>): boolean {
+  const space: ExtendedSpace = model.space;
+  const mergesStates = (space.checks?.config?.symmetry ?? space.checks?.config?.view) !== undefined;
+  return !(mergesStates && onDemandOf(model) !== undefined) && space.unbounded === undefined;
 }
 
 /** Like `reportTrace`, but throws an InputError if the result is inconclusive. */

@@ -33,6 +33,7 @@ export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
 export { readPattern } from './pattern/read.js';
+export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { readTrace } from './read/parser.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';

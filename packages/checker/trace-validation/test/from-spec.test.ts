@@ -57,7 +57,7 @@ describe('a model of a TypeScript specification', () => {
     expect(space.operator('Reaches')).toBeUndefined();
   });
 
-  it('throws on every use beyond its state limit, without exploring again', () => {
+  it('has no graph beyond its state limit, but a space that is explored on demand', () => {
     let calls = 0;
     const add = (n: number, by: number): readonly number[] => {
       calls += 1;
@@ -67,7 +67,8 @@ describe('a model of a TypeScript specification', () => {
     const message = 'Counter in TypeScript has more than 50 states with these constants';
     expect(() => model.graph()).toThrow(message);
     const once = calls;
-    expect(() => model.space.initial).toThrow(message);
+    expect(() => model.graph()).toThrow(message);
+    expect(model.space.initial).toEqual([0]);
     expect(calls).toBe(once);
     expect(modelOf(counter(), constants, { limit: 5 }).graph().size).toBe(5);
     expect(() => modelOf(counter(), constants, { limit: 4 }).graph()).toThrow('more than 4 states');

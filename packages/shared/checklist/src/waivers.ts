@@ -12,6 +12,8 @@ export const waivers = {
   unobserved: 'the implementation does not report enough of its state',
   'no-transition': 'no transition of the model has this action',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
+  unbounded: 'the model has no complete state graph',
+  'not-reproduced': 'only this counterexample was replayed',
   'skipped-moves': 'some moves were not enabled, and were skipped',
   'not-in-module': 'not compared, because only the TypeScript code defines it',
   'no-transcription': 'the module has no TypeScript transcription',

@@ -31,6 +31,7 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
     warnings,
     unchecked = [],
   } = coverage;
+  if (coverage.unbounded !== undefined) return <ActionCoverageView coverage={coverage} />;
   return (
     <>
       <ViewHeader
@@ -75,6 +76,28 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
             </li>
           ))}
         </ul>
+      </Panel>
+      <TraceTable traces={traces} />
+    </>
+  );
+}
+
+/** The coverage of a model without a complete state graph, for which only actions are measured. */
+function ActionCoverageView({ coverage }: Pick<CoverageProps, 'coverage'>): JSX.Element {
+  const { spec, against: modelName, actions, byAction, sets, traces, warnings, unchecked = [] } = coverage;
+  const rows = byAction.map(({ action, taken }): [string, CoverageCount] => [
+    action,
+    { total: 1, taken: Number(taken), perhaps: Number(sets.actionsPerhaps.includes(action)) },
+  ]);
+  return (
+    <>
+      <ViewHeader
+        headline={`${percentText(actions)}% of the actions of ${spec} are covered.`}
+        description={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${modelName}.`}
+      />
+      <Warnings warnings={[...warnings, ...uncheckedLines(unchecked)]} />
+      <Panel title="Actions">
+        <CountTable rows={rows} />
       </Panel>
       <TraceTable traces={traces} />
     </>

@@ -1,7 +1,11 @@
-import { endOf, type SpaceBehaviour, shrinkCandidates } from '@synod/model-testing/drive/internal';
+import {
+  enabledSteps,
+  endOf,
+  type SpaceBehaviour,
+  shrinkCandidates,
+} from '@synod/model-testing/drive/internal';
 import type { AnyVocabulary, Model, SpaceStep, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { anyStep } from '@synod/trace-validation/internal';
 import * as fc from 'fast-check';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
@@ -124,9 +128,7 @@ function randomWalk(
   while (start !== undefined && steps.length < length) {
     const state = endOf({ start, steps });
     const remaining = minLength - steps.length;
-    const enabled = Array.from(space.steps(state, anyStep)).filter(({ to }) =>
-      canContinue(to, remaining - 1),
-    );
+    const enabled = enabledSteps(space, state).filter(({ to }) => canContinue(to, remaining - 1));
     if (enabled.length === 0 && remaining > 0) {
       deadEnds.set(state, Math.min(remaining, deadEnds.get(state) ?? remaining));
       if (steps.pop() === undefined) start = pickStart();

@@ -4,7 +4,7 @@ import {
   type CoverageCount,
   type CoverageReport,
   concludeCoverage,
-  coverageSuite,
+  coverageSuiteFor,
   type MissingStep,
   printUnchecked,
   rateText,
@@ -48,7 +48,7 @@ export function toCover(
 }
 
 function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
-  const suite = coverageSuite({ graph: model.graph(), spec: model.spec, against: model.name });
+  const suite = coverageSuiteFor(model);
   for (const [index, input] of traces.entries()) {
     const { report, validation } = validateInput(input, model, `traces[${index}]`);
     const divergence = divergenceText(report);
@@ -88,8 +88,7 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
     ...missed.map((message) => `  ${message}`),
     '',
     rateLine('actions', actions),
-    rateLine('transitions', steps),
-    rateLine('states', states),
+    ...(report.unbounded === undefined ? [rateLine('transitions', steps), rateLine('states', states)] : []),
     ...(uncovered.length === 0 ? [] : [`actions not definitely covered: ${uncovered.join(', ')}`]),
     ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
     ...lines,

@@ -1,8 +1,8 @@
 import type { Label } from '@synod/spec';
 import { exactPattern, type SpaceStep, type StateSpace, type StepQuery } from '@synod/state-space/internal';
 import { type TlaValue, toJson } from '@synod/tla';
-import { anyStep } from '@synod/trace-validation/internal';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from './behaviour.js';
+import { enabledSteps } from './enabled.js';
 
 /**
  * Finds a behaviour whose steps have the given labels.
@@ -12,7 +12,7 @@ import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from 
  */
 export function behaviourOf(space: StateSpace, labels: readonly string[]): SpaceBehaviour | undefined {
   return followLabels(space.initial, labels, (state, label) =>
-    Array.from(space.steps(state, anyStep)).filter((step) => step.label.key === label),
+    enabledSteps(space, state).filter((step) => step.label.key === label),
   );
 }
 
@@ -44,20 +44,23 @@ const lookupCache = new WeakMap<StateSpace, StepLookup>();
 /**
  * Looks up transitions by label. The query for each label is cached, because state spaces memoize their results by
  * query object.
+ *
+ * @param after patterns for the variables after the step; the lookup may omit transitions that do not match them
  */
-export function stepLookup(space: StateSpace): StepLookup {
+export function stepLookup(space: StateSpace, after?: StepQuery['after']): StepLookup {
+  if (after !== undefined) return createStepLookup(space, after);
   const lookup = lookupCache.get(space) ?? createStepLookup(space);
   lookupCache.set(space, lookup);
   return lookup;
 }
 
-function createStepLookup(space: StateSpace): StepLookup {
+function createStepLookup(space: StateSpace, after?: StepQuery['after']): StepLookup {
   const queries = new Map<string, StepQuery>();
   return (state, label) => {
     let query = queries.get(label.key);
     if (query === undefined) {
       const { action } = label;
-      query = { action, parameters: label.parameters.map(patternOfValue) };
+      query = { action, parameters: label.parameters.map(patternOfValue), after };
       queries.set(label.key, query);
     }
     // In a query, a string also matches the model value of the same name, so filter the results by exact label.

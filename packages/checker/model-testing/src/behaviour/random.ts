@@ -1,6 +1,6 @@
 import type { SpaceStep, StateSpace } from '@synod/state-space/internal';
-import { anyStep } from '@synod/trace-validation/internal';
 import type { SpaceBehaviour } from './behaviour.js';
+import { enabledSteps } from './enabled.js';
 
 /**
  * Generates a random behaviour. In each state it picks an action first and then one of that action's transitions, so an
@@ -8,6 +8,7 @@ import type { SpaceBehaviour } from './behaviour.js';
  *
  * @param length the number of steps; the behaviour is shorter if it reaches a state with no enabled action
  * @param randomBelow returns a random integer in `[0, bound)`
+ * @throws InputError `limit` if an enabled action draws a value from a set that cannot be enumerated
  */
 export function randomBehaviour(
   space: StateSpace,
@@ -19,7 +20,7 @@ export function randomBehaviour(
   let state = start;
   while (steps.length < length) {
     const actions = new Map<string, SpaceStep[]>();
-    for (const step of space.steps(state, anyStep)) {
+    for (const step of enabledSteps(space, state)) {
       const group = actions.get(step.label.action);
       if (group === undefined) actions.set(step.label.action, [step]);
       else group.push(step);

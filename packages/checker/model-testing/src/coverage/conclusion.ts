@@ -2,7 +2,7 @@ import type { Checklist, Conclusion, Unchecked } from '@synod/checklist/internal
 import { modelChecklist, type StateSpace } from '@synod/state-space/internal';
 import { coveragePolicy, waiveExcludedSteps } from '../graph-policy.js';
 import type { CoverageReport, CoveredTrace } from './report.js';
-import { missedThresholds, type Thresholds } from './thresholds.js';
+import { missedThresholds, type Thresholds, undefinedMeasureReason } from './thresholds.js';
 
 const noTraces: Unchecked = {
   kind: 'trace',
@@ -64,10 +64,24 @@ export function concludeCoverage(
     const check = { kind: 'threshold', name } as const;
     const messages = missedThresholds(report, { [name]: thresholds[name] });
     checklist.add(check);
-    if (!isMeasured) checklist.leaveUndecided(check, 'no trace was measured');
+    const doubt = isMeasured ? doubtAbout(report, name, messages.length > 0) : 'no trace was measured';
+    if (doubt !== undefined) checklist.leaveUndecided(check, doubt);
     else if (messages.length > 0) checklist.fail(check);
     else checklist.pass(check, report.traces.length);
-    return isMeasured ? messages : [];
+    return doubt === undefined ? messages : [];
   });
   return { conclusion: checklist.conclude(), missed };
+}
+
+/** Why a threshold cannot be decided for a model without a complete state graph. */
+function doubtAbout(
+  { unbounded, traces }: CoverageReport,
+  measure: keyof Thresholds,
+  isMissed: boolean,
+): string | undefined {
+  if (unbounded === undefined) return undefined;
+  if (measure !== 'actions') return undefinedMeasureReason(unbounded);
+  return isMissed && traces.some(({ exact }) => !exact)
+    ? 'the actions that the traces name are too few, and their unnamed steps could not all be examined'
+    : undefined;
 }

@@ -57,19 +57,12 @@ export function traceCoverage(
   limits: CoverageLimits = {},
 ): TraceCoverage {
   checkOptions(limits, coverageLimitKinds, 'traceCoverage');
-  const { trace, outcome, order, search } = validation;
+  const { trace, outcome } = validation;
   const events = trace.events.length;
   if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, noCoverage, noCoverage);
   const allowed = eventSteps(validation, graph);
   const maxPairs = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
-  const namedActions = new Set(
-    order.logs.flatMap((processEvents: readonly TraceEvent[], process) =>
-      processEvents.flatMap((_, index) => {
-        const kind = search.kinds[process]?.[index] as number;
-        return search.binder.kinds[kind]?.question?.action ?? [];
-      }),
-    ),
-  );
+  const namedActions = namedActionsOf(validation);
   const expired = limits.expired ?? (() => false);
   const lattice = buildLattice(validation, allowed, maxPairs, expired);
   const certain = lattice && certainlyCovered(lattice, graph, namedActions, expired);
@@ -83,6 +76,18 @@ export function traceCoverage(
   }
   const possible = coveredSubset(graph, new Set(lattice.edges.step), new Set(lattice.states));
   return toCoverage({ conforms: true, events, exact: true }, certain, possible);
+}
+
+/** The actions that the events of a trace name. */
+export function namedActionsOf({ order, search }: Validation): ReadonlySet<string> {
+  return new Set(
+    order.logs.flatMap((processEvents: readonly TraceEvent[], process) =>
+      processEvents.flatMap((_, index) => {
+        const kind = search.kinds[process]?.[index] as number;
+        return search.binder.kinds[kind]?.question?.action ?? [];
+      }),
+    ),
+  );
 }
 
 function toCoverage(
@@ -152,7 +157,7 @@ function stepsTo(allowed: EventSteps, kind: number, from: number, after: number)
  * @param namedActions the actions named in the trace, which need no search
  * @returns undefined on timeout
  */
-function certainlyCovered(
+export function certainlyCovered(
   lattice: Lattice,
   graph: StateGraph,
   namedActions: ReadonlySet<string>,

@@ -19,6 +19,11 @@ export interface CoverageReport {
   readonly against: string;
   /** The SHA-256 of the numbered states, labels and transitions. Reports with the same digest can be merged. */
   readonly graph: string;
+  /**
+   * Present if the model has no complete state graph, with the reason. Only actions are then measured: `steps` and
+   * `states` are undefined, and all their counts are 0.
+   */
+  readonly unbounded?: string;
   readonly actions: CoverageCount;
   readonly steps: CoverageCount;
   readonly states: CoverageCount;

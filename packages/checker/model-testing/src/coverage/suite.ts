@@ -1,6 +1,6 @@
 import { Checklist, type Unchecked, waivers } from '@synod/checklist/internal';
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
-import type { StateSpace } from '@synod/state-space/internal';
+import type { ExtendedSpace, Model, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { Validation } from '@synod/trace-validation/internal';
@@ -8,7 +8,8 @@ import { encodeBits, hasBit } from './bit-set.js';
 import { addTraceCheck, addUnchecked, coverageChecklist } from './conclusion.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
-import { type CoverageLimits, coverageLimitKinds, traceCoverage } from './per-trace.js';
+import { actionCoverage, actionsOnlyGraph } from './on-demand.js';
+import { type CoverageLimits, coverageLimitKinds, type TraceCoverage, traceCoverage } from './per-trace.js';
 import { readReport } from './read-report.js';
 import type {
   ActionCoverage,
@@ -19,6 +20,7 @@ import type {
   MissingStep,
 } from './report.js';
 import { actionsIn, addTally, addTrace, countsOf, emptyTally, normalizeTally, type Tally } from './tally.js';
+import { undefinedMeasureReason } from './thresholds.js';
 
 /** Options for `coverageSuite`. */
 export interface CoverageSuiteOptions {
@@ -80,17 +82,42 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
     { graph: 'object', spec: 'string', against: 'string', limits: 'object' },
     'coverageSuite',
   );
+  checkOptions(options.limits, coverageLimitKinds, 'coverageSuite (limits)');
+  return createSuite(options, undefined);
+}
+
+/**
+ * Creates a suite for a model. If the model has no complete state graph, the suite measures only action coverage, and
+ * its report has the field `unbounded`.
+ */
+export function coverageSuiteFor(model: Model<Vocabulary>, limits: CoverageLimits = {}): CoverageSuite {
+  checkOptions(limits, coverageLimitKinds, 'coverageSuiteFor');
+  const { spec, name: against } = model;
+  const space: ExtendedSpace = model.space;
+  const reason = space.unbounded?.reason;
+  const graph = reason === undefined ? model.graph() : actionsOnlyGraph(spec, space);
+  return createSuite({ graph, spec, against, limits }, reason);
+}
+
+/** @param unbounded why the graph has only actions, if it does */
+function createSuite(options: CoverageSuiteOptions, unbounded: string | undefined): CoverageSuite {
   const { graph, spec, against: graphName, limits } = options;
-  checkOptions(limits, coverageLimitKinds, 'coverageSuite (limits)');
+  const measure = (validation: Validation): TraceCoverage =>
+    (unbounded === undefined ? traceCoverage : actionCoverage)(validation, graph, limits);
   const tally = emptyTally(graph);
   const traces: CoveredTrace[] = [];
   const warnings = new Set<string>();
   const checklist = new Checklist();
+  if (unbounded !== undefined) {
+    const check = { kind: 'transitions', name: 'the coverage of states and transitions' } as const;
+    checklist.add(check);
+    checklist.waive(check, 'unbounded', undefinedMeasureReason(unbounded));
+  }
   let listedSpace: StateSpace | undefined;
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
-      const trace = countTrace(files, outcome, options, tally, warnings);
+      const trace = countTrace(files, outcome, { measure, limits }, tally, warnings);
       traces.push(trace);
       addTraceCheck(checklist, trace);
       if (outcome.type === 'judged') listUnchecked(outcome.validation);
@@ -116,6 +143,7 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
         spec,
         against: graphName,
         graph: graphDigest(graph),
+        ...(unbounded === undefined ? {} : { unbounded }),
         ...countsOf(normalized, graph),
         byAction: countByAction(normalized, graph),
         byDepth: countByDepth(normalized, graph, paths),
@@ -138,7 +166,13 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
 function countTrace(
   files: readonly string[],
   outcome: TraceOutcome,
-  { graph, limits }: CoverageSuiteOptions,
+  {
+    measure,
+    limits,
+  }: {
+    readonly measure: (validation: Validation) => TraceCoverage;
+    readonly limits: CoverageLimits | undefined;
+  },
   tally: Tally,
   warnings: Set<string>,
 ): CoveredTrace {
@@ -147,7 +181,7 @@ function countTrace(
     return { files, events, verdict: 'could not tell', reason, steps: 0, fresh: 0, exact: true };
   }
   for (const warning of outcome.validation.warnings) warnings.add(warning);
-  const coverage = traceCoverage(outcome.validation, graph, limits);
+  const coverage = measure(outcome.validation);
   const { conforms, events, exact } = coverage;
   if (!exact) {
     const reason =

@@ -22,12 +22,12 @@ export const thresholdKinds: OptionKinds<Thresholds> = {
 };
 
 /**
- * Returns a message for each threshold that a report misses. Rates are compared exactly, before rounding.
+ * Returns a message for each threshold that a report misses or cannot meet. Rates are compared exactly, before rounding.
  *
  * @throws InputError if a threshold is not between 0 and 100
  */
 export function missedThresholds(
-  report: Pick<CoverageReport, 'actions' | 'steps' | 'states'>,
+  report: Pick<CoverageReport, 'actions' | 'steps' | 'states' | 'unbounded'>,
   thresholds: Thresholds,
 ): readonly string[] {
   checkOptions(thresholds, thresholdKinds, 'missedThresholds');
@@ -37,12 +37,19 @@ export function missedThresholds(
     if (!(threshold >= 0 && threshold <= 100)) {
       throw new InputError('threshold', `${kind}: expected a percentage from 0 to 100, got ${threshold}.`);
     }
+    if (kind !== 'actions' && report.unbounded !== undefined)
+      return `${kind}: ${undefinedMeasureReason(report.unbounded)}.`;
     const { total, taken } = report[kind];
     if (total === 0 && threshold > 0)
       return `${kind}: the graph has none, but the threshold is ${threshold}%.`;
     if (meetsThreshold(report[kind], threshold)) return [];
     return `${kind}: ${rateText(report[kind])} covered (${thousands(taken)} of ${thousands(total)}), below the threshold of ${threshold}%.`;
   });
+}
+
+/** Why state and transition coverage have no value. */
+export function undefinedMeasureReason(unbounded: string): string {
+  return `undefined, because the model's states cannot be enumerated (${unbounded})`;
 }
 
 function meetsThreshold({ total, taken }: CoverageCount, threshold: number): boolean {

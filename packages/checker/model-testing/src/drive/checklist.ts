@@ -50,18 +50,24 @@ export function waiveUntested(
   };
   waiveExcludedSteps(checklist, space);
   const cause: Reason = limit ?? [abandoned > 0 ? 'nondeterminism' : 'unobserved'];
-  if (!everyTransition(space, (from, step) => taken.has(transitionKey(from, step))))
+  const { checks, unbounded }: ExtendedSpace = space;
+  if (
+    unbounded !== undefined ||
+    !everyTransition(space, (from, step) => taken.has(transitionKey(from, step)))
+  )
     waive('transitions', uncoveredTransitions.name, cause);
   if (!refusals) waive('transitions', 'the disabled steps', ['option']);
   else if (!canProbe) {
     const reason = `the graph cannot tell them from the steps that ${constraints} excludes; pass the module and its cfg file`;
     waive('transitions', 'the disabled steps', ['constraint', reason]);
+  } else if (unbounded !== undefined) {
+    const reason = `the model's states cannot be enumerated (${unbounded.reason})`;
+    waive('transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
   } else {
     const isProbed = (state: number): boolean => probed.has(state);
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
       waive('transitions', 'the disabled steps of some states', cause);
     // A TLC dump lists the next-state relation among its actions, because TLC may label a transition with it.
-    const { checks }: ExtendedSpace = space;
     const requested = new Set([...labels.map(({ action }) => action), checks?.config?.next ?? 'Next']);
     for (const action of space.actions.keys())
       if (!requested.has(action)) waive('transitions', `the disabled steps of ${action}`, ['no-transition']);

@@ -1,16 +1,22 @@
 import { type Label, labelKey } from '@synod/spec';
-import type { StateSpace } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  getOrCreate,
+  type SpaceStep,
+  type StateSpace,
+} from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { describeUnlabelled, labelledExportAdvice, spaceName } from '@synod/trace-validation/internal';
 
 /**
  * Lists all possible labels: those of a graph or, for a TypeScript specification, each action with each parameter
- * tuple.
+ * tuple. A model without a complete graph has only a sample.
  *
  * @throws InputError if the transitions lack action names or parameters
  */
-export function allLabels(space: StateSpace): readonly Label[] {
+export function allLabels(space: ExtendedSpace): readonly Label[] {
   assertFullyLabelled(space);
+  if (space.unbounded !== undefined) return sampleLabels(space);
   const labels = new Map<string, Label>();
   for (const action of space.actions.keys()) {
     for (const parameters of space.parameters({ action, parameters: [] })) {
@@ -23,8 +29,39 @@ export function allLabels(space: StateSpace): readonly Label[] {
   throw new InputError('no-actions', message);
 }
 
+/** Every disabled label is requested in every new state, so a sample must stay small. */
+const [maxSampledStates, maxLabelsPerAction] = [1000, 50];
+
+const sampleQuery = { action: undefined, parameters: [], some: true } as const;
+
+/** The labels of the transitions nearest to the initial states, and to `start`. */
+export function sampleLabels(space: StateSpace, start?: number): readonly Label[] {
+  const byAction = new Map<string, Map<string, Label>>();
+  const reached = new Set([...(start === undefined ? [] : [start]), ...space.initial]);
+  let expanded = 0;
+  for (const state of reached) {
+    if (++expanded > maxSampledStates || reached.size > 50 * maxSampledStates + space.initial.length) break;
+    for (const { label, to } of sampledSteps(space, state)) {
+      const labels = getOrCreate(byAction, label.action, () => new Map<string, Label>());
+      if (labels.size < maxLabelsPerAction) labels.set(label.key, label);
+      reached.add(to);
+    }
+  }
+  return [...byAction.values()].flatMap((labels) => [...labels.values()]);
+}
+
+function sampledSteps(space: StateSpace, state: number): readonly SpaceStep[] {
+  try {
+    return Array.from(space.steps(state, sampleQuery));
+  } catch (error) {
+    // The test itself may never reach this state.
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
 /** An implementation can perform a step only if its action and parameters are known. */
-function assertFullyLabelled(space: StateSpace): void {
+export function assertFullyLabelled(space: StateSpace): void {
   const { coarse: coarseLabels, actions } = space;
   if (coarseLabels !== undefined) {
     const message = `cannot drive an implementation without action labels: ${describeUnlabelled(spaceName(space), coarseLabels)}. ${labelledExportAdvice}.`;

@@ -1,5 +1,5 @@
 import type { Label } from '@synod/spec';
-import type { Model, SpaceStep } from '@synod/state-space/internal';
+import type { ExtendedSpace, Model, SpaceStep } from '@synod/state-space/internal';
 import { InputError, type Json } from '@synod/tla';
 import { satisfiesChecks } from '@synod/trace-validation/internal';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
@@ -169,12 +169,29 @@ async function runSteps(
 ): Promise<StopReason> {
   const resetFailure = await reset(run, behaviour.start);
   if (resetFailure !== undefined) return resetFailure;
-  for (const step of [...behaviour.steps, undefined]) {
-    const stop = (probed && (await probeState(run, probed))) ?? (step && (await takeStep(run, step)));
+  for (const [index, step] of [...behaviour.steps, undefined].entries()) {
+    const stop =
+      (probed && (await probeState(run, probed, labelsAt(run.context, behaviour, index)))) ??
+      (step && (await takeStep(run, step)));
     if (stop !== undefined) return stop;
   }
   const isDue = disabledStep !== undefined && isDisabled(run, disabledStep);
   return isDue ? attemptDisabledStep(run, disabledStep) : undefined;
+}
+
+/** How many steps before and after a state lend it their labels, if the model's labels are only a sample. */
+const nearbySteps = 8;
+
+/** The labels to attempt in a state of a behaviour. A sample lacks the parameters that only long behaviours reach. */
+function labelsAt(
+  { model, labels }: DriveContext,
+  { steps }: SpaceBehaviour,
+  index: number,
+): readonly Label[] {
+  const { unbounded }: ExtendedSpace = model.space;
+  if (unbounded === undefined) return labels;
+  const nearby = steps.slice(Math.max(0, index - nearbySteps), index + nearbySteps).map(({ label }) => label);
+  return [...new Map([...labels, ...nearby].map((label) => [label.key, label])).values()];
 }
 
 /** Whether the specification itself, and not just a constraint, rules out a step in every possible state. */
@@ -205,12 +222,12 @@ async function reset(run: RunState, start: number): Promise<StopReason> {
 }
 
 /** Attempts every disabled step, if the current state is known exactly and has not been probed before. */
-async function probeState(run: RunState, probed: Set<number>): Promise<StopReason> {
+async function probeState(run: RunState, probed: Set<number>, labels: readonly Label[]): Promise<StopReason> {
   const [current] = run.candidates;
   if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
   // If the implementation may also be beyond a constraint, only some of the state's disabled steps can be attempted.
   if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
-  for (const label of run.context.labels) {
+  for (const label of labels) {
     if (!isDisabled(run, label)) continue;
     const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;

@@ -1,18 +1,26 @@
 import type { Modules } from '@synod/compiler';
-import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
-import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
+import { type Constants, explore, instantiate, type Specification } from '@synod/spec';
+import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { withRelativePath } from '../conjunct.js';
 import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
 import { compiledSpace, engineInvariants } from '../space/compiled.js';
 import { graphSpace } from '../space/graph.js';
+import { largestNumberIn } from '../space/growth.js';
 import { engineProperties } from '../space/properties.js';
 import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
-import { operatorNames, operatorOf, systemChecks, systemInvariants } from '../space/typescript.js';
+import {
+  modelSpace,
+  operatorNames,
+  operatorOf,
+  systemChecks,
+  systemInvariants,
+} from '../space/typescript.js';
 import { engineAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
+import { type Enumerated, explorationOf } from './enumeration.js';
 import { withDeprecatedFields } from './fields.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
@@ -45,9 +53,9 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   const { engine, spec, file } = opened;
   const checks = spaceChecks(spec, engineAssumptions(engine, spec));
   const displayName = name ?? file;
-  const explored = once(() => {
-    const { graph, states, expanded } = exploreGraph(opened, limit);
-    if (expanded < states.size) throw stateLimitError(displayName, limit);
+  const enumerate = (maxStates: number): Enumerated | undefined => {
+    const { graph, states, expanded } = exploreGraph(opened, maxStates);
+    if (expanded < states.size) return undefined;
     const operators = spec.formulas.operators.flatMap((operatorName) => {
       const operator = engine.operator(operatorName);
       if (operator === undefined || operator.formals.length > 0) return [];
@@ -70,9 +78,23 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
       unconstrained: (onExcluded) => specSpace(opened, onExcluded),
     };
     return { graph, space };
+  };
+  const exploration = explorationOf({
+    name: displayName,
+    limit,
+    enumerate,
+    onDemand: () => specSpace(opened),
+    // A goal-directed engine also lists the definitions that only call an action.
+    actions: () => compiledEngine(spec, file, false).engine.actions.map((action) => action.name),
+    largestNumber: () => {
+      const texts = [...spec.modules.values()]
+        .filter(({ isBuiltIn }) => !isBuiltIn)
+        .map(({ text = '' }) => text);
+      return Math.max(0, ...[...texts, ...Object.values(spec.constants ?? {}).map(key)].map(largestNumberIn));
+    },
   });
   // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
-  const space = lazySpace({ name: '', variables: engine.variables, checks }, () => explored().space);
+  const space = lazySpace({ name: '', variables: engine.variables, checks }, exploration.space);
   const onDemandModel = once(() => {
     const onDemand = { ...specSpace(opened), checks };
     return { space: onDemand, guards: moduleGuards(spec, onDemand) };
@@ -81,7 +103,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     spec: spec.root,
     name: displayName,
     space,
-    graph: () => explored().graph,
+    graph: exploration.graph,
     guards: moduleGuards(spec, space),
     onDemand: {
       get space() {
@@ -141,7 +163,7 @@ export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => voi
 
 /** Options for creating a bounded model. */
 export interface ModelOfOptions {
-  /** The maximum number of states to explore. Default: 1,000,000. */
+  /** The maximum number of states in the complete graph. A larger model is explored on demand. Default: 1,000,000. */
   readonly limit?: number | undefined;
 }
 
@@ -149,7 +171,7 @@ export interface ModelOfOptions {
  * Creates a bounded model of a TypeScript specification. Its states are explored on first use.
  *
  * @param constants the values of the specification's constants
- * @throws InputError if the constants are invalid. Exploring the model throws an InputError with the code `limit` if
+ * @throws InputError if the constants are invalid. The model's `graph` throws an InputError with the code `limit` if
  * it exceeds the state limit
  */
 export function modelOf<V extends Vocabulary = AnyVocabulary>(
@@ -161,9 +183,9 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   const { limit = 1_000_000 } = options;
   const system = instantiate(specification, constants);
   const name = `${system.name} in TypeScript`;
-  const explored = once(() => {
-    const { graph, states, expanded } = explore(system, { limit });
-    if (expanded < states.length) throw stateLimitError(name, limit);
+  const enumerate = (maxStates: number): Enumerated | undefined => {
+    const { graph, states, expanded } = explore(system, { limit: maxStates });
+    if (expanded < states.length) return undefined;
     const stateAt = (state: number): unknown => states[state];
     const operators = operatorNames(system).flatMap((operator) => {
       const value = operatorOf(system, operator, stateAt);
@@ -177,15 +199,23 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
       operators: new Map(operators),
     });
     return { graph, space };
+  };
+  const exploration = explorationOf({
+    name,
+    limit,
+    enumerate,
+    onDemand: () => modelSpace(system),
+    actions: () => system.actions.map((action) => action.name),
+    largestNumber: () => largestNumberIn(Object.values(constants).map(key).join(' ')),
   });
   return withDeprecatedFields<V>({
     spec: system.name,
     name,
     space: lazySpace(
       { name: system.name, variables: system.variables, checks: systemChecks(system) },
-      () => explored().space,
+      exploration.space,
     ),
-    graph: (): StateGraph => explored().graph,
+    graph: exploration.graph,
     guards: undefined,
     warnings: [],
     checkHeader(trace) {
@@ -193,11 +223,6 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
       return [];
     },
   });
-}
-
-export function stateLimitError(name: string, limit: number): InputError {
-  const message = `${name} has more than ${limit} states with these constants. Use smaller constants, or raise the limit.`;
-  return new InputError('limit', message);
 }
 
 /** A state space that is created on first use. */
@@ -224,6 +249,18 @@ function lazySpace(
     },
     get unconstrained() {
       return space().unconstrained;
+    },
+    get unbounded() {
+      return space().unbounded;
+    },
+    get called() {
+      return space().called as string;
+    },
+    get unfound() {
+      return space().unfound;
+    },
+    get range() {
+      return space().range;
     },
     values: (state) => space().values(state),
     steps: (state, query) => space().steps(state, query),

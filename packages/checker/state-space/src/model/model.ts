@@ -4,7 +4,7 @@ import type { StateSpace } from '../space/state-space.js';
 import type { TraceHeader } from './trace-header.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
-/** A bounded model of a specification, used for trace validation, model-based testing and coverage. */
+/** A model of a specification, used for trace validation, model-based testing and coverage. */
 export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** The name of the module. */
   readonly spec: string;
@@ -13,12 +13,13 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
    * by `in TypeScript`.
    */
   readonly name: string;
+  /** The states and transitions. If they are too many to enumerate, they are generated on demand. */
   readonly space: StateSpace;
   /**
-   * Returns the complete state graph, with the same state IDs as `space`. Coverage and test generation need it. A
-   * TypeScript specification is explored on the first call.
+   * Returns the complete state graph, with the same state IDs as `space`. State and transition coverage and test
+   * generation need it. A TypeScript specification is explored on the first call.
    *
-   * @throws InputError if the model has more states than its limit
+   * @throws InputError if the model has more states than its limit, or `space` has generated states on demand
    */
   readonly graph: () => StateGraph;
   /** Evaluates guards in the TLA+ module, if there is one. */

@@ -106,8 +106,18 @@ export interface ExtendedSpace extends StateSpace {
    * @throws InputError if the module cannot be compiled
    */
   readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
+  /** Present if the model is too large to enumerate, so that this space is explored on demand. */
+  readonly unbounded?: Unbounded | undefined;
   /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */
   readonly exportedUnder?: readonly string[] | undefined;
+}
+
+/** What is known about a model that has no complete state graph. */
+export interface Unbounded {
+  /** The evidence, such as `n keeps growing`. */
+  readonly reason: string;
+  /** The actions that label steps, whether or not any reachable state enables them. */
+  readonly actions: () => readonly string[];
 }
 
 /** The checks of a model. Its ASSUMEs were evaluated when it was opened, and none is false. */

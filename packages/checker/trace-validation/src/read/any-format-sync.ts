@@ -3,6 +3,7 @@ import { InputError } from '@synod/tla';
 import type { Trace } from '../trace.js';
 import { detectFormat } from './any-format.js';
 import { readItf, readTlcTrace } from './checker-traces.js';
+import { readExploreResult } from './counterexample.js';
 import { TraceParser } from './parser.js';
 
 /**
@@ -21,6 +22,7 @@ export function readExecutionSync(content: Uint8Array | string, file: string): T
     return trace.finish();
   }
   const text = typeof content === 'string' ? content : decode(content, file);
+  if (kind === 'explore') return readExploreResult(text, file);
   return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
 }
 

@@ -7,8 +7,8 @@ import { checkTraceSource } from './source-options.js';
 import type { TraceSource } from './stream.js';
 
 /**
- * Reads a trace in any supported format: Synod's trace format, the Informal Trace Format, or an error trace from TLC's
- * `-dumpTrace json`. The format is detected from the content.
+ * Reads a trace in any supported format: Synod's trace format, the Informal Trace Format, an error trace from TLC's
+ * `-dumpTrace json`, or the output of `synod explore --json`. The format is detected from the content.
  *
  * @throws InputError if the format is unknown or the content is invalid. It includes the file name and, where
  * available, the line number
@@ -19,6 +19,7 @@ export async function readExecution(source: TraceSource): Promise<Trace> {
   const { kind, chunks } = await detectTraceFormat(source.chunks, file);
   if (kind === 'trace') return readTrace({ ...source, chunks });
   const text = await readAllText(chunks, file);
+  if (kind === 'explore') return (await import('./counterexample.js')).readExploreResult(text, file);
   // Readers for the other formats are loaded on demand, because most traces are in Synod's format.
   const { readItf, readTlcTrace } = await import('./checker-traces.js');
   return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
@@ -62,7 +63,9 @@ export type TraceFormat =
   /** The Informal Trace Format. */
   | 'itf'
   /** An error trace that TLC wrote with `-dumpTrace json`. */
-  | 'tlc';
+  | 'tlc'
+  /** The output of `synod explore --json`. */
+  | 'explore';
 
 /** A file's detected format, and its complete content. */
 export interface DetectedTrace {
@@ -93,6 +96,10 @@ export function detectFormat(head: string, place: Place): TraceFormat {
   const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));
   const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.offset] === '[');
   if (has('trace')) return 'trace';
+  if (has('exitCode') && has('outcome') && has('says')) {
+    if (!/"exitCode":\s*0/.test(head) || has('until')) return 'explore';
+    throw new InputError('unknown-format', 'this result of "synod explore" has no counterexample.', place);
+  }
   const isGraph = has('graph', 'header');
   if (!isGraph && (has('counterexample') || isArray('action') || isArray('state'))) return 'tlc';
   if (has('#meta', 'vars', 'states') && !isGraph) return 'itf';

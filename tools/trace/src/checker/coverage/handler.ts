@@ -3,9 +3,10 @@ import type { CoverageReport } from '@synod/conformance';
 import {
   type CoverageSuite,
   concludeCoverage,
-  coverageSuite,
+  coverageSuiteFor,
   type Deadline,
   divergenceOf,
+  type ExtendedSpace,
   eventCount,
   interruptible,
   type Model,
@@ -167,9 +168,7 @@ async function measureCoverage(
   const { model, options, search, progress } = context;
   const { files, ambiguousFiles } = inputs;
   const { expired } = search;
-  const graph = graphUntil(expired, model);
-  const spec = model.space.name === '' ? graph.name : model.space.name;
-  const suite = coverageSuite({ graph, spec, against: model.name, limits: { expired } });
+  const suite = suiteUntil(expired, model);
   for (const { file, json } of earlierReports) suite.merge(json, { file });
   const warnings = new Set(model.warnings);
   let filesRead = 0;
@@ -193,9 +192,13 @@ async function measureCoverage(
 }
 
 /** @throws InputError `limit` if the deadline passes before the model is explored */
-function graphUntil(expired: Deadline, model: Model): ReturnType<Model['graph']> {
+function suiteUntil(expired: Deadline, model: Model): CoverageSuite {
   try {
-    return interruptible(expired, () => model.graph());
+    return interruptible(expired, () => {
+      const { name, unbounded }: ExtendedSpace = model.space;
+      const graphName = unbounded === undefined ? model.graph().name : model.spec;
+      return coverageSuiteFor({ ...model, spec: name === '' ? graphName : name }, { expired });
+    });
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit' || !expired()) throw error;
     throw new InputError('limit', `timed out while exploring ${model.name}. Increase --timeout.`);

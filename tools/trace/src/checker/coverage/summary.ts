@@ -16,7 +16,7 @@ function isRedundant({ verdict, fresh: newTransitions }: CoveredTrace): boolean 
 }
 
 /** Formats a summary such as `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
-export function tracesText(traces: readonly CoveredTrace[]): string {
+export function tracesText(traces: readonly CoveredTrace[], countsTransitions: boolean = true): string {
   const count = (verdict: CoveredTrace['verdict']): number =>
     traces.filter((trace) => trace.verdict === verdict).length;
   const [conforming, diverging, inconclusive] = [
@@ -27,7 +27,7 @@ export function tracesText(traces: readonly CoveredTrace[]): string {
   const parts = [`${thousands(conforming)} ${conforming === 1 ? 'conforms' : 'conform'}`];
   if (diverging > 0) parts.push(`${thousands(diverging)} ${diverging === 1 ? 'diverges' : 'diverge'}`);
   if (inconclusive > 0) parts.push(`${thousands(inconclusive)} inconclusive`);
-  const redundant = traces.filter(isRedundant).length;
+  const redundant = countsTransitions ? traces.filter(isRedundant).length : 0;
   const redundantNote =
     redundant === 0
       ? ''

@@ -11,17 +11,23 @@ export function coverageText(rawReport: CoverageReport, showAll: boolean, colour
   const parts = [totalsTable(report, colours)];
   const uncovered = uncoveredActionLines(report, colours);
   if (uncovered.length > 0) parts.push(uncovered.join('\n'));
-  if (report.byAction.length > 0) parts.push(actionTable(report, colours));
+  if (report.byAction.length > 0 && report.unbounded === undefined) parts.push(actionTable(report, colours));
   if (report.missing.length > 0) parts.push(uncoveredPathsText(report.missing, showAll, colours));
-  parts.push([tracesText(report.traces), ...uncheckedLines(report.unchecked ?? [])].join('\n'));
+  parts.push(
+    [
+      tracesText(report.traces, report.unbounded === undefined),
+      ...uncheckedLines(report.unchecked ?? []),
+    ].join('\n'),
+  );
   return parts.join('\n\n');
 }
 
 function totalsTable(
-  { actions, steps, states, against: modelName }: CoverageReport,
+  { actions, steps, states, unbounded, against: modelName }: CoverageReport,
   colours: Colours,
 ): string {
-  const rows = Object.entries({ actions, transitions: steps, states }).map(([kind, count]) => [
+  const counts = unbounded === undefined ? { actions, transitions: steps, states } : { actions };
+  const rows = Object.entries(counts).map(([kind, count]) => [
     kind,
     thousands(count.total),
     thousands(count.taken),

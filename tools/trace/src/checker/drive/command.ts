@@ -19,9 +19,10 @@ Test a program against a specification (model-based testing): the program must p
 --restart            with --roles: crash and restart the nodes before each step
 --cover <kind>       cover all actions, states or steps (transitions) (default: steps)
 --max-length <n>     reset the program after at most n steps
---random <n>         run n random behaviours instead of covering the state graph
+--random <n>         run n random behaviours instead of covering the state graph; the model need not be finite
 --seed <n>           with --random: random seed; the same seed gives the same behaviours
 --length <n>         with --random: steps per behaviour (default: 40)
+--replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
 --no-refusals        do not test that disabled actions are rejected
 --no-shrink          do not shrink the counterexample
 --timeout <seconds>  timeout for each response (default: 10)
@@ -52,6 +53,8 @@ export interface DriveCommandOptions extends SpecificationOptions {
   readonly seed?: number;
   /** The number of steps in each random behaviour. */
   readonly length?: number;
+  /** The file of a counterexample to replay. */
+  readonly replay?: string;
   /** Whether to test that disabled actions are rejected. */
   readonly refusals: boolean;
   readonly shrink: boolean;

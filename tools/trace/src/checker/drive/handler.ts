@@ -1,8 +1,15 @@
 import { randomInt } from 'node:crypto';
 import type { Conclusion } from '@synod/checklist/internal';
 import { generateBehaviours, type Model, randomBehaviour, type SpaceBehaviour } from '@synod/conformance';
-import { type BehaviourChoice, type DriveResult, driveAll } from '@synod/conformance/internal';
+import {
+  type BehaviourChoice,
+  type DriveResult,
+  driveAll,
+  type ExtendedSpace,
+  infinityIn,
+} from '@synod/conformance/internal';
 import type { Project } from '@synod/models/internal';
+import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
@@ -26,6 +33,8 @@ export async function driveCommand(
   options: DriveCommandOptions,
 ): Promise<Conclusion> {
   assertValidOptions(command, options);
+  if (options.replay !== undefined)
+    return (await import('./replay.js')).replayCommand(openProject, command, options.replay, options);
   const progress = terminalProgress();
   try {
     progress('loading the state graph');
@@ -36,7 +45,11 @@ export async function driveCommand(
     const { conclusion, report, covered } = await run(model, implementation, selection, options, progress);
     progress.done();
     for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
-    const coverage = { reached: covered, total: model.graph().targets.length };
+    const { unbounded }: ExtendedSpace = model.space;
+    const coverage = {
+      reached: covered,
+      total: unbounded === undefined ? model.graph().targets.length : null,
+    };
     const { description, seed } = selection;
     const { verdict: _, ...fields } = report;
     const text =
@@ -78,6 +91,11 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
   assertValidImplementation(command, options);
   const { cover, maxLength, random, seed, length } = options;
   assertSpecificationOptions(options);
+  const choosesSteps = (cover ?? maxLength ?? random) !== undefined || !options.refusals || !options.shrink;
+  if (options.replay !== undefined && choosesSteps)
+    rejectOptions(
+      '--cover, --max-length, --random, --no-refusals and --no-shrink cannot be used with --replay',
+    );
   if (random !== undefined && (cover ?? maxLength) !== undefined)
     rejectOptions('--cover and --max-length cannot be used with --random');
   if (random === undefined && (seed ?? length) !== undefined)
@@ -114,7 +132,7 @@ interface BehaviourSelection extends BehaviourChoice {
 function chooseBehaviours(model: Model, options: DriveCommandOptions): BehaviourSelection {
   const { random, cover = 'steps', maxLength } = options;
   if (random === undefined) {
-    const generated = generateBehaviours(model.graph(), { cover, maxLength });
+    const generated = generateBehaviours(graphToCover(model), { cover, maxLength });
     const { behaviours, covered, total } = generated;
     const extent = covered < total ? `${covered} of ${total}` : 'all';
     const flags = [
@@ -133,6 +151,21 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
   const description = `generated at random; reproduce with --random ${random} --seed ${seed} --length ${length}`;
   const behaviours = randomBehaviours(model, random, seed, length);
   return { behaviours, limit: ['simulation'], count: random, description, seed };
+}
+
+/** @throws InputError `limit` if the model has no complete state graph */
+function graphToCover(model: Model): ReturnType<Model['graph']> {
+  try {
+    return model.graph();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    const infinity = infinityIn(error);
+    const message =
+      infinity === undefined
+        ? `${error.message.replace(/, or raise the limit\.$/, '')}, or --random, which needs no state graph.`
+        : `cannot enumerate the steps of ${model.name}: ${infinity}. Substitute a finite set in the cfg file.`;
+    throw new InputError('limit', message, error.place, { cause: error });
+  }
 }
 
 /** Generates behaviours lazily and deterministically from the seed. */

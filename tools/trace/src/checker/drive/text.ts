@@ -6,7 +6,8 @@ import { thousands } from '@synod/tla';
 /** How many of the graph's transitions the implementation definitely took. */
 export interface TransitionCoverage {
   readonly reached: number;
-  readonly total: number;
+  /** Null if the model has no complete state graph. */
+  readonly total: number | null;
 }
 
 /** Formats the result of `synod drive` for the terminal. */
@@ -31,11 +32,10 @@ export function driveText(
     violated: colours.red('diverges'),
     inconclusive: colours.yellow('inconclusive'),
   }[conclusion.verdict];
-  const percent = coverage.total === 0 ? 100 : Math.floor((1000 * coverage.reached) / coverage.total) / 10;
   const lines = [
     `${spec === '' ? modelName : spec} (${modelName}): ${verdict}`,
     `  behaviours  ${thousands(behaviours)} ${description}`,
-    `  steps       ${thousands(steps)} executed, covering ${thousands(coverage.reached)} of ${thousands(coverage.total)} transitions (${percent}%)`,
+    `  steps       ${thousands(steps)} executed, covering ${coverageText(coverage)}`,
     `  rejected    ${thousands(rejections)} disabled actions, as expected`,
     ...(abandoned === 0
       ? []
@@ -45,6 +45,12 @@ export function driveText(
     ...uncheckedLines(conclusion.unchecked).map((line) => `  ${line}`),
   ];
   return failure === undefined ? lines.join('\n') : `${failureText(failure, colours)}\n\n${lines.join('\n')}`;
+}
+
+function coverageText({ reached, total }: TransitionCoverage): string {
+  if (total === null) return `${thousands(reached)} transitions (the total is undefined)`;
+  const percent = total === 0 ? 100 : Math.floor((1000 * reached) / total) / 10;
+  return `${thousands(reached)} of ${thousands(total)} transitions (${percent}%)`;
 }
 
 /** Formats a failure: the message, the shrunk counterexample, and why the specification does not allow it. */

@@ -22,6 +22,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --timeout <seconds>       stop after this many seconds
 --json                    print the result as JSON
 --html <file>             write an HTML report with the specification and any counterexample
+--save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay"
 --simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence
 --walks <n>               with --simulate: number of walks (default: 1000)
 --depth <n>               with --simulate: maximum number of states per walk (default: 100)

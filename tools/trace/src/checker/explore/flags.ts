@@ -29,6 +29,8 @@ export interface ExploreFlags {
   readonly json?: boolean;
   /** The path of the HTML report to write. */
   readonly html?: string;
+  /** The path of the trace to write. */
+  readonly saveTrace?: string;
   readonly color: boolean;
 }
 

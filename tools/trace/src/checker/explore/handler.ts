@@ -70,6 +70,11 @@ async function print(report: Report): Promise<void> {
     const { writeExplorationReport } = await import('../page/exploration.js');
     writeExplorationReport(flags.html, report, summaryText(report));
   }
+  if (flags.saveTrace !== undefined) {
+    const message = await (await import('./save-trace.js')).saveTrace(flags.saveTrace, result);
+    if (flags.json === true) console.error(`synod: ${message}`);
+    else console.log(message);
+  }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
     console.error(`synod: ${formatError(result.error)}`);
   else if (exitCodeOf(report.conclusion) === 2)
