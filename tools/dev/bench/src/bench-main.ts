@@ -10,7 +10,7 @@ import { corpusCommand } from './corpus/command.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
-import { replaceTable } from './output/performance-page.js';
+import { checkerMarkers, partitionMarkers, replaceTable } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
 import { createBenchmarks } from './rows/definitions.js';
@@ -97,8 +97,16 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   console.log(`${machineText(machine)}\n\n${resultTable(results)}`);
   if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
-    const page = `${machineText(machine)}\n\n${resultMarkdown(results)}`;
-    await replaceTable(join(root, 'docs', 'performance.md'), page);
+    const markersOf = ({ benchmark }: BenchmarkResult) =>
+      benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
+    for (const markers of new Set(results.map(markersOf))) {
+      const table = resultMarkdown(results.filter((result) => markersOf(result) === markers));
+      await replaceTable(
+        join(root, 'docs', 'performance.md'),
+        `${machineText(machine)}\n\n${table}`,
+        markers,
+      );
+    }
   }
   return results.some(({ met }) => met === false) ? 1 : 0;
 }

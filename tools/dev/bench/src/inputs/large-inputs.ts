@@ -82,7 +82,7 @@ interface BufferedFile {
 
 const bufferLength = 4_000_000;
 
-function openBufferedFile(path: string): BufferedFile {
+export function openBufferedFile(path: string): BufferedFile {
   const file = openSync(path, 'w');
   let chunks: string[] = [];
   let length = 0;

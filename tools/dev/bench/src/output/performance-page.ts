@@ -7,9 +7,14 @@ export interface Markers {
   readonly end: string;
 }
 
-const checkerMarkers: Markers = {
+export const checkerMarkers: Markers = {
   begin: '<!-- begin: npm run bench -->',
   end: '<!-- end: npm run bench -->',
+};
+
+export const partitionMarkers: Markers = {
+  begin: '<!-- begin: npm run bench partition -->',
+  end: '<!-- end: npm run bench partition -->',
 };
 
 export const corpusMarkers: Markers = {

@@ -4,6 +4,7 @@ import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
 import { type ModelFiles, type PaxosSize, type PropertySet, writePaxosModel } from '../inputs/paxos-model.js';
+import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
 import {
@@ -27,6 +28,7 @@ export async function createBenchmarks(
     read: () => exportReadingBenchmarks(bench),
     validate: () => validateBenchmarks(bench),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
+    partition: () => partitionBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
   };
   const benchmarks: Benchmark[] = [];

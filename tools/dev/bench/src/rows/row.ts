@@ -26,7 +26,7 @@ export interface Benchmark {
   readonly goal?: Goal;
 }
 
-export const groups = ['explore', 'check', 'read', 'validate', 'raft', 'growth'] as const;
+export const groups = ['explore', 'check', 'read', 'validate', 'partition', 'raft', 'growth'] as const;
 
 export type Group = (typeof groups)[number];
 
