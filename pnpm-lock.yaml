@@ -46,6 +46,9 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -254,6 +257,9 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -940,6 +946,9 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+      re2js:
+        specifier: 2.10.0
+        version: 2.10.0
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -2959,6 +2968,10 @@ packages:
 
   quick-format-unescaped@4.0.4:
     resolution: {integrity: sha512-tYC1Q1hgyRuHgloV/YXs2w15unPVh8qfu/qCTfhTYamaw7fyhumKa2yGpdSo87vY32rIclj+4fWYQXUMs9EHvg==}
+
+  re2js@2.10.0:
+    resolution: {integrity: sha512-/P6FNnLbHjXJMRF1dPoZoVTyHvFcuVhbDpzml9DPMlbeErYlZ18GueAaG9GhYhAm/9AN7i7Y6crmDrLX0DeJ4Q==}
+    engines: {node: '>=20.0.0'}
 
   read-yaml-file@1.1.0:
     resolution: {integrity: sha512-VIMnQi/Z4HT2Fxuwg5KrY174U1VdUIASQVWXXyqtNRtxSr9IYkn1rsI6Tb6HsrHCmB7gVpNwX6JxPTHcH6IoTA==}
@@ -5104,6 +5117,8 @@ snapshots:
   queue-microtask@1.2.3: {}
 
   quick-format-unescaped@4.0.4: {}
+
+  re2js@2.10.0: {}
 
   read-yaml-file@1.1.0:
     dependencies:

@@ -8,6 +8,7 @@ import {
   type Trace,
   type TraceSource,
   type TraceStream,
+  unusedWarnings,
 } from '@synod/conformance/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
@@ -106,7 +107,7 @@ export async function* eachExecution(
       }
     }
     if (traces.length === 0 && skipped[0] !== undefined) throw skipped[0].error;
-    return withUnusedRules(joinTraces(traces), mapping, usedRules);
+    return withUnusedRules(joinTraces(traces), mapping);
   });
   yield* skipped;
   yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
@@ -127,11 +128,10 @@ export async function* bytesUntil(expired: Deadline | undefined, file: string): 
 }
 
 /** Warns about mapping rules that match in none of the logs. A single process usually performs only some actions. */
-function withUnusedRules(trace: Trace, mapping: Mapping | undefined, used: ReadonlySet<string>): Trace {
-  const unused = mapping?.rules.filter(({ ignore, title }) => !ignore && !used.has(title)) ?? [];
-  if (unused.length === 0) return trace;
-  const warning = `${mapping?.file}: no line matches ${unused.map(({ title }) => title).join(', ')}`;
-  return { ...trace, warnings: [...trace.warnings, warning] };
+function withUnusedRules(trace: Trace, mapping: Mapping | undefined): Trace {
+  if (trace.records === undefined) return trace;
+  const unused = unusedWarnings(trace.records).map((warning) => `${mapping?.file}: ${warning}`);
+  return { ...trace, warnings: [...trace.warnings, ...unused] };
 }
 
 /** Appends command-line advice to the error for a file in which no events were recognized. */

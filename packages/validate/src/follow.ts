@@ -79,6 +79,7 @@ async function follow(
     events: received,
     warnings: [...warnings, ...dataLossWarnings],
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
+    records: stream.records,
   });
   const choice = await createTargetChooser(context)(trace());
   const { target } = choice;

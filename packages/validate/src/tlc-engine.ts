@@ -1,5 +1,6 @@
 import {
   concludeTrace,
+  corruptLineReason,
   type Deadline,
   divergenceOf,
   explainWithTlc,
@@ -78,7 +79,12 @@ export async function validateWithTlcEngine(
         warnings.push(warning),
       );
       const safety = await checks.safety(trace, outcome, options);
-      const evidence = { space: checks, safety, uncompared: [...strictReasons(trace), ...outcome.warnings] };
+      const evidence = {
+        space: checks,
+        safety,
+        uncompared: [...strictReasons(trace), ...outcome.warnings],
+        byTime: trace.header.byTime,
+      };
       reports.set(
         tlcCase,
         concludeTrace({ ...common, matched: outcome.matched, warnings, ...match }, evidence, options),
@@ -129,7 +135,7 @@ async function matchOutcome(
   const { trace } = execution;
   const { options, search, tlc, checks } = context;
   if (outcome.conforms) return { verdict: 'conforms' };
-  const gap = gapReason(trace) ?? lineOrderReason(trace, options);
+  const gap = corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason(trace, options);
   if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
   if (result === undefined) {

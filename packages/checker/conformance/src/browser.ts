@@ -40,6 +40,7 @@ export {
   type ModelValidation,
   type NearestReport,
   type PrefixReport,
+  type RecordCounts,
   type RecordCoverage,
   type ReportOptions,
   type RuleReport,

@@ -136,6 +136,7 @@ export {
   type NearestReport,
   type Outcome,
   type PrefixReport,
+  type RecordCounts,
   type RecordCoverage,
   type ReportOptions,
   type RuleReport,

@@ -40,6 +40,7 @@ export {
   placeText,
   type ReportPlace,
   readState,
+  recordsText,
   remediesText,
   reportedStateText,
   type SingleInstanceReport,

@@ -9,6 +9,8 @@ import {
   modelChecklist,
 } from '@synod/state-space/internal';
 import type { SafetyResult } from './invariants.js';
+import { earlierLoss, lossText } from './losses.js';
+import { unusedReason } from './record-counts.js';
 import type { TraceReport } from './report.js';
 import type { Trace } from './trace.js';
 
@@ -40,6 +42,8 @@ export interface TraceEvidence {
   readonly safety?: SafetyResult | undefined;
   /** A message for each part of the trace that was skipped or not compared. */
   readonly uncompared?: readonly string[] | undefined;
+  /** Whether timestamps order the events, and not their lines. */
+  readonly byTime?: boolean | undefined;
 }
 
 interface Enforcement {
@@ -57,7 +61,7 @@ export const reportedVerdicts = {
 /** Decides the model's checks for one trace, and derives the verdict from them. */
 export function concludeTrace(
   match: MatchReport,
-  { space, safety, uncompared: [uncompared] = [] }: TraceEvidence = {},
+  { space, safety: found, byTime, uncompared: [uncompared] = [] }: TraceEvidence = {},
   { strict, invariants: enforce }: Enforcement = {},
 ): TraceReport {
   const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
@@ -69,6 +73,8 @@ export function concludeTrace(
     if (strict === true) checklist.leaveUndecided(check, uncompared);
     else checklist.waive(check, 'not-strict');
   }
+  const unused = recordUnused(checklist, match);
+  const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);
   recordSafety(checklist, isMatched, safety, enforce);
   if (enforce === true)
     for (const check of conjunctChecks(space ?? {})) checklist.leaveUndecided(check, ignoredConjunctReason);
@@ -82,6 +88,7 @@ export function concludeTrace(
     inconclusive:
       match.reason ??
       (strict === true ? uncompared : undefined) ??
+      unused ??
       (enforce === true ? messages[0] : undefined) ??
       (undecided && `${describeCheck(undecided)} could not be checked: ${undecided.reason}`),
   };
@@ -96,6 +103,31 @@ export function concludeTrace(
     warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],
     unchecked,
   };
+}
+
+/** Lists the use of the mapping's rules, if it must be complete and is not. Returns the reason. */
+function recordUnused(checklist: Checklist, { records, verdict }: MatchReport): string | undefined {
+  const reason = verdict === 'conforms' ? unusedReason(records) : undefined;
+  if (reason === undefined) return undefined;
+  const check = { kind: 'comparison', name: 'the unused parts of the mapping' } as const;
+  checklist.add(check);
+  checklist.leaveUndecided(check, reason);
+  return reason;
+}
+
+/** A step that is missing from the log may be what keeps an invariant true. */
+function withoutDoubtfulViolations(
+  safety: SafetyResult,
+  { skippedLines = [] }: MatchReport,
+  isInLineOrder: boolean,
+): SafetyResult {
+  const problems = safety.problems.map((problem) => {
+    const loss =
+      problem.status === 'violated' ? earlierLoss(skippedLines, isInLineOrder ? problem : {}) : undefined;
+    if (loss === undefined) return problem;
+    return { ...problem, status: 'unknown', message: `${problem.message}; but ${lossText(loss)}` } as const;
+  });
+  return { ...safety, problems };
 }
 
 /**
@@ -157,7 +189,9 @@ function livenessReason(hasSafety: boolean): string | undefined {
 
 /** Returns one message per kind of skipped line, for `TraceEvidence.uncompared`. */
 export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
-  return skippedLines.map(({ file, count, lines, reason }) => {
+  return skippedLines.map(({ file, count, lines, reason, isGap }) => {
+    if (isGap === true)
+      return `${file}: line ${lines[0]} marks a gap (${reason}), which --strict does not allow`;
     const subject =
       count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
     return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;

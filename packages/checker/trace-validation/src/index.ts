@@ -36,9 +36,11 @@ export { readPattern } from './pattern/read.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { readTrace } from './read/parser.js';
+export { mayRepeatKeys } from './read/repeated-keys.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
 export { type Line, splitLines } from './read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
+export { type RecordCounts, sumRecords, unusedWarnings } from './record-counts.js';
 export type {
   BehaviourStep,
   CoveredRange,

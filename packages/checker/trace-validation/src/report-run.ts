@@ -125,7 +125,7 @@ export function reportRun(
     const uncompared = [...strictReasons(trace), ...validation.warnings];
     const bounds = ballots === undefined ? {} : { ballots };
     const found = { ...common, matched: outcome.matched, ...bounds, ...match, seconds: seconds() };
-    const evidence = { space, safety, uncompared };
+    const evidence = { space, safety, uncompared, byTime: trace.header.byTime };
     return { report: concludeTrace(found, evidence, options), result, evidence };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -190,9 +190,15 @@ export function validateAgainstModel(
 export function traceReportFields(
   files: readonly string[],
   trace: Trace,
-): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'skippedLines'> {
-  const { header, leftOut: skippedLines = [] } = trace;
-  const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
+): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'skippedLines' | 'records'> {
+  const { header, leftOut: skippedLines = [], records } = trace;
+  const base = {
+    files,
+    spec: header.spec ?? '',
+    order: header.order,
+    events: eventCount(trace),
+    ...(records && { records }),
+  };
   return skippedLines.length === 0 ? base : { ...base, skippedLines };
 }
 

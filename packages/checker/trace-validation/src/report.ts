@@ -1,6 +1,7 @@
 import type { Unchecked } from '@synod/checklist/internal';
 import type { Conjunct, Difference } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
+import type { RecordCounts } from './record-counts.js';
 import type { SkippedLines } from './trace.js';
 
 /** The result of validating one trace, as plain data for `--json`. TLA+ values are given as text. */
@@ -27,6 +28,8 @@ export interface TraceReport {
   readonly skippedLines?: readonly SkippedLines[];
   /** @deprecated Renamed to `skippedLines`. */
   readonly leftOut?: readonly SkippedLines[];
+  /** For a log that was read with a mapping, what became of its records. */
+  readonly records?: RecordCounts;
   /** For a partitioned log, that of the first instance in `instances.reports`. */
   readonly divergence?: DivergenceReport;
   /** Set if the mapping has `partitionBy`. `events` and `matched` are then sums over all instances. */

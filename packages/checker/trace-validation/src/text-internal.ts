@@ -36,4 +36,5 @@ export {
 export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
 export { escapeInvisible, shorten } from './text/layout.js';
 export { mismatchText } from './text/mismatch.js';
+export { recordsText } from './text/records.js';
 export { readState, reportedStateText, setDifference, stateDifferences, traceText } from './text/values.js';

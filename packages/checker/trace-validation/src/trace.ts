@@ -1,5 +1,6 @@
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import type { RecordCounts } from './record-counts.js';
 
 /** The parameters of an event: all or some of them by name, or all of them by position. */
 export type EventParameters =
@@ -43,8 +44,10 @@ export interface SkippedLines {
   readonly lines: readonly number[];
   /** Why they were skipped, such as `not JSON`. */
   readonly reason: string;
-  /** The line number of the first skipped line that looks like corrupt JSON, and so was probably an event. */
+  /** The line number of the first of them that is corrupt or unreadable, or marks a gap. A step may be missing there. */
   readonly damaged?: number;
+  /** Set if the lines report that others were lost. */
+  readonly isGap?: true;
 }
 
 /** A recorded execution, from one file or several joined files. */
@@ -58,6 +61,8 @@ export interface Trace {
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. */
   readonly leftOut?: readonly SkippedLines[] | undefined;
+  /** For a log that was read with a mapping, what became of its records. */
+  readonly records?: RecordCounts | undefined;
 }
 
 /** The payload of an event. Events with equal payloads share one object. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { conversions } from '../src/mapping/convert.js';
-import { formatNames } from '../src/mapping/formats.js';
+import { formatNames, systemFormatNames } from '../src/mapping/formats.js';
 import { mappingSchema } from '../src/mapping/schema.js';
 import { completeValue, observedValue } from '../src/read/value-schema.js';
 
@@ -79,7 +79,11 @@ const oneFormat = z.union([
   z.strictObject({ pattern: z.string() }).describe('A regular expression. Its named groups become fields.'),
 ]);
 const format = z
-  .union([oneFormat, z.array(oneFormat).min(1).describe('Alternatives, tried in order.')])
+  .union([
+    oneFormat,
+    z.enum(systemFormatNames).describe('The files of a logging system. Not valid in "decode".'),
+    z.array(oneFormat).min(1).describe('Alternatives, tried in order.'),
+  ])
   .meta({ id: 'format', description: 'How text is parsed into a record.' });
 
 /** The complete schema of a mapping file. */

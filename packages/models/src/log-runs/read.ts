@@ -4,6 +4,7 @@ import {
   graphBytes,
   isMidRun,
   type Line,
+  mayRepeatKeys,
   type SkippedLines,
   splitLines,
   standardInput,
@@ -154,6 +155,7 @@ function parseFastPathEvent(
     return undefined;
   }
   if (isUnterminated || typeof json !== 'object' || json === null) return undefined;
+  if (mayRepeatKeys(text, json)) return undefined;
   for (const field in json) if (!fields.has(field)) return undefined;
   const { process, seq, clock, action, params } = json;
   if (typeof process !== 'string' || process === '' || !isCount(seq)) return undefined;

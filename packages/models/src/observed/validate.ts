@@ -6,6 +6,7 @@ import {
   gapText,
   type MatchReport,
   strictReasons,
+  sumRecords,
   type TraceReport,
 } from '@synod/conformance/internal';
 import { formatError, InputError } from '@synod/tla';
@@ -49,6 +50,7 @@ export async function validateObserved(
     const attempt = await checkInOrder(run, options.together === true);
     const { order, matched, failure, warning } = attempt;
     const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
+    const records = sumRecords(run.streams.map((stream) => stream.records));
     const uncompared = warning === undefined ? [] : [warning];
     const match: MatchReport = {
       ...base,
@@ -62,6 +64,7 @@ export async function validateObserved(
         ...ignoredOptions(attempt, options),
       ],
       ...(skippedLines.length === 0 ? {} : { skippedLines }),
+      ...(records && { records }),
       ...(await verdictOf(run, attempt, context)),
       seconds: seconds(),
     };

@@ -1,6 +1,6 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
-import { instancesText } from '@synod/conformance/text';
+import { instancesText, recordsText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -257,6 +257,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
           </button>
         )}
       </ViewHeader>
+      {report.records !== undefined && <p class="muted">{recordsText(report.records)}</p>}
       <Warnings warnings={warningsOf(report)} />
       <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
         <Panel

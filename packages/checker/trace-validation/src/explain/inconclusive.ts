@@ -2,6 +2,7 @@ import type { Constants } from '@synod/spec';
 import { getOrCreate, matches, traceKey } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
+import { earlierLoss, lossText } from '../losses.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
 import type { Trace } from '../trace.js';
@@ -236,8 +237,8 @@ export function boundHint(
 }
 
 /**
- * Explains why a divergence is inconclusive, if a corrupt line of JSON was skipped before the unmatched event. That
- * line may have been the missing step.
+ * Explains why a divergence is inconclusive, if an unreadable record or a gap may precede the unmatched event. The
+ * missing step may be there.
  *
  * @returns the message
  */
@@ -247,10 +248,11 @@ export function corruptLineReason(
 ): string | undefined {
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
-  const corrupt = skippedLines.find(
-    ({ damaged: corruptLine, file: skippedFile }) =>
-      corruptLine !== undefined && (skippedFile !== file || corruptLine <= line || header?.byTime === true),
-  );
-  if (corrupt === undefined) return undefined;
-  return `the trace matches up to ${file}:${line}, but ${corrupt.file}:${corrupt.damaged} was skipped as corrupt${corrupt.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;
+  const isInLineOrder = header === undefined || (header.order === 'total' && header.byTime !== true);
+  const loss = earlierLoss(skippedLines, isInLineOrder ? first.place : {});
+  if (loss === undefined) return undefined;
+  const advice = loss.reason.startsWith('not ')
+    ? ' Repair that line, or remove it if it is not an event.'
+    : '';
+  return `the trace matches up to ${file}:${line}, but ${lossText(loss)}.${advice}`;
 }

@@ -6,12 +6,13 @@ import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
 import { describeValue, firstViolation, formatFieldPath } from '../read/field-errors.js';
 import { readHeader } from '../read/parse-line.js';
+import type { ResolveRepeat } from '../read/repeated-keys.js';
 import { createFail, type Fail } from './errors.js';
 import { type CommonFields, commonFieldNames, type MappingFile, type RuleJson } from './file.js';
 import { readTimeOrder, type TimeOrder, withTimes } from './order-by.js';
 import { readPartition, withKey } from './partition.js';
 import { type LogLayout, readLayout } from './records.js';
-import type { Rule } from './rule.js';
+import type { Condition, Rule } from './rule.js';
 import { readCondition } from './rule.js';
 import { mappingSchema } from './schema.js';
 import type { Scope, Template } from './template.js';
@@ -36,6 +37,10 @@ export interface Mapping {
   readonly layout?: LogLayout;
   /** Whether the mapping refers to `#file`, the name of the log file. */
   readonly usesFileName?: boolean;
+  /** The paths that have `optional` or `else`. */
+  readonly optionalPaths?: readonly string[];
+  /** Whether a log cannot pass if a rule or an optional path never applies. */
+  readonly refusesUnused?: boolean;
   /** Set if timestamps determine the order of the events. */
   readonly timeOrder?: TimeOrder | undefined;
 }
@@ -50,7 +55,7 @@ export function readMapping(text: string, file: string): Mapping {
   const content = text.replace(/^\ufeff/, '');
   const fail = createFail(content, file);
   parseJson(content, { file });
-  const mapping = checkMapping(parseExactly(content), fail);
+  const mapping = checkMapping(parseExactly(content, refuseRepeats(fail)), fail);
   const { tables = {}, let: values = {}, every: defaults = {}, lines, otherLines = 'count' } = mapping;
   const { spec, constants, model, init, hidden, repeatable, order } = mapping;
   const headerEntries = Object.entries({ spec, constants, model, init, hidden, repeatable, order });
@@ -70,7 +75,15 @@ export function readMapping(text: string, file: string): Mapping {
     ([name, table]) => [name, readTable(table, formatFieldPath(['tables', name]), fail)] as const,
   );
   const timeZone = readTimeZoneField(mapping.timeZone, fail);
-  const scope: Scope = { names: definedNames, tables: new Map(allTables), inEach: false, timeZone, fail };
+  const optionalPaths = new Set<string>();
+  const scope: Scope = {
+    names: definedNames,
+    tables: new Map(allTables),
+    inEach: false,
+    timeZone,
+    optionalPaths,
+    fail,
+  };
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
     if (!/^[A-Za-z_]\w*$/.test(name))
@@ -85,15 +98,7 @@ export function readMapping(text: string, file: string): Mapping {
   const rules = lines.map((rule, index) =>
     withTimes(withKey(compileRule(rule, defaults, index + 1, scope), rule, partition, scope), timeOrder),
   );
-  if (rules.every(({ ignore }) => ignore))
-    fail('lines', 'every rule has "ignore"; at least one must produce an event.');
-  const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
-  if (catchAll > 0 && catchAll < rules.length) {
-    fail(
-      `rule ${catchAll}`,
-      'has no "when", so it matches every line and the rules after it are unreachable. Move it to the end.',
-    );
-  }
+  checkRules(rules, fail);
   // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
   const arraysAreRecords = /"\$(?:"|\[\d)/.test(content);
   const layout = readLayout(mapping, fail);
@@ -109,7 +114,28 @@ export function readMapping(text: string, file: string): Mapping {
     takesArrays: arraysAreRecords,
     layout,
     usesFileName,
+    optionalPaths: [...optionalPaths],
+    refusesUnused: mapping.unused === 'refuse',
   };
+}
+
+function checkRules(rules: readonly Rule[], fail: Fail): void {
+  if (rules.every(({ ignore }) => ignore))
+    fail('lines', 'every rule has "ignore"; at least one must produce an event.');
+  const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
+  if (catchAll > 0 && catchAll < rules.length) {
+    fail(
+      `rule ${catchAll}`,
+      'has no "when", so it matches every line and the rules after it are unreachable. Move it to the end.',
+    );
+  }
+}
+
+function refuseRepeats(fail: Fail): ResolveRepeat {
+  return (values, path) =>
+    path.includes('comment')
+      ? (values[0] as Json)
+      : fail(formatPath(path), 'the key is repeated with different values.');
 }
 
 function readTimeZoneField(name: string | undefined, fail: Fail): TimeZone | undefined {
@@ -143,15 +169,7 @@ function compileRule(rule: RuleJson, defaults: CommonFields, number: number, sco
       `the name ${duplicate} is defined twice, by two capture groups or by "let" and a group.`,
     );
   }
-  const ownFields = eventFields.filter((field) => rule[field] !== undefined);
-  if (rule.ignore === true) {
-    if (ownFields.length > 0)
-      scope.fail(
-        ruleName,
-        `"ignore" cannot be combined with ${ownFields.join(', ')}: an ignored line produces no event.`,
-      );
-    return { title: `${ruleName} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
-  }
+  if ((rule.ignore ?? rule.gap) === true) return ruleWithoutEvent(rule, ruleName, conditions, scope.fail);
   const merged: RuleJson = { ...defaults, ...rule };
   if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
     scope.fail(ruleName, 'needs at least one of "action", "state", "derived" and "ignore".');
@@ -172,6 +190,25 @@ function compileRule(rule: RuleJson, defaults: CommonFields, number: number, sco
     fields,
     counted: isSeqCounted,
     inheritsClock,
+  };
+}
+
+function ruleWithoutEvent(rule: RuleJson, name: string, conditions: readonly Condition[], fail: Fail): Rule {
+  const kind = rule.ignore === true ? 'ignore' : 'gap';
+  const others = (['gap', ...eventFields] as const).filter(
+    (field) => field !== kind && rule[field] !== undefined,
+  );
+  const subject = kind === 'gap' ? 'a line that marks a gap' : 'an ignored line';
+  if (others.length > 0)
+    fail(name, `"${kind}" cannot be combined with ${others.join(', ')}: ${subject} produces no event.`);
+  const title = `${name} (${kind})`;
+  return {
+    title,
+    conditions,
+    ignore: true,
+    ...(kind === 'gap' && { gap: true }),
+    fields: new Map(),
+    counted: false,
   };
 }
 
@@ -215,7 +252,7 @@ function exceedsDepth(json: Json, levels: number): boolean {
   return levels === 0 || Object.values(json).some((part: Json) => exceedsDepth(part, levels - 1));
 }
 
-const ruleFields = ['when', 'ignore', ...eventFields, 'final', 'comment'];
+const ruleFields = ['when', 'ignore', 'gap', ...eventFields, 'final', 'comment'];
 const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'repeatable', 'order'];
 const conversionFields = [
   'orderBy',
@@ -230,6 +267,7 @@ const conversionFields = [
   'every',
   'lines',
   'otherLines',
+  'unused',
 ];
 const mappingFields = ['map', ...headerFields, ...conversionFields, 'comment', '$schema'];
 

@@ -34,6 +34,8 @@ export interface MappingFile {
    * an error (`refuse`), or skip it silently (`ignore`).
    */
   readonly otherLines?: 'count' | 'refuse' | 'ignore' | undefined;
+  /** Whether a rule or an optional path that never applies gives a warning (the default), or keeps a log from passing. */
+  readonly unused?: 'warn' | 'refuse' | undefined;
 }
 
 /** A rule in a mapping file. */
@@ -43,6 +45,7 @@ export interface RuleJson extends CommonFields {
   readonly ignore?: true | undefined;
   /** Marks the event as the last of its instance. */
   readonly final?: true | undefined;
+  readonly gap?: true | undefined;
   readonly action?: unknown;
   readonly params?: unknown;
 }

@@ -1,4 +1,5 @@
 import type { Json } from '@synod/tla';
+import { criFormat } from './containers.js';
 import { namedFormats } from './formats.js';
 
 /** The detected format of a log line or string field. */
@@ -20,6 +21,8 @@ const patternExample = '{"pattern": "^(?<time>\\\\S+) (?<msg>.*)$"}';
 
 /** Suggests a format for a line, as in `looks like logfmt; set "format": "logfmt" in the mapping`. */
 export function formatAdvice(text: string): string {
+  if (criFormat.parse(text).json !== undefined)
+    return 'looks like a Kubernetes container log; set "format": "cri" in the mapping, which provides the message as $.log';
   const { description, format } = guessFormat(text);
   if (format === 'text')
     return `looks like plain text; set "format" in the mapping to a regular expression with named groups, such as ${patternExample}`;
@@ -45,7 +48,8 @@ export function decodeAdvice(path: string, text: string): string | undefined {
   return `${path} is a string that contains ${description}; set "decode": {${JSON.stringify(path)}: "${format}"} in the mapping`;
 }
 
-const otlpBatches = [
+/** The nested arrays that lead to the records of each signal. */
+export const otlpBatches = [
   ['resourceSpans', 'scopeSpans', 'spans'],
   ['resourceLogs', 'scopeLogs', 'logRecords'],
 ] as const;

@@ -26,6 +26,7 @@ describe('logfmt', () => {
     expect(
       parseLogfmt(String.raw`INFO a=1 b="1" c=true d=007 e= "f g"="x\"\x41\n" h=a=b n=9007199254740993`),
     ).toEqual({
+      INFO: true,
       a: 1,
       b: '1',
       c: true,
@@ -87,7 +88,7 @@ describe('records', () => {
       [1, 2, 'hi'],
     ],
     ['logfmt that quotes JSON', { format: ['json', 'logfmt'] }, '$.a', [String.raw`a=1 b="{\"c\":2}"`], [1]],
-    ['a repeated key', { format: 'logfmt' }, '$.a', ['t=1 a=1 a=2 t=1'], [2]],
+    ['a repeated key', { format: 'logfmt' }, '$.a', ['t=1 a=2 b=1 a=2 b=2 t=1'], [2]],
     ['text after JSON', { format: ['json', 'json-in-text'] }, '$.a', ['{"a":1} (f:1)'], [1]],
     [
       'a journald message encoded as a byte array',
@@ -123,7 +124,7 @@ describe('records', () => {
     [{ format: 'logfmt' }, 'msg=sat', 'msg="sa'],
     [{ format: ['json', 'text'] }, { msg: 'sat' }, '{"msg":"sa'],
     [{ format: 'json-in-text' }, { msg: 'sat' }, 'a {"msg":"x"} b {"msg":"sat"}'],
-    [{ format: { pattern: '(?<msg>\\w+)' } }, 'sat', 'sat '.repeat(3000)],
+    [{ format: { pattern: '(?<msg>\\w+)(?!x)' } }, 'sat', 'sat '.repeat(3000)],
     [{ decode: { '$.log': 'json' } }, { msg: 'sat' }, { log: '{"msg":"sa' }],
     [{ decode: { '$.log': 'json' } }, { msg: 'sat' }, { msg: 'sat', log: 'oops' }],
     [{ format: 'logfmt' }, 'msg=sat', 't=1 msg=sat user=annt=2 msg=idle'],
@@ -131,7 +132,7 @@ describe('records', () => {
     [{ format: ['json', { pattern: '(?<all>.*)' }] }, { msg: 'sat' }, '{"msg":"sa'],
     [{ format: ['json', 'logfmt'] }, { msg: 'sat' }, '{"msg":"sat", level=INFO msg=idle'],
     [{ format: ['logfmt', 'json-in-text'] }, 'msg=sat', 'msg="sa'],
-    [{ format: [{ pattern: '^(?<msg>sat)' }, 'logfmt'] }, 'sat', `sat a=${'x'.repeat(12_000)}`],
+    [{ format: [{ pattern: '^(?<msg>sat)(?!x)' }, 'logfmt'] }, 'sat', `sat a=${'x'.repeat(12_000)}`],
     [{ format: 'json-in-text' }, { msg: 'sat' }, 'sg":"sat","user":{"id":1}}'],
   ])('never ignores a corrupt line with %j', async (fields, good, corrupt) => {
     const { leftOut } = await traced({ ...fields, otherLines: 'ignore', lines: satRules }, good, corrupt);

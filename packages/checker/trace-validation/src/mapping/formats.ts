@@ -2,9 +2,11 @@ import { didYouMean } from '@synod/state-space/core/internal';
 import { type Json, JsonScanner } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
 import { looksLikeJson, tryParse } from '../read/json-values.js';
+import { withoutColours } from './characters.js';
 import type { Fail } from './errors.js';
 import { parseLogfmt } from './logfmt.js';
-import { maxRegexInputLength, readRegex } from './regex.js';
+import { readRegex } from './regex.js';
+import { markRepeat, Unreadable } from './unreadable.js';
 
 /** The result of parsing a log line or one of its string fields. */
 export type Parsed =
@@ -22,11 +24,16 @@ export interface LineFormat {
 /** The names of the built-in formats. */
 export const formatNames = ['json', 'json-in-text', 'logfmt', 'text'] as const;
 
+/** The logging systems whose files a mapping can name in `format`. They cannot be alternatives, or be decoded. */
+export const systemFormatNames = ['docker', 'cri', 'journald', 'otlp'] as const;
+
+export type SystemFormat = (typeof systemFormatNames)[number];
+
 export const namedFormats: { readonly [name in (typeof formatNames)[number]]: LineFormat } = {
   json: {
     name: 'JSON',
     parse(text) {
-      const json = tryParse(text);
+      const json = tryParse(text, markRepeat);
       if (typeof json === 'object' && json !== null) return { json };
       return looksLikeJson(text) ? { corruption: 'invalid JSON' } : {};
     },
@@ -44,9 +51,6 @@ export const namedFormats: { readonly [name in (typeof formatNames)[number]]: Li
   text: { name: 'text', parse: (text) => ({ json: { '#text': text } }) },
 };
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI colour sequences start with ESC.
-const colourCodes = /\u001b\[[\d;]*m/g; // oxlint-disable-line no-control-regex
-
 /**
  * Compiles a format: a name, `{"pattern": …}`, or an array of alternatives.
  *
@@ -58,7 +62,7 @@ export function readFormat(json: unknown, mappingPath: string, fail: Fail): Line
   return {
     name: [...new Set(formats.map(({ name }) => name))].join(' or '),
     parse(text) {
-      const plain = text.replaceAll(colourCodes, '').replace(/^\ufeff|[\r\n]{1,4}$/g, '');
+      const plain = withoutColours(text).replace(/^\ufeff|[\r\n]{1,4}$/g, '');
       let failure: Parsed = {};
       let isCorrupt = false;
       for (const format of formats) {
@@ -87,8 +91,14 @@ function readAlternative(json: unknown, mappingPath: string, fail: Fail): LineFo
   if (name !== undefined) return namedFormats[name];
   const { pattern, ...extra } = (typeof json === 'object' ? (json ?? {}) : {}) as { pattern?: unknown };
   if (typeof pattern !== 'string' || Object.keys(extra).length > 0) {
-    const advice = typeof json === 'string' ? didYouMean(json, formatNames) : '';
-    const expected = `${formatNames.map((known) => `"${known}"`).join(', ')} or {"pattern": …}`;
+    if (systemFormatNames.some((system) => system === json))
+      return fail(
+        mappingPath,
+        `${describeValue(json)} describes a whole file, so it must be the only value of "format".`,
+      );
+    const advice = typeof json === 'string' ? didYouMean(json, [...formatNames, ...systemFormatNames]) : '';
+    const names = mappingPath === 'format' ? [...formatNames, ...systemFormatNames] : formatNames;
+    const expected = `${names.map((known) => `"${known}"`).join(', ')} or {"pattern": …}`;
     return fail(mappingPath, `expected ${expected}, got ${describeValue(json)}${advice}.`);
   }
   const regex = readRegex(pattern);
@@ -98,13 +108,15 @@ function readAlternative(json: unknown, mappingPath: string, fail: Fail): LineFo
   return {
     name: 'matched by the pattern',
     parse(text) {
-      if (text.length > maxRegexInputLength)
-        return { corruption: `longer than ${maxRegexInputLength} characters` };
-      const groups = regex.expression.exec(text)?.groups;
+      const match = regex.exec(text);
+      if (match instanceof Unreadable) return { corruption: match.reason };
+      const groups = match?.groups;
       if (groups === undefined) return {};
       // A group that did not participate is undefined.
       return {
-        json: Object.fromEntries(Object.entries(groups).filter(([, value]) => typeof value === 'string')),
+        json: Object.fromEntries(
+          Object.entries(groups).filter(([, value]) => typeof value === 'string'),
+        ) as Json,
       };
     },
   };
@@ -116,7 +128,7 @@ function parseJsonInText(text: string): Parsed {
   if (start < 0)
     return looksLikeJson(text) ? { corruption: 'invalid JSON' } : { json: surroundingText(text, '') };
   const scanned = new JsonScanner().scan(text, start);
-  const json = scanned.type === 'end' ? tryParse(text.slice(start, scanned.at)) : undefined;
+  const json = scanned.type === 'end' ? tryParse(text.slice(start, scanned.at), markRepeat) : undefined;
   if (scanned.type !== 'end' || json === undefined) return { corruption: 'invalid JSON' };
   const [before, after] = [text.slice(0, start), text.slice(scanned.at)];
   // The object is the value of a field, so the start of the record is lost.

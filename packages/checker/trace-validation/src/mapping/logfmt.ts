@@ -1,5 +1,8 @@
+import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
+import { allEqual } from '../read/repeated-keys.js';
+import { markRepeat } from './unreadable.js';
 
 // This is a custom parser because the logfmt parsers on npm accept any text, so a corrupt line would go unnoticed. They
 // also drop escapes and do not distinguish `1` from `"1"`.
@@ -8,8 +11,8 @@ import { parseExactly } from '../read/exact-numbers.js';
 const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*))?/y;
 
 /**
- * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. Words without
- * `=` are skipped, and the last value of a repeated key is kept.
+ * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. A key without
+ * `=` is true. A key with different values is unreadable.
  *
  * @returns undefined if the text has no key=value pair, `unterminated` for an unclosed quote, or `conflict` if `msg` or
  *   the line's first key occurs with two different values
@@ -17,20 +20,29 @@ const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*)
 export function parseLogfmt(
   text: string,
 ): { readonly [key: string]: Json } | 'unterminated' | 'conflict' | undefined {
-  const pairs: (readonly [string, Json])[] = [];
+  const values = new Map<string, Json[]>();
+  const bareKeys: string[] = [];
   for (let offset = 0; offset < text.length; offset = token.lastIndex) {
     token.lastIndex = offset;
     const [matched = '', key = '', equals, value = ''] = token.exec(text) ?? [];
     const isStuck = matched === '' || (key === '' && text[token.lastIndex] === '"');
-    if (isStuck) return pairs.length > 0 || text[offset] === '=' ? 'unterminated' : undefined;
-    if (equals !== undefined && key !== '') pairs.push([unquote(key), typedValue(value)]);
+    if (isStuck) return values.size > 0 || text[offset] === '=' ? 'unterminated' : undefined;
+    if (key === '') continue;
+    if (equals === undefined) bareKeys.push(unquote(key));
+    else getOrCreate(values, unquote(key), () => []).push(typedValue(value));
   }
-  const [first] = pairs;
+  const [first] = values.keys();
   if (first === undefined) return undefined;
-  // If a line break is lost, the second record would silently overwrite the first.
-  const valuesOf = (key: string) =>
-    new Set(pairs.filter(([name]) => name === key).map(([, value]) => JSON.stringify(value)));
-  return [first[0], 'msg'].some((key) => valuesOf(key).size > 1) ? 'conflict' : Object.fromEntries(pairs);
+  // A lost line break may also have damaged the keys where the two records meet.
+  if ([first, 'msg'].some((key) => !allEqual(values.get(key) ?? []))) return 'conflict';
+  for (const key of bareKeys) {
+    const known = getOrCreate(values, key, () => [true]);
+    // Next to any other value, it is a word of prose, as in `new client client=a`.
+    if (known[0] === false) known.push(true);
+  }
+  return Object.fromEntries(
+    Array.from(values, ([key, all]) => [key, all.length === 1 ? (all[0] as Json) : markRepeat(all, [key])]),
+  );
 }
 
 function typedValue(value: string): Json {

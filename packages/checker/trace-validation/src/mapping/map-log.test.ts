@@ -94,8 +94,8 @@ describe('a log', () => {
       '{"name":',
     );
     expect(trace.warnings).toEqual([
-      'log: 3 lines (4, 5, 6) were skipped (not JSON); line 4: a',
       'log: 2 lines (2, 3) were skipped (no matching rule in m.json); if this is intended, add a final rule {"ignore": true}',
+      'log: 3 lines (4, 5, 6) were skipped (not JSON); line 4: a',
       'log: no line matches rule 2 (B), rule 3 (X) of m.json',
     ]);
   });
@@ -110,18 +110,6 @@ describe('a log', () => {
     );
     expect(warnings).toEqual([]);
     expect(events).toHaveLength(2);
-  });
-
-  it('produces a warning if a string is too long for regular expressions', async () => {
-    const match = { when: { '$.t': { match: '^(a+)+$' } }, action: 'A' };
-    const { warnings } = await traced(
-      { lines: [match, byName('B')] },
-      { t: 'aa' },
-      { t: `${'a'.repeat(10_000)}b`, name: 'B' },
-    );
-    expect(warnings).toEqual([
-      'log: line 2 was treated as not matching any regular expression, because of a string longer than 10000 characters',
-    ]);
   });
 
   it('is rejected for a non-JSON line if otherLines is "refuse"', async () => {

@@ -1,15 +1,18 @@
 import type { Json, Place } from '@synod/tla';
-import type { LogItem, LogValue } from '../read/json-values.js';
+import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { type Line, rotatingLines } from '../read/split-lines.js';
 import type { TraceSource } from '../read/stream.js';
+import type { RecordCounts } from '../record-counts.js';
 import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
+import { ignoresNotice } from './journald.js';
 import type { ClockTally } from './logged-clocks.js';
 import { forgetCounts, instanceCounts, keyOfLine } from './partition.js';
-import { createRecordReader, withField } from './records.js';
-import { buildEvent, type Groups, matchRule, type Rule } from './rule.js';
-import { finishLog, LogTally } from './tally.js';
+import { withField } from './path.js';
+import { type LogRecord, RecordReader } from './records.js';
+import { buildEvent, firstMatchingRule, type Groups, matchRule, type Rule } from './rule.js';
+import { finishLog, LogTally, LogTotals } from './tally.js';
 import type { TemplateContext } from './template.js';
 import { UnreadableRecord } from './unreadable.js';
 
@@ -42,8 +45,10 @@ export interface MappedLog {
   readonly batches: AsyncIterable<Iterable<MappedLine>>;
   /** Warnings about skipped lines. Complete once all lines have been read. */
   readonly warnings: readonly string[];
-  /** The skipped lines that may have been meant as events. Complete once all lines have been read. */
+  /** The skipped lines that may have been meant as events. The array grows as lines are read. */
   readonly skippedLines: readonly SkippedLines[];
+  /** What became of the records that have been read so far. */
+  records(): RecordCounts;
 }
 
 /**
@@ -54,117 +59,120 @@ export interface MappedLog {
  */
 export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally): MappedLog {
   const warnings: string[] = [];
-  const skippedLines: SkippedLines[] = [];
-  const counts = source.counts ?? new Map<string, number>();
-  async function* batches(): AsyncGenerator<Iterable<MappedLine>> {
-    const tallies: LogTally[] = [];
-    try {
-      for (const { file, chunks } of [...(source.archives ?? []), source]) {
-        const tally = new LogTally(mapping, file);
-        tallies.push(tally);
-        yield* mapFile(mapping, { file: source.file, chunks }, counts, tally, clocks);
-      }
-      // A process that only relays messages has no events, but the clocks of the others refer to its lines.
-      const mayLackEvents = source.part === true && clocks !== undefined && clocks.entries.size > 0;
-      warnings.push(...finishLog(mapping, tallies, source.usedRules, mayLackEvents));
-    } finally {
-      // A reader that stops at a divergence still needs the corrupt lines, because one may have caused it.
-      skippedLines.push(...tallies.flatMap((tally) => tally.skippedLines()));
+  const { layout = { format: undefined, decode: [], split: [] }, takesArrays: arraysAreRecords } = mapping;
+  const reader = new RecordReader(layout, arraysAreRecords);
+  const totals = new LogTotals();
+  const files = [...(source.archives ?? []), source];
+  const tallies = files.map(({ file }) => new LogTally(mapping, file, totals));
+  const log = { mapping, file: source.file, counts: source.counts ?? new Map<string, number>(), clocks };
+  function* events(records: readonly LogRecord[], text: string): Generator<MappedLine> {
+    for (const record of records) {
+      const tally = tallies.findLast(({ file }) => file === record.place.file) as LogTally;
+      const line = account(record, text, log, tally);
+      if (line !== undefined) yield line;
     }
   }
-  return { header: mapping.headerLine, batches: batches(), warnings, skippedLines };
-}
-
-/**
- * Converts one file of a log to trace events.
- *
- * @param source has the log's current name even for a rotated file, so that the record field `#file` is stable across
- * rotations
- */
-async function* mapFile(
-  mapping: Mapping,
-  source: TraceSource,
-  counts: Map<string, number>,
-  tally: LogTally,
-  clocks: ClockTally | undefined,
-): AsyncGenerator<Iterable<MappedLine>> {
-  const {
-    layout = { format: undefined, decode: [], split: [] },
-    takesArrays: arraysAreRecords,
-    usesFileName,
-  } = mapping;
-  const records = createRecordReader(layout, arraysAreRecords);
-  const splitter = rotatingLines(tally.file);
   function* mapped(lines: Iterable<Line>): Generator<MappedLine> {
-    for (const line of lines) yield* events(records.line(line), line.text);
+    for (const line of lines) yield* events(reader.line(line), line.text);
   }
-  function* events(items: readonly LogItem[], text: string): Generator<MappedLine> {
-    for (const item of items) {
-      if (item.json === undefined) {
-        tally.addUnreadable(isCorruptEvent(mapping.rules, item.record) ? { ...item, isCorrupt: true } : item);
-        continue;
-      }
-      try {
-        const line = mapRecord(item, text);
-        if (line !== undefined) yield line;
-      } catch (error) {
-        if (!(error instanceof UnreadableRecord)) throw error;
-        tally.addUnreadableRecord(item.place, error.message);
-      }
+  async function* batches(): AsyncGenerator<Iterable<MappedLine>> {
+    for (const [index, { file, chunks }] of files.entries()) {
+      const splitter = rotatingLines(file, true);
+      for await (const chunk of chunks) yield mapped(splitter.push(chunk));
+      yield mapped(splitter.end());
+      yield events(reader.endFile(index === files.length - 1), '');
     }
+    // A process that only relays messages has no events, but the clocks of the others refer to its lines.
+    const mayLackEvents = source.part === true && clocks !== undefined && clocks.entries.size > 0;
+    warnings.push(...finishLog(mapping, tallies, source.usedRules, mayLackEvents));
   }
-  /** Counts the record last, because any step before that may throw `UnreadableRecord`. */
-  function mapRecord(item: LogValue, text: string): MappedLine | undefined {
-    const { json, place } = item;
-    if (usesFileName === true) withField(json, '#file', source.file);
-    const matched = firstMatchingRule(mapping.rules, item, tally);
-    if (matched === undefined || matched.rule.ignore) {
-      clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
-      tally.add(item, text, matched?.rule);
-      return undefined;
-    }
-    const { rule, groups } = matched;
-    const context = createContext(mapping, json, groups);
-    const key = keyOfLine(rule, context);
-    const event = buildEvent(rule, context, { file: mapping.file, place });
-    clocks?.addEvent(event, place);
-    tally.add(item, text, rule);
-    const numbered = rule.counted ? withSeq(event, instanceCounts(counts, key)) : event;
-    if (key !== undefined && rule.final === true && mapping.header.order === 'total')
-      forgetCounts(counts, key);
-    return { json: numbered, rule, place, key };
-  }
-  for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
-  yield mapped(splitter.end());
-  yield events(records.end(), '');
+  const records = (): RecordCounts => totals.summary(mapping, reader.continuations);
+  return {
+    header: mapping.headerLine,
+    batches: batches(),
+    warnings,
+    skippedLines: totals.skippedLines,
+    records,
+  };
 }
 
-/**
- * Whether a record with an undecodable field matches a rule by its other fields, and so is a corrupt event.
- */
-function isCorruptEvent(rules: readonly Rule[], record: Json | undefined): boolean {
-  if (record === undefined) return false;
-  const rule = rules.find((candidate) => matchRule(candidate, record).type === 'match');
-  return rule !== undefined && !rule.ignore && rule.conditions.length > 0;
+/** What the records of a log share. */
+interface LogContext {
+  readonly mapping: Mapping;
+  /** The log's current name, even for a rotated file, so that the record field `#file` is stable across rotations. */
+  readonly file: string;
+  readonly counts: Map<string, number>;
+  readonly clocks: ClockTally | undefined;
 }
 
-function firstMatchingRule(
-  rules: readonly Rule[],
-  { json, place }: LogValue,
-  tally: LogTally,
-): { readonly rule: Rule; readonly groups: Groups } | undefined {
-  for (const rule of rules) {
-    const match = matchRule(rule, json);
-    if (match.type === 'match') return { rule, groups: match.groups };
-    if (match.tooLong) tally.addTooLong(place);
+/** Counts a record, exactly once, and returns its event if it is one. */
+function account(record: LogRecord, text: string, log: LogContext, tally: LogTally): MappedLine | undefined {
+  const { rules } = log.mapping;
+  try {
+    if (record.json === undefined) addOtherLine(record, rules, tally);
+    else if (record.gap === undefined) return mapRecord(record, text, log, tally);
+    else {
+      const rule = rules.find(
+        (other) => ignoresNotice(other) && matchRule(other, record.json).type === 'match',
+      );
+      if (rule === undefined) tally.addGap(record.place, record.gap);
+      else tally.add(record, text, rule);
+    }
+  } catch (error) {
+    if (!(error instanceof UnreadableRecord)) throw error;
+    tally.addUnreadableRecord(record.place, error.message);
   }
   return undefined;
 }
 
-function createContext({ names, file: _ }: Mapping, line: Json, groups: Groups): TemplateContext {
+/** Counts the record last, because any step before that may throw `UnreadableRecord`. */
+function mapRecord(item: LogValue, text: string, log: LogContext, tally: LogTally): MappedLine | undefined {
+  const { mapping, counts, clocks } = log;
+  const { json, place } = item;
+  if (mapping.usesFileName === true) withField(json, '#file', log.file);
+  const matched = firstMatchingRule(mapping.rules, json);
+  if (matched === undefined || matched.rule.ignore) {
+    clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
+    if (matched?.rule.gap === true) tally.addGap(place, declaredLoss(matched.rule));
+    else tally.add(item, text, matched?.rule);
+    return undefined;
+  }
+  const { rule, groups } = matched;
+  const context = createContext(mapping, json, groups, tally.totals.usedPaths);
+  const key = keyOfLine(rule, context);
+  const event = buildEvent(rule, context, { file: mapping.file, place });
+  clocks?.addEvent(event, place);
+  tally.add(item, text, rule);
+  const numbered = rule.counted ? withSeq(event, instanceCounts(counts, key)) : event;
+  if (key !== undefined && rule.final === true && mapping.header.order === 'total') forgetCounts(counts, key);
+  return { json: numbered, rule, place, key };
+}
+
+/**
+ * Counts a line that is not in the format. If only one of its fields cannot be decoded, a rule may still select it by
+ * the others, as a corrupt event or as a gap.
+ */
+function addOtherLine(line: NonJsonLine, rules: readonly Rule[], tally: LogTally): void {
+  const rule = line.record === undefined ? undefined : firstMatchingRule(rules, line.record)?.rule;
+  if (rule?.gap === true) return tally.addGap(line.place, declaredLoss(rule));
+  const isEvent = rule !== undefined && !rule.ignore && rule.conditions.length > 0;
+  tally.addOtherLine(isEvent ? { ...line, isCorrupt: true } : line);
+}
+
+function declaredLoss({ title }: Rule): string {
+  return `records are missing, according to ${title}`;
+}
+
+function createContext(
+  { names }: Mapping,
+  line: Json,
+  groups: Groups,
+  usedPaths?: Set<string>,
+): TemplateContext {
   const context: TemplateContext = {
     line,
     element: line,
+    usedPaths,
     name(name) {
       const template = names.get(name);
       if (template !== undefined) return template(context);

@@ -9,6 +9,7 @@ import { Absent, convert } from './convert.js';
 import type { MappingFile } from './file.js';
 import type { Rule } from './rule.js';
 import { compileTemplate, type Scope, type Template } from './template.js';
+import { readable } from './unreadable.js';
 
 /** How the timestamps of a log determine the order of its events. */
 export interface TimeOrder {
@@ -85,7 +86,7 @@ function otlpTime(side: 'start' | 'end', otherSide: 'start' | 'end'): Template {
   return ({ line }) => {
     for (const field of fields) {
       const value = (line as { readonly [field: string]: Json } | null)?.[field] ?? 0;
-      if (value !== 0 && value !== '0') return toTime(value);
+      if (value !== 0 && value !== '0') return toTime(readable(value));
     }
     return unknownTime;
   };

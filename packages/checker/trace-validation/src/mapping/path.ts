@@ -1,7 +1,10 @@
 import { isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
+import { isAscii, lostCharacter, lostCharacterReading, withoutColours } from './characters.js';
+import type { Fields } from './envelope.js';
 import { decodeAdvice } from './format-advice.js';
+import { oneOf, type Reading, readable, repeatedReason, stored, Unreadable } from './unreadable.js';
 
 /** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
 export interface FieldPath {
@@ -53,9 +56,9 @@ function unquoted(text: string): string | undefined {
   }
 }
 
-/** The value at a path, or undefined. */
-export function valueAt(json: Json, path: FieldPath): Json | undefined {
-  let value: Json | undefined = json;
+/** Reads a path as the log has it, with any colours. Every access to a record goes through this function. */
+export function readPath(json: Json, path: FieldPath): Reading {
+  let value: Reading = json;
   for (const key of path.steps) {
     value = stepInto(value, key);
     if (value === undefined) return undefined;
@@ -63,24 +66,113 @@ export function valueAt(json: Json, path: FieldPath): Json | undefined {
   return value;
 }
 
-/** Returns a copy of `json` with the value at an existing path replaced. */
-export function replaceAt(json: Json, [key, ...rest]: readonly PathStep[], value: Json): Json {
-  if (key === undefined) return value;
-  const old = stepInto(json, key) as Json;
-  const inner = replaceAt(old, rest, value);
-  if (isArray(json)) return json.with(typeof key === 'number' ? key : json.indexOf(old), inner);
+/**
+ * The value at a path, or undefined.
+ *
+ * @param verbatim whether to keep colours, and to read a repeated journal field as the array that the log has
+ * @throws UnreadableRecord
+ */
+export function valueAt(json: Json, path: FieldPath, verbatim = false): Json | undefined {
+  const reading = readPath(json, path);
+  if (verbatim && reading instanceof Unreadable && reading.known.isList === true)
+    return reading.known.candidates?.map(stored);
+  const value = readable(reading instanceof Unreadable ? reading.map((candidate) => candidate) : reading);
+  if (typeof value === 'string') return verbatim ? value : withoutColours(value);
+  return typeof value === 'object' && value !== null ? readable(missingFieldsOf(value) ?? value) : value;
+}
+
+/** Returns a copy of `json` in which the value at a path is updated, or each of its possible values. */
+export function updateAt(json: Json, steps: readonly PathStep[], update: (value: Json) => Json): Json {
+  const [key, ...rest] = steps;
+  if (json instanceof Unreadable && json.known.candidates !== undefined)
+    return stored(
+      json.map((value) => (value === undefined ? value : updateAt(stored(value), steps, update))),
+    );
+  if (json instanceof Unreadable) return json;
+  if (key === undefined) return update(json);
+  const old = stepInto(json, key);
+  if (old === undefined) return json;
+  if (isArray(json)) {
+    const selected = typeof key === 'object' ? select(json, key) : [];
+    return json.map((element, i) =>
+      i === key || selected.includes(element) ? updateAt(element, rest, update) : element,
+    );
+  }
   // Copying the descriptors preserves non-enumerable fields.
-  const field = { [key as string]: { value: inner, enumerable: true } };
+  const field = { [key as string]: { value: updateAt(stored(old), rest, update), enumerable: true } };
   return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(json as object), ...field });
 }
 
-function stepInto(json: Json, key: PathStep): Json | undefined {
+/** Adds a field that paths can select, but that is not part of the record's own data. */
+export function withField(json: Json, name: string, value: Json): Json {
+  if (typeof json !== 'object' || json === null) return json;
+  return Object.defineProperty(json, name, { value, enumerable: false, configurable: true });
+}
+
+const missingFields = Symbol('missing fields');
+
+/** Marks an object or array as incomplete: a field that it lacks is then unreadable rather than absent. */
+export function withMissingFields(json: Json & object, reading: Unreadable): Json {
+  return Object.defineProperty(json, missingFields, { value: reading, configurable: true });
+}
+
+function missingFieldsOf(json: object): Unreadable | undefined {
+  return (json as { readonly [missingFields]?: Unreadable })[missingFields];
+}
+
+/** OpenTelemetry drops the attributes beyond a limit, and records only their number. */
+export function droppedAttributes({ droppedAttributesCount: count }: Fields): Unreadable | undefined {
+  return (typeof count === 'number' || typeof count === 'string') && Number(count) > 0
+    ? new Unreadable(
+        `an attribute that a rule needs may have been dropped (droppedAttributesCount is ${count})`,
+      )
+    : undefined;
+}
+
+function stepInto(json: Reading, key: PathStep): Reading {
   if (typeof json !== 'object' || json === null) return undefined;
-  if (typeof key === 'object')
-    return isArray(json) ? json.find((element) => stepInto(element, key.field) === key.equals) : undefined;
-  if (Array.isArray(json)) return typeof key === 'number' ? (json[key] as Json | undefined) : undefined;
+  if (json instanceof Unreadable) {
+    const { isList, candidates } = json.known;
+    return isList === true && typeof key === 'number'
+      ? candidates?.[key]
+      : json.map((value) => stepInto(value, key));
+  }
+  if (typeof key === 'object') return isArray(json) ? filter(json, key) : undefined;
+  if (isArray(json)) return typeof key === 'number' ? json[key] : undefined;
   const name = String(key);
-  return Object.hasOwn(json, name) ? (json as { readonly [name: string]: Json })[name] : undefined;
+  const value = Object.hasOwn(json, name) ? json[name] : undefined;
+  const dropped = name === 'attributes' ? droppedAttributes(json) : undefined;
+  if (dropped !== undefined) {
+    const list = value ?? [];
+    if (isArray(list)) return withMissingFields(list, dropped);
+  }
+  if (value !== undefined) return value;
+  const mayBeGarbled = !isAscii(name) && Object.keys(json).some((other) => other.includes(lostCharacter));
+  return mayBeGarbled ? lostCharacterReading : missingFieldsOf(json);
+}
+
+type Filter = Exclude<PathStep, string | number>;
+
+function filter(array: readonly Json[], step: Filter): Reading {
+  const selected = select(array, step);
+  if (selected.length === 0) return missingFieldsOf(array);
+  if (selected.length === 1 && stepInto(selected[0], step.field) === step.equals) return selected[0];
+  const unclear = selected
+    .map((element) => stepInto(element, step.field))
+    .find((field) => field instanceof Unreadable);
+  return unclear === undefined
+    ? oneOf(selected, repeatedReason(step.equals))
+    : new Unreadable(unclear.reason);
+}
+
+/** The first element that a filter may select. In a list of keys and values, a second one is a repeated key. */
+function select(array: readonly Json[], { field, equals }: Filter): readonly Json[] {
+  const mayEqual = (value: Reading): boolean =>
+    value instanceof Unreadable ? (value.known.candidates?.some(mayEqual) ?? true) : value === equals;
+  const selected = array.filter((element) => mayEqual(stepInto(element, field)));
+  const isKeyValueList =
+    field === 'key' && selected.every((element) => stepInto(element, 'value') !== undefined);
+  return isKeyValueList ? selected : selected.slice(0, 1);
 }
 
 /** Explains why a path selects nothing: `$.event.msg is missing ($.event has name, nid, state)`. */
@@ -106,7 +198,7 @@ function longestPrefix(json: Json, path: FieldPath): { text: string; value: Json
   let text: string = path.root;
   for (const next of path.steps) {
     const inner = stepInto(value, next);
-    if (inner === undefined) return { text, value, next };
+    if (inner === undefined || inner instanceof Unreadable) return { text, value, next };
     value = inner;
     text += stepText(next);
   }

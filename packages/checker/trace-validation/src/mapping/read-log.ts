@@ -22,28 +22,37 @@ import { applyTimeOrder } from './order-by.js';
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
   checkTraceSource(source, 'readMappedLog');
   const { header, clocks } = headerOf(mapping);
-  const { batches, warnings, skippedLines } = mapLog(mapping, source, clocks);
-  const events = await readEvents(mapping, source, batches);
-  const trace = { header, events, warnings, leftOut: skippedLines };
+  const log = mapLog(mapping, source, clocks);
+  const events = await readEvents(mapping, source, log.batches);
+  const trace = { header, events, warnings: log.warnings, leftOut: log.skippedLines, records: log.records() };
   return source.part === true ? trace : narrowOrder(trace);
 }
 
 /**
- * Like `readMappedLog`, but yields each event as soon as its line is complete. The skipped lines are reported only
+ * Like `readMappedLog`, but yields each event as soon as its line is complete. The warnings are reported only
  * after the last event. If timestamps order the events, any later line may come first, so none is yielded before the
  * end of the log.
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
   checkTraceSource(source, 'streamMappedLog');
   const { header, clocks } = headerOf(mapping);
-  const { batches, warnings, skippedLines } = mapLog(mapping, source, clocks);
+  const log = mapLog(mapping, source, clocks);
+  const { batches, warnings, skippedLines } = log;
   async function* events(): AsyncGenerator<TraceEvent> {
     if (mapping.timeOrder !== undefined) return yield* await readEvents(mapping, source, batches);
     const reader = createEventReader(mapping, source);
     for await (const batch of batches) for (const line of batch) yield reader.read(line);
     reader.finish();
   }
-  return { header, warnings, leftOut: skippedLines, events: events() };
+  return {
+    header,
+    warnings,
+    leftOut: skippedLines,
+    events: events(),
+    get records() {
+      return log.records();
+    },
+  };
 }
 
 /** The header of one log. With vector clocks, it has the clocks of the lines that `clocks` has seen so far. */

@@ -1,16 +1,25 @@
 import { isArray } from '@synod/state-space/core/internal';
 import type { Json, Place } from '@synod/tla';
-import { JsonValueScanner, type LogItem, type NonJsonLine } from '../read/json-values.js';
-import type { Line } from '../read/split-lines.js';
+import { JsonValueScanner, type LogItem, type LogValue, type NonJsonLine } from '../read/json-values.js';
+import { encodingError, type Line } from '../read/split-lines.js';
+import { bytesOf, decodeBytes } from './characters.js';
+import { criFormat, criPart, dockerEnvelope, joinCriLines, withoutInnerTimestamps } from './containers.js';
+import { type Envelope, type Fields, isFields } from './envelope.js';
 import type { Fail } from './errors.js';
 import type { MappingFile } from './file.js';
-import { type LineFormat, readFormat } from './formats.js';
-import { type FieldPath, parsePath, replaceAt, valueAt } from './path.js';
+import { type LineFormat, readFormat, type SystemFormat, systemFormatNames } from './formats.js';
+import { journalEnvelope } from './journald.js';
+import { otlpRecords } from './otlp.js';
+import { type Message, PartJoiner } from './partial-lines.js';
+import { type FieldPath, parsePath, readPath, updateAt, withField } from './path.js';
+import { markRepeat, stored, Unreadable } from './unreadable.js';
 
 /** How the lines of a log become the records that the rules of a log mapping match. */
 export interface LogLayout {
   /** Undefined for JSON, whose values may span lines. */
   readonly format: LineFormat | undefined;
+  /** The logging system that wrote the file, if the mapping names it. */
+  readonly system?: SystemFormat | undefined;
   /** The string fields that contain encoded data, with their formats, in decoding order. */
   readonly decode: readonly { readonly path: FieldPath; readonly format: LineFormat }[];
   /** The nested arrays to split into records. Each path is relative to an element of the previous array. */
@@ -24,8 +33,13 @@ export interface LogLayout {
  */
 export function readLayout({ format = 'json', decode = {}, split }: MappingFile, fail: Fail): LogLayout {
   const arrays = split?.replace(/\[\*\]$/, '').split('[*]') ?? [];
+  const system = systemFormatNames.find((name) => name === format);
+  if (system === 'otlp' && /^\$\.resource(?:Spans|Logs)/.test(split ?? ''))
+    fail('split', 'the format "otlp" already splits batches; remove this field.');
+  const isJson = format === 'json' || system !== undefined;
   return {
-    format: format === 'json' ? undefined : readFormat(format, 'format', fail),
+    format: system === 'cri' ? criFormat : isJson ? undefined : readFormat(format, 'format', fail),
+    system,
     decode: Object.entries(decode).map(([text, inner]) => {
       const mappingPath = `decode[${JSON.stringify(text)}]`;
       const path = parsePath(text);
@@ -39,29 +53,130 @@ export function readLayout({ format = 'json', decode = {}, split }: MappingFile,
   };
 }
 
-/** Converts lines to records. Lines that cannot be read are returned too, so that the caller can report them. */
-export interface RecordReader {
-  line(line: Line): readonly LogItem[];
-  end(): readonly LogItem[];
+/** A record, or a line that is not in the log's format. A record that is unreadable as a whole is an `Unreadable`. */
+export type LogRecord = LogItem & {
+  /** Set if the logging system reports here that it lost records. */
+  readonly gap?: string | undefined;
+};
+
+/** A parsed line, with the envelope that recognizes it. */
+interface Entry {
+  readonly item: LogItem;
+  readonly envelope: Envelope | undefined;
 }
 
-/** @param arraysAreRecords whether a line that is an array is a single record rather than a list of records */
-export function createRecordReader(layout: LogLayout, arraysAreRecords: boolean): RecordReader {
-  const { format, decode, split } = layout;
-  const outer: RecordReader =
-    format === undefined
-      ? new JsonValueScanner({ flattenArrays: !arraysAreRecords && split[0]?.steps.length !== 0 })
-      : {
-          line: ({ text, place, isUnterminated }) => [parse(format, text, place, isUnterminated)],
-          end: () => [],
-        };
-  if (decode.length + split.length === 0) return outer;
-  const records = (item: LogItem): readonly LogItem[] => {
-    const line = decodeFields(item, layout);
-    if (line.json === undefined || split.length === 0) return [line];
-    return elements(line.json, split).map((json) => decodeFields({ json, place: line.place }, layout));
-  };
-  return { line: (line) => outer.line(line).flatMap(records), end: () => outer.end().flatMap(records) };
+/**
+ * Converts the lines of a log to records: it joins partial lines, parses them, unwraps, decodes and splits. One reader
+ * serves all files of a rotated log, because a rotation may fall between the parts of a message.
+ *
+ * CRI, Docker and journald are recognized even if the mapping does not name them. Otherwise a mapping that spells out
+ * their syntax would silently lose messages.
+ */
+export class RecordReader {
+  readonly #layout: LogLayout;
+  readonly #flattenArrays: boolean;
+  readonly #envelopes: readonly Envelope[];
+  /** The envelope that every entry must have. */
+  readonly #required: Envelope | undefined;
+  readonly #lines = new PartJoiner<Line>();
+  readonly #entries = new PartJoiner<Entry>();
+  #scanner: JsonValueScanner;
+
+  /** @param arraysAreRecords whether a line that is an array is a single record rather than a list of records */
+  constructor(layout: LogLayout, arraysAreRecords: boolean) {
+    const { system, split } = layout;
+    const envelopes = {
+      docker: dockerEnvelope(system === 'docker'),
+      journald: journalEnvelope(system === 'journald'),
+    };
+    this.#layout = layout;
+    this.#required = system === 'docker' || system === 'journald' ? envelopes[system] : undefined;
+    // A pattern for CRI lines yields the same fields as Docker, without the newlines.
+    const candidates =
+      layout.format === undefined || layout.format.name.includes('JSON') ? Object.values(envelopes) : [];
+    this.#envelopes = this.#required === undefined ? candidates : [this.#required];
+    this.#flattenArrays = !arraysAreRecords && split[0]?.steps.length !== 0;
+    this.#scanner = this.#newScanner();
+  }
+
+  /** The number of lines so far that continued a split message. */
+  get continuations(): number {
+    return this.#lines.continuations + this.#entries.continuations;
+  }
+
+  /** @throws InputError if the line is not UTF-8 */
+  line(raw: Line): readonly LogRecord[] {
+    const part = criPart(raw);
+    const line = part === undefined ? withoutInnerTimestamps(raw) : raw;
+    if (line.bytes !== undefined && part === undefined) throw encodingError(line.place);
+    const records: LogRecord[] = [];
+    for (const message of this.#lines.push(line, line.text.length, part)) this.#addLine(message, records);
+    return records;
+  }
+
+  /** Call after the last line of each file. */
+  endFile(isLast: boolean): readonly LogRecord[] {
+    const records: LogRecord[] = [];
+    if (isLast) for (const message of this.#lines.end()) this.#addLine(message, records);
+    for (const item of this.#scanner.end()) this.#addItem(item, 0, records);
+    this.#scanner = this.#newScanner();
+    if (isLast) for (const message of this.#entries.end()) this.#addMessage(message, records);
+    return records;
+  }
+
+  #newScanner(): JsonValueScanner {
+    return new JsonValueScanner({ flattenArrays: this.#flattenArrays, resolveRepeat: markRepeat });
+  }
+
+  #addLine({ parts, problem }: Message<Line>, records: LogRecord[]): void {
+    if (problem !== undefined) return this.#addItem(unreadable(problem, parts[0].place), 0, records);
+    const { format } = this.#layout;
+    const line = joinCriLines(parts);
+    const { text, place, isUnterminated } = line;
+    if (format !== undefined)
+      return this.#addItem(parse(format, text, place, isUnterminated), text.length, records);
+    const items = this.#scanner.line(line);
+    for (const item of items) this.#addItem(item, text.length / items.length, records);
+  }
+
+  #addItem(item: LogItem, size: number, records: LogRecord[]): void {
+    const fields = isFields(item.json) && !(item.json instanceof Unreadable) ? item.json : undefined;
+    const envelope = fields && this.#envelopes.find((candidate) => candidate.recognizes(fields));
+    const isForeign = this.#required !== undefined && envelope === undefined && item.json !== undefined;
+    const entry = {
+      item: isForeign ? unreadable(`it is not ${this.#required?.name}`, item.place) : item,
+      envelope,
+    };
+    for (const message of this.#entries.push(entry, size, fields && envelope?.part(fields)))
+      this.#addMessage(message, records);
+  }
+
+  #addMessage({ parts, problem }: Message<Entry>, records: LogRecord[]): void {
+    const [{ item, envelope }] = parts;
+    if (envelope === undefined) return this.#addRecords(item, records);
+    const entries = parts.map((part) => part.item.json) as [Fields, ...Fields[]];
+    const json = envelope.join({ parts: entries, problem });
+    const gap = envelope.gap?.(json);
+    if (gap === undefined) this.#addRecords({ json, place: item.place }, records);
+    else records.push({ json, place: item.place, gap });
+  }
+
+  #addRecords(item: LogItem, records: LogRecord[]): void {
+    const layout = this.#layout;
+    const { json, place } = item;
+    const isBatch = layout.system === 'otlp' && json !== undefined && !(json instanceof Unreadable);
+    for (const outer of isBatch ? otlpRecords(json).map((record) => ({ json: record, place })) : [item]) {
+      const line = decodeFields(outer, layout);
+      if (line.json === undefined || layout.split.length === 0) records.push(line);
+      else
+        for (const element of elements(line, layout.split))
+          records.push(element.gap === undefined ? decodeFields(element, layout) : element);
+    }
+  }
+}
+
+function unreadable(reason: string, place: Place): LogValue {
+  return { json: stored(new Unreadable(reason)), place };
 }
 
 function parse(format: LineFormat, text: string, place: Place, isLast: boolean): LogItem {
@@ -72,38 +187,55 @@ function parse(format: LineFormat, text: string, place: Place, isLast: boolean):
 }
 
 function decodeFields(item: LogItem, { decode }: LogLayout): LogItem {
-  if (item.json === undefined) return item;
+  if (item.json === undefined || decode.length === 0) return item;
   let { json } = item;
   for (const { path, format } of decode) {
-    const text = textOf(valueAt(json, path));
+    const value = readPath(json, path);
+    if (value instanceof Unreadable) {
+      json = updateAt(json, path.steps, (candidate) => decodeCandidate(candidate, format, value.reason));
+      continue;
+    }
+    const text = textOf(value);
     if (text === undefined || text.trim() === '') continue;
     const inner = parse(format, text, item.place, false);
     if (inner.json === undefined) return { ...undecodable(inner, path, format), record: json };
-    json = replaceAt(json, path.steps, inner.json);
+    json = updateAt(json, path.steps, () => inner.json);
   }
   return { json, place: item.place };
+}
+
+/** Decodes one of the possible values of an unreadable field. */
+function decodeCandidate(candidate: Json, format: LineFormat, reason: string): Json {
+  const text = textOf(candidate);
+  const parsed = text === undefined ? {} : format.parse(text);
+  return 'corruption' in parsed ? stored(new Unreadable(reason)) : (parsed.json ?? candidate);
 }
 
 function undecodable(line: NonJsonLine, path: FieldPath, format: LineFormat): NonJsonLine {
   return { ...line, field: path.text, cause: `${path.text} is not ${format.name}` };
 }
 
-/** journalctl writes a message that contains control characters as an array of bytes. */
 function textOf(json: Json | undefined): string | undefined {
   if (typeof json === 'string') return json;
-  const isBytes = json !== undefined && isArray(json) && json.every((byte) => typeof byte === 'number');
-  return isBytes ? new TextDecoder().decode(Uint8Array.from(json)) : undefined;
+  const bytes = bytesOf(json);
+  return bytes && decodeBytes(bytes);
 }
 
 /** Flattens the nested arrays at the given paths. A value with no array there is kept, so it is not silently lost. */
-function elements(json: Json, [path, ...rest]: readonly FieldPath[]): readonly Json[] {
-  const array = path && valueAt(json, path);
-  if (array === undefined || !isArray(array)) return [json];
-  return array.flatMap((element) => elements(withField(element, '#parent', json), rest));
-}
-
-/** Adds a field that paths can select, but that is not part of the record's own data. */
-export function withField(json: Json, name: string, value: Json): Json {
-  if (typeof json !== 'object' || json === null) return json;
-  return Object.defineProperty(json, name, { value, enumerable: false, configurable: true });
+function elements(
+  { json, place }: LogValue,
+  [path, ...rest]: readonly FieldPath[],
+): readonly (LogValue & LogRecord)[] {
+  if (path === undefined) return [{ json, place }];
+  const array = readPath(json, path);
+  if (array instanceof Unreadable) return [unreadable(array.reason, place)];
+  const records =
+    array === undefined || !isArray(array)
+      ? [{ json, place }]
+      : array.flatMap((element) => elements({ json: withField(element, '#parent', json), place }, rest));
+  const dropped = path.steps[0] === 'events' && isFields(json) ? Number(json['droppedEventsCount']) : 0;
+  // The SDK drops the oldest or the newest events of a span, so the gap may precede all of them.
+  return dropped > 0
+    ? [{ json: {}, place, gap: `${dropped} events of a span were dropped` }, ...records]
+    : records;
 }

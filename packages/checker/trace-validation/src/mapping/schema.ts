@@ -74,17 +74,27 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .array(ruleSchema(parts, common), 'must be an array of rules')
         .min(1, 'must have at least one rule')
         .describe('The rules, in order of precedence.'),
-      otherLines: z
-        .enum(['count', 'refuse', 'ignore'], 'must be "count", "refuse" or "ignore"')
-        .optional()
-        .describe(
-          'How to handle lines that are not in the format: count them in a warning (the default), fail, or ignore them.',
-        ),
+      ...strictnessFields(),
     })
     .meta({
       title: 'Synod log mapping, version 1',
       description: 'Maps the lines of a log to trace events.',
     });
+}
+
+function strictnessFields() {
+  return {
+    otherLines: z
+      .enum(['count', 'refuse', 'ignore'], 'must be "count", "refuse" or "ignore"')
+      .optional()
+      .describe(
+        'How to handle lines that are not in the format: count them in a warning (the default), fail, or ignore them.',
+      ),
+    unused: z
+      .enum(['warn', 'refuse'], 'must be "warn" or "refuse"')
+      .optional()
+      .describe('How to handle rules and optional paths that never apply: warn (the default), or fail.'),
+  };
 }
 
 function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typeof commonFields>) {
@@ -102,6 +112,10 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
         .literal(true, 'must be true')
         .optional()
         .describe('With "partitionBy": the event is the last of its instance.'),
+      gap: z
+        .literal(true, 'must be true')
+        .optional()
+        .describe('Matching lines report that other lines were lost.'),
       action: template.optional().describe('The name of the action.'),
       params: template
         .optional()

@@ -1,71 +1,103 @@
+import { getOrCreate } from '@synod/state-space/core/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
+import { type RecordCounts, unusedWarnings } from '../record-counts.js';
 import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { oneLine } from './errors.js';
 import { decodeAdvice, formatAdvice, hasTextAroundJson, isStructured, otlpBatch } from './format-advice.js';
 import { fieldNames, undecodedAdvice } from './path.js';
-import { maxRegexInputLength } from './regex.js';
 import { describeNonMatch, matchRule, type Rule } from './rule.js';
 
-/** A group of skipped lines: their count, and the first few line numbers. */
-interface LineGroup {
-  readonly reason: string;
+/** The lines of one file that were skipped for one reason. It grows while the file is read. */
+interface LineGroup extends SkippedLines {
   count: number;
   readonly lines: number[];
-  /** The line number of the first line that looks corrupt. */
   damaged?: number;
 }
 
 /** The maximum number of line numbers listed per group. */
 const maxListedLines = 5;
 
+/** The maximum number of groups per file. Reasons quote the log, so their number is not bounded otherwise. */
+const maxGroups = 12;
+
+/** What a mapping made of a log so far, over all of its files. Each record is counted exactly once. */
+export class LogTotals {
+  readonly counts: Record<'events' | 'ignored' | 'skipped' | 'unreadable' | 'gaps', number> = {
+    events: 0,
+    ignored: 0,
+    skipped: 0,
+    unreadable: 0,
+    gaps: 0,
+  };
+  readonly usedRules: Set<Rule> = new Set();
+  readonly usedPaths: Set<string> = new Set();
+  /** The skipped lines that may have been meant as events. */
+  readonly skippedLines: SkippedLines[] = [];
+
+  summary({ rules, optionalPaths = [], refusesUnused }: Mapping, continuations: number): RecordCounts {
+    return {
+      total: Object.values(this.counts).reduce((sum, count) => sum + count),
+      ...this.counts,
+      continuations,
+      unusedRules: rules
+        .filter((rule) => !rule.ignore && !this.usedRules.has(rule))
+        .map(({ title }) => title),
+      unusedPaths: optionalPaths.filter((path) => !this.usedPaths.has(path)),
+      ...(refusesUnused === true && { refusesUnused }),
+    };
+  }
+}
+
 /** Tracks which lines of one log file a mapping (the rules that turn log lines into trace events) matched or skipped. */
 export class LogTally {
   readonly file: string;
-  readonly usedRules: Set<Rule> = new Set();
+  readonly totals: LogTotals;
   /** The first record that produced no event, and the text of its line. */
   firstUnmapped: { readonly json: Json; readonly text: string } | undefined;
-  /** The most informative line that could not be read. */
-  unreadable: NonJsonLine | undefined;
+  /** The most informative line that is not in the log's format. */
+  otherLine: NonJsonLine | undefined;
+  hasUnreadableRecords = false;
   readonly #mapping: Mapping;
-  readonly #unreadableLines: LineGroup;
-  readonly #unmatched: LineGroup;
-  readonly #tooLongLines = group('too long for regular expressions');
-  readonly #batches = group('OTLP batch that is not split');
-  readonly #unreadableRecords = group('unreadable');
-  #batchPath = '';
-  /** Why the first unreadable record cannot be read. */
-  firstUnreadableRecord: string | undefined;
-  /** The unreadable line that the warning quotes. Unlike `unreadable`, it is never an ignored line. */
+  /** The skipped lines by reason, with the rest of their warning. */
+  readonly #groups = new Map<string, { readonly lines: LineGroup; readonly warning: () => string }>();
+  /** The line that the warning quotes. Unlike `otherLine`, it is never an ignored line. */
   #warningExample: NonJsonLine | undefined;
 
-  constructor(mapping: Mapping, file: string) {
+  constructor(mapping: Mapping, file: string, totals: LogTotals) {
     this.file = file;
+    this.totals = totals;
     this.#mapping = mapping;
-    this.#unreadableLines = group(`not ${formatName(mapping)}`);
-    this.#unmatched = group(`no matching rule in ${mapping.file}`);
   }
 
   /**
-   * Records a line that cannot be read. A truncated last line is tolerated, because its writer may have been stopped.
+   * Counts a line that is not in the log's format. A truncated last line is tolerated, because its writer may have been
+   * stopped.
    *
    * @throws InputError if the mapping rejects such lines
    */
-  addUnreadable(line: NonJsonLine): void {
+  addOtherLine(line: NonJsonLine): void {
     const { otherLines, file } = this.#mapping;
+    const reason = `not ${formatName(this.#mapping)}`;
     if (otherLines === 'refuse' && !line.isTruncated) {
-      const reason = line.cause === undefined ? '' : ` (${line.cause})`;
-      const message = `this line is ${this.#unreadableLines.reason}${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
+      const cause = line.cause === undefined ? '' : ` (${line.cause})`;
+      const message = `this line is ${reason}${cause}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
       throw new InputError('json', message, line.place);
     }
-    this.unreadable = betterExample(this.unreadable, line);
+    this.otherLine = betterExample(this.otherLine, line);
     // A corrupt line that was meant as an event must not be ignored.
-    if (otherLines === 'ignore' && !line.isCorrupt) return;
-    addLine(this.#unreadableLines, line.place);
-    if (line.isCorrupt && line.place.line !== undefined) this.#unreadableLines.damaged ??= line.place.line;
+    const kind = line.isCorrupt ? 'unreadable' : otherLines === 'ignore' ? 'ignored' : 'skipped';
+    this.totals.counts[kind] += 1;
+    if (kind === 'ignored') return;
     this.#warningExample = betterExample(this.#warningExample, line);
+    const lines = this.#skip(
+      line.place,
+      reason,
+      () => `skipped (${reason})${describeOtherLine(this.#warningExample as NonJsonLine, lines.count)}`,
+    );
+    if (line.isCorrupt) markDamaged(lines, line.place);
   }
 
   /**
@@ -73,79 +105,86 @@ export class LogTally {
    *
    * @throws InputError if the mapping rejects such lines
    */
-  addUnreadableRecord(place: Place, reason: string): void {
+  addUnreadableRecord(place: Place, cause: string): void {
     const { otherLines, file } = this.#mapping;
     if (otherLines === 'refuse') {
-      const message = `this record is unreadable, and ${file} sets "otherLines" to "refuse": ${reason}.`;
+      const message = `this record is unreadable, and ${file} sets "otherLines" to "refuse": ${cause}.`;
       throw new InputError('mapped-line', oneLine(message), place);
     }
-    addDamagedLine(this.#unreadableRecords, place);
-    this.firstUnreadableRecord ??= oneLine(reason);
+    this.hasUnreadableRecords = true;
+    this.totals.counts.unreadable += 1;
+    const reason = this.#boundedReason(`unreadable: ${oneLine(cause)}`, 'unreadable');
+    markDamaged(
+      this.#skip(place, reason, () => `skipped (${reason})`),
+      place,
+    );
   }
 
-  /** Counts a record and its matching rule, if any. */
+  /** Counts a record which reports that others were lost. */
+  addGap(place: Place, loss: string): void {
+    this.totals.counts.gaps += 1;
+    const reason = this.#boundedReason(oneLine(loss), 'records are missing');
+    const lines = this.#skip(place, reason, () => `a gap in the log: ${reason}`);
+    markDamaged(Object.assign(lines, { isGap: true }), place);
+  }
+
+  /** Counts a record that is an event, is ignored or matches no rule. */
   add({ json, place }: LogValue, text: string, rule: Rule | undefined): void {
-    if (rule === undefined) addLine(this.#unmatched, place);
-    else this.usedRules.add(rule);
     if (rule?.ignore !== false) this.firstUnmapped ??= { json, text };
-    // A rule produces one event at most, so the other records of a batch would go unchecked.
     const batch = otlpBatch(json);
-    if (batch === undefined || batch.size < 2) return;
-    addLine(this.#batches, place);
-    this.#batchPath = batch.path;
-  }
-
-  /** Records a line with a string that is too long for regular expressions. */
-  addTooLong(place: Place): void {
-    addLine(this.#tooLongLines, place);
-  }
-
-  /** The skipped lines that may have been meant as events. */
-  skippedLines(): readonly SkippedLines[] {
-    return [
-      this.#unreadableLines,
-      this.#unreadableRecords,
-      this.#unmatched,
-      this.#tooLongLines,
-      this.#batches,
-    ]
-      .filter(({ count }) => count > 0)
-      .map((lines) => ({ file: this.file, ...lines }));
+    // A rule produces one event at most, so the other records of a batch would go unchecked.
+    const isUnsplit = batch !== undefined && batch.size > 1;
+    if (rule === undefined) {
+      const reason = `no matching rule in ${this.#mapping.file}`;
+      this.#skip(
+        place,
+        reason,
+        () => `skipped (${reason}); if this is intended, add a final rule {"ignore": true}`,
+      );
+    } else this.totals.usedRules.add(rule);
+    const kind = rule === undefined ? 'skipped' : rule.ignore ? 'ignored' : 'events';
+    this.totals.counts[isUnsplit && kind === 'ignored' ? 'unreadable' : kind] += 1;
+    if (!isUnsplit) return;
+    const warning = `not read in full (an OTLP batch of several records); set "split": "${batch.path}" in the mapping`;
+    markDamaged(
+      this.#skip(place, 'OTLP batch that is not split', () => warning),
+      place,
+    );
   }
 
   warnings(): readonly string[] {
-    const example =
-      this.#warningExample === undefined
-        ? ''
-        : describeUnreadable(this.#warningExample, this.#unreadableLines.count);
-    const texts: readonly (readonly [LineGroup, string])[] = [
-      [this.#unreadableLines, `skipped (${this.#unreadableLines.reason})${example}`],
-      [this.#unreadableRecords, `skipped (unreadable): ${this.firstUnreadableRecord}`],
-      [
-        this.#unmatched,
-        `skipped (${this.#unmatched.reason}); if this is intended, add a final rule {"ignore": true}`,
-      ],
-      [
-        this.#tooLongLines,
-        `treated as not matching any regular expression, because of a string longer than ${maxRegexInputLength} characters`,
-      ],
-      [
-        this.#batches,
-        `not read in full (an OTLP batch of several records); set "split": "${this.#batchPath}" in the mapping`,
-      ],
-    ];
-    return texts
-      .filter(([{ count }]) => count > 0)
-      .map(([lines, text]) => `${this.file}: ${linesText(lines)} ${text}`);
+    return Array.from(
+      this.#groups.values(),
+      ({ lines, warning }) => `${this.file}: ${linesText(lines)} ${warning()}`,
+    );
   }
+
+  #boundedReason(reason: string, fallback: string): string {
+    return this.#groups.size < maxGroups || this.#groups.has(reason) ? reason : fallback;
+  }
+
+  #skip({ line }: Place, reason: string, warning: () => string): LineGroup {
+    const { lines } = getOrCreate(this.#groups, reason, () => {
+      const group: LineGroup = { file: this.file, reason, count: 0, lines: [] };
+      this.totals.skippedLines.push(group);
+      return { lines: group, warning };
+    });
+    lines.count += 1;
+    if (lines.lines.length < maxListedLines && line !== undefined) lines.lines.push(line);
+    return lines;
+  }
+}
+
+function markDamaged(lines: LineGroup, { line = 0 }: Place): void {
+  lines.damaged ??= line;
 }
 
 /**
  * Returns the warnings for a log that has been read to its end.
  *
  * @param tallies one for each file of the log; the last is the current file
- * @param usedRules if given, collects the titles of the rules that matched, and suppresses the warning about unused
- * rules
+ * @param usedRules if given, collects the titles of the rules that matched, and suppresses the warnings about unused
+ * rules and paths
  * @throws InputError if no line is an event
  */
 export function finishLog(
@@ -154,18 +193,12 @@ export function finishLog(
   usedRules?: Set<string>,
   mayLackEvents = false,
 ): readonly string[] {
-  const { file } = tallies.at(-1) as LogTally;
-  const rules = mapping.rules.filter((rule) => !rule.ignore);
-  const unused = rules.filter((rule) => !tallies.some((tally) => tally.usedRules.has(rule)));
-  if (unused.length === rules.length && !mayLackEvents) {
-    const damaged = tallies.find(({ firstUnreadableRecord }) => firstUnreadableRecord !== undefined);
-    if (damaged !== undefined) {
-      const message = `no event could be read: ${damaged.warnings().join('; ')}.`;
-      throw new InputError('mapped-line', message, { file: damaged.file });
-    }
-    const first = tallies.find(
-      ({ firstUnmapped, unreadable }) => (firstUnmapped ?? unreadable) !== undefined,
-    );
+  const { file, totals } = tallies.at(-1) as LogTally;
+  const warnings = tallies.flatMap((tally) => tally.warnings());
+  if (totals.counts.events === 0 && !mayLackEvents) {
+    if (totals.counts.gaps > 0 || tallies.some((tally) => tally.hasUnreadableRecords))
+      throw new InputError('mapped-line', `no event could be read. ${warnings.join('; ')}.`, { file });
+    const first = tallies.find(({ firstUnmapped, otherLine }) => (firstUnmapped ?? otherLine) !== undefined);
     if (first === undefined) {
       const expected = mapping.layout?.format === undefined ? 'JSON lines' : 'events';
       throw new InputError('empty', `the file is empty; expected a log of ${expected}.`, { file });
@@ -173,18 +206,15 @@ export function finishLog(
     const message = `the mapping produces no events from ${first.file}: ${noEventsReason(mapping, first)}.`;
     throw new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
   }
-  const warnings = tallies.flatMap((tally) => tally.warnings());
-  for (const rule of rules) if (!unused.includes(rule)) usedRules?.add(rule.title);
-  if (unused.length === 0 || usedRules !== undefined) return warnings;
-  return [
-    ...warnings,
-    `${file}: no line matches ${unused.map(({ title }) => title).join(', ')} of ${mapping.file}`,
-  ];
+  for (const rule of totals.usedRules) if (!rule.ignore) usedRules?.add(rule.title);
+  if (usedRules !== undefined) return warnings;
+  const unused = unusedWarnings(totals.summary(mapping, 0));
+  return [...warnings, ...unused.map((warning) => `${file}: ${warning} of ${mapping.file}`)];
 }
 
 /** Explains why no line is an event, by comparing the first line with the first rule. */
-function noEventsReason(mapping: Mapping, { firstUnmapped, unreadable }: LogTally): string {
-  if (firstUnmapped === undefined) return unreadableReason(mapping, unreadable as NonJsonLine);
+function noEventsReason(mapping: Mapping, { firstUnmapped, otherLine }: LogTally): string {
+  if (firstUnmapped === undefined) return otherLineReason(mapping, otherLine as NonJsonLine);
   const { json, text } = firstUnmapped;
   const description =
     typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
@@ -211,7 +241,7 @@ function nestedAdvice(json: Json): string | undefined {
   return strings.map(([name, value]) => decodeAdvice(`$.${name}`, value as string)).find(Boolean);
 }
 
-function unreadableReason(mapping: Mapping, line: NonJsonLine): string {
+function otherLineReason(mapping: Mapping, line: NonJsonLine): string {
   const { text, field, cause, place } = line;
   if (field !== undefined)
     return `${cause} in line ${place.line}: ${decodeAdvice(field, text) ?? printable(text)}`;
@@ -241,20 +271,6 @@ function structureAdvice({ text, field }: NonJsonLine): string {
   return field === undefined ? `. It ${formatAdvice(text)}` : `. ${decodeAdvice(field, text)}`;
 }
 
-function group(reason: string): LineGroup {
-  return { reason, count: 0, lines: [] };
-}
-
-function addLine(lineGroup: LineGroup, { line }: Place): void {
-  lineGroup.count += 1;
-  if (lineGroup.lines.length < maxListedLines && line !== undefined) lineGroup.lines.push(line);
-}
-
-function addDamagedLine(lineGroup: LineGroup, place: Place): void {
-  addLine(lineGroup, place);
-  lineGroup.damaged ??= place.line ?? 0;
-}
-
 /** The start of a warning, such as `7 lines (17, 18, 20, 21, 30, …) were`. */
 function linesText({ count, lines: listed }: LineGroup): string {
   if (count === 1) return `line ${listed[0]} was`;
@@ -262,10 +278,10 @@ function linesText({ count, lines: listed }: LineGroup): string {
 }
 
 /**
- * Describes an unreadable line by its cause or its first characters, as in `; line 17: panic: oh`. Omits the line
- * number if no other line is unreadable.
+ * Describes a line that is not in the format by its cause or its first characters, as in `; line 17: panic: oh`. Omits the line
+ * number if it is the only one.
  */
-function describeUnreadable(line: NonJsonLine, count: number): string {
+function describeOtherLine(line: NonJsonLine, count: number): string {
   const { place, cause, text, isTruncated } = line;
   const reason = isTruncated ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
   return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${structureAdvice(line)}`;

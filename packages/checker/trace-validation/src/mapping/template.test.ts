@@ -243,13 +243,6 @@ describe('a line is rejected if its rule cannot produce', () => {
     expect(text).toContain('rule 1 of m.json needs this value for state. ');
   });
 
-  it('a match on a string that is too long for regular expressions', async () => {
-    const text = await rejectionOf(() => evaluate({ '#from': '$.t', match: 'x' }, { t: 'x'.repeat(10_001) }));
-    expect(text).toContain(
-      'log:1: cannot match a regular expression against a string longer than 10000 characters',
-    );
-  });
-
   it('the digits of a number that was written with an exponent', async () => {
     const text = await rejectionOf(() => evaluate({ '#from': '$.n', as: 'string' }, '{"n":1e22}'));
     expect(text).toContain('1e+22 exceeds 2^53 and is written with an exponent');

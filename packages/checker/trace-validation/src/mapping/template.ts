@@ -2,6 +2,7 @@ import { didYouMean } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { longNumberText } from '../read/exact-numbers.js';
 import { appendToPath, describeValue } from '../read/field-errors.js';
+import { lostCharacter, lostCharacterReading } from './characters.js';
 import {
   Absent,
   conversions,
@@ -13,8 +14,9 @@ import {
 } from './convert.js';
 import { type Fail } from './errors.js';
 import { describeMissing, parsePath, valueAt, wildcardAdvice } from './path.js';
-import { maxRegexInputLength, readRegex } from './regex.js';
+import { readRegex } from './regex.js';
 import type { TimeZone } from './timestamp.js';
+import { readable } from './unreadable.js';
 
 /** The values that a template can refer to. */
 export interface TemplateContext {
@@ -24,6 +26,8 @@ export interface TemplateContext {
   readonly element: Json;
   /** The value of `$<name>`: a capture group of the matching rule, or a `let` binding. */
   name(name: string): Json | Absent;
+  /** Collects the optional paths that had a value. */
+  readonly usedPaths?: Set<string> | undefined;
 }
 
 /** Computes a value from a log line. An `Absent` result is an error, unless it is optional (`allowed`). */
@@ -37,6 +41,10 @@ export interface Scope {
   readonly inEach: boolean;
   /** The default time zone, for timestamps without one. */
   readonly timeZone?: TimeZone | undefined;
+  /** Collects the paths that have `optional` or `else`, so that those which never have a value can be reported. */
+  readonly optionalPaths?: Set<string> | undefined;
+  /** Whether paths are read as the log has them; see `valueAt`. */
+  readonly verbatim?: boolean | undefined;
   readonly fail: Fail;
 }
 
@@ -197,7 +205,7 @@ function compilePath(text: string, mappingPath: string, scope: Scope): Template 
   }
   return (context) => {
     const root = path.root === '$' ? context.line : context.element;
-    const value = valueAt(root, path);
+    const value = valueAt(root, path, scope.verbatim);
     return value === undefined ? new Absent(describeMissing(root, path)) : value;
   };
 }
@@ -229,9 +237,13 @@ function compileFrom(
     read: (json: unknown, mappingPath: string, scope: Scope) => T,
   ): T | undefined =>
     from[name] === undefined ? undefined : read(from[name], `${mappingPath}.${name}`, scope);
-  const source = compileTemplate(from['#from'], `${mappingPath}.#from`, scope);
+  const source = compileTemplate(from['#from'], `${mappingPath}.#from`, {
+    ...scope,
+    verbatim: needsVerbatim(from),
+  });
   const pipeline = [
     readOption('match', matchStep),
+    (from['optional'] ?? from['else']) !== undefined ? trackingStep(from, scope) : undefined,
     readOption('each', (json, path) => eachStep(compileTemplate(json, path, { ...scope, inEach: true }))),
     readOption('map', mapStep),
   ].filter((step) => step !== undefined);
@@ -249,6 +261,27 @@ function compileFrom(
   };
 }
 
+/** Whether the transformations expect a list, or spell out colours. */
+function needsVerbatim({ each, as, match }: { readonly [name: string]: unknown }): boolean {
+  const hasEscape =
+    typeof match === 'string' && (match.includes('\u001b') || /\\(?:x|u00|u\{0*)1b/i.test(match));
+  return hasEscape || each !== undefined || as === 'set' || as === 'contains';
+}
+
+/** Registers an optional path, and returns a step that notes when it has a value. */
+function trackingStep(
+  { '#from': source, match }: { readonly [name: string]: unknown },
+  { optionalPaths }: Scope,
+): Step | undefined {
+  if (typeof source !== 'string' || !/^[$@]/.test(source)) return undefined;
+  const name = typeof match === 'string' ? `${source} matching ${match}` : source;
+  optionalPaths?.add(name);
+  return (value, { usedPaths }) => {
+    usedPaths?.add(name);
+    return value;
+  };
+}
+
 function matchStep(json: unknown, mappingPath: string, scope: Scope): Step {
   if (typeof json !== 'string')
     return scope.fail(mappingPath, `must be a regular expression, but is ${describeValue(json)}.`);
@@ -258,11 +291,7 @@ function matchStep(json: unknown, mappingPath: string, scope: Scope): Step {
     const text = toText(value);
     if (text === undefined)
       return new Absent(`${describeValue(value)} ${notAStringReason(value)}, so it cannot be matched`);
-    if (text.length > maxRegexInputLength)
-      return new Absent(
-        `cannot match a regular expression against a string longer than ${maxRegexInputLength} characters`,
-      );
-    const match = regex.expression.exec(text);
+    const match = readable(regex.exec(text));
     if (match === null) return new Absent(`${describeValue(value)} does not match ${json}`);
     // The first capture group, or the entire match if there is no group.
     return (
@@ -304,6 +333,7 @@ function mapStep(json: unknown, mappingPath: string, scope: Scope): Step {
         `${describeValue(value)} ${notAStringReason(value)}, so it cannot be mapped (use "each" to map elements)`,
       );
     }
+    if (text.includes(lostCharacter)) readable(lostCharacterReading);
     const sampleKeys = [...table.keys()].slice(0, 12).join(', ');
     return table.get(text) ?? new Absent(`${describeValue(value)} is not a key of the table (${sampleKeys})`);
   };

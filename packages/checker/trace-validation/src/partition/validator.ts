@@ -38,7 +38,7 @@ import {
 import { type InstanceOutcome, Summary } from './summary.js';
 
 /** A partitioned log without its events. Its fields are read again as the log grows. */
-export type PartitionedLog = Pick<Trace, 'header' | 'warnings' | 'leftOut'>;
+export type PartitionedLog = Pick<Trace, 'header' | 'warnings' | 'leftOut' | 'records'>;
 
 /** What to validate a partitioned log against, and how. */
 export interface InstanceRequest {
@@ -167,7 +167,13 @@ export class InstanceValidator {
     const stop =
       error ?? (this.events === 0 ? new InputError('no-events', 'the log has no events.') : undefined);
     const fields = {
-      ...traceReportFields(files, { ...log, header: log.header, leftOut: log.leftOut, events: [] }),
+      ...traceReportFields(files, {
+        header: log.header,
+        warnings: [],
+        leftOut: log.leftOut,
+        records: log.records,
+        events: [],
+      }),
       events: this.events,
       against: model.name,
       engine: engineOf(model, options, needsGraph),

@@ -14,6 +14,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
 import { parseExactly } from './exact-numbers.js';
 import { abbreviate, appendToPath, printable } from './field-errors.js';
+import { repeatedKeyError } from './repeated-keys.js';
 import { elements, linesOf, members } from './scan-json.js';
 
 /**
@@ -161,8 +162,11 @@ function readItfFile(text: string, place: Place): ItfFile {
 
 function parse(text: string, place: Place): Json {
   try {
-    return parseExactly(text);
+    return parseExactly(text, (_, path) => {
+      throw repeatedKeyError(path, place);
+    });
   } catch (cause) {
+    if (cause instanceof InputError) throw cause;
     const syntaxError = findJsonSyntaxError(text);
     const [line] = syntaxError === undefined ? [] : linesOf(text, [syntaxError.at]);
     const message =

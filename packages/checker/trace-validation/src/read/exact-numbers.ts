@@ -1,5 +1,6 @@
 import type { Json } from '@synod/tla';
 import type { ExactTimes } from '../trace.js';
+import { mayRepeatKeys, parseWithRepeats, type ResolveRepeat } from './repeated-keys.js';
 
 /** Matches a number that may lose precision. Most digits inside strings do not match, because they follow a quote or a letter. */
 const longNumberPattern = /[:,[\s]-?\d[\d.]{15}|^-?\d[\d.]{15}/;
@@ -11,13 +12,17 @@ const stringsAndNumbers =
  * Like JSON.parse, but without rounding numbers of more than 15 digits. They become `{"#bigint":"…"}`, as in traces, or
  * `{"#decimal":"…"}`, unless they are safe integers or floats that round-trip.
  *
+ * @param resolveRepeat decides the value of a key that has several. By default, the last one counts
  * @throws SyntaxError as JSON.parse does
  */
-export function parseExactly(text: string): Json {
+export function parseExactly(text: string, resolveRepeat?: ResolveRepeat): Json {
   const exact = longNumberPattern.test(text)
     ? text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : longNumber(token)))
     : text;
-  return JSON.parse(exact) as Json;
+  const json = JSON.parse(exact) as Json;
+  return resolveRepeat !== undefined && mayRepeatKeys(exact, json)
+    ? parseWithRepeats(exact, resolveRepeat)
+    : json;
 }
 
 function longNumber(text: string): string {

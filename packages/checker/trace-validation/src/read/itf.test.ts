@@ -57,9 +57,9 @@ describe('a trace in the Informal Trace Format', () => {
     expect([header.place.line, ...events.map(({ place }) => place.line)]).toEqual([first, ...rest]);
   });
 
-  it('uses the last of two fields with the same name, as JSON.parse does', async () => {
-    const { header } = await read('{"states":[\n{}],"vars":["x"],\n"states":[\n{"x":1}\n]}');
-    expect([observedJson(header.init), header.place.line]).toEqual([{ x: 1 }, 4]);
+  it('may not repeat a key with different values', async () => {
+    const text = '{"states":[{}],"vars":["x"],"states":[{"x":1}]}';
+    await expect(async () => read(text)).rejects.toThrow('states: the key is repeated');
   });
 
   it('may be a lasso', async () => {

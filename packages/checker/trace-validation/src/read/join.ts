@@ -3,6 +3,7 @@ import type { Observation, Pattern, TraceHeader } from '@synod/state-space/inter
 import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
 import { readCompleteValue } from '../pattern/read.js';
+import { sumRecords } from '../record-counts.js';
 import { narrowOrder, sortByTime } from '../time-order.js';
 import type { Trace } from '../trace.js';
 import { formatFieldPath, printable } from './field-errors.js';
@@ -58,6 +59,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
     events,
     warnings: traces.flatMap((trace) => trace.warnings),
     leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
+    records: sumRecords(traces.map(({ records }) => records)),
   });
 }
 

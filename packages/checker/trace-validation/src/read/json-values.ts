@@ -1,6 +1,7 @@
 import { isArray } from '@synod/state-space/core/internal';
 import { findJsonSyntaxError, type Json, JsonScanner, type Place } from '@synod/tla';
 import { parseExactly } from './exact-numbers.js';
+import type { ResolveRepeat } from './repeated-keys.js';
 import type { Line } from './split-lines.js';
 
 /** A JSON value in a log, and the line on which it starts. */
@@ -56,6 +57,7 @@ const maxRescans = 3;
  */
 export class JsonValueScanner {
   readonly #flattenArrays: boolean;
+  readonly #resolveRepeat: ResolveRepeat | undefined;
   /** The number of arrays that enclose the next value. */
   #arrayDepth = 0;
   #pending: PendingValue | undefined;
@@ -66,8 +68,12 @@ export class JsonValueScanner {
   #last: Line | undefined;
 
   /** @param flattenArrays whether a one-line array of objects is expanded to its elements */
-  constructor({ flattenArrays }: { readonly flattenArrays: boolean }) {
+  constructor({
+    flattenArrays,
+    resolveRepeat,
+  }: { readonly flattenArrays: boolean; readonly resolveRepeat?: ResolveRepeat }) {
     this.#flattenArrays = flattenArrays;
+    this.#resolveRepeat = resolveRepeat;
   }
 
   /** Whether the next line may be part of a larger value, even if it looks complete. */
@@ -98,7 +104,7 @@ export class JsonValueScanner {
       if (depth > 0 || isClosingLine) return [nonJsonLine(line, false)];
     }
     if (!this.isInsideValue) {
-      const json = tryParse(line.text);
+      const json = tryParse(line.text, this.#resolveRepeat);
       if (json !== undefined) return this.#expand(json, line.place);
     }
     return this.#search(line, rescans);
@@ -141,7 +147,7 @@ export class JsonValueScanner {
       if (scanned.type === 'cut' && line.isUnterminated)
         return [...items, this.#endTruncated(invalidValueLine(pending, true))];
       if (scanned.type !== 'end') return [...items, ...this.#abandon(pending, rescans)];
-      const json = tryParse(pending.parts.join('\n'));
+      const json = tryParse(pending.parts.join('\n'), this.#resolveRepeat);
       const place = (pending.lines[0] as Line).place;
       items.push(...(json === undefined ? [invalidValueLine(pending, false)] : this.#expand(json, place)));
       offset = end;
@@ -186,9 +192,9 @@ export class JsonValueScanner {
 }
 
 /** Parses JSON without rounding numbers. Returns undefined if it is invalid. */
-export function tryParse(text: string): Json | undefined {
+export function tryParse(text: string, resolveRepeat?: ResolveRepeat): Json | undefined {
   try {
-    return parseExactly(text);
+    return parseExactly(text, resolveRepeat);
   } catch {
     return undefined;
   }

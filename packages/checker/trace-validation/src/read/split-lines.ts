@@ -8,6 +8,8 @@ export interface Line {
   readonly isUnterminated: boolean;
   /** Set on the first line after a log rotation. */
   readonly rotated?: true;
+  /** The bytes of a line that is not valid UTF-8, if the splitter keeps such lines. */
+  readonly bytes?: Uint8Array;
 }
 
 export const maxLineBytes: number = 16 * 1024 * 1024;
@@ -35,9 +37,13 @@ export const splitLines = (file: string): LineSplitter => new LineSplitter(file)
 /** A sentinel chunk, compared by identity, that marks a log rotation: the following chunks belong to a new file. */
 export const rotationMarker: Uint8Array = new Uint8Array();
 
-/** Like `splitLines`, but restarts the line numbers at each {@link rotationMarker}. */
-export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> {
-  let splitter = splitLines(file);
+/**
+ * Like `splitLines`, but restarts the line numbers at each {@link rotationMarker}.
+ *
+ * @param keepsBytes whether a line that is not UTF-8 is returned with its `bytes`, instead of being an error
+ */
+export function rotatingLines(file: string, keepsBytes = false): Pick<LineSplitter, 'push' | 'end'> {
+  let splitter = new LineSplitter(file, keepsBytes);
   let isFirst = false;
   /** The incomplete last line of the previous file. Size-based rotation may have split it. */
   let fragment: Line | undefined;
@@ -70,7 +76,7 @@ export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> 
       }
       const last = end().map((line) => ({ ...line, isUnterminated: false }));
       fragment = last.length > 0 && !endsInObject((last.at(-1) as Line).text) ? last.pop() : undefined;
-      [splitter, isFirst] = [splitLines(file), true];
+      [splitter, isFirst] = [new LineSplitter(file, keepsBytes), true];
       yield* last;
     },
     end,
@@ -101,9 +107,11 @@ export class LineSplitter {
   #chunk: Uint8Array = new Uint8Array();
   readonly #file: string;
   readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+  readonly #keepsBytes: boolean;
 
-  constructor(file: string) {
+  constructor(file: string, keepsBytes = false) {
     this.#file = file;
+    this.#keepsBytes = keepsBytes;
   }
 
   /** Yields the lines that end in a chunk. Consume them all before pushing another. */
@@ -162,9 +170,15 @@ export class LineSplitter {
 
   /** Decodes the current line. Returns undefined if it is blank. */
   text(): Line | undefined {
-    const text = this.#decode(this.buffer.subarray(this.from, this.to));
-    if (text === undefined) throw encodingError(this.place());
-    return this.#lineOf(text, false);
+    const bytes = this.buffer.subarray(this.from, this.to);
+    const text = this.#decode(bytes);
+    return text === undefined ? this.#invalidLine(bytes, false) : this.#lineOf(text, false);
+  }
+
+  #invalidLine(bytes: Uint8Array, isUnterminated: boolean): Line {
+    if (!this.#keepsBytes) throw encodingError(this.place());
+    const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+    return { text, place: this.place(), isUnterminated, bytes: bytes.slice() };
   }
 
   /** Returns the unterminated last line, if there is one. Call it after the last chunk. */
@@ -175,7 +189,7 @@ export class LineSplitter {
     // An incomplete UTF-8 sequence means that the line is truncated. Appending U+FFFD keeps it from parsing as JSON.
     const complete = this.#decode(bytes);
     const decoded = complete ?? this.#decode(bytes, { stream: true });
-    if (decoded === undefined) throw encodingError(this.place());
+    if (decoded === undefined) return [this.#invalidLine(bytes, true)];
     const text = complete ?? `${decoded}\ufffd`;
     const line = this.#lineOf(text, true);
     return line === undefined ? [] : [line];
@@ -196,7 +210,7 @@ export class LineSplitter {
   }
 }
 
-function encodingError(place: Place): InputError {
+export function encodingError(place: Place): InputError {
   const message = 'this line is not valid UTF-8; expected uncompressed text with one JSON object per line.';
   return new InputError('encoding', message, place);
 }

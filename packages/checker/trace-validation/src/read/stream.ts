@@ -2,9 +2,11 @@ import type { TraceHeader } from '@synod/state-space/internal';
 import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
+import type { RecordCounts } from '../record-counts.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
 import { readEvent, readHeader } from './parse-line.js';
+import { type JsonPath, repeatedKeyError } from './repeated-keys.js';
 import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
 import { checkTraceSource } from './source-options.js';
 import { type Line, readLines } from './split-lines.js';
@@ -29,6 +31,8 @@ export interface TraceStream {
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. */
   readonly leftOut: readonly SkippedLines[];
+  /** For a log that is read with a mapping, what became of the records so far. */
+  readonly records?: RecordCounts | undefined;
 }
 
 /**
@@ -65,7 +69,16 @@ export class TraceLineReader {
   readonly leftOut: SkippedLines[] = [];
   readonly #file: string;
   readonly #isPart: boolean;
-  readonly #scanner = new JsonValueScanner({ flattenArrays: true });
+  readonly #scanner = new JsonValueScanner({
+    flattenArrays: true,
+    resolveRepeat: (values, path) => {
+      // The contents of `meta` are the program's own.
+      if (path.find((step) => typeof step === 'string') !== 'meta') this.#repeatedKey ??= path;
+      return values.at(-1) as Json;
+    },
+  });
+  /** A key with different values in the JSON that was scanned last. */
+  #repeatedKey: JsonPath | undefined;
   readonly #patternReader = createPatternReader();
   #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
@@ -113,6 +126,7 @@ export class TraceLineReader {
     const events: TraceEvent[] = [];
     for (const item of items) {
       if (item.json === undefined) this.#skipLine(item);
+      else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
       else if (this.header === undefined) {
         this.header = readHeader(item.json, this.#patternReader, item.place);
         this.#headerText = withoutMeta(item.json);

@@ -20,7 +20,7 @@ import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { toPosixPath } from '../init/repository.js';
 import { instanceTotals, reasonLine, warningLines } from './print-reports.js';
-import { skippedFilesText } from './skipped-text.js';
+import { recordLines, skippedFilesText } from './skipped-text.js';
 
 /** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
 export function skippedFileAnnotations(skipped: readonly SkippedFile[], strict: boolean): readonly string[] {
@@ -127,6 +127,7 @@ export function reportsJunit(
     const message = headline(printable);
     const output = [
       ...instanceTotals(printable),
+      ...recordLines(report),
       ...warningLines(printable),
       ...uncheckedLines(uncheckedOf(printable)),
     ].join('\n');

@@ -18,7 +18,7 @@ import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
-import { skippedFilesText, skippedLinesText } from './skipped-text.js';
+import { recordLines, skippedFilesText, skippedLinesText } from './skipped-text.js';
 
 /**
  * Prints the validation results and writes the requested report files.
@@ -46,8 +46,10 @@ export async function printReports(
   // If every trace is inconclusive, the messages above are the whole report.
   else if (
     reports.some(
-      ({ verdict, reason, covered, instances }) =>
-        verdict !== 'could not tell' || reason === undefined || (covered ?? instances) !== undefined,
+      ({ verdict, reason, covered, instances, records }) =>
+        verdict !== 'could not tell' ||
+        reason === undefined ||
+        (covered ?? instances ?? records) !== undefined,
     )
   )
     console.log(
@@ -97,9 +99,11 @@ export function reportText(reports: readonly TraceReport[], colours: Colours): s
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
   const printable = reports.map((report) => escapeInvisible(report));
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
-  const table = [reportTable(printable, colours), ...uncheckedLines(printable.flatMap(uncheckedOf))].join(
-    '\n',
-  );
+  const table = [
+    reportTable(printable, colours),
+    ...reports.flatMap(recordLines),
+    ...uncheckedLines(printable.flatMap(uncheckedOf)),
+  ].join('\n');
   return [...divergences, ...ranges, ...printable.flatMap(instanceTotals), table].join('\n\n');
 }
 

@@ -1,4 +1,5 @@
 import type { TraceReport } from '@synod/conformance';
+import { escapeInvisible, filesText, recordsText } from '@synod/conformance/text';
 import type { SkippedFile } from '@synod/validate/internal';
 
 const maxFilesListed = 5;
@@ -15,6 +16,11 @@ export function skippedFilesText(skipped: readonly SkippedFile[]): string | unde
 export function skippedLinesText({
   skippedLines = [],
 }: Pick<TraceReport, 'skippedLines'>): string | undefined {
-  const count = skippedLines.reduce((sum, lines) => sum + lines.count, 0);
+  const count = skippedLines.reduce((sum, lines) => sum + (lines.isGap === true ? 0 : lines.count), 0);
   return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;
+}
+
+/** Formats what became of the records of a log. Returns no line for a trace, whose records are all events. */
+export function recordLines({ files, records }: Pick<TraceReport, 'files' | 'records'>): readonly string[] {
+  return records === undefined ? [] : [`${filesText(escapeInvisible({ files }))}: ${recordsText(records)}`];
 }

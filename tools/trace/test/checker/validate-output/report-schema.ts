@@ -77,9 +77,23 @@ const skippedLines = z
       lines: z.array(z.int().positive()),
       reason: z.string(),
       damaged: z.int().positive().optional(),
+      isGap: z.literal(true).optional(),
     }),
   )
   .optional();
+
+const recordCounts = z.strictObject({
+  total: z.int(),
+  events: z.int(),
+  ignored: z.int(),
+  skipped: z.int(),
+  unreadable: z.int(),
+  gaps: z.int(),
+  continuations: z.int(),
+  unusedRules: z.array(z.string()),
+  unusedPaths: z.array(z.string()),
+  refusesUnused: z.literal(true).optional(),
+});
 
 const execution = z.strictObject({
   files: z.array(z.string()),
@@ -95,6 +109,7 @@ const execution = z.strictObject({
   warnings: z.array(z.string()),
   skippedLines,
   leftOut: skippedLines,
+  records: recordCounts.optional(),
   divergence: z
     .strictObject({
       first: event,

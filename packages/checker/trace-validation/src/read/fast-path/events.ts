@@ -3,6 +3,7 @@ import type { Observation, Pattern } from '@synod/state-space/internal';
 import { ByteMemo, type ByteSpan, hashBytes, type Json } from '@synod/tla';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
+import { mayRepeatKeys } from '../repeated-keys.js';
 import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 
 /** The size limit of each cache: parameters, observations and values. */
@@ -194,7 +195,9 @@ export class FastEventParser {
     const cachedId = this.#values.find(bytes, start, span);
     if (cachedId >= 0) return this.#values.at(cachedId);
     try {
-      const json = JSON.parse(this.#decoder.decode(bytes.subarray(start, span.end))) as Json;
+      const text = this.#decoder.decode(bytes.subarray(start, span.end));
+      const json = JSON.parse(text) as Json;
+      if (mayRepeatKeys(text, json)) return undefined;
       const pattern = readPattern(json, '', {});
       this.#values.add(bytes, start, span, pattern);
       return pattern;
