@@ -6,7 +6,6 @@ import {
   type ExplainGuards,
   explainContext,
   explainDivergences,
-  guardsOf,
   type StateSpace,
   withRelativePath,
 } from '@synod/conformance/internal';
@@ -14,6 +13,7 @@ import type { ExplainedDivergence } from '@synod/conformance/text';
 import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
+import { guardsWithStandIns } from './stand-ins.js';
 
 /** Explains each divergence in a model that ships with Synod, by finding the conjuncts that cause it. */
 export async function explainBundled(
@@ -55,7 +55,11 @@ export async function guardExplainerFactory(
 ): Promise<(constants: Model['constants'], space: StateSpace) => ExplainGuards> {
   const modules = await loadModulesOnce(project, module);
   return (constants, space) => {
-    const guards = guardsOf(createEvaluator(modules, module, { constants }), space);
+    const guards = guardsWithStandIns(
+      (given) => createEvaluator(modules, module, { constants: given }),
+      constants,
+      space,
+    );
     return (...query) => {
       const explanation = guards(...query);
       return (

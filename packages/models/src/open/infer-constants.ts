@@ -3,7 +3,7 @@ import { InputError, type Json } from '@synod/tla';
 import { majorities } from '../majorities.js';
 
 /** The values that occur in a trace of Consensus, Voting or Paxos, grouped by the CONSTANT that they belong to. */
-export type MentionedValues = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
+type MentionedValues = { readonly [constant in 'Acceptor' | 'Value']: Set<Json> };
 
 const formalParameters: { readonly [action: string]: readonly string[] } = {
   Phase1a: ['b'],
@@ -17,12 +17,11 @@ const formalParameters: { readonly [action: string]: readonly string[] } = {
 /** The constant that each parameter and message field ranges over. */
 const ranges = new Map<string, keyof MentionedValues>([
   ...['a', 'acc'].map((name) => [name, 'Acceptor'] as const),
-  ...['b', 'bal', 'mbal', 'maxBal', 'maxVBal'].map((name) => [name, 'Ballot'] as const),
   ...['v', 'val', 'mval', 'maxVal'].map((name) => [name, 'Value'] as const),
 ]);
 
-export function findMentions(trace: Trace): MentionedValues {
-  const mentions: MentionedValues = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
+function findMentions(trace: Trace): MentionedValues {
+  const mentions: MentionedValues = { Acceptor: new Set(), Value: new Set() };
   const add = (name: string, json: Json): void => {
     const constant = ranges.get(name);
     if (constant !== undefined) mentions[constant].add(json);
@@ -31,12 +30,12 @@ export function findMentions(trace: Trace): MentionedValues {
     if (name === 'chosen') for (const value of elements(json)) add('v', value);
     else if (name === 'msgs')
       for (const [field, value] of elements(json).flatMap(entries)) add(field as string, value);
-    else if (name === 'votes' || ranges.has(name)) {
+    else if (['votes', 'maxBal', 'maxVBal', 'maxVal'].includes(name)) {
       for (const [acceptor, value] of entries(json)) {
         add('a', acceptor);
         add(name, value);
         for (const vote of name === 'votes' ? elements(value) : [])
-          elements(vote).forEach((part, i) => add(i === 0 ? 'b' : 'v', part));
+          for (const part of elements(vote).slice(1)) add('v', part);
       }
     }
   };

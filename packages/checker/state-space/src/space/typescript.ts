@@ -1,7 +1,7 @@
 import { type Action, type Label, labelKey, type TransitionSystem } from '@synod/spec';
-import { InputError, key, parseConfig, product, type TlaValue } from '@synod/tla';
+import { equal, hashOfKey, InputError, key, parseConfig, product, TlaSet, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../memoize.js';
-import { matches } from './pattern.js';
+import { entriesOf, matches, type Pattern, traceKey } from './pattern.js';
 import type {
   ExtendedSpace,
   SpaceChecks,
@@ -11,8 +11,17 @@ import type {
   StepQuery,
 } from './state-space.js';
 
-/** The memory limit, in characters of state text. At this limit, the states take more than 1 GB in total. */
-const maxStateChars = 200_000_000;
+/** The memory limit for states, by estimate. */
+const maxStateBytes = 1_000_000_000;
+
+/** If a sample of the transitions is enough, each action stops after this many argument tuples or transitions. */
+const [maxSampledTuples, maxSampledSteps] = [2000, 200];
+
+/** The transitions that match a query, and whether there may be more. */
+interface FoundSteps {
+  readonly steps: readonly SpaceStep[];
+  readonly leftOut: boolean;
+}
 
 /**
  * The state space of a TypeScript specification, explored on demand. If a query names an action, only that action is
@@ -27,36 +36,55 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     const name = labelKey(action, parameters);
     return getOrCreate(labels, name, () => ({ action, parameters, key: name }));
   };
-  const choices = new WeakMap<StepQuery, readonly (readonly TlaValue[])[]>();
-  const choicesOf = (query: StepQuery, action: Action): readonly (readonly TlaValue[])[] =>
-    getOrCreate(choices, query, () => parametersFor(query, action));
-  // Hidden (unlogged) steps reach the same state along many paths, so each state's transitions are cached.
-  const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
-  function* generateSteps(state: number, query: StepQuery): Iterable<SpaceStep> {
+  const matching = createDomainFilter();
+  const domains = new WeakMap<StepQuery, readonly (readonly TlaValue[])[]>();
+  const domainsOf = (query: StepQuery, { formals }: Action): readonly (readonly TlaValue[])[] =>
+    query.action === undefined
+      ? formals.map(({ domain }) => domain)
+      : getOrCreate(domains, query, () =>
+          formals.map(({ domain }, i) => matching(domain, query.parameters[i])),
+        );
+  const actionsOf = ({ action }: StepQuery): readonly Action[] =>
+    system.actions.filter(({ name }) => action === undefined || name === action);
+  const isSampled = (query: StepQuery): boolean =>
+    query.some === true &&
+    actionsOf(query).some(
+      (action) =>
+        domainsOf(query, action).reduce((tuples, { length }) => tuples * length, 1) > maxSampledSteps,
+    );
+  function findSteps(state: number, query: StepQuery): FoundSteps {
     const from = states.at(state);
-    const seen = new Set<string>();
-    const isNew = (label: Label, to: number): boolean => {
-      const step = `${to} ${label.key}`;
-      if (seen.has(step)) return false;
-      seen.add(step);
-      return true;
+    const steps = new Map<string, SpaceStep>();
+    const add = (action: string, parameters: readonly TlaValue[], target: S): void => {
+      const [label, to] = [labelOf(action, parameters), states.add(target)];
+      steps.set(`${to} ${label.key}`, { label, to });
     };
-    if (query.action === undefined) {
-      for (const step of system.next(from)) {
-        const [label, to] = [labelOf(step.action, step.parameters), states.add(step.state)];
-        if (isNew(label, to)) yield { label, to };
+    const isSample = isSampled(query);
+    let leftOut = false;
+    if (query.action === undefined && !isSample)
+      for (const step of system.next(from)) add(step.action, step.parameters, step.state);
+    else {
+      for (const action of actionsOf(query)) {
+        const maxSteps = steps.size + maxSampledSteps;
+        let tuples = 0;
+        for (const parameters of product(domainsOf(query, action))) {
+          if (isSample && (++tuples > maxSampledTuples || steps.size >= maxSteps)) {
+            leftOut = true;
+            break;
+          }
+          for (const target of system.perform(from, action.name, parameters))
+            add(action.name, parameters, target);
+        }
       }
-      return;
     }
-    const action = actions.get(query.action);
-    if (action === undefined) return;
-    for (const parameters of choicesOf(query, action)) {
-      for (const target of system.perform(from, action.name, parameters)) {
-        const [label, to] = [labelOf(action.name, parameters), states.add(target)];
-        if (isNew(label, to)) yield { label, to };
-      }
-    }
+    return { steps: [...steps.values()], leftOut };
   }
+  // Hidden (unlogged) steps reach the same state along many paths, so each state's transitions are cached.
+  const results = new WeakMap<StepQuery, Map<number, FoundSteps>>();
+  const cachedSteps = (state: number, query: StepQuery): FoundSteps => {
+    const byState = getOrCreate(results, query, () => new Map<number, FoundSteps>());
+    return getOrCreate(byState, state, () => findSteps(state, query));
+  };
   const space: ExtendedSpace = {
     name: system.name,
     variables: system.variables,
@@ -68,14 +96,16 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     ),
     initial,
     values: (state) => states.values(state),
-    steps(state, query): Iterable<SpaceStep> {
-      const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return getOrCreate(byState, state, () => [...generateSteps(state, query)]);
-    },
+    steps: (state, query) => cachedSteps(state, query).steps,
+    unfound: (state, query) => ({
+      outside: [],
+      leftOut: isSampled(query) && cachedSteps(state, query).leftOut,
+    }),
     parameters: (query) => {
       const action = query.action === undefined ? undefined : actions.get(query.action);
-      return action === undefined ? [] : choicesOf(query, action);
+      return action === undefined ? [] : product(domainsOf(query, action));
     },
+    range: (action, parameter) => actions.get(action)?.formals[parameter]?.domain ?? [],
     operator: (name) => operatorOf(system, name, (state) => states.at(state)),
     operators: operatorNames(system),
     invariants: systemInvariants(system, (state) => states.at(state)),
@@ -102,22 +132,33 @@ export function systemInvariants(
   });
 }
 
-/** The argument tuples of an action that match a query. */
-function parametersFor({ parameters }: StepQuery, { formals }: Action): readonly (readonly TlaValue[])[] {
-  const domains = formals.map(({ domain }, i) => {
-    const pattern = parameters[i];
-    return pattern === undefined ? domain : domain.filter((value) => matches(pattern, value));
-  });
-  return [...product(domains)];
+/** Returns a function that selects the values of a domain that match a pattern, by index if it is a number or a name. */
+function createDomainFilter(): (
+  domain: readonly TlaValue[],
+  pattern: Pattern | undefined,
+) => readonly TlaValue[] {
+  const indexes = new WeakMap<readonly TlaValue[], ReadonlyMap<string, readonly TlaValue[]>>();
+  return (domain, pattern) => {
+    if (pattern === undefined) return domain;
+    if (pattern.type !== 'whole' || typeof pattern.value === 'object' || pattern.untyped !== undefined)
+      return domain.filter((value) => matches(pattern, value));
+    const index = getOrCreate(indexes, domain, () => {
+      const byKey = new Map<string, TlaValue[]>();
+      for (const value of domain) getOrCreate(byKey, traceKey(value), () => []).push(value);
+      return byKey;
+    });
+    return index.get(pattern.key) ?? [];
+  };
 }
 
-/** Interns the states seen so far. */
+/** Interns the states seen so far. It hashes them, because their text would grow with the length of the trace. */
 class StateTable<S> {
   readonly #system: TransitionSystem<S>;
   readonly #states: S[] = [];
   readonly #values: (readonly TlaValue[])[] = [];
-  readonly #numbers = new Map<string, number>();
-  #chars = 0;
+  readonly #numbers = new Map<number, number[]>();
+  readonly #hashes = new WeakMap<object, number>();
+  #bytes = 0;
 
   constructor(system: TransitionSystem<S>) {
     this.#system = system;
@@ -125,15 +166,21 @@ class StateTable<S> {
 
   add(state: S): number {
     const values = this.#system.decode(state);
-    const text = values.map(key).join('\n');
-    const existing = this.#numbers.get(text);
+    const candidates = getOrCreate(this.#numbers, this.#hashOfAll(values), () => []);
+    const existing = candidates.find((id) =>
+      this.values(id).every((value, i) => isSame(value, values[i] as TlaValue)),
+    );
     if (existing !== undefined) return existing;
-    this.#chars += text.length;
-    if (this.#chars > maxStateChars) {
+    // A step copies the arrays of the sets that it changes, and shares their elements.
+    this.#bytes += values.reduce(
+      (sum: number, value) => sum + (value instanceof TlaSet ? 16 * value.size : 0),
+      1500,
+    );
+    if (this.#bytes > maxStateBytes) {
       const message = `not enough memory to validate the trace: ${this.#states.length} states of ${this.#system.name} are candidates. Log more actions or state, or reduce --max-frontier.`;
       throw new InputError('limit', message);
     }
-    this.#numbers.set(text, this.#states.length);
+    candidates.push(this.#states.length);
     this.#values.push(values);
     return this.#states.push(state) - 1;
   }
@@ -145,6 +192,28 @@ class StateTable<S> {
   values(state: number): readonly TlaValue[] {
     return this.#values[state] as readonly TlaValue[];
   }
+
+  #hashOfAll(values: readonly TlaValue[]): number {
+    let hash = 0;
+    for (const value of values) hash = (Math.imul(hash, 0x01000193) + this.#hashOf(value)) & 0x3fffffff;
+    return hash;
+  }
+
+  #hashOf(value: TlaValue): number {
+    if (typeof value !== 'object') return hashOfKey(key(value));
+    if (value instanceof TlaSet) return value.hash;
+    return getOrCreate(this.#hashes, value, () => {
+      const { values } = entriesOf(value);
+      this.#bytes += 8 * values.length;
+      return this.#hashOfAll(values);
+    });
+  }
+}
+
+/** Like `equal`, but does not build the text of a set. */
+function isSame(a: TlaValue, b: TlaValue): boolean {
+  if (a === b || !(a instanceof TlaSet && b instanceof TlaSet)) return equal(a, b);
+  return a.size === b.size && a.keys.every((element, i) => element === b.keys[i]);
 }
 
 /**

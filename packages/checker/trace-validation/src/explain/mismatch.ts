@@ -58,8 +58,9 @@ function stepMismatch(
   // With `some`, a sample of the transitions is enough if there are too many to enumerate.
   const exactQuery: StepQuery = { ...eventQuery, after: undefined, some: true };
   const actionQuery: StepQuery = { ...exactQuery, parameters: [] };
-  const enabledLabels = labelsOf(space, states, actionQuery);
   const hasUnexploredSteps = isTruncated(space, states, actionQuery);
+  const nearbyLabels = hasUnexploredSteps ? labelsNear(space, states, exactQuery) : [];
+  const enabledLabels = nearbyLabels.length > 0 ? nearbyLabels : labelsOf(space, states, actionQuery);
   const failingConjuncts = (): readonly Conjunct[] => [
     ...membershipViolations(space, states, stepQuery),
     ...(nearestGuards(space, states, stepQuery, guards, ({ holds }) => !holds)?.conjuncts ?? []),
@@ -91,6 +92,17 @@ function stepMismatch(
     possible: enabledLabels,
     ...closestStep(space, states, kind),
   };
+}
+
+/** The enabled steps that differ from an event in at most one parameter. They say more than an arbitrary sample. */
+function labelsNear(space: StateSpace, states: readonly number[], query: StepQuery): readonly string[] {
+  const { parameters } = query;
+  const labels = parameters.flatMap((pattern, i) =>
+    pattern === undefined
+      ? []
+      : labelsOf(space, states, { ...query, parameters: parameters.with(i, undefined) }),
+  );
+  return [...new Set(labels)].toSorted();
 }
 
 /** Whether the event specifies every parameter of its action. */

@@ -58,10 +58,8 @@ describe('ballot ranges in the TypeScript specification (--engine model)', () =>
     );
   });
 
-  it('are rejected if they are too large to explore', () => {
-    expect(lineFor(run.stderr, 'much.ndjson')).toMatch(
-      /^synod: much\.ndjson:1: the ballot range 0\.\.5000000 exceeds the limit of \d+ ballots\. .* with --ballots\.$/,
-    );
+  it('may be of any size', () => {
+    expect(lineFor(run.stdout, 'much.ndjson')).toMatch(/model, ballots 0\.\.5000000 .* conforms$/);
     expect(run.status).toBe(2);
   });
 
