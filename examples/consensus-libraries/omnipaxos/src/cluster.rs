@@ -1,0 +1,162 @@
+//! OmniPaxos servers in one thread. A link delivers in order, and loses messages only when its session ends.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::fs::File;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use omnipaxos::messages::Message;
+use omnipaxos::storage::{Entry, Snapshot};
+use omnipaxos::{ClusterConfig, OmniPaxos, ServerConfig};
+use omnipaxos_storage::memory_storage::MemoryStorage;
+use serde::{Deserialize, Serialize};
+
+use crate::observed_storage::ObservedStorage;
+
+pub static USE_SNAPSHOTS: AtomicBool = AtomicBool::new(false);
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Command(pub u64);
+
+/// A snapshot that keeps every command, so that it can be compared with the log.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct History(pub Vec<Command>);
+
+impl Entry for Command {
+    type Snapshot = History;
+}
+
+impl Snapshot<Command> for History {
+    fn create(entries: &[Command]) -> Self {
+        Self(entries.to_vec())
+    }
+    fn merge(&mut self, delta: Self) {
+        self.0.extend(delta.0);
+    }
+    fn use_snapshots() -> bool {
+        USE_SNAPSHOTS.load(Ordering::Relaxed)
+    }
+}
+
+pub fn config(configuration_id: u32, nodes: Vec<u64>) -> ClusterConfig {
+    ClusterConfig { configuration_id, nodes, flexible_quorum: None }
+}
+
+type Disk<'a> = ObservedStorage<MemoryStorage<Command>, &'a File>;
+
+pub struct Server<'a> {
+    pub node: OmniPaxos<Command, Disk<'a>>,
+    pub disk: Disk<'a>,
+    pub config: ClusterConfig,
+    pub offset: usize,
+}
+
+pub struct Cluster<'a> {
+    pub servers: BTreeMap<u64, Server<'a>>,
+    /// Messages in transit, by sender and recipient.
+    pub links: BTreeMap<(u64, u64), VecDeque<Message<Command>>>,
+    cut: BTreeSet<(u64, u64)>,
+    batch_size: usize,
+    trace: &'a File,
+}
+
+impl<'a> Cluster<'a> {
+    pub fn new(config: &ClusterConfig, batch_size: usize, trace: &'a File) -> Self {
+        let mut cluster = Self { servers: BTreeMap::new(), links: BTreeMap::new(), cut: BTreeSet::new(), batch_size, trace };
+        cluster.start_configuration(config, 0);
+        cluster
+    }
+
+    /// Replaces the running configuration with one whose log continues after `offset` slots.
+    pub fn start_configuration(&mut self, config: &ClusterConfig, offset: usize) {
+        self.servers.clear();
+        self.links.clear();
+        for &pid in &config.nodes {
+            let mut disk = ObservedStorage::new(pid, offset, MemoryStorage::default(), self.trace);
+            if offset > 0 {
+                disk.joined(&config.nodes).unwrap();
+            }
+            self.start(pid, config.clone(), offset, disk);
+        }
+    }
+
+    pub fn restart(&mut self, pid: u64) {
+        let Server { config, offset, disk, .. } = self.servers.remove(&pid).unwrap();
+        self.start(pid, config.clone(), offset, disk);
+        for peer in config.nodes {
+            if peer != pid && !self.cut.contains(&(pid, peer)) {
+                self.disconnect(pid, peer);
+                self.connect(pid, peer);
+            }
+        }
+    }
+
+    fn start(&mut self, pid: u64, config: ClusterConfig, offset: usize, disk: Disk<'a>) {
+        let settings = ServerConfig {
+            pid,
+            batch_size: self.batch_size,
+            election_tick_timeout: 5,
+            resend_message_tick_timeout: 7,
+            flush_batch_tick_timeout: 3,
+            buffer_size: 16,
+            ..Default::default()
+        };
+        let node = config.clone().build_for_server(settings, disk.clone()).unwrap();
+        self.servers.insert(pid, Server { node, disk, config, offset });
+    }
+
+    pub fn node(&mut self, pid: u64) -> &mut OmniPaxos<Command, Disk<'a>> {
+        &mut self.servers.get_mut(&pid).unwrap().node
+    }
+
+    /// Ends the session between two servers, and returns the number of lost messages.
+    pub fn disconnect(&mut self, a: u64, b: u64) -> usize {
+        self.cut.extend([(a, b), (b, a)]);
+        [(a, b), (b, a)].iter().filter_map(|link| self.links.remove(link)).map(|queue| queue.len()).sum()
+    }
+
+    pub fn connect(&mut self, a: u64, b: u64) {
+        for (pid, peer) in [(a, b), (b, a)] {
+            if self.cut.remove(&(pid, peer)) {
+                self.node(pid).reconnected(peer);
+            }
+        }
+    }
+
+    pub fn send(&mut self, pid: u64) {
+        let mut messages = vec![];
+        self.node(pid).take_outgoing_messages(&mut messages);
+        for message in messages {
+            let link = (pid, message.get_receiver());
+            if !self.cut.contains(&link) {
+                self.links.entry(link).or_default().push_back(message);
+            }
+        }
+    }
+
+    pub fn send_and_deliver_all(&mut self, pid: u64) {
+        self.send(pid);
+        while let Some(&link) = self.links.keys().next() {
+            self.deliver(link);
+        }
+    }
+
+    /// Restores all links, and runs without faults for several election timeouts.
+    pub fn settle(&mut self) {
+        self.cut.clone().into_iter().for_each(|(a, b)| self.connect(a, b));
+        for pid in self.servers.keys().copied().collect::<Vec<_>>().repeat(30) {
+            self.node(pid).tick();
+            self.send_and_deliver_all(pid);
+        }
+    }
+
+    /// Delivers the oldest message of a link that has one.
+    pub fn deliver(&mut self, link: (u64, u64)) {
+        let queue = self.links.get_mut(&link).unwrap();
+        let message = queue.pop_front().unwrap();
+        if queue.is_empty() {
+            self.links.remove(&link);
+        }
+        self.node(link.1).handle_incoming(message);
+        self.send(link.1);
+    }
+}

@@ -1,0 +1,48 @@
+//! Directed runs that reproduce two bugs of OmniPaxos 0.2.4. The README has their conditions.
+
+use omnipaxos::util::LogEntry;
+
+use crate::cluster::{config, Cluster, Command};
+
+/// A follower that catches up loses decided entries from its snapshot.
+pub fn delta_snapshot(cluster: &mut Cluster) {
+    let (leader, [follower, other]) = decide_two_entries(cluster);
+    cluster.disconnect(follower, leader);
+    cluster.disconnect(follower, other);
+    append(cluster, leader, [3, 4]);
+    cluster.settle();
+    for (pid, server) in &mut cluster.servers {
+        let entries = server.node.read_decided_suffix(0).unwrap();
+        eprintln!("server {pid} reads {entries:?}");
+        if let LogEntry::Snapshotted(entry) = &entries[0] {
+            entry.snapshot.0.iter().enumerate().for_each(|(idx, command)| server.disk.read_decided(idx, command).unwrap());
+        }
+    }
+}
+
+/// Followers that reconnect count a stop sign twice, and the leader decides a slot that does not exist.
+pub fn stop_sign(cluster: &mut Cluster) {
+    let (leader, followers) = decide_two_entries(cluster);
+    cluster.node(leader).reconfigure(config(2, vec![1, 2, 4]), None).unwrap();
+    cluster.send(leader);
+    for follower in followers {
+        cluster.deliver((leader, follower));
+        cluster.disconnect(leader, follower);
+    }
+    cluster.settle();
+    for (pid, server) in &cluster.servers {
+        eprintln!("server {pid} has decided {} slots, and reads {:?}", server.node.get_decided_idx(), server.node.read_decided_suffix(0));
+    }
+}
+
+fn decide_two_entries(cluster: &mut Cluster) -> (u64, [u64; 2]) {
+    cluster.settle();
+    let (leader, _) = cluster.node(1).get_current_leader().unwrap();
+    append(cluster, leader, [1, 2]);
+    (leader, [leader % 3 + 1, (leader + 1) % 3 + 1])
+}
+
+fn append(cluster: &mut Cluster, leader: u64, commands: [u64; 2]) {
+    commands.into_iter().for_each(|n| cluster.node(leader).append(Command(n)).unwrap());
+    cluster.send_and_deliver_all(leader);
+}
