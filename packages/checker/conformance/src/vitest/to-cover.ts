@@ -14,7 +14,7 @@ import {
 import type { Model, Vocabulary } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { divergenceText, shorten } from '@synod/trace-validation/internal';
+import { divergenceText, shorten, splitInstances, type Trace, validateTrace } from '@synod/trace-validation/internal';
 import {
   assertModel,
   type MatcherResult,
@@ -54,7 +54,12 @@ function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>
     const divergence = divergenceText(report);
     // A diverging trace is an error even with `.not`, which asserts only that coverage is below the thresholds.
     if (divergence !== undefined) throw new InputError('diverges', divergence);
-    suite.add(report.files, { type: 'judged', validation });
+    // Only a parsed trace can be partitioned. Each of its instances counts as a trace.
+    const validations =
+      report.instances === undefined
+        ? [validation]
+        : splitInstances(input as Trace).map((instance) => validateTrace(instance, validation.space));
+    for (const run of validations) suite.add(report.files, { type: 'judged', validation: run });
   }
   return suite.report();
 }

@@ -8,13 +8,16 @@ import {
   divergenceOf,
   type ExtendedSpace,
   eventCount,
+  type InstanceKey,
+  splitInstances,
+  type TraceOutcome,
   interruptible,
   type Model,
   type ModelValidation,
   traceReportFields,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
-import { escapeInvisible, headline } from '@synod/conformance/text';
+import { escapeInvisible, headline, type SingleInstanceReport, withInstance } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
@@ -113,15 +116,23 @@ function assertValidOptions(paths: readonly string[], options: CoverageOptions):
   if (out !== undefined && out === html) rejectOptions('--out and --html must be different files');
 }
 
+/** The number of excluded instances that are explained per log. */
+const maxListedInstances = 5;
+
 /** Returns a line for each trace that was excluded from coverage, with the reason and the command that shows the details. */
 function excludedTraceLines(
   { traces }: Pick<CoverageReport, 'traces'>,
   options: CoverageOptions,
 ): readonly string[] {
+  const counts = new Map<string, number>();
   return traces.flatMap((rawTrace) => {
+    if (rawTrace.verdict === 'conforms') return [];
     const trace = escapeInvisible(rawTrace);
-    if (trace.verdict === 'conforms') return [];
     const { verdict, files, reason = 'inconclusive' } = trace;
+    const earlier = counts.get(files.join()) ?? 0;
+    counts.set(files.join(), earlier + 1);
+    if (earlier >= maxListedInstances)
+      return earlier === maxListedInstances ? [withLocation('further instances are excluded too', files)] : [];
     const message = verdict === 'diverges' && reason === '' ? 'the trace diverges' : reason;
     const line = withLocation(message, files);
     if (trace.verdict === 'could not tell') return [line];
@@ -205,48 +216,65 @@ function suiteUntil(expired: Deadline, model: Model): CoverageSuite {
   }
 }
 
-function addExecution(
-  suite: CoverageSuite,
-  execution: Execution,
-  context: CoverageContext,
-  warn: Warn,
-): void {
-  const { model, search } = context;
-  const { files, trace } = execution;
+/** Each instance of a partitioned log counts as a trace. */
+function addExecution(suite: CoverageSuite, { files, trace }: Execution, context: CoverageContext, warn: Warn): void {
+  let excluded = 0;
   try {
-    const result = validateAgainstSpace(trace, model, search);
-    if (result.reason !== undefined) {
-      suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: result.reason });
-      return;
+    for (const run of trace.header.partition === undefined ? [trace] : splitInstances(trace)) {
+      const outcome = outcomeOf({ files, trace: run }, context, excluded < maxListedInstances, warn);
+      if (suite.add(files, outcome).verdict !== 'conforms') excluded += 1;
     }
-    const reason = divergenceText(execution, result, context, warn);
-    const { validation } = result;
-    suite.add(files, { type: 'judged', validation, ...(reason === undefined ? {} : { reason }) });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: formatError(error) });
   }
 }
 
-/** Returns the first line that `synod validate` prints for a divergence, or undefined if the trace conforms. */
+/** A trace, or one instance of a partitioned log. */
+interface Run extends Execution {
+  readonly trace: Execution['trace'] & { readonly key?: InstanceKey };
+}
+
+function outcomeOf(run: Run, context: CoverageContext, explains: boolean, warn: Warn): TraceOutcome {
+  const { trace } = run;
+  const named = (text: string): string => (trace.key === undefined ? text : withInstance(text, trace.key));
+  const inconclusive = (reason: string): TraceOutcome => ({
+    type: 'could not tell',
+    events: eventCount(trace),
+    reason: named(reason),
+  });
+  try {
+    const result = validateAgainstSpace(trace, context.model, context.search);
+    if (result.reason !== undefined) return inconclusive(result.reason);
+    const { validation } = result;
+    if (validation.outcome.conforms) return { type: 'judged', validation };
+    const reason = explains ? divergenceText(run, result, context, warn) : named('the trace diverges');
+    return { type: 'judged', validation, reason };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return inconclusive(formatError(error));
+  }
+}
+
+/** Returns the first line that `synod validate` prints for a divergence. */
 function divergenceText(
-  { files, trace }: Execution,
+  { files, trace }: Run,
   result: ModelValidation,
   { model: { name }, search }: CoverageContext,
   warn: Warn,
-): string | undefined {
-  const { conforms, matched } = result.validation.outcome;
-  if (conforms) return undefined;
-  return headline({
+): string {
+  const report: SingleInstanceReport = {
     ...traceReportFields(files, trace),
+    ...(trace.key !== undefined && { key: trace.key }),
     against: name,
     engine: 'graph',
-    matched,
+    matched: result.validation.outcome.matched,
     warnings: [],
     verdict: 'diverges',
     divergence: divergenceOf(result, search, warn),
     seconds: 0,
-  });
+  };
+  return headline(report) as string;
 }
 
 /** A report from an earlier run. Its JSON is validated when it is merged. */
