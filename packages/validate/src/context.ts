@@ -42,6 +42,14 @@ export function withGrace(search: SearchOptions & { readonly expired: Deadline }
   return { ...search, expired: deadlineAt(search.expired.at + 2000) };
 }
 
+/**
+ * The deadline for the instances that are still open when reading stops. It is not extended if an engine may have been
+ * interrupted, which happens 250 ms after the deadline, because that engine must not be used again.
+ */
+export function finalDeadline(search: ValidationContext['search']): SearchOptions['expired'] {
+  return (performance.now() < search.expired.at + 250 ? withGrace(search) : search).expired;
+}
+
 /** Returns the options of `reportTrace`. */
 export function reportOptions(
   { strict, invariants, suggestHidden, shrink }: Settings,

@@ -21,7 +21,7 @@ import {
 } from '@synod/conformance/internal';
 import { counted, InputError } from '@synod/tla';
 import { createTargetChooser, type Target } from './choose-target.js';
-import { reportOptions, type ValidationContext, withGrace } from './context.js';
+import { finalDeadline, reportOptions, type ValidationContext, withGrace } from './context.js';
 import { openTraceStream } from './executions.js';
 import { followObserved, isObserved } from './observed-runs.js';
 import type { Settings } from './options.js';
@@ -54,7 +54,7 @@ async function follow(
   context: ValidationContext,
   stop: AbortController,
 ): Promise<TraceReport> {
-  const { options, search, progress } = context;
+  const { options } = context;
   const hooks: { onIdle?: () => void } = {};
   const dataLossWarnings = new Set<string>();
   const listener = {
@@ -71,29 +71,42 @@ async function follow(
     return withUnreadLines(report, isLate ? timeout : undefined, [...dataLossWarnings], options);
   };
   if (isObserved(stream.header, options)) return finish(await followObserved(file, stream, context));
+  const { header } = stream;
+  const { target, engine } = await createTargetChooser(context)({ header, events: [], warnings: [] });
+  if (target === undefined)
+    throw new InputError('options', '--follow requires a state graph or a model: specify one');
+  const followEvents = header.partition === undefined ? followRun : followInstances;
+  const report = await followEvents({ file, name, stream, target, engine, hooks, stop }, context);
+  return finish({ ...report, warnings: [...dataLossWarnings, ...report.warnings] });
+}
+
+interface FollowedLog {
+  readonly file: string;
+  /** The file's name in messages. */
+  readonly name: string;
+  readonly stream: TraceStream;
+  readonly target: Target;
+  readonly engine: TraceReport['engine'];
+  readonly hooks: { onIdle?: () => void };
+  readonly stop: AbortController;
+}
+
+async function followRun(
+  { file, name, stream, target, engine, hooks, stop }: FollowedLog,
+  { options, search, progress }: ValidationContext,
+): Promise<TraceReport> {
   const { header, events, warnings, leftOut: skippedLines } = stream;
   const received: TraceEvent[] = [];
   let isRejected = false;
   const trace = (): Trace => ({
     header,
     events: received,
-    warnings: [...warnings, ...dataLossWarnings],
+    warnings,
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
     records: stream.records,
   });
-  const choice = await createTargetChooser(context)(trace());
-  const { target } = choice;
-  if (target === undefined)
-    throw new InputError('options', '--follow requires a state graph or a model: specify one');
-  if (header.partition !== undefined) {
-    const report = await followInstances(
-      { file, stream, target, engine: choice.engine, hooks, stop },
-      context,
-    );
-    return finish({ ...report, warnings: [...report.warnings, ...dataLossWarnings] });
-  }
   const validateEvent = createEventValidator(header, target, search);
-  const finalOptions = { ...reportOptions(options, withGrace(search)), engine: choice.engine };
+  const finalOptions = { ...reportOptions(options, withGrace(search)), engine };
   const reportNow = (): TraceReport => reportTrace(trace(), target, [file], finalOptions);
   let satisfiesInvariants = createInvariantValidator(header, target, reportOptions(options, search));
   let validatedEvents = 0;
@@ -120,21 +133,12 @@ async function follow(
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
     if (stop.signal.reason === 'timeout') break;
   }
-  return finish(reportNow());
+  return reportNow();
 }
 
-interface FollowedLog {
-  readonly file: string;
-  readonly stream: TraceStream;
-  readonly target: Target;
-  readonly engine: TraceReport['engine'];
-  readonly hooks: { onIdle?: () => void };
-  readonly stop: AbortController;
-}
-
-/** Validates the instances of a partitioned log as their events arrive, until one diverges or `stop` is aborted. */
+/** Validates the instances of a partitioned log as their events arrive, until one is rejected or `stop` is aborted. */
 async function followInstances(
-  { file, stream, target, engine, hooks, stop }: FollowedLog,
+  { file, name, stream, target, engine, hooks, stop }: FollowedLog,
   { options, search, progress }: ValidationContext,
 ): Promise<TraceReport> {
   let current: TraceEvent | undefined;
@@ -153,25 +157,23 @@ async function followInstances(
   });
   hooks.onIdle = () => {
     validator.checkPending();
-    if (validator.hasDiverged) stop.abort();
+    if (validator.hasRejection) stop.abort();
   };
   let error: InputError | undefined;
   try {
     for await (const event of stream.events) {
       current = event;
       validator.push(event);
-      if (validator.hasDiverged) break;
+      if (validator.hasRejection) break;
       current = undefined;
-      progress(
-        `${event.place.file}: ${validator.events} events in ${validator.instances} instances; waiting for more`,
-      );
+      progress(`${name}: ${validator.events} events in ${validator.instances} instances; waiting for more`);
       if (stop.signal.reason === 'timeout') break;
     }
   } catch (caught) {
     if (!(caught instanceof InputError)) throw caught;
     error = caught;
   }
-  return validator.finish(error, withGrace(search).expired).report;
+  return validator.finish(error, finalDeadline(search)).report;
 }
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */

@@ -9,7 +9,7 @@ import {
 import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { createTargetChooser, type Target } from './choose-target.js';
-import { reportOptions, type ValidationContext, withGrace } from './context.js';
+import { finalDeadline, reportOptions, type ValidationContext } from './context.js';
 import { bytesUntil, nonTraceCodes } from './executions.js';
 import { isObserved } from './observed-runs.js';
 import type { Settings } from './options.js';
@@ -105,7 +105,7 @@ async function validateLog(
     if (!(caught instanceof InputError)) throw caught;
     error = caught;
   }
-  const { report: found, result } = validator.finish(error, withGrace(search).expired);
+  const { report: found, result } = validator.finish(error, finalDeadline(search));
   const report = warning === undefined ? found : { ...found, warnings: [...found.warnings, warning] };
   host.onValidated?.(report, result instanceof InputError ? undefined : result);
   return { report, error };

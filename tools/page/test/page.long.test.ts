@@ -43,6 +43,28 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     expect(errors).toEqual([]);
   });
 
+  it('lists the diverging instances of a partitioned log, and shows each', async () => {
+    const { page, errors } = await open(browser, '');
+    const map = { map: 1, spec: 'M', partitionBy: '$.id', lines: [{ state: { x: '$.x' } }] };
+    const steps = [
+      ['a', 1],
+      ['<b>', 1],
+      ['c', 1],
+      ['<b>', 3],
+      ['a', 2],
+      ['c', 4],
+    ];
+    await drop(page, {
+      ...modelFiles("Init == x = 0\nNext == x' = x + 1", ''),
+      'map.json': JSON.stringify(map),
+      'app.log': steps.map(([id, x]) => `${JSON.stringify({ id, x })}\n`).join(''),
+    });
+    for (const text of ['3 instances, 2 diverge.', '"<b>"', 'Line 4 diverges']) await expectText(page, text);
+    await page.click('[aria-label="Instances"] tr:nth-child(2) button');
+    await expectText(page, 'Line 6 diverges');
+    expect(errors).toEqual([]);
+  });
+
   it('steps through Paxos, and restores the position from the URL', async () => {
     const { page, errors } = await open(browser, '#specification');
     await expectText(page, 'ballot 0 starts');

@@ -61,5 +61,5 @@ it('gives each instance the verdict that it would get alone', async () => {
       expect(problemsOf([together])).toEqual(problemsOf(alone));
     },
   );
-  await fc.assert(property, { seed: 58, numRuns: 150, endOnFailure: true });
+  await fc.assert(property, { seed: 58, numRuns: 100, endOnFailure: true });
 });

@@ -191,6 +191,7 @@ function PartitionedLogView(props: { result: ValidatedTrace; instances: Instance
         isViolation={isViolation(report)}
         description={`${report.files.join(', ')}: ${verdictText(report)}`}
       />
+      {report.records !== undefined && <p class="muted">{recordsText(report.records)}</p>}
       <Warnings warnings={warningsOf(report)} />
       {instance !== undefined && (
         <>

@@ -14,7 +14,13 @@ import {
 import type { Model, Vocabulary } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { divergenceText, shorten, splitInstances, type Trace, validateTrace } from '@synod/trace-validation/internal';
+import {
+  divergenceText,
+  shorten,
+  splitInstances,
+  type Trace,
+  validateTrace,
+} from '@synod/trace-validation/internal';
 import {
   assertModel,
   type MatcherResult,

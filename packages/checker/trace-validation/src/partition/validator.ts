@@ -50,7 +50,7 @@ export interface InstanceRequest {
   readonly needsGraph?: boolean;
   /**
    * Set while following a log. An instance is then checked as soon as it goes wrong, and not only when it ends. It
-   * receives the first few problems that do not end the validation.
+   * receives the first few violations of invariants that are not enforced.
    */
   readonly onWarning?: ((message: string) => void) | undefined;
 }
@@ -102,7 +102,7 @@ export class InstanceValidator {
   #options: ReportOptions;
   #target: SearchTarget | undefined;
   #search: SharedSearch | undefined;
-  #hasOpenDivergence = false;
+  #hasRejection = false;
   #earlyWarnings = 0;
 
   constructor(request: InstanceRequest) {
@@ -115,9 +115,9 @@ export class InstanceValidator {
     this.#options = { ...request.options, strict: false, onJudged: undefined };
   }
 
-  /** Whether an instance is known to diverge. */
-  get hasDiverged(): boolean {
-    return this.#summary.diverging > 0 || this.#hasOpenDivergence;
+  /** Whether an instance is known to diverge, or has an event that could not be matched. */
+  get hasRejection(): boolean {
+    return this.#hasRejection;
   }
 
   /** @throws InputError if a limit is reached or the header does not fit the model. Pass it to `finish` */
@@ -249,20 +249,20 @@ export class InstanceValidator {
       const mayDiverge = run.frontier < 0 || this.#options.invariants === true;
       if (isFollowing && (mayDiverge || this.#earlyWarnings < maxEarlyWarnings)) this.#checkEarly(instance);
     }
-    if (isFollowing && (run.frontier === unknownFrontier || run.safeFrontier === unknownFrontier))
+    if (
+      isFollowing &&
+      (run.frontier === unknownFrontier ||
+        run.safeFrontier === unknownFrontier ||
+        instance.error !== undefined)
+    )
       this.#unchecked.add(instance);
   }
 
   #checkEarly(instance: OpenInstance): void {
     const trace = this.#traceOf(instance);
-    const { verdict, reason, invariants = [] } = this.#validate(instance, trace, false).report;
-    this.#hasOpenDivergence ||= verdict === 'diverges';
-    const message = reason ?? invariants[0]?.message;
-    if (verdict !== 'diverges' && message !== undefined) this.#warnEarly(withInstance(message, trace.key));
-  }
-
-  #warnEarly(message: string): void {
-    if (++this.#earlyWarnings <= maxEarlyWarnings) this.#request.onWarning?.(message);
+    const [problem] = this.#validate(instance, trace, false).report.invariants ?? [];
+    if (problem !== undefined && !this.#hasRejection && ++this.#earlyWarnings <= maxEarlyWarnings)
+      this.#request.onWarning?.(withInstance(problem.message, trace.key));
   }
 
   /** Adds an instance to the totals, and returns whether it conforms. */
@@ -305,11 +305,16 @@ export class InstanceValidator {
   #validate({ run, error }: OpenInstance, trace: Trace, explains: boolean): ReportedRun {
     const { model, files, needsGraph } = this.#request;
     const invalid = Array.isArray(run) ? errorOf(() => checkSequence(this.#request.log.header, run)) : error;
-    if (invalid !== undefined) return this.#inconclusive(trace, invalid);
-    const reported = reportRun(trace, model, files, this.#options, needsGraph, explains);
+    const reported =
+      invalid === undefined
+        ? reportRun(trace, model, files, this.#options, needsGraph, explains)
+        : this.#inconclusive(trace, invalid);
+    const { report, result } = reported;
+    this.#hasRejection ||=
+      report.verdict === 'diverges' || result instanceof InputError || result.reason !== undefined;
     // This is the only effect of `strict` that belongs to a single instance.
     const isExcused =
-      reported.report.verdict === 'diverges' && lineOrderReason(trace, this.#request.options) !== undefined;
+      report.verdict === 'diverges' && lineOrderReason(trace, this.#request.options) !== undefined;
     return isExcused
       ? reportRun(trace, model, files, { ...this.#options, strict: true }, needsGraph, explains)
       : reported;
@@ -346,7 +351,7 @@ export class InstanceValidator {
         ? this.#inconclusive(trace, new InputError('after-final', message, event.place))
         : tried;
     summary.count(summary.record(trace.key, this.events, run, true));
-    if (run.report.reason !== undefined) this.#warnEarly(withInstance(run.report.reason, trace.key));
+    this.#hasRejection = true;
   }
 }
 

@@ -9,11 +9,11 @@ import {
   type ExtendedSpace,
   eventCount,
   type InstanceKey,
-  splitInstances,
-  type TraceOutcome,
   interruptible,
   type Model,
   type ModelValidation,
+  splitInstances,
+  type TraceOutcome,
   traceReportFields,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
@@ -132,7 +132,9 @@ function excludedTraceLines(
     const earlier = counts.get(files.join()) ?? 0;
     counts.set(files.join(), earlier + 1);
     if (earlier >= maxListedInstances)
-      return earlier === maxListedInstances ? [withLocation('further instances are excluded too', files)] : [];
+      return earlier === maxListedInstances
+        ? [withLocation('further instances are excluded too', files)]
+        : [];
     const message = verdict === 'diverges' && reason === '' ? 'the trace diverges' : reason;
     const line = withLocation(message, files);
     if (trace.verdict === 'could not tell') return [line];
@@ -217,7 +219,12 @@ function suiteUntil(expired: Deadline, model: Model): CoverageSuite {
 }
 
 /** Each instance of a partitioned log counts as a trace. */
-function addExecution(suite: CoverageSuite, { files, trace }: Execution, context: CoverageContext, warn: Warn): void {
+function addExecution(
+  suite: CoverageSuite,
+  { files, trace }: Execution,
+  context: CoverageContext,
+  warn: Warn,
+): void {
   let excluded = 0;
   try {
     for (const run of trace.header.partition === undefined ? [trace] : splitInstances(trace)) {
