@@ -12,7 +12,7 @@ import (
 func (s *server) proposeChange() {
 	change := &pb.ConfChangeV2{}
 	if len(s.conf.GetVotersOutgoing()) == 0 {
-		size := pick(s.random, 1, 1, 1, 2, 3)
+		size := pick(s.random, 1, 1, 2, 3, 4)
 		if size > 1 {
 			change.Transition = pick(s.random, pb.ConfChangeTransitionJointImplicit, pb.ConfChangeTransitionJointExplicit).Enum()
 		}
@@ -25,7 +25,8 @@ func (s *server) proposeChange() {
 			change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: kind.Enum(), NodeId: &id})
 		}
 	}
-	if isValid(change, s.conf) {
+	// Stay in a joint configuration for a while, so that entries are committed in it.
+	if isValid(change, s.conf) && (!change.LeaveJoint() || s.random.IntN(4) == 0) {
 		_ = s.node.ProposeConfChange(change)
 	}
 }

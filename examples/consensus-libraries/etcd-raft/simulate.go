@@ -53,11 +53,13 @@ func simulate(c *cluster, changeMembership bool) {
 		{100, func(s *server) { s.write() }},
 		{50, func(s *server) { s.applyNext() }},
 		{25, sim.onLeader(func(s *server) { s.node.Tick() })},
-		{pick(random, 10, 30), sim.onLeader(sim.propose)},
+		{pick(random, 10, 30, 60), sim.onLeader(sim.propose)},
 		{changes, sim.onLeader((*server).proposeChange)},
+		// A new server can only start from a snapshot in which it is a member.
+		{changes, sim.onLeader(func(s *server) { s.compact(20) })},
 		{2, sim.onLeader(func(s *server) { s.node.TransferLeader(pick(random, c.servers...).id) })},
 		// Only leaders tick, because the library draws election timeouts from a source that cannot be seeded.
-		{pick(random, 5, 15, 30), func(s *server) { check(s.node.Campaign()) }},
+		{pick(random, 5, 10, 30), func(s *server) { check(s.node.Campaign()) }},
 		{pick(random, 2, 8), (*server).crash},
 		{2, sim.onLeader((*server).crash)},
 		{pick(random, 3, 10), sim.partition},

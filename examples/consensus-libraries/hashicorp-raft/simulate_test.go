@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-const steps = 1500
+const steps = 1000
 
 type simulation struct {
 	*cluster

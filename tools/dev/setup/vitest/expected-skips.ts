@@ -25,7 +25,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
   ],
   chromium: ['docs/sign-up.long', 'page/test/page.long'],
   firefox: ['page/test/page.long'],
-  go: ['etcdctl-keys.long', 'etcdctl-members.long', 'go-recipes.long'],
+  go: ['etcd-raft.long', 'etcdctl-keys.long', 'etcdctl-members.long', 'go-recipes.long'],
   python: [
     'docs/example-pages.long',
     'docs/pages.long',
