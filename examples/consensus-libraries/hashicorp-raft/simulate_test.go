@@ -44,7 +44,7 @@ func simulate(c *cluster, seed uint64, changeMembership bool) {
 	c.config.TrailingLogs = pick[uint64](random, 2, 10, 40)
 	changes := 0
 	if changeMembership {
-		changes = pick(random, 5, 15)
+		changes = pick(random, 3, 10)
 		c.bootstrap(5, pick(random, 1, 3, 3, 4))
 	} else {
 		size := pick(random, 3, 3, 4, 5)
@@ -54,7 +54,8 @@ func simulate(c *cluster, seed uint64, changeMembership bool) {
 	actions := []action{
 		{100, sim.restart},
 		{pick(random, 20, 60), sim.onLeader(sim.propose)},
-		{changes, sim.onLeader(sim.changeMembership)},
+		// Two at once, so that the library has to hold back the second.
+		{changes, sim.onLeader(func(s *server) { sim.changeMembership(s); sim.changeMembership(s) })},
 		{2, sim.onLeader(func(s *server) { go s.node().LeadershipTransfer() })},
 		{pick(random, 2, 8), (*server).crash},
 		{2, sim.onLeader((*server).crash)},
