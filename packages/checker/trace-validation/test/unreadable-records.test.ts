@@ -134,6 +134,11 @@ describe('JSON', () => {
   });
 });
 
+it('lines may end in a carriage return, or in spaces', async () => {
+  const source = { file: 'log', chunks: ['acquired by a  \racquired by b\rreleased by a\r'] };
+  expect(await outcome({ format: 'text', lines: textRules('$.#text') }, source)).toBe('diverges at 2');
+});
+
 describe('logfmt', () => {
   const fields = { format: 'logfmt', lines: fieldRules('$', 'event') };
   const granted = (condition: unknown): object => ({
@@ -403,6 +408,12 @@ describe('OTLP', () => {
 
   describe.each([named, byHand])('mapping %#', (fields) => {
     between(batch(1, step('acquired', 'a')), batch(5, step('released', 'a')), [
+      [
+        'bytes',
+        fields,
+        [batch(2, [{ key: 'msg', value: { bytesValue: btoa('acquired') } }, attribute('client', 'b')])],
+        'diverges at 2',
+      ],
       ['time decides the order', fields, [batch(9, step('acquired', 'b'))], 'conforms'],
       [
         'a repeated attribute',

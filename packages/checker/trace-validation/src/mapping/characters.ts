@@ -54,3 +54,13 @@ export function bytesOf(json: Json | undefined): Uint8Array | undefined {
     Array.isArray(json) && json.every((byte) => typeof byte === 'number' && (byte & 255) === byte);
   return isBytes ? Uint8Array.from(json as readonly number[]) : undefined;
 }
+
+/** Decodes either alphabet of base64 to text. Returns undefined if it is invalid. */
+export function fromBase64(text: string): string | undefined {
+  try {
+    const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+    return decodeBytes(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
+  } catch {
+    return undefined;
+  }
+}

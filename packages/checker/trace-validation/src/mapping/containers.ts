@@ -82,7 +82,10 @@ export function dockerEnvelope(isDeclared: boolean): Envelope {
     join({ parts, problem }) {
       const [first] = parts;
       const { log, stream } = first as { readonly log: Json; readonly stream: string };
-      if (typeof log !== 'string') return first;
+      if (typeof log !== 'string') {
+        const isInvalid = isDeclared && !(log instanceof Unreadable);
+        return isInvalid ? { ...first, log: stored(new Unreadable('log is not a string')) } : first;
+      }
       // A short part at the end is the last output of a program that wrote no newline.
       const isLastOutput = problem === endsInsideMessage && !isDeclared && parts.length === 1 && !isFull(log);
       if (problem !== undefined && !isLastOutput)

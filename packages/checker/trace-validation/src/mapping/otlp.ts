@@ -2,7 +2,7 @@
 import { getOrCreate, isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
-import { decodeBytes } from './characters.js';
+import { fromBase64 } from './characters.js';
 import { type Fields, isFields } from './envelope.js';
 import { otlpBatches } from './format-advice.js';
 import { droppedAttributes, withField, withMissingFields } from './path.js';
@@ -109,14 +109,5 @@ function convertValue(type: string, value: Json): Reading {
       return keyValues(values);
     default:
       return undefined;
-  }
-}
-
-function fromBase64(text: string): string | undefined {
-  try {
-    const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-    return decodeBytes(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
-  } catch {
-    return undefined;
   }
 }

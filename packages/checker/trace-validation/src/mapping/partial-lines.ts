@@ -19,6 +19,7 @@ export interface Message<T> {
 interface HeldMessage<T> extends Message<T> {
   readonly parts: [T, ...T[]];
   problem?: string | undefined;
+  readonly stream: string;
   size: number;
   isOpen: boolean;
 }
@@ -32,7 +33,8 @@ export const endsInsideMessage = 'the log ends inside a message that was split i
 export class PartJoiner<T> {
   /** The number of entries that continued a message. */
   continuations = 0;
-  readonly #unfinished = new Map<string, HeldMessage<T>>();
+  /** By stream. The rest of a message that was too long is dropped, because it has been reported. */
+  readonly #unfinished = new Map<string, HeldMessage<T> | 'dropped'>();
   #held: HeldMessage<T>[] = [];
   #heldSize = 0;
 
@@ -44,13 +46,12 @@ export class PartJoiner<T> {
     const isLast = part?.isLast !== false;
     const started = part && this.#unfinished.get(part.stream);
     if (started === undefined && isLast && this.#held.length === 0) return [{ parts: [entry] }];
-    const message = started ?? { parts: [entry], size: 0, isOpen: true };
+    if (started !== undefined) this.continuations += 1;
+    if (part?.isLast === true) this.#unfinished.delete(part.stream);
+    if (started === 'dropped') return [];
+    const message = started ?? { parts: [entry], stream: part?.stream ?? '', size: 0, isOpen: true };
     if (started === undefined) this.#held.push(message);
-    else this.continuations += 1;
-    if (part?.isLast === false) this.#unfinished.set(part.stream, message);
-    else if (part !== undefined) this.#unfinished.delete(part.stream);
-    // The rest of a message that was too long is dropped, because it has been reported.
-    if (!message.isOpen) return [];
+    if (!isLast) this.#unfinished.set(message.stream, message);
     started?.parts.push(entry);
     message.size += size;
     message.isOpen = !isLast;
@@ -70,7 +71,7 @@ export class PartJoiner<T> {
     for (const message of this.#held) {
       if (message.isOpen) {
         if (this.#heldSize <= maxHeldSize) break;
-        message.isOpen = false;
+        this.#unfinished.set(message.stream, 'dropped');
         message.problem = `a message that was split into partial lines does not end within ${maxHeldSize / 1024 / 1024} MiB of log`;
       }
       this.#heldSize -= message.size;

@@ -1,7 +1,7 @@
 import { isArray } from '@synod/state-space/core/internal';
 import type { Json } from '@synod/tla';
 import { describeValue } from '../read/field-errors.js';
-import { isAscii, lostCharacter, lostCharacterReading, withoutColours } from './characters.js';
+import { fromBase64, isAscii, lostCharacter, lostCharacterReading, withoutColours } from './characters.js';
 import type { Fields } from './envelope.js';
 import { decodeAdvice } from './format-advice.js';
 import { oneOf, type Reading, readable, repeatedReason, stored, Unreadable } from './unreadable.js';
@@ -146,7 +146,13 @@ function stepInto(json: Reading, key: PathStep): Reading {
     const list = value ?? [];
     if (isArray(list)) return withMissingFields(list, dropped);
   }
-  if (value !== undefined) return value;
+  return value === undefined ? absentField(json, name) : value;
+}
+
+function absentField(json: Fields, name: string): Reading {
+  // An OTLP value may hold its text as bytes.
+  const bytes = name === 'stringValue' ? json['bytesValue'] : undefined;
+  if (typeof bytes === 'string') return fromBase64(bytes);
   const mayBeGarbled = !isAscii(name) && Object.keys(json).some((other) => other.includes(lostCharacter));
   return mayBeGarbled ? lostCharacterReading : missingFieldsOf(json);
 }

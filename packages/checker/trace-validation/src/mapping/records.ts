@@ -81,6 +81,8 @@ export class RecordReader {
   readonly #lines = new PartJoiner<Line>();
   readonly #entries = new PartJoiner<Entry>();
   #scanner: JsonValueScanner;
+  /** The length of the lines that the scanner has consumed since it last returned something. */
+  #scannedLength = 0;
 
   /** @param arraysAreRecords whether a line that is an array is a single record rather than a list of records */
   constructor(layout: LogLayout, arraysAreRecords: boolean) {
@@ -106,6 +108,8 @@ export class RecordReader {
 
   /** @throws InputError if the line is not UTF-8 */
   line(raw: Line): readonly LogRecord[] {
+    const lines = splitAtCarriageReturns(raw);
+    if (lines !== undefined) return lines.flatMap((line) => this.line(line));
     const part = criPart(raw);
     const line = part === undefined ? withoutInnerTimestamps(raw) : raw;
     if (line.bytes !== undefined && part === undefined) throw encodingError(line.place);
@@ -136,7 +140,9 @@ export class RecordReader {
     if (format !== undefined)
       return this.#addItem(parse(format, text, place, isUnterminated), text.length, records);
     const items = this.#scanner.line(line);
-    for (const item of items) this.#addItem(item, text.length / items.length, records);
+    this.#scannedLength += text.length;
+    for (const item of items) this.#addItem(item, this.#scannedLength / items.length, records);
+    if (items.length > 0) this.#scannedLength = 0;
   }
 
   #addItem(item: LogItem, size: number, records: LogRecord[]): void {
@@ -173,6 +179,19 @@ export class RecordReader {
           records.push(element.gap === undefined ? decodeFields(element, layout) : element);
     }
   }
+}
+
+/** Splits a file that has no line feed at all. Elsewhere a carriage return is content, as in a progress bar. */
+function splitAtCarriageReturns({ text, place, isUnterminated, bytes }: Line): readonly Line[] | undefined {
+  if (!isUnterminated || place.line !== 1 || bytes !== undefined || !text.includes('\r')) return undefined;
+  return text
+    .split('\r')
+    .map((part, i, all) => ({
+      text: part,
+      place: { ...place, line: i + 1 },
+      isUnterminated: i === all.length - 1,
+    }))
+    .filter((line) => line.text.trim() !== '');
 }
 
 function unreadable(reason: string, place: Place): LogValue {

@@ -120,7 +120,7 @@ export function buildEvent(
   const event: [string, Json][] = [];
   for (const [field, template] of fields) {
     const value = template(context);
-    if (!(value instanceof Absent)) event.push([field, checked(value, 0)]);
+    if (!(value instanceof Absent)) event.push([field, isPlain(value, 0) ? value : checked(value, 0)]);
     else if (!value.allowed) {
       const message = `${value.reason}; ${title} of ${file} needs this value for ${field}. Correct the rule, or handle the case with "when", "else" or "optional".`;
       throw new InputError('mapped-line', oneLine(message), place);
@@ -131,6 +131,16 @@ export function buildEvent(
 
 /** Deeper values are rejected when the event is read. */
 const maxCheckedDepth = 1000;
+
+/** Whether `checked` has nothing to do, as for almost every event. This avoids a copy. */
+function isPlain(json: Json, depth: number): boolean {
+  if (typeof json === 'string') return !json.includes('\u001b') && !json.includes(lostCharacter);
+  if (typeof json !== 'object' || json === null || depth > maxCheckedDepth) return true;
+  if (isArray(json)) return json.every((element) => isPlain(element, depth + 1));
+  if (json instanceof Unreadable) return false;
+  for (const name in json) if (!isPlain(name, depth) || !isPlain(json[name] as Json, depth + 1)) return false;
+  return true;
+}
 
 /**
  * Checks the arrays and objects that a template copied from the record without reading their parts, and removes their
@@ -237,14 +247,14 @@ function operatorCondition(
   };
 }
 
-/** A final newline and colours belong to the way in which a message is printed, but an expression may spell them out. */
+/** Trailing white space and colours belong to the way in which a message is printed, but an expression may spell them out. */
 function matches(regex: Regex, value: Json): ConditionResult {
   const bytes = bytesOf(value);
   // A coloured message from the journal, in a log that no longer looks like one.
   const text = bytes?.includes(27) === true ? decodeBytes(bytes) : toText(value);
   if (text === undefined) return false;
   const plain = withoutColours(text);
-  const trimmed = withoutNewline(plain);
+  const trimmed = plain.trimEnd();
   const match =
     regex.exec(plain) ??
     (trimmed === plain ? null : regex.exec(trimmed)) ??
