@@ -119,6 +119,15 @@ Done == <>(x = 5)`;
       );
     }));
 
+  it.each([["Step == x' = x + 1\nSpec == x = 0 /\\ [][Step]_x"], ["Spec == x = 0 /\\ [][x' = x + 1]_x"]])(
+    'of %j, which names no action, passes only a program that knows the label',
+    (definitions) =>
+      withModel(`${definitions}\nSmall == x < 2`, 'SPECIFICATION Spec INVARIANT Small', async (run) => {
+        await run('explore ./M.tla --save-trace ./bug.ndjson');
+        expect([(await run(`${replay} 0`)).status, (await run(`${replay} 1`)).status]).toEqual([2, 0]);
+      }),
+  );
+
   it('does not exist if every check passes', () =>
     withModel(ring, 'SPECIFICATION Spec', async (run, dir) => {
       const { status, stdout, stderr } = await run('explore ./M.tla --json --save-trace ./bug.ndjson');

@@ -20,14 +20,14 @@ import { assertFullyLabelled } from './labels.js';
 
 /** A counterexample in a state space. */
 export interface Counterexample {
-  readonly space: StateSpace;
+  readonly space: ExtendedSpace;
   /** The loop of a lasso is repeated. */
   readonly behaviour: SpaceBehaviour;
   /** The number of steps in the loop of a lasso; 0 if there is none, or if the behaviour ends by stuttering. */
   readonly loopLength: number;
   readonly violation: SavedViolation | undefined;
-  /** The label of the steps that belong to no named action. */
-  readonly nextName: string;
+  /** The labels that a step gets if it belongs to no named action. */
+  readonly unnamed: readonly (string | undefined)[];
 }
 
 /** One round of a loop would not show that the implementation can repeat it. */
@@ -61,7 +61,7 @@ export function resolveCounterexample(model: Model, trace: Trace): Counterexampl
     behaviour: { start, steps: [...steps, ...repeats] },
     loopLength: loop.length,
     violation,
-    nextName: bounded.checks?.config?.next ?? 'Next',
+    unnamed: [bounded.checks?.nextName ?? 'Next', bounded.checks?.config?.specification],
   };
 }
 

@@ -15,8 +15,10 @@ Toss == n = 0 /\ n' = 1 /\ coin' \in {0, 1}
 Next == Up \/ Down \/ Toss \/ (n = 0 /\ n' = 5 /\ UNCHANGED coin)
 Small == n < 2
 Heads == coin = 0
+Rising == [][n' > n]_n
+Live == <>(n = 9)
 ====`,
-  'INIT Init NEXT Next INVARIANT Small Heads',
+  'INIT Init NEXT Next INVARIANT Small Heads PROPERTY Rising Live',
 );
 
 type State = { n: number; coin: number };
@@ -97,6 +99,12 @@ describe('an invariant', () => {
 
 it('does not pass a program that rejects a step without a name', async () => {
   expect(await replay('invariant Small', 'Next 5 0', program())).toMatch(/^inconclusive: .*has no name/);
+});
+
+it('reproduces an action property only if the last step violates it', async () => {
+  expect(await replay('property Rising', 'Up 1 0, Down 0 0', program())).toMatch(/^reproduced/);
+  expect(await replay('property Rising', twoUp, program())).toMatch(/^inconclusive: .*now allows/);
+  expect(await replay('property Gone', twoUp, program())).toMatch(/^inconclusive: .*no property Gone/);
 });
 
 it('reproduces a deadlock only if the program is stuck', async () => {

@@ -3,7 +3,7 @@ import type { Check, Checklist, Conclusion } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { type Model, modelChecklist, type SpaceStep } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
-import { satisfiesChecks, type Trace } from '@synod/trace-validation/internal';
+import { type SavedViolation, satisfiesChecks, type Trace } from '@synod/trace-validation/internal';
 import { stepLookup } from '../behaviour/by-labels.js';
 import { type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
 import { replayPolicy } from '../graph-policy.js';
@@ -145,21 +145,11 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
   const isTaken = await request(replay, label, to);
   const observation = await observe(replay);
   if (!isTaken) {
-    if (observation.text() !== before?.text())
-      return inconclusive(`the program rejected ${step}, but its state changed`);
-    if (label.action === replay.nextName) {
-      return inconclusive(
-        `the program rejected ${step}, but may not know this step: it is a part of ${label.action} that has no name. Define it as an action`,
-      );
-    }
-    if (current.length > 1 && current.some((state) => stepLookup(space)(state, label).length === 0))
-      return inconclusive(
-        `the program rejected ${step}, but may have left the counterexample before: it does not report enough of its state`,
-      );
-    return {
-      outcome: 'not reproduced',
-      message: `the program rejected ${step}, so it does not follow this counterexample`,
-    };
+    const doubt =
+      observation.text() === before?.text() ? doubtAboutRejection(replay, label) : 'its state changed';
+    if (doubt !== undefined) return inconclusive(`the program rejected ${step}, but ${doubt}`);
+    const message = `the program rejected ${step}, so it does not follow this counterexample`;
+    return { outcome: 'not reproduced', message };
   }
   const { checks } = observation;
   if (!satisfiesChecks(checks, to))
@@ -176,9 +166,23 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
   return undefined;
 }
 
+/** Why a rejected step does not show that the implementation rules out the counterexample. */
+function doubtAboutRejection(
+  { space, behaviour, candidates, unnamed }: Replay,
+  label: Label,
+): string | undefined {
+  const taken = behaviour.steps.slice(0, candidates.length - 1);
+  if (unnamed.includes(label.action) && !taken.some((step) => step.label.action === label.action))
+    return `may not know this step: it is a part of ${label.action} that has no name. Define it as an action`;
+  const current = candidates.at(-1) as readonly number[];
+  return current.length > 1 && current.some((state) => stepLookup(space)(state, label).length === 0)
+    ? 'may have left the counterexample before: it does not report enough of its state'
+    : undefined;
+}
+
 /** Decides a replay in which the implementation has taken every step. */
 async function judgeLastState(replay: Replay): Promise<Ending> {
-  const { space, behaviour, violation, candidates, observer, loopLength } = replay;
+  const { behaviour, violation, observer, loopLength } = replay;
   const count = behaviour.steps.length;
   const followed =
     count === 0
@@ -186,7 +190,7 @@ async function judgeLastState(replay: Replay): Promise<Ending> {
       : `the program took ${count === 1 ? 'the only step' : `all ${count} steps`}`;
   const reproduced = (effect: string): Ending => ({
     outcome: 'reproduced',
-    message: `${followed}${effect}. The bug in the design is also in the code`,
+    message: `${followed}, ${effect}. The bug in the design is also in the code`,
   });
   if (observer.variables.size === 0)
     return inconclusive(`${followed}, but it reports no variable, so its state is unknown`);
@@ -194,29 +198,42 @@ async function judgeLastState(replay: Replay): Promise<Ending> {
     return inconclusive(
       `${followed}, but the trace names no violation, and its last state violates no invariant of the cfg file`,
     );
-  const { kind, name = '' } = violation;
-  const unidentified = inconclusive(
-    `${followed}, but it does not report enough of its state to show that it reached the violation`,
-  );
-  if (kind === 'invariant') {
-    const invariant = space.invariants?.find((candidate) => candidate.name === name);
-    if (invariant === undefined) return inconclusive(`${followed}, but the model has no invariant ${name}`);
-    const last = candidates.at(-1) as readonly number[];
-    const holding = last.filter((state) => invariant.holds(state)).length;
-    if (holding === last.length)
-      return inconclusive(`${followed}, but ${name} is now true in the last state`);
-    return holding > 0 ? unidentified : reproduced(`, and its state violates ${name}`);
-  }
-  const relevant = kind === 'deadlock' ? 1 : Math.max(2, loopLength + 1);
-  if (candidates.slice(-relevant).some((states) => states.length > 1)) return unidentified;
-  if (kind === 'property') return reproduced(`, which violates ${name}`);
-  if (kind === 'liveness' && loopLength > 0) return reproduced(`, repeating a loop that violates ${name}`);
-  if (kind !== 'deadlock' && kind !== 'liveness')
-    return inconclusive(`${followed}, but a replay cannot show this kind of violation (${kind})`);
+  const doubt = doubtAboutViolation(replay, violation);
+  if (doubt !== undefined) return inconclusive(`${followed}, but ${doubt}`);
+  const { kind, name } = violation;
+  if (kind === 'invariant') return reproduced(`and its state violates ${name}`);
+  if (kind === 'property') return reproduced(`which violates ${name}`);
+  if (loopLength > 0) return reproduced(`repeating a loop that violates ${name}`);
   return (
     (await findProgress(replay, followed)) ??
-    reproduced(', and then rejected every step that could leave that state')
+    reproduced('and then rejected every step that could leave that state')
   );
+}
+
+/** Why the states that the implementation went through may not be a violation. The specification may have changed too. */
+function doubtAboutViolation(
+  { space, behaviour, candidates, loopLength }: Replay,
+  { kind, name = '' }: SavedViolation,
+): string | undefined {
+  const unidentified = 'it does not report enough of its state to show that it reached the violation';
+  if (kind === 'invariant') {
+    const invariant = space.invariants?.find((candidate) => candidate.name === name);
+    if (invariant === undefined) return `the model has no invariant ${name}`;
+    const states = candidates.at(-1) as readonly number[];
+    const holding = states.filter((state) => invariant.holds(state)).length;
+    if (holding === states.length) return `${name} is now true in the last state`;
+    return holding > 0 ? unidentified : undefined;
+  }
+  if (violatedKinds[kind] === undefined) return `a replay cannot show this kind of violation (${kind})`;
+  const relevant = candidates.slice(kind === 'property' ? -2 : -1 - loopLength);
+  if (relevant.some((states) => states.length > 1)) return unidentified;
+  if (kind === 'deadlock') return undefined;
+  const property = space.properties?.().find((candidate) => candidate.name === name);
+  if (property === undefined) return `the model has no property ${name}`;
+  if (kind === 'liveness') return undefined;
+  const [from, to = from] = relevant.flat() as [number, number?];
+  const results = [property.initial?.(behaviour.start), property.always?.(to), property.step?.(from, to)];
+  return results.includes(false) ? undefined : `${name} now allows these steps`;
 }
 
 /** A deadlock, or a behaviour that stutters forever, is reproduced only if the implementation is stuck too. */

@@ -9,10 +9,10 @@ export type CheckedSpace = ExtendedSpace | Pick<ExtendedSpace, 'checks'>;
 
 /** What a module and its cfg file ask for. */
 export function spaceChecks(
-  { modules, config, formulas: { ignoredConjuncts } }: OpenedModule,
+  { modules, config, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
   assumptions: SpaceChecks['assumptions'],
 ): SpaceChecks {
-  return { modules, config, assumptions, ignoredConjuncts };
+  return { modules, config, assumptions, ignoredConjuncts, nextName };
 }
 
 /** The conjuncts of the specification that a behaviour of the state space need not satisfy. */

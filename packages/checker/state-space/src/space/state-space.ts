@@ -131,6 +131,8 @@ export interface SpaceChecks extends ModelChecks {
   }[];
   /** The conjuncts of the specification that may exclude a finite behaviour, but do not affect the state space. */
   readonly ignoredConjuncts?: readonly string[] | undefined;
+  /** The name of the next-state relation. */
+  readonly nextName?: string | undefined;
 }
 
 /** A PROPERTY, split into the parts that a finite behaviour can violate. Each throws if it cannot be evaluated. */
