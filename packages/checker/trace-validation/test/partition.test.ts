@@ -198,6 +198,12 @@ describe('a key', () => {
     expect((await report(fields, [...lines, ...steps('Ship:a')])).verdict).toBe('could not tell');
   });
 
+  it('that is missing excuses only the divergences after it', async () => {
+    const failing = Array.from({ length: 7 }, (_, i) => ({ do: 'Ship', id: i }));
+    const found = await report(fields, [...failing, { do: 'Pay' }, ...steps('Ship:late')]);
+    expect(found.instances).toMatchObject({ diverging: 7, inconclusive: 1 });
+  });
+
   it('cannot write to the terminal', async () => {
     const found = await report(fields, [{ do: 'Ship', id: '\u001b[2J\n\u202e' }]);
     expect(divergenceText(found)?.split('\n')[0]).toMatch(/^[ -~]+match\w*\)$/);

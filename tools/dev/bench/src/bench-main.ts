@@ -10,7 +10,7 @@ import { corpusCommand } from './corpus/command.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
-import { checkerMarkers, partitionMarkers, replaceTable } from './output/performance-page.js';
+import { checkerMarkers, type Markers, partitionMarkers, replaceTable } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
 import { createBenchmarks } from './rows/definitions.js';
@@ -97,8 +97,6 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   console.log(`${machineText(machine)}\n\n${resultTable(results)}`);
   if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
-    const markersOf = ({ benchmark }: BenchmarkResult) =>
-      benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
     for (const markers of new Set(results.map(markersOf))) {
       const table = resultMarkdown(results.filter((result) => markersOf(result) === markers));
       await replaceTable(
@@ -109,6 +107,11 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
     }
   }
   return results.some(({ met }) => met === false) ? 1 : 0;
+}
+
+/** The table of docs/performance.md that a result belongs in. */
+function markersOf({ benchmark }: BenchmarkResult): Markers {
+  return benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
 }
 
 /** Formats the results as JSON: times in seconds, memory in bytes, and the goals. */

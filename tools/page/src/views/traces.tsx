@@ -83,11 +83,13 @@ function useValidation(
   return [selection.results ?? validated, problem];
 }
 
+function keyOf({ report }: ValidatedTrace, index: number): string {
+  return JSON.stringify(report.instances?.reports[index]?.key);
+}
+
 /** Copies the suggestions from a second validation, which may have timed out before it reached the divergence. */
 function withSuggestions(result: ValidatedTrace, suggested: ValidatedTrace | undefined): ValidatedTrace {
   const { report, instances } = result;
-  const keyOf = (trace: ValidatedTrace | undefined, index: number): string =>
-    JSON.stringify(trace?.report.instances?.reports[index]?.key);
   if (instances !== undefined) {
     const sameInstance = (index: number): ValidatedTrace | undefined =>
       suggested?.instances?.find((_, other) => keyOf(suggested, other) === keyOf(result, index));

@@ -280,9 +280,11 @@ export class InstanceValidator {
   #outcomeOf(instance: OpenInstance): InstanceOutcome {
     const { run, rank, error } = instance;
     const summary = this.#summary;
-    // Whether a skipped line excuses a violation depends on their positions.
+    // Whether a lost record excuses a violation depends on their positions.
     const isShareable =
-      !Array.isArray(run) && error === undefined && (this.#request.log.leftOut ?? []).length === 0;
+      !Array.isArray(run) &&
+      error === undefined &&
+      (this.#request.log.leftOut ?? []).every(({ damaged }) => damaged === undefined);
     const signature = isShareable ? signatureOf(run) : undefined;
     const outcomes = isShareable ? getOrCreate(this.#outcomes, run.search, () => new Map()) : undefined;
     const known = signature === undefined ? undefined : outcomes?.get(signature);

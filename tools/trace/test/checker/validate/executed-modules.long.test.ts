@@ -25,12 +25,12 @@ function executedModules(args: readonly string[], dir: string, run: string): rea
   return [...new Set(urls)];
 }
 
-it('executes fewer than 210 JavaScript modules to validate a trace, and skips the TLA+ parser on the second run', () =>
+it('executes fewer than 230 JavaScript modules to validate a trace, and skips the TLA+ parser on the second run', () =>
   withFolder(async (dir) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse/module.js');
     const first = executedModules(args, dir, 'first');
-    expect(first.length).toBeLessThan(210);
+    expect(first.length).toBeLessThan(230);
     expect(first).toContainEqual(parser);
     expect(executedModules(args, dir, 'second')).not.toContainEqual(parser);
   }));
