@@ -176,10 +176,29 @@ RejectsStaleLeader(s, l) ==
    \/ LastTerm(l) >= SeenTerm(s)
    \/ \E t \in DOMAIN led : t >= SeenTerm(s) /\ IsPrefix(l, led[t])
 
+(* A quorum has accepted entry n of term t. The leader counts replicas in  *)
+(* its configuration or, for entries that existed then, in an earlier one. *)
+Replicated(t, n) ==
+   LET S == {s \in Server : <<s, t>> \in DOMAIN acked /\ acked[<<s, t>>] >= n}
+       used == counted[<<leader[t], t>>]
+   IN \/ IsQuorum(S, used.now)
+      \/ \E e \in used.earlier : n <= e.until /\ IsQuorum(S, e.config)
+
+(* A quorum has accepted a later term's entry, whose log conflicts with    *)
+(* that of s. It protects all that s has helped to commit, so s may remove *)
+(* matching entries too, as some libraries do before they install a        *)
+(* snapshot.                                                               *)
+Superseded(s) ==
+   \E t \in DOMAIN led :
+      /\ LastTerm(log[s]) < t /\ t <= currentTerm[s]
+      /\ ~ IsPrefix(log[s], led[t])
+      /\ \E n \in 1..Len(led[t]) : led[t][n][1] = t /\ Replicated(t, n)
+
 (* A current leader lacks the entry that follows slot n in the log of s.   *)
 Conflicts(s, n) ==
-   \E t \in DOMAIN led : /\ t >= SeenTerm(s)
-                         /\ ~ IsPrefix(Prefix(log[s], n + 1), led[t])
+   \/ \E t \in DOMAIN led : /\ t >= SeenTerm(s)
+                            /\ ~ IsPrefix(Prefix(log[s], n + 1), led[t])
+   \/ Superseded(s)
 
 (* Figure 3: a leader never removes its entries, until it is deposed.      *)
 LeaderAppendOnly(s, n) == n < Len(log[s]) /\ Leads(s) => Conflicts(s, n)
@@ -232,15 +251,8 @@ Truncate(server, index) ==
    ELSE Replace(server, Prefix(log[server], Slot(index)))
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* Commitment. The leader of a term counts replicas in the configuration   *)
-(* that it uses now or, for entries that existed then, in an earlier one.  *)
+(* Commitment.                                                             *)
 (***************************************************************************)
-Replicated(t, n) ==
-   LET S == {s \in Server : <<s, t>> \in DOMAIN acked /\ acked[<<s, t>>] >= n}
-       used == counted[<<leader[t], t>>]
-   IN \/ IsQuorum(S, used.now)
-      \/ \E e \in used.earlier : n <= e.until /\ IsQuorum(S, e.config)
-
 IsCommitted(l) ==
    \/ IsPrefix(l, committed)
    \/ \E t \in DOMAIN led :

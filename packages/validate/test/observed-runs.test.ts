@@ -99,6 +99,15 @@ it('says so if nothing was committed', async () => {
   expect(report).toMatchObject({ verdict: 'conforms', unchecked: [{ waiver: 'nothing-to-check' }] });
 });
 
+it('lets a follower remove matching entries only once a quorum has superseded its log', async () => {
+  const deposed = correct.slice(0, 11);
+  const run = (...lines: Line[]) =>
+    check({ 'run.ndjson': trace([...deposed, ...lines, ['Truncate', 'a', 0]], total) });
+  expect(await run(['Store', 'b', 2, 2, 'y'], ['Enter', 'a', 2])).toMatchObject({ verdict: 'conforms' });
+  expect(await run(['Enter', 'a', 2])).toMatchObject(violates('TruncatesOnlyConflicts'));
+  expect(await run(['Store', 'b', 2, 2, 'y'])).toMatchObject(violates('LeaderAppendOnly'));
+});
+
 describe('the order of the lines', () => {
   it.each(orders)('does not depend on the order of the files: %s %s %s', async (...servers) => {
     expect(await check(split(correct, servers), together)).toMatchObject({ verdict: 'conforms' });

@@ -21,7 +21,8 @@ function countedSlot({ branch }: Leader, log: Log): number {
   return Math.max(log.length, branch.base.length + 1);
 }
 
-function commits(leader: Leader, log: Log): boolean {
+/** Whether a quorum has accepted an entry of the leader's term that ends or follows the log. */
+export function commits(leader: Leader, log: Log): boolean {
   const slot = countedSlot(leader, log);
   if (slot > leader.branch.length || !isPrefix(log, leaderLog(leader.branch))) return false;
   const has = (server: string): boolean => (leader.acked.get(server)?.slot ?? 0) >= slot;

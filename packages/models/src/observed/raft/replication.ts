@@ -4,8 +4,9 @@ import type { Place } from '@synod/tla';
 import { digestOf } from '../entry-table.js';
 import type { Violation } from '../monitor.js';
 import type { Entry } from '../steps.js';
+import { commits } from './commitment.js';
 import { noLeader } from './elections.js';
-import { isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
+import { emptyLog, isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
   dropConfigsAfter,
@@ -115,12 +116,20 @@ function staleLeader(state: RaftState, server: Server, log: Log): Violation | un
   }));
 }
 
-/** Whether a current leader lacks the entry that follows the first `kept` ones. */
+/** Whether a current leader lacks the entry that follows the first `kept` ones, or the whole log is superseded. */
 export function conflicts(state: RaftState, server: Server, kept: number): boolean {
   const first = prefix(server.log, kept + 1);
-  return (
-    state.findLeaderFrom(seenTerm(server), ({ branch }) => !isPrefix(first, leaderLog(branch))) !== undefined
+  const lacksIt = ({ branch }: Leader): boolean => !isPrefix(first, leaderLog(branch));
+  return state.findLeaderFrom(seenTerm(server), lacksIt) !== undefined || isSuperseded(state, server);
+}
+
+function isSuperseded(state: RaftState, { log, currentTerm }: Server): boolean {
+  const found = state.findLeaderFrom(
+    lastTerm(log) + 1,
+    (leader) =>
+      leader.branch.term > currentTerm || (!isPrefix(log, leader.branch.base) && commits(leader, emptyLog)),
   );
+  return found !== undefined && found.branch.term <= currentTerm;
 }
 
 function removal(state: RaftState, server: Server, kept: number): Violation | undefined {
