@@ -1,7 +1,6 @@
 // The way in which a run is logged must not change its verdict, except to inconclusive where information is lost.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TraceReport } from '../src/report.js';
 import { validateLock } from './lock.js';
 import { type LoggedMessage, loggers, systems, writeLog } from './log-writers.js';
 
@@ -44,30 +43,20 @@ const combinations = Object.entries(systems).flatMap(([name, system]) =>
 );
 
 describe.each(combinations)('$format messages through $name', ({ system, format, logger }) => {
-  function check(
-    run: readonly string[],
-    isLossy: boolean,
-    verdicts: readonly TraceReport['verdict'][],
-  ): Promise<void> {
-    const property = fc.asyncProperty(
-      messages(run, isLossy),
-      fc.constantFrom(...system.mappings),
-      fc.nat(9),
-      async (logged, [fields, path], tenths) => {
-        const layout = path === '$' ? { format } : { ...fields, decode: { [path]: format } };
-        const source = writeLog(logged, logger, system, tenths / 10);
-        const { verdict, records } = await validateLock({ ...layout, lines: logger.rules(path) }, source);
-        expect(verdicts).toContain(verdict);
-        expect(records?.total).toBe(run.length);
-      },
-    );
-    return fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
-  }
-
-  it('a violating run diverges', () => check(violatingRun, false, ['diverges']));
-  it('a violating run never conforms, whatever is lost', () =>
-    check(violatingRun, true, ['diverges', 'could not tell']));
-  it('a correct run conforms', () => check(correctRun, false, ['conforms']));
-  it('a correct run never diverges, whatever is lost', () =>
-    check(correctRun, true, ['conforms', 'could not tell']));
+  it.each([
+    ['a violating run diverges', violatingRun, false, ['diverges']],
+    ['a violating run never conforms, whatever is lost', violatingRun, true, ['diverges', 'could not tell']],
+    ['a correct run conforms', correctRun, false, ['conforms']],
+    ['a correct run never diverges, whatever is lost', correctRun, true, ['conforms', 'could not tell']],
+  ])('%s', async (_, run, isLossy, verdicts) => {
+    const inputs = fc.tuple(messages(run, isLossy), fc.constantFrom(...system.mappings), fc.nat(9));
+    const property = fc.asyncProperty(inputs, async ([logged, [fields, path], tenths]) => {
+      const layout = path === '$' ? { format } : { ...fields, decode: { [path]: format } };
+      const source = writeLog(logged, logger, system, tenths / 10);
+      const { verdict, records } = await validateLock({ ...layout, lines: logger.rules(path) }, source);
+      expect(verdicts).toContain(verdict);
+      expect(records?.total).toBe(run.length);
+    });
+    await fc.assert(property, { seed: 1, numRuns: 10, endOnFailure: true });
+  });
 });

@@ -137,7 +137,7 @@ function stepInto(json: Reading, key: PathStep): Reading {
       ? candidates?.[key]
       : json.map((value) => stepInto(value, key));
   }
-  if (typeof key === 'object') return isArray(json) ? filter(json, key) : undefined;
+  if (typeof key === 'object') return isArray(json) ? applyFilter(json, key) : undefined;
   if (isArray(json)) return typeof key === 'number' ? json[key] : undefined;
   const name = String(key);
   const value = Object.hasOwn(json, name) ? json[name] : undefined;
@@ -159,7 +159,7 @@ function absentField(json: Fields, name: string): Reading {
 
 type Filter = Exclude<PathStep, string | number>;
 
-function filter(array: readonly Json[], step: Filter): Reading {
+function applyFilter(array: readonly Json[], step: Filter): Reading {
   const selected = select(array, step);
   if (selected.length === 0) return missingFieldsOf(array);
   if (selected.length === 1 && stepInto(selected[0], step.field) === step.equals) return selected[0];

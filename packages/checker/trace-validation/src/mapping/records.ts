@@ -150,7 +150,7 @@ export class RecordReader {
     const envelope = fields && this.#envelopes.find((candidate) => candidate.recognizes(fields));
     const isForeign = this.#required !== undefined && envelope === undefined && item.json !== undefined;
     const entry = {
-      item: isForeign ? unreadable(`it is not ${this.#required?.name}`, item.place) : item,
+      item: isForeign ? unreadable(`it is not ${this.#required.name}`, item.place) : item,
       envelope,
     };
     for (const message of this.#entries.push(entry, size, fields && envelope?.part(fields)))

@@ -154,10 +154,7 @@ function checked(json: Json, depth: number): Json {
   if (typeof json !== 'object' || json === null || depth > maxCheckedDepth) return json;
   if (isArray(readable(json))) return (json as readonly Json[]).map((element) => checked(element, depth + 1));
   return Object.fromEntries(
-    Object.entries(json).map(([name, value]) => [
-      checked(name, depth) as string,
-      checked(value as Json, depth + 1),
-    ]),
+    Object.entries(json).map(([name, value]) => [checked(name, depth) as string, checked(value, depth + 1)]),
   );
 }
 

@@ -14,7 +14,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
 import { parseExactly } from './exact-numbers.js';
 import { abbreviate, appendToPath, printable } from './field-errors.js';
-import { repeatedKeyError } from './repeated-keys.js';
+import { repeatedKeyError } from './repeated-key-error.js';
 import { elements, linesOf, members } from './scan-json.js';
 
 /**

@@ -59,12 +59,13 @@ export function isValidEventFast(json: unknown): json is EventLine {
 }
 
 function hasValidFields(json: unknown, fields: { readonly [field: string]: Check }): json is object {
-  return (
-    isObject(json) &&
-    Object.entries(json).every(
-      ([field, value]) => Object.hasOwn(fields, field) && (fields[field] as Check)(value),
-    )
-  );
+  if (!isObject(json)) return false;
+  // Unlike Object.entries, this loop allocates nothing, and it runs for every line.
+  for (const field in json) {
+    const value = (json as { readonly [field: string]: unknown })[field];
+    if (!Object.hasOwn(fields, field) || !(fields[field] as Check)(value)) return false;
+  }
+  return true;
 }
 
 /**

@@ -1,6 +1,5 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
-import { InputError, type Json, type Place } from '@synod/tla';
-import { formatFieldPath } from './field-errors.js';
+import type { Json } from '@synod/tla';
 
 // RFC 8259 leaves the meaning of a repeated name open, and JSON.parse silently keeps the last value.
 
@@ -9,11 +8,6 @@ export type JsonPath = readonly (string | number)[];
 
 /** Returns the value of a key that an object has several times, with different values. The key is the end of `path`. */
 export type ResolveRepeat = (values: readonly Json[], path: JsonPath) => Json;
-
-export function repeatedKeyError(path: JsonPath, place: Place): InputError {
-  const message = `${formatFieldPath(path)}: the key is repeated with different values, so it is unclear which one counts.`;
-  return new InputError('json', message, place);
-}
 
 /**
  * Whether a text may repeat a key, given the result of parsing it. It compares two counts, which is much faster than
