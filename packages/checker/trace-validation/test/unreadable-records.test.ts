@@ -382,6 +382,25 @@ describe.each([{}, { format: 'journald' }])('journald, with %j', (format) => {
   });
 });
 
+describe("journalctl's text output", () => {
+  const fields = { format: 'text', lines: textRules('$.#text') };
+  const line = (unit: string, message: string): string => `Mar 02 09:14:07 host ${unit}[7]: ${message}`;
+  between(line('lock', 'acquired by a'), line('lock', 'released by a'), [
+    [
+      'the rate limit',
+      fields,
+      [line('systemd-journald', 'Suppressed 40 messages from lock.service')],
+      'line 2: 40 messages',
+    ],
+    [
+      'an unprintable message',
+      fields,
+      [line('lock', '[49B blob data]')],
+      'line 2: unreadable: journalctl omitted',
+    ],
+  ]);
+});
+
 describe('OTLP', () => {
   const attribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
   const batch = (at: number, attributes: readonly object[], more: object = {}): object => ({

@@ -38,6 +38,10 @@ describe('logfmt', () => {
     });
   });
 
+  it('reads a value of 10 MB', () => {
+    expect(parseLogfmt(`a="${'x'.repeat(10_000_000)}" b=1`)).toHaveProperty('b', 1);
+  });
+
   it('reads back any quoted keys and values', () => {
     const text = fc.string({ unit: 'grapheme-ascii', minLength: 1 });
     fc.assert(

@@ -46,6 +46,22 @@ export function journalEnvelope(isDeclared: boolean): Envelope {
   };
 }
 
+/**
+ * Recognizes the losses that journalctl's text output shows.
+ *
+ * @returns the equivalent entry of the JSON output, or undefined for any other line
+ */
+export function lossInText(text: string): Fields | Unreadable | undefined {
+  if (text.includes(' blob data]') && /(?:^|: )\[[\d.]+[BKM] blob data\]\r?$/.test(text))
+    return new Unreadable('journalctl omitted a message with unprintable characters; run "journalctl --all"');
+  if (!text.includes('Suppressed ')) return undefined;
+  const [, message, count = ''] =
+    /(?:^|journald?\[\d+\]: )(Suppressed (\d+) messages from \S+)\r?$/.exec(text) ?? [];
+  return message === undefined
+    ? undefined
+    : { MESSAGE: message, MESSAGE_ID: droppedMessagesId, N_DROPPED: count };
+}
+
 /** Only journald may write a field that starts with an underscore. */
 function hasJournalFields(entry: Fields): boolean {
   if (entry['__CURSOR'] !== undefined || entry['__REALTIME_TIMESTAMP'] !== undefined) return true;

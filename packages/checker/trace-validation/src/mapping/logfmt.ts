@@ -7,8 +7,8 @@ import { markRepeat } from './unreadable.js';
 // This is a custom parser because the logfmt parsers on npm accept any text, so a corrupt line would go unnoticed. They
 // also drop escapes and do not distinguish `1` from `"1"`.
 
-/** A key or a bare word, and optionally a value. Either may be quoted. */
-const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*))?/y;
+/** A key or a bare word, and optionally a value. Either may be quoted. The loops are unrolled so that a long value needs no stack. */
+const token = /\s*("[^"\\]*(?:\\.[^"\\]*)*"|[^\s="]*)(?:(=)("[^"\\]*(?:\\.[^"\\]*)*"|(?!")\S*))?/y;
 
 /**
  * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. A key without

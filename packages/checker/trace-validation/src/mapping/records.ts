@@ -8,9 +8,9 @@ import { type Envelope, type Fields, isFields } from './envelope.js';
 import type { Fail } from './errors.js';
 import type { MappingFile } from './file.js';
 import { type LineFormat, readFormat, type SystemFormat, systemFormatNames } from './formats.js';
-import { journalEnvelope } from './journald.js';
+import { journalEnvelope, lossInText } from './journald.js';
 import { otlpRecords } from './otlp.js';
-import { type Message, PartJoiner } from './partial-lines.js';
+import { type Message, PartJoiner, type PartOf } from './partial-lines.js';
 import { type FieldPath, parsePath, readPath, updateAt, withField } from './path.js';
 import { markRepeat, stored, Unreadable } from './unreadable.js';
 
@@ -137,6 +137,16 @@ export class RecordReader {
     const { format } = this.#layout;
     const line = joinCriLines(parts);
     const { text, place, isUnterminated } = line;
+    const loss = lossInText(text);
+    if (loss !== undefined) {
+      const envelope = loss instanceof Unreadable ? undefined : journalEnvelope(true);
+      return this.#addEntry(
+        { item: { json: stored(loss), place }, envelope },
+        text.length,
+        undefined,
+        records,
+      );
+    }
     if (format !== undefined)
       return this.#addItem(parse(format, text, place, isUnterminated), text.length, records);
     const items = this.#scanner.line(line);
@@ -153,8 +163,11 @@ export class RecordReader {
       item: isForeign ? unreadable(`it is not ${this.#required.name}`, item.place) : item,
       envelope,
     };
-    for (const message of this.#entries.push(entry, size, fields && envelope?.part(fields)))
-      this.#addMessage(message, records);
+    this.#addEntry(entry, size, fields && envelope?.part(fields), records);
+  }
+
+  #addEntry(entry: Entry, size: number, part: PartOf | undefined, records: LogRecord[]): void {
+    for (const message of this.#entries.push(entry, size, part)) this.#addMessage(message, records);
   }
 
   #addMessage({ parts, problem }: Message<Entry>, records: LogRecord[]): void {
