@@ -18,6 +18,7 @@ const entries = {
   'command-thread': 'tools/trace/dist/command-thread.js',
   'check-worker': 'tools/trace/dist/paxos/check/worker.js',
   'simulate-worker': 'tools/trace/dist/paxos/simulate/worker.js',
+  'learn-worker': 'tools/trace/dist/paxos/learn/worker.js',
   'node-process': 'tools/trace/dist/cluster/local/node-process.js',
   'member-process': 'tools/selfcheck/trials/dist/member-process.js',
   'server-process': 'tools/trace/dist/cluster/serve/server-process.js',

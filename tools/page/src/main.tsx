@@ -11,6 +11,7 @@ import { ClusterView, initialPaxosScenario, type Scenario } from './views/cluste
 import { CodeView } from './views/code.js';
 import { CounterexampleView } from './views/counterexample.js';
 import { CoverageView } from './views/coverage.js';
+import { LearnView } from './views/learn.js';
 import { SpecificationView } from './views/specification.js';
 import { StartView } from './views/start.js';
 import { StoriesView } from './views/stories.js';
@@ -29,6 +30,7 @@ const content = (readEmbeddedJson('content') ?? {}) as PageContent;
 const views = {
   ...(content.coverage !== undefined && { coverage: 'Coverage' }),
   ...(content.specification?.violation !== undefined && { counterexample: 'Counterexample' }),
+  learn: 'Learn',
   stories: 'Scenarios',
   cluster: 'Cluster',
   specification: 'Specification',
@@ -162,6 +164,7 @@ function Page(): JSX.Element {
           content.problems?.map((message) => <ErrorMessage key={message} problem={{ message }} />)}
         <ErrorBoundary key={`${view} ${openCount}`}>
           {view === 'start' && <StartView result={bundled.exampleResult} />}
+          {view === 'learn' && <LearnView {...{ route, openSpecification }} />}
           {view === 'stories' && (
             <StoriesView {...{ bundled, route, navigate, showCounterexample, openScenario }} />
           )}

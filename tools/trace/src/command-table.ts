@@ -17,6 +17,7 @@ export const summaries = {
     tlc: 'run TLC directly (requires Java)',
   },
   'Bundled Paxos specifications:': {
+    learn: 'take a course from TLA+ to a running Paxos, with graded exercises',
     check: 'check the TypeScript code against its specifications',
     models: 'list the bundled models',
     show: 'show a state of a model and its transitions',
@@ -75,6 +76,7 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   export: async () => (await import('./checker/export/command.js')).addExport,
   graph: async () => (await import('./checker/graph/command.js')).addGraph,
   tlc: async () => (await import('./checker/tlc/command.js')).addTlc,
+  learn: async () => (await import('./paxos/learn/command.js')).addLearn,
   check: async () => (await import('./paxos/check/command.js')).addCheck,
   models: async () => (await import('./paxos/models/command.js')).addModels,
   show: async () => (await import('./paxos/show/command.js')).addShow,
@@ -122,7 +124,7 @@ export const memoryIntensiveCommands: Names = nameSet(
 
 /** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */
 export const checkingCommands: Names = nameSet(
-  'certificate check coverage drive explore export history live mutants prove simulate specrefs study validate',
+  'certificate check coverage drive explore export history learn live mutants prove simulate specrefs study validate',
 );
 
 /** Finds the command name. `--project` is the only global option that takes a value. */

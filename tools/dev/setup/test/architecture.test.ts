@@ -36,6 +36,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/multipaxos': 'tla spec voting',
   'packages/models': 'checklist tla spec compiler liveness conformance consensus voting paxos multipaxos',
   'packages/validate': 'checklist tla tlc conformance models',
+  'packages/course': 'tla compiler explorer prover conformance',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
   'packages/cluster/simulator': 'options roles replica',
@@ -45,8 +46,8 @@ const allowedDependencies: Record<string, string> = {
 };
 
 /**
- * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models` and `validate` are directly
- * under `packages`.
+ * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models`, `validate` and
+ * `course` are directly under `packages`.
  */
 const allowedGroups: Record<string, RegExp> = {
   'packages/shared': /^packages\/shared$/,
@@ -280,7 +281,7 @@ describe('verdicts', () => {
   const sources = repositoryFiles(/^(?:packages|tools)\/(?!dev\/).*\/src\/.*(?<!\.test)\.tsx?$/);
   const filesWith = (pattern: RegExp) => sources.filter((file) => pattern.test(read(file)));
 
-  it.each('explore validate coverage drive prove history check live certificate simulate'.split(' '))(
+  it.each('explore validate coverage drive prove history check learn live certificate simulate'.split(' '))(
     'the exit code of %s follows from a conclusion',
     (name) => {
       const [command = ''] = repositoryFiles(new RegExp(`^tools/trace/src/\\w+/${name}/command\\.ts$`));

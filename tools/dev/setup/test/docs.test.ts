@@ -37,7 +37,8 @@ function brokenLinks(file: string): readonly string[] {
 
 it('the documentation has no broken links', () => {
   const top = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'docs/README.md'];
-  const files = [...top, ...pages.map((page) => `docs/${page}`)];
+  const chapters = readdirSync(join(root, 'docs/learn')).map((page) => `docs/learn/${page}`);
+  const files = [...top, ...pages.map((page) => `docs/${page}`), ...chapters];
   const examples = readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`);
   const readmes = packageDirs(root).map((dir) => `${dir}/README.md`);
   const all = [...files, ...readmes, ...examples.filter((file) => existsSync(join(root, file)))];

@@ -1,3 +1,4 @@
+import type { Grade } from '@synod/course/internal';
 import type {
   EnabledStep,
   FalseFormula,
@@ -11,6 +12,7 @@ import type {
   ValidatedTrace,
 } from '../types.js';
 import { findCounterexample } from './find-counterexample.js';
+import { gradeExercise } from './grade-exercise.js';
 import { ModelSession } from './model-session.js';
 import { toProblem } from './problem.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
@@ -27,6 +29,7 @@ export interface WorkerApi {
   valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
+  grade(exercise: string, text: string): Grade;
   findCounterexample(source: ModelSource): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
 }
@@ -78,6 +81,7 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
   findCounterexample: (source) => findCounterexample(source, postProgress),
   disabledSteps: (state) => currentSession().disabledSteps(state),
   validate: validateTraceFiles,
+  grade: gradeExercise,
 };
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {

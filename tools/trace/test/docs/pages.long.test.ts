@@ -8,7 +8,10 @@ testPages([
   ['docs/simulator.md'],
   ['docs/proofs.md'],
   ['docs/raft.md'],
-  ['docs/stories.md'],
-  ['docs/why-paxos.md'],
+  ['docs/learn/3-simple-algorithms.md'],
+  ['docs/learn/7-code.md'],
+  ['docs/learn/8-system.md'],
+  ['docs/learn/raft.md'],
+  ['docs/learn/scenarios.md'],
   ['docs/model-based-testing.md', undefined, undefined, 'docs/validate-your-program.md'],
 ]);

@@ -28,7 +28,6 @@ async function output(command: string): Promise<string> {
 
 describe.each([
   ['README.md', 1],
-  ['docs/tour.md', 6],
   ['docs/model-checking.md', 4],
   ['docs/conformance.md', 1],
   ['docs/verification.md', 1],
@@ -61,8 +60,8 @@ describe('quoted text', () => {
   });
 
   it('matches the current specification and code', () => {
-    const [tla = ''] = blocks('docs/tour.md', 'tla');
-    const [ts = ''] = blocks('docs/tour.md', 'ts');
+    const [tla = ''] = blocks('docs/learn/7-code.md', 'tla');
+    const [ts = ''] = blocks('docs/learn/7-code.md', 'ts');
     expect(read('specs/Paxos.tla')).toContain(tla);
     expect(read('packages/paxos/src/Phase1b.ts')).toContain(ts);
   });

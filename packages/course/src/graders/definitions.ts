@@ -1,0 +1,193 @@
+// Graders of TLA+ definitions. Each compares meanings with the model checker, so the wording of an answer is free.
+import { shownConjuncts } from '@synod/conformance/browser';
+import type { ViolatedResult } from '@synod/explorer';
+import { counted, key, parseActionLabel, type TlaSet, type TlaValue } from '@synod/tla';
+import { forbidInAnswer } from '../answer-regions.js';
+import { type Files, type Grader, type ModelSource, Rejection } from '../exercise.js';
+import { assertHolds, check, evaluatorOf, load, wrapperModel } from '../model.js';
+
+/** The module that an answer is compared with. */
+export interface Reference {
+  readonly module: string;
+  /** The module and its dependencies. */
+  readonly files: Files;
+  /** The CONSTANTS section of a cfg file. */
+  readonly constants: string;
+  /** A state predicate that keeps the model small. */
+  readonly constraint?: string;
+}
+
+/** A use of an operator, such as `Phase2a(b, v)`, and the ranges of its arguments, such as `b \in Ballot, v \in Value`. */
+export type Call = readonly [call: string, bounds?: string];
+
+const moduleOf = (file: string): string => file.replace(/\.tla$/, '');
+
+function modelOf(reference: Reference, files: Files, lines: readonly string[], checks: string): ModelSource {
+  return wrapperModel(
+    { ...reference.files, ...files },
+    [...lines, `GradingBound == ${reference.constraint ?? 'TRUE'}`],
+    `${reference.constants}\n${checks}${reference.constraint === undefined ? '' : '\nCONSTRAINT GradingBound'}`,
+  );
+}
+
+const lastLabel = ({ counterexample }: ViolatedResult): string =>
+  counterexample.steps.at(-1)?.action ?? 'Next';
+
+/** Requires that each action allows exactly the reference's steps, by checking refinement in both directions. */
+export function sameSteps(reference: Reference, variables: string, actions: readonly Call[]): Grader {
+  const implications = actions.map(
+    ([call, bounds]) => `(${bounds === undefined ? '' : `\\A ${bounds} : `}${call} => OtherModule!${call})`,
+  );
+  return async ({ file, files }) => {
+    const refinement = (lower: string, upper: string): ModelSource =>
+      modelOf(
+        reference,
+        files,
+        [
+          `EXTENDS ${lower}`,
+          `OtherModule == INSTANCE ${upper}`,
+          `SameSteps == [][${implications.join(' /\\ ')}]_${variables}`,
+        ],
+        'INIT Init\nNEXT Next\nPROPERTY SameSteps',
+      );
+    await assertHolds(
+      refinement(moduleOf(file), reference.module),
+      file,
+      (violated) =>
+        `Your answer allows a step that the task does not: the last step below, ${lastLabel(violated)}. Either a guard is missing, or the next state is wrong.`,
+    );
+    const states = await assertHolds(
+      refinement(reference.module, moduleOf(file)),
+      file,
+      (violated, model) => {
+        const { name, parameters = [] } = parseActionLabel(lastLabel(violated));
+        const [before, after] = violated.counterexample.steps.slice(-2);
+        const explanation =
+          before &&
+          after &&
+          evaluatorOf(model).explainStep(`OtherModule!${name}`, parameters, before.state, after.state);
+        const conditions = explanation?.holds === false ? shownConjuncts(explanation.conjuncts) : [];
+        return [
+          `Your answer does not allow a step that the task requires: the last step below, ${lastLabel(violated)}.`,
+          ...conditions.map(({ text, line }) => `False on line ${line}: ${text}`),
+        ].join('\n');
+      },
+    );
+    return `Your answer allows exactly the right steps in all ${counted(states, 'state')} of the model.`;
+  };
+}
+
+/** Requires that an operator has the reference's value in every reachable state, for all arguments. */
+export function sameValue(reference: Reference, [call, bounds = 'unused \\in {0}']: Call): Grader {
+  const [name, parameters = ''] = call.split(/[()]/);
+  return async ({ file, files }) => {
+    const source = modelOf(
+      reference,
+      files,
+      [
+        `EXTENDS ${reference.module}`,
+        `Yours == INSTANCE ${moduleOf(file)}`,
+        `SameValue == \\A ${bounds} : Yours!${call} = ${call}`,
+        `Values == {<< <<${parameters}>>, Yours!${call}, ${call} >> : ${bounds}}`,
+      ],
+      'INIT Init\nNEXT Next\nINVARIANT SameValue',
+    );
+    const states = await assertHolds(source, file, ({ counterexample }, model) => {
+      const values = evaluatorOf(model).evaluate('Values', counterexample.steps.at(-1)?.state);
+      const rows = [...(values as TlaSet<readonly [readonly TlaValue[], TlaValue, TlaValue]>)];
+      const [args = [], yours = '', expected = ''] = rows.find(([, a, b]) => key(a) !== key(b)) ?? [];
+      const use = args.length === 0 ? name : `${name}(${args.map((value) => key(value)).join(', ')})`;
+      return `At the end of the run below, your ${use} is ${key(yours)}, but it should be ${key(expected)}.`;
+    });
+    return `Your ${name} has the right value in all ${counted(states, 'state')} of the model.`;
+  };
+}
+
+/**
+ * Requires an invariant that holds for a correct module, and fails for each faulty one.
+ *
+ * @param faulty the name of each faulty next-state relation, and a description of its bug
+ */
+export function catchesBugs(reference: Reference, invariant: string, faulty: Files): Grader {
+  return async ({ file, files }) => {
+    const model = (next: string): ModelSource =>
+      modelOf(
+        reference,
+        files,
+        [
+          `EXTENDS ${reference.module}`,
+          `Yours == INSTANCE ${moduleOf(file)}`,
+          `${invariant} == Yours!${invariant}`,
+        ],
+        `INIT Init\nNEXT ${next}\nINVARIANT ${invariant}`,
+      );
+    await assertHolds(
+      model('Next'),
+      file,
+      () => `${invariant} is too strong: it is false in a state that the correct lock reaches.`,
+    );
+    for (const [next, bug] of Object.entries(faulty)) {
+      const source = model(next);
+      const { verdict } = await check(source, await load(source), file);
+      if (verdict !== 'violated')
+        throw new Rejection(`${invariant} is too weak: it is true in every state of a lock in which ${bug}.`);
+    }
+    return `${invariant} holds for the correct lock, and catches ${counted(Object.keys(faulty).length, 'faulty one')}.`;
+  };
+}
+
+/** Requires that the learner's `Inv` is invariant and inductive in a bounded model. */
+export function inductive(constants: string): Grader {
+  return async ({ file, files }) => {
+    const model = (init: string): ModelSource =>
+      wrapperModel(
+        files,
+        [`EXTENDS ${moduleOf(file)}`],
+        `${constants}\nINIT ${init}\nNEXT Next\nINVARIANT Inv`,
+      );
+    await assertHolds(model('Init'), file, () => 'Inv is too strong: it is false in a reachable state.');
+    const states = await assertHolds(model('Inv'), file, ({ counterexample }) =>
+      [
+        'Inv is not inductive. The state before the step below satisfies Inv, but the state after it does not.',
+        'No run reaches that first state, so add a conjunct that rules it out.',
+        ...counterexample.falseConditions.map(({ text }) => `False after the step: ${text}`),
+      ].join('\n'),
+    );
+    return `Inv is inductive in the model: no step leaves the ${counted(states, 'state')} that satisfy it.`;
+  };
+}
+
+/** Requires fairness conditions that make Paxos choose a value, and that ask nothing of the acceptors outside `quorum`. */
+export function enoughFairness(constants: string, quorum: string): Grader {
+  return async ({ file, text, files }) => {
+    forbidInAnswer(
+      text,
+      /<>|\[\]|~>|\b(?:Success|Liveness|LiveSpec)\b/,
+      'State which actions are fair, with WF_vars, rather than the outcome.',
+    );
+    const model = (assumed: string, property: string): ModelSource =>
+      wrapperModel(
+        files,
+        [`EXTENDS ${moduleOf(file)}`, `AssumedSpec == Spec /\\ ${assumed}`],
+        `${constants}\nSPECIFICATION AssumedSpec\nPROPERTY ${property}`,
+      );
+    const fairQuorum = [
+      'WF_vars(Phase1a(0))',
+      'WF_vars(\\E v \\in Value : Phase2a(0, v))',
+      `(\\A a \\in ${quorum} : WF_vars(Phase1b(a)) /\\ WF_vars(Phase2b(a)))`,
+    ].join(' /\\ ');
+    await assertHolds(
+      model(fairQuorum, 'Fairness'),
+      file,
+      () =>
+        `Fairness asks for too much. It rules out the run below, in which only the leader and the acceptors in ${quorum} keep running.`,
+    );
+    await assertHolds(
+      model('Fairness', 'Success'),
+      file,
+      () =>
+        'Fairness is too weak: it allows the run below to stutter forever, with no value chosen. Which step is enabled at its end?',
+    );
+    return `With your Fairness, a value is always chosen, even if only the acceptors in ${quorum} keep running.`;
+  };
+}

@@ -1,0 +1,10 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release. It uses no Node API.
+ *
+ * @packageDocumentation
+ */
+
+export { pathsIn, textOf } from './content.js';
+export { type Chapter, chapters, exercises, findExercise, type NumberedExercise } from './course.js';
+export type { Counterexample, Exercise, Files, Grade, Grader, ModelSource, Submission } from './exercise.js';
+export { gradeWith, isSameText, startingText } from './grade.js';

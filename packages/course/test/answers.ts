@@ -1,0 +1,386 @@
+import { type Exercise, startingText } from '../src/internal.js';
+
+/** Returns the learner's file, given the starting file. */
+export type Answer = (start: string) => string;
+
+interface Answers {
+  /** The message for the starting file. */
+  readonly start: RegExp;
+  /** A solution, then differently written ones. */
+  readonly right: readonly Answer[];
+  readonly wrong: readonly (readonly [Answer, RegExp])[];
+}
+
+const t = String.raw;
+export const tla =
+  (text: string): Answer =>
+  (start) =>
+    start.replace(/(?<=BEGIN ANSWER\n).*(?=\n\\\* END ANSWER)/s, () => text);
+const lines =
+  (text: string): Answer =>
+  () =>
+    text.replaceAll('; ', '\n');
+export const code =
+  (text: string): Answer =>
+  (start) =>
+    start.replace('// Your code here.', () => text);
+const edit =
+  (answer: Answer, ...edits: readonly (readonly [string, string])[]): Answer =>
+  (start) =>
+    edits.reduce((text, [from, to]) => {
+      if (!text.includes(from)) throw new Error(`the answer has no ${from}`);
+      return text.replaceAll(from, () => to);
+    }, answer(start));
+const unchanged: Answer = (start) => start;
+
+const counter =
+  tla(t`Enter(g) == open /\ count[g] < Limit /\ count' = [count EXCEPT ![g] = @ + 1] /\ UNCHANGED open
+Reset == ~open /\ open' = TRUE /\ count' = [g \in Gate |-> 0]`);
+const exclusive = t`(\A s, u \in Thread : pc[s] = "holding" /\ pc[u] = "holding" => s = u)`;
+const showsSafeAt = tla(t`ShowsSafeAt(Q, b, v) ==
+  /\ \A a \in Q : maxBal[a] >= b
+  /\ \E c \in -1..(b-1) :
+       /\ c = -1 \/ \E a \in Q : VotedFor(a, c, v)
+       /\ \A d \in (c+1)..(b-1), a \in Q : DidNotVoteAt(a, d)`);
+const phase2a = edit(unchanged, [
+  t`/\ TRUE`,
+  t`/\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
+   /\ \E Q \in Quorum :
+        /\ \A a \in Q : \E m \in Promises(Q, b) : m.acc = a
+        /\ \/ Reports(Q, b) = {}
+           \/ \E m \in Reports(Q, b) : m.mval = v /\ \A n \in Reports(Q, b) : m.mbal >= n.mbal`,
+]);
+const phase2bCode = code(`for (const m of s.msgs) if (m.type === '2a' && m.bal >= s.maxBal[a]) yield {
+  maxBal: { ...s.maxBal, [a]: m.bal }, maxVBal: { ...s.maxVBal, [a]: m.bal }, maxVal: { ...s.maxVal, [a]: m.val },
+  msgs: [{ type: '2b', acc: a, bal: m.bal, val: m.val }, ...s.msgs] };`);
+const phase2aCode = code(`if (s.msgs.some((m) => m.type === '2a' && m.bal === b)) return;
+  for (const Q of k.Quorum) {
+    const replies = s.msgs.filter((m) => m.type === '1b' && Q.includes(m.acc) && m.bal === b);
+    const [last] = replies.toSorted((x, y) => y.mbal - x.mbal);
+    if (replies.length === Q.length && (last.mbal < 0 || last.mval === v)) yield { ...s, msgs: [...s.msgs, { type: '2a', bal: b, val: v }] };
+  }`);
+const fixes = [
+  ['mbal: s.maxBal[a]', 'mbal: s.maxVBal[a]'],
+  ['maxVBal: { ...s.maxVBal', 'maxBal: { ...s.maxBal, [a]: m.bal }, maxVBal: { ...s.maxVBal'],
+  ['Q1bv.some((mm)', 'Q1bv.every((mm)'],
+] as const;
+const acceptor = code(`const { id: acc } = state, { bal } = message;
+  if (message.type === '1a' && bal > state.maxBal) return { state: { ...state, maxBal: bal },
+    effects: [{ type: 'send', message: { type: '1b', acc, bal, mbal: state.maxVBal, mval: state.maxVal } }] };
+  if (message.type === '2a' && bal >= state.maxBal) return { state: { id: acc, maxBal: bal, maxVBal: bal, maxVal: message.val },
+    effects: [{ type: 'send', message: { type: '2b', acc, bal, val: message.val } }] };`);
+const proposer =
+  code(`if (!state.hasProposed && message.bal === state.ballot && !state.promises.some((m) => m.acc === message.acc)) {
+  const promises = [...state.promises, message];
+  const hasProposed = 2 * promises.length > state.acceptors.length;
+  const val = promises.toSorted((x, y) => y.mbal - x.mbal)[0].mval ?? state.ownValue;
+  return { state: { ...state, promises, hasProposed }, effects: hasProposed ? [{ type: 'send', message: { type: '2a', bal: state.ballot, val } }] : [] };
+}`);
+const recovers = ['return { id, maxBal', 'return records.at(-1) ?? { id, maxBal'] as const;
+const persists = (name: string) =>
+  [`${name}, effects: [`, `${name}, effects: [{ type: 'persist', record: ${name} }, `] as const;
+const recorder =
+  (fields: string): Answer =>
+  () =>
+    `export const toEvent = (m) => ({ action: 'Phase' + m.type, ${fields} });`;
+const parameters = 'params: m.acc ? { a: m.acc } : m.val ? { b: m.bal, v: m.val } : { b: m.bal }';
+const strengthening = t`Strengthening ==
+  /\ \A v \in decided : \E Q \in Quorum : \A a \in Q : v \in votes[a]
+  /\ \A a \in Acceptor : \A v, w \in votes[a] : v = w`;
+const fairness = tla(t`Fairness ==
+  /\ WF_vars(Phase1a(0))
+  /\ WF_vars(\E v \in Value : Phase2a(0, v))
+  /\ \A a \in Running : WF_vars(Phase1b(a)) /\ WF_vars(Phase2b(a))`);
+const choosesV1 = 'IncreaseMaxBal(a1, 0); IncreaseMaxBal(a2, 0); VoteFor(a1, 0, v1); VoteFor(a2, 0, v1)';
+const choosesV2 = 'IncreaseMaxBal(a1, 1); IncreaseMaxBal(a3, 1); VoteFor(a1, 1, v2); VoteFor(a3, 1, v2)';
+const [tooMany, tooFew] = [
+  /allows a step that the task does not/,
+  /does not allow a step that the task requires/,
+];
+
+export const answers: { readonly [exercise: string]: Answers } = {
+  'enabled-steps': {
+    start: /A is not answered/,
+    right: [
+      lines(
+        'A: Request(t1), Request(t2); b: {Request( t2 ) Acquire(t1)}; C: Acquire(t1), Acquire(t2); D: Release(t2)',
+      ),
+    ],
+    wrong: [
+      [lines('A: Request(t1), Request(t2); B: Acquire(t1)'), /B is not right/],
+      [lines('A: Request(t1), Request(t2)'), /B is not answered/],
+      [lines('A: Request(t1), Request(t2), Release(t1)'), /A is not right/],
+      [lines('A: none; A: none'), /answered twice/],
+      [lines('Request(t1)'), /Expected one of A, B, C, D/],
+    ],
+  },
+  counter: {
+    start: tooFew,
+    right: [counter],
+    wrong: [
+      [edit(counter, ['< Limit', '<= Limit']), tooMany],
+      [edit(counter, ['< Limit', '< 1']), /False on line \d+: count\[g\] < 1/],
+      [edit(counter, [t` /\ UNCHANGED open`, '']), /open/],
+      [edit(counter, [t`Close \/ `, '']), /A given part has changed/],
+      [edit(counter, ['@ + 1]', '@ + 1']), /The module is not valid/],
+      [
+        tla('R == INSTANCE FinishedCounter\nEnter(g) == R!Enter(g)\nReset == R!Reset'),
+        /may not use INSTANCE/,
+      ],
+    ],
+  },
+  'lock-invariant': {
+    start: /too weak/,
+    right: [
+      tla(t`Safe == ${exclusive} /\ (locked <=> \E u \in Thread : pc[u] = "holding")`),
+      tla(t`Safe == Cardinality({u \in Thread : pc[u] = "holding"}) = IF locked THEN 1 ELSE 0`),
+    ],
+    wrong: [
+      [tla('Safe == FALSE'), /too strong/],
+      [tla(`Safe == ${exclusive}`), /too weak.*Release/],
+      [tla(t`Safe == locked <=> \E u \in Thread : pc[u] = "holding"`), /too weak.*two threads/],
+    ],
+  },
+  'consensus-next': {
+    start: tooFew,
+    right: [
+      tla(t`Next == chosen = {} /\ \E v \in Value : chosen' = {v}`),
+      tla(t`Next == Cardinality(chosen) = 0 /\ chosen' \in {{v} : v \in Value}`),
+    ],
+    wrong: [
+      [tla(t`Next == \E v \in Value : chosen' = {v}`), tooMany],
+      [tla(t`Next == chosen = {} /\ chosen' = {CHOOSE v \in Value : TRUE}`), tooFew],
+      [tla('Next == UNCHANGED chosen'), tooFew],
+    ],
+  },
+  'consensus-generator': {
+    start: /misses a next state/,
+    right: [code('if (s.chosen.length === 0) for (const v of k.Value) yield { chosen: [v] };')],
+    wrong: [
+      [code('for (const v of k.Value) yield { chosen: [v] };'), /does not allow/],
+      [code('for (;;) yield s;'), /without end/],
+      [code('s.chosen.push(1);'), /frozen/],
+      [code('yield {;'), /SyntaxError/],
+      [code('console.log("here", s); throw new Error("oops");'), /threw Error: oops\n.*printed:\n {2}here/],
+      [() => 'export {};', /must export a function named Next/],
+    ],
+  },
+  'break-failover': {
+    start: /no value is answered/,
+    right: [
+      lines('Propose(n1, red); TimeOut(n2); Propose(n2,blue); Query(red); Query(blue)'),
+      lines('Propose(n1, blue); Query(blue); Crash(n1); TimeOut(n3); Propose(n3, red); Query(red)'),
+    ],
+    wrong: [
+      [lines('Propose(n2, red)'), /not enabled here.\nFalse at Failover.tla:\d+: n \\in leads/],
+      [lines('Propose(n1, red); Query(red)'), /only red is answered/],
+      [lines('Propse(n1'), /not a step of this model/],
+    ],
+  },
+  'block-majority': {
+    start: /no steps yet/,
+    right: [
+      lines('Propose(n1, red); Propose(n2, blue); Crash(n3)'),
+      lines('Propose(n1, red); Propose(n2, red); Propose(n3, blue); Crash(n1)'),
+    ],
+    wrong: [
+      [lines('Propose(n1, red); Crash(n3)'), /can still get an answer/],
+      [lines('Crash(n1); Crash(n2)'), /not enabled/],
+    ],
+  },
+  'break-revote': {
+    start: /no steps yet/,
+    right: [
+      lines(
+        'Propose(n1, red); Propose(n2, red); Query(red); Propose(n3, blue); TimeOut(n1, blue); Query(blue)',
+      ),
+    ],
+    wrong: [[lines('Propose(n1, red); Query(red)'), /not enabled/]],
+  },
+  'safe-values': {
+    start: /A is not answered/,
+    right: [lines('A: v1, v2; B: none; C: v1; D: v2 v1; E: v2')],
+    wrong: [[lines('A: v1, v2; B: {}; C: v1; D: v1; E: v2'), /D is not right/]],
+  },
+  'shows-safe-at': {
+    start: /is FALSE, but it should be TRUE/,
+    right: [showsSafeAt],
+    wrong: [
+      [tla('ShowsSafeAt(Q, b, v) == TRUE'), /is TRUE, but it should be FALSE/],
+      [
+        edit(
+          showsSafeAt,
+          ['(c+1)..(b-1)', '(c+1)..(b-1) \\cap {0}'],
+          ['d \\in (c+1)..(b-1)', 'd \\in ((c+1)..(b-1))'],
+        ),
+        /is TRUE, but it should be FALSE/,
+      ],
+    ],
+  },
+  'unsafe-vote': {
+    start: /no steps yet/,
+    right: [lines('VoteFor(a1, 0, v1); VoteFor(a2, 0, v1); VoteFor(a1, 1, v2); VoteFor(a2, 1, v2)')],
+    wrong: [[lines('VoteFor(a1, 0, v1); VoteFor(a2, 0, v2)'), /not enabled/]],
+  },
+  'broken-promise': {
+    start: /no steps yet/,
+    right: [lines(`${choosesV2}; VoteFor(a1, 0, v1); VoteFor(a2, 0, v1)`)],
+    wrong: [[lines(`${choosesV1}; ${choosesV2}`), /not enabled/]],
+  },
+  'split-ballot': {
+    start: /no steps yet/,
+    right: [lines(`${choosesV1}; VoteFor(a3, 0, v2); ${choosesV2}`)],
+    wrong: [[lines(`${choosesV1}; VoteFor(a3, 0, v2)`), /only v1 is chosen/]],
+  },
+  'step-or-stutter': {
+    start: /A is not answered/,
+    right: [lines('A: stutter; B: stutter; C: stutter; D: stutter; E: step; F: stutter')],
+    wrong: [
+      [lines('A: stutter; B: stutter; C: stutter; D: stutter; E: stutter; F: stutter'), /E is not right/],
+    ],
+  },
+  chosen: {
+    start: /your chosen is \{\}, but it should be \{v\d\}/,
+    right: [
+      tla(
+        t`chosen == {v \in Value : \E b \in Ballot : Cardinality({a \in Acceptor : VotedFor(a, b, v)}) > 1}`,
+      ),
+    ],
+    wrong: [
+      [
+        tla(t`chosen == {v \in Value : \E Q \in Quorum : \A a \in Q : \E b \in Ballot : VotedFor(a, b, v)}`),
+        /should be \{\}/,
+      ],
+    ],
+  },
+  'forgotten-vote': {
+    start: /no steps yet/,
+    right: [lines(`${choosesV1}; Forget(a1); ${choosesV2}`)],
+    wrong: [[lines(`${choosesV1}; Forget(a1)`), /only v1 is chosen/]],
+  },
+  votes: {
+    start: /your votes is .*, but it should be/,
+    right: [
+      tla(
+        t`votes == [a \in Acceptor |-> {p \in Ballot \X Value : [type |-> "2b", acc |-> a, bal |-> p[1], val |-> p[2]] \in msgs}]`,
+      ),
+    ],
+    wrong: [
+      [
+        tla(t`votes == [a \in Acceptor |-> IF maxVBal[a] = -1 THEN {} ELSE {<<maxVBal[a], maxVal[a]>>}]`),
+        /but it should be/,
+      ],
+      [tla(t`votes == [a \in Acceptor |-> {m \in msgs : m.acc = a}]`), /cannot be evaluated.*acc/],
+    ],
+  },
+  phase2a: {
+    start: tooMany,
+    right: [phase2a],
+    wrong: [
+      [edit(unchanged, [t`/\ TRUE`, t`/\ FALSE`]), tooFew],
+      [edit(phase2a, ['m.mbal >= n.mbal', 'TRUE']), tooMany],
+      [edit(phase2a, ['m.type = "2a" /\\ m.bal = b', 'm.type = "2a" /\\ FALSE']), tooMany],
+    ],
+  },
+  'faulty-line': {
+    start: /A is not answered/,
+    right: [lines('A: 12; B: 10; C: 15')],
+    wrong: [[lines('A: 12; B: 11; C: 15'), /B is not right/]],
+  },
+  'transcribe-phase2b': {
+    start: /misses a next state/,
+    right: [phase2bCode],
+    wrong: [
+      [edit(phase2bCode, ['m.bal >= s', 'm.bal > s']), /misses a next state/],
+      [edit(phase2bCode, [' && m.bal >= s.maxBal[a]', '']), /does not allow/],
+    ],
+  },
+  'transcribe-phase2a': {
+    start: /misses a next state/,
+    right: [phase2aCode],
+    wrong: [[edit(phase2aCode, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /does not allow/]],
+  },
+  'find-mutants': {
+    start: /Your Phase1b\(a\d\) yields/,
+    right: [edit(unchanged, ...fixes)],
+    wrong: [
+      [edit(unchanged, fixes[0]), /Your Phase2b/],
+      [edit(unchanged, fixes[0], fixes[1]), /Your Phase2a\(2/],
+    ],
+  },
+  acceptor: {
+    start: /ignored a message/,
+    right: [acceptor],
+    wrong: [
+      [edit(acceptor, [' && bal >= state.maxBal', '']), /requires it to ignore/],
+      [
+        edit(acceptor, ['id: acc, maxBal: bal', 'id: acc, maxBal: state.maxBal']),
+        /not the one that Paxos specifies/,
+      ],
+      [edit(acceptor, [', mval: state.maxVal', '']), /not the one that Paxos specifies/],
+      [code('return state;'), /must return \{ state, effects \}/],
+    ],
+  },
+  proposer: {
+    start: /has not proposed/,
+    right: [proposer],
+    wrong: [
+      [edit(proposer, [' && !state.promises.some((m) => m.acc === message.acc)', '']), /before a quorum/],
+      [edit(proposer, [' && message.bal === state.ballot', '']), /before a quorum/],
+      [edit(proposer, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /Phase2a allows only/],
+      [edit(proposer, ['!state.hasProposed && ', '']), /and then/],
+      [edit(proposer, ['?? state.ownValue', "?? 'v1'"]), /neither its own value/],
+    ],
+  },
+  restart: {
+    start: /records on disk: \[\]/,
+    right: [edit(unchanged, recovers, persists('promised'), persists('voted'))],
+    wrong: [
+      [edit(unchanged, recovers, persists('voted')), /received \{ type: '1a'/],
+      [
+        edit(unchanged, recovers, ['reply }]', "reply }, { type: 'persist', record: state }]"]),
+        /records on disk: \[\]/,
+      ],
+    ],
+  },
+  'record-trace': {
+    start: /Which action sends this message/,
+    right: [recorder(`${parameters}, state: { msgs: { '#contains': [m] } }`)],
+    wrong: [
+      [recorder(''), /hides a bug/],
+      [recorder(parameters), /hides a bug/],
+      [recorder(`${parameters}, state: { msgs: { '#set': [m] } }`), /correct run does not conform/],
+      [recorder('params: { ballot: m.bal }'), /cannot read your trace/],
+    ],
+  },
+  'inductive-invariant': {
+    start: /not inductive/,
+    right: [
+      tla(t`${strengthening}
+  /\ \A a \in Acceptor : votes[a] # {} => a \in voted`),
+    ],
+    wrong: [
+      [tla('Strengthening == FALSE'), /too strong/],
+      [tla(strengthening), /not inductive/],
+    ],
+  },
+  fairness: {
+    start: /too weak/,
+    right: [
+      fairness,
+      edit(fairness, [t`WF_vars(Phase1b(a)) /\ WF_vars(Phase2b(a))`, t`WF_vars(Phase1b(a) \/ Phase2b(a))`]),
+    ],
+    wrong: [
+      [tla('Fairness == FALSE'), /asks for too much/],
+      [tla('Fairness == TRUE'), /too weak/],
+      [tla('Fairness == WF_vars(Next)'), /asks for too much/],
+      [tla('Fairness == Success'), /may not use Success/],
+      [tla('Fairness == <>(V!chosen # {})'), /may not use <>/],
+    ],
+  },
+};
+
+/** The files that a learner submits with an answer. */
+export const submit = (exercise: Exercise, answer: Answer): { [file: string]: string } => ({
+  [exercise.file]: answer(startingText(exercise)),
+});

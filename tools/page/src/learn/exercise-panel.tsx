@@ -1,0 +1,146 @@
+import { exercises, type Grade, type NumberedExercise, startingText } from '@synod/course/internal';
+import type { JSX } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { TextEditor } from '../components/text-editor.js';
+import type { SpecificationViewState } from '../types.js';
+import { problemOf, WorkerClient } from '../worker/client.js';
+import { loadWork, saveWork } from './progress.js';
+
+interface PanelProps {
+  readonly exercise: NumberedExercise;
+  readonly onGraded: () => void;
+  readonly openSpecification: (viewState: SpecificationViewState) => void;
+}
+
+/** The link to an exercise. */
+export const exerciseRoute = ({ page, name }: NumberedExercise): string =>
+  `#learn/${page.replace(/\.md$/, '')}/${name}`;
+
+/** Grades an answer whenever it changes. A newer answer stops the grading of an older one. */
+function useGrade(
+  exercise: NumberedExercise,
+  text: string | undefined,
+  onGraded: () => void,
+): Grade | undefined {
+  const worker = useMemo(() => new WorkerClient(), []);
+  const [graded, setGraded] = useState<{ readonly text: string; readonly grade: Grade }>();
+  useEffect(() => () => worker.stop(), []);
+  useEffect(() => {
+    if (worker.isBusy) worker.stop();
+    if (text === undefined) return;
+    void worker
+      .call('grade', exercise.name, text)
+      .catch((error: unknown): Grade => ({ verdict: 'inconclusive', message: problemOf(error).message }))
+      .then((grade) => {
+        saveWork(exercise.name, { text, hasPassed: grade.verdict === 'passed' });
+        setGraded({ text, grade });
+        return onGraded();
+      });
+  }, [text]);
+  return graded?.text === text ? graded?.grade : undefined;
+}
+
+/** One exercise: its editor, its grade and its hints. */
+export function ExercisePanel({ exercise, onGraded, openSpecification }: PanelProps): JSX.Element {
+  const { name, file, given } = exercise;
+  const start = startingText(exercise);
+  const [text, setText] = useState(() => loadWork(name)?.text);
+  const [resets, setResets] = useState(0);
+  const grade = useGrade(exercise, text, onGraded);
+  const problem = useMemo(
+    () => (grade?.line === undefined ? undefined : { file, line: grade.line, message: grade.message }),
+    [grade],
+  );
+  const change = (next: string): void => {
+    saveWork(name, { text: next, hasPassed: false });
+    setText(next);
+  };
+  const reset = (): void => {
+    if (!confirm('Discard your answer to this exercise?')) return;
+    change(start);
+    setResets(resets + 1);
+  };
+  return (
+    <>
+      <TextEditor key={resets} file={file} text={text ?? start} problem={problem} onChange={change} />
+      <div role="status" class={`grade ${grade?.verdict ?? ''}`}>
+        {grade !== undefined && <GradeText {...{ exercise, grade, openSpecification }} />}
+        {grade === undefined && (text === undefined ? 'Your answer is graded as you type.' : 'Grading …')}
+      </div>
+      <Hints hints={exercise.hints} />
+      {Object.entries(given)
+        .filter(([givenFile]) => !givenFile.endsWith('.cfg'))
+        .map(([givenFile, content]) => (
+          <details key={givenFile}>
+            <summary>{givenFile}</summary>
+            <pre class="given" tabIndex={0}>
+              {content
+                .trimEnd()
+                .split('\n')
+                .map((line, index) => (
+                  <span key={index}>{`${line}\n`}</span>
+                ))}
+            </pre>
+          </details>
+        ))}
+      <p>
+        <button type="button" class="link small" onClick={reset}>
+          Start this exercise again
+        </button>
+      </p>
+    </>
+  );
+}
+
+function GradeText({
+  exercise,
+  grade,
+  openSpecification,
+}: Omit<PanelProps, 'onGraded'> & { grade: Grade }): JSX.Element {
+  const { verdict, message, line, counterexample } = grade;
+  const [headline, ...details] = message.split('\n');
+  const next = exercises.slice(exercises.indexOf(exercise) + 1).find(({ grader }) => grader !== undefined);
+  const title = { passed: 'Passed.', failed: 'Not yet.', inconclusive: 'Inconclusive.' }[verdict];
+  return (
+    <>
+      <p>
+        <b>{title}</b> {line !== undefined && `Line ${line}: `}
+        {headline}
+      </p>
+      {details.length > 0 && <pre>{details.join('\n')}</pre>}
+      {counterexample !== undefined && (
+        <button
+          type="button"
+          class="btn"
+          onClick={() => {
+            const { violation: _, ...run } = counterexample;
+            openSpecification({ ...run, says: headline ?? '' });
+          }}
+        >
+          Step through this run
+        </button>
+      )}
+      {verdict === 'passed' && next !== undefined && (
+        <a href={exerciseRoute(next)}>
+          Next: {next.number} {next.title}
+        </a>
+      )}
+    </>
+  );
+}
+
+function Hints({ hints }: { hints: readonly string[] }): JSX.Element {
+  const [shown, setShown] = useState(0);
+  return (
+    <div class="hints">
+      <ol aria-live="polite">
+        {hints.slice(0, shown).map((hint) => (
+          <li key={hint}>{hint}</li>
+        ))}
+      </ol>
+      <button type="button" class="btn" onClick={() => setShown(shown < hints.length ? shown + 1 : 0)}>
+        {shown === hints.length ? 'Hide the hints' : `Show hint ${shown + 1} of ${hints.length}`}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+/** The learner's work on one exercise. */
+export interface Work {
+  readonly text: string;
+  readonly hasPassed: boolean;
+}
+
+/** Keeps the work until the page closes, if the browser refuses to store it. */
+const unsaved = new Map<string, string>();
+
+const keyOf = (exercise: string): string => `synod-learn/${exercise}`;
+
+export function loadWork(exercise: string): Work | undefined {
+  try {
+    const stored = unsaved.get(exercise) ?? localStorage.getItem(keyOf(exercise)) ?? '{}';
+    const { text, hasPassed } = JSON.parse(stored) as Partial<Work>;
+    return typeof text === 'string' ? { text, hasPassed: hasPassed === true } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function saveWork(exercise: string, work: Work): void {
+  try {
+    localStorage.setItem(keyOf(exercise), JSON.stringify(work));
+    unsaved.delete(exercise);
+  } catch {
+    unsaved.set(exercise, JSON.stringify(work));
+  }
+}

@@ -1,0 +1,38 @@
+/// <reference lib="dom" />
+import type { Page } from 'puppeteer-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { browsers, expectText, launch, open, press } from './browsers.js';
+
+const [chrome] = browsers;
+
+async function replaceAnswer(page: Page, text: string): Promise<void> {
+  await page.focus('.exercise .cm-content');
+  await page.keyboard.down('Control');
+  await page.keyboard.press('a');
+  await page.keyboard.up('Control');
+  await page.keyboard.sendCharacter(text);
+}
+
+it.skipIf(chrome.path === undefined)(
+  'grades an exercise in the browser, and keeps the answer',
+  { timeout: 300_000 },
+  async () => {
+    const browser = await launch(chrome);
+    onTestFinished(() => browser.close());
+    const { page, errors } = await open(browser, '#learn/3-simple-algorithms/block-majority');
+    await expectText(page, 'Why simple algorithms fail');
+    await press(page, 'Show hint 1');
+    await expectText(page, 'A vote never changes');
+    await replaceAnswer(page, 'Propose(n1, red)\nCrash(n3)');
+    await expectText(page, 'a client can still get an answer');
+    await press(page, 'Step through this run');
+    await page.waitForFunction(() => location.hash.includes('Crash'));
+    await page.goBack();
+    await expectText(page, 'a client can still get an answer');
+    await replaceAnswer(page, 'Propose(n1, red)\nPropose(n2, blue)\nCrash(n3)');
+    await expectText(page, 'Passed.');
+    await page.reload();
+    await expectText(page, '3.2 ✓');
+    expect(errors).toEqual([]);
+  },
+);

@@ -1,0 +1,105 @@
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import {
+  exercises,
+  type Files,
+  type NumberedExercise,
+  pathsIn,
+  startingText,
+  textOf,
+} from '@synod/course/internal';
+import { decodeText, InputError } from '@synod/tla';
+
+/** The learner's copy of the course. */
+export class CourseDirectory {
+  readonly #dir: string;
+
+  constructor(dir: string) {
+    this.#dir = dir;
+  }
+
+  answerPath(exercise: NumberedExercise): string {
+    return this.#pathOf(exercise, exercise.file);
+  }
+
+  chapterPath({ page }: NumberedExercise): string {
+    return join(this.#dir, 'chapters', page);
+  }
+
+  /** @throws InputError unless the course has been written here */
+  assertExists(): void {
+    if (!existsSync(join(this.#dir, 'exercises')))
+      throw new InputError(
+        'missing-file',
+        `no course in ${this.#dir}; "synod learn ${this.#dir}" writes one`,
+      );
+  }
+
+  /** Writes the files that are missing. */
+  write(): void {
+    if (statSync(this.#dir, { throwIfNoEntry: false })?.isDirectory() === false)
+      throw new InputError('options', `${this.#dir} is not a directory`);
+    for (const path of pathsIn('chapters'))
+      writeIfMissing(join(this.#dir, path), withLocalLinks(textOf(path)));
+    for (const path of pathsIn('specs')) writeIfMissing(join(this.#dir, path), textOf(path));
+    for (const exercise of exercises) this.restore(exercise);
+  }
+
+  restore(exercise: NumberedExercise): void {
+    for (const [name, text] of Object.entries({ ...exercise.given, [exercise.file]: startingText(exercise) }))
+      writeIfMissing(this.#pathOf(exercise, name), text);
+  }
+
+  /** The files of an exercise that can be read. */
+  read(exercise: NumberedExercise): Files {
+    const files: { [name: string]: string } = {};
+    for (const file of [exercise.file, ...Object.keys(exercise.given)]) {
+      try {
+        files[file] = decodeText(readFileSync(this.#pathOf(exercise, file)), { file });
+      } catch {
+        // Some editors remove a file while they save it. The grader reports an answer that stays missing.
+      }
+    }
+    return files;
+  }
+
+  /** Reads one of the command's own files, which are in `.synod`. */
+  readOwn(name: string): string | undefined {
+    const path = join(this.#dir, '.synod', name);
+    return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  }
+
+  /** Writes one of the command's own files. Returns its absolute path, or undefined if the directory is read-only. */
+  writeOwn(name: string, text: string): string | undefined {
+    const path = resolve(this.#dir, '.synod', name);
+    try {
+      writeIfMissing(join(dirname(path), '.gitignore'), '*\n');
+      writeFileSync(path, text);
+      return path;
+    } catch {
+      return undefined;
+    }
+  }
+
+  #pathOf({ number, name }: NumberedExercise, file: string): string {
+    return join(this.#dir, 'exercises', `${number}-${name}`, file);
+  }
+}
+
+function writeIfMissing(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  try {
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+  }
+}
+
+/** Points a chapter's links at the course's copy of the specifications, and names the other pages that it links to. */
+function withLocalLinks(page: string): string {
+  return page.replaceAll(/\[([^\][]+)\]\((\.\.\/[^)#]*)[^)]*\)/g, (_, text: string, target: string) => {
+    const path = join('docs/learn', target).replaceAll('\\', '/');
+    const copy = `specs/${path.split('/').at(-1)}`;
+    return pathsIn('specs').includes(copy) ? `[${text}](../${copy})` : `${text} (Synod's \`${path}\`)`;
+  });
+}
