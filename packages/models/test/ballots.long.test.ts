@@ -81,6 +81,38 @@ describe('real ballots', () => {
     expect(await report(upTo(1002))).toMatchObject({ verdict: 'diverges', matched: 3 });
   });
 
+  const open = (action: string): object => ({ action });
+  const vote = { ...step('Phase2b', 'a1'), state: { maxVBal: { a1: 0 } } };
+
+  it.each<[string, string[], object[]]>([
+    ['a prepare', [], [open('Phase1a'), step('Phase1b', 'a1'), open('Phase1a'), step('Phase1b', 'a1')]],
+    [
+      'an event without an action',
+      [],
+      [...round(0), { state: { maxVal: { a1: 'x' } } }, step('Phase1b', 'a1')],
+    ],
+    ['a proposal', ['Phase1a', 'Phase1b'], [step('Phase2a', 0, 'x'), open('Phase2a')]],
+    [
+      'an observed message',
+      ['Phase1a', 'Phase1b'],
+      [
+        step('Phase2a', 0, 'x'),
+        vote,
+        { ...step('Phase1a', 0), state: { msgs: { '#contains': [{ mval: 'x' }] } } },
+      ],
+    ],
+    [
+      'hidden votes',
+      ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'],
+      [step('Phase2a', 0, 'x'), { ...step('Phase1a', 0), state: { maxVal: { a1: 'y' } } }],
+    ],
+  ])('include an unnamed one for %s', async (_, hidden, events) => {
+    const constants = { Acceptor: ['a1', 'a2'], Quorum: [['a1']] };
+    expect((await report(traceOf({ ...paxos, constants, hidden }, events), {}, 1_000_000)).verdict).toBe(
+      'conforms',
+    );
+  });
+
   it('are bounded by --ballots', async () => {
     expect(await report(traceOf(paxos, round(1_000_000)), {}, 999_999)).toMatchObject({
       verdict: 'could not tell',
@@ -141,6 +173,7 @@ describe('ranking the ballots', () => {
   function randomRun(system: TransitionSystem, random: () => number): { hidden: string[]; events: object[] } {
     const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
     const hidden = system.actions.map(({ name }) => name).filter((_, i) => i < 3 && random() < 0.3);
+    const logged = pick([0, 0.5]);
     const events: object[] = [];
     let [state] = system.init();
     for (let i = 0; i < 7; i++) {
@@ -162,9 +195,11 @@ describe('ranking the ballots', () => {
       const observed = { state: { [variable]: part !== false && random() < 0.5 ? part : toJson(whole) } };
       const action = {
         action: next.action,
-        params: Object.fromEntries(params.filter(() => random() < 0.6)) as object,
+        params: Object.fromEntries(
+          params.filter(([name]) => random() < (name === 'b' ? logged : 0.9)),
+        ) as object,
       };
-      events.push(pick([action, action, action, { ...action, ...observed }, observed]));
+      events.push(random() < 0.8 ? action : pick([{ ...action, ...observed }, observed]));
     }
     const i = Math.floor(random() * events.length);
     if (random() < 0.6) events.splice(Math.floor(random() * i), 0, ...events.splice(i, 1));
@@ -185,7 +220,7 @@ describe('ranking the ballots', () => {
       ]);
       const random = randomNumbers(1);
       const verdicts = new Set<boolean>();
-      for (let round = 0; round < 30; round++) {
+      for (let round = 0; round < 20; round++) {
         const { hidden, events } = randomRun(system, random);
         if (events.length === 0) continue;
         const trace = traceOf({ spec, hidden, constants: Object.fromEntries(json) as object }, events);

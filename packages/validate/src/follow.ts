@@ -130,8 +130,9 @@ async function followRun(
       for (const { message } of invariants) options.onWarning?.(message);
     }
     progress(`${name}: ${received.length} events conform so far; waiting for more`);
-    // After an interrupt, drain everything already written. After a timeout, stop immediately.
-    if (stop.signal.reason === 'timeout') break;
+    // After an interrupt, drain everything already written. After a timeout, stop immediately, unless the events were
+    // held back to be sorted: they have all been read by now.
+    if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
   }
   return reportNow();
 }
