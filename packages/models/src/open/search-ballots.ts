@@ -87,7 +87,7 @@ function createValidator(search: BallotSearch, { named, unnamed }: LoggedBallots
   };
   let last: { readonly ballots: readonly bigint[]; readonly result: ModelValidation } | undefined;
   return {
-    validate(highest: bigint, perGap: number): ModelValidation {
+    validate: (highest: bigint, perGap: number): ModelValidation => {
       const ballots = choose(highest, perGap);
       // A trace that names all the ballots that it needs gains nothing from a higher bound.
       const isCovered = unnamed === 0 && (named.at(-1) as bigint) <= bound;

@@ -5,6 +5,7 @@ import {
   type ModelValidation,
   modelSpace,
   type SearchOptions,
+  type StateSpace,
   type Trace,
   type TraceValidator,
   validateAgainstSpace,
@@ -35,22 +36,6 @@ export async function typeScriptTarget(
   const { specification } = transcriptionOf(module);
   const { constantNames } = specification;
   const createGuardExplainer = await guardExplainerFactory(project, module);
-  const guardsFor = ({ space, constants, ranked }: RankedSpace): ExplainGuards => {
-    const guards = createGuardExplainer(constants, space);
-    if (ranked === undefined || module !== 'Voting') return guards;
-    // A guard of VoteFor enumerates all lower ballots. It is evaluated on ranks, which must not be shown.
-    const onRanks = createGuardExplainer(ranked.constants, ranked.space);
-    return (action, parameters, state, logged) => {
-      if (action !== 'VoteFor') return guards(action, parameters, state, logged);
-      const result = onRanks(action, ranked.parameters(action, parameters), state);
-      return (
-        result && {
-          ...result,
-          conjuncts: result.conjuncts.map(({ text, file, line }) => ({ text, file, line })),
-        }
-      );
-    };
-  };
   const validateWithBallots = (
     trace: Trace,
     options: SearchOptions,
@@ -61,7 +46,11 @@ export async function typeScriptTarget(
     const { Ballot: _, ...bounds } = { ...inferred, ...model?.constants, ...fromHeader };
     const validateIn = (open: () => RankedSpace): ModelValidation => {
       const opened = interruptible(options.expired, open);
-      const target = { space: opened.space, guards: guardsFor(opened), constants: bounds };
+      const target = {
+        space: opened.space,
+        guards: guardsFor(opened, createGuardExplainer),
+        constants: bounds,
+      };
       return validateAgainstSpace(trace, target, options, (name, value) =>
         headerAdvice(module, bounds, name, value),
       );
@@ -95,6 +84,26 @@ export async function typeScriptTarget(
         assumptions: [inferredConstantsText(inferred)],
       };
     },
+  };
+}
+
+function guardsFor(
+  { space, constants, ranked }: RankedSpace,
+  createGuardExplainer: (constants: Constants, space: StateSpace) => ExplainGuards,
+): ExplainGuards {
+  const guards = createGuardExplainer(constants, space);
+  if (ranked === undefined || !space.actions.has('VoteFor')) return guards;
+  // A guard of VoteFor enumerates all lower ballots. It is evaluated on ranks, which must not be shown.
+  const onRanks = createGuardExplainer(ranked.constants, ranked.space);
+  return (action, parameters, state, logged) => {
+    if (action !== 'VoteFor') return guards(action, parameters, state, logged);
+    const result = onRanks(action, ranked.parameters(action, parameters), state);
+    return (
+      result && {
+        ...result,
+        conjuncts: result.conjuncts.map(({ text, file, line }) => ({ text, file, line })),
+      }
+    );
   };
 }
 
