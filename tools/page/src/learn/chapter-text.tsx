@@ -1,4 +1,3 @@
-import { pathsIn, textOf } from '@synod/course/internal';
 import { Marked } from 'marked';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -13,7 +12,7 @@ const specifications: { readonly [file: string]: string } = {
 /** The route for a link of a chapter, or undefined if its target is not part of this page. */
 function routeOf(href: string, text: string): string | undefined {
   const [path = ''] = href.split('#');
-  if (pathsIn('chapters').includes(`chapters/${path}`)) return `#learn/${path.replace(/\.md$/, '')}`;
+  if (/^[\w-]+\.md$/.test(path)) return `#learn/${path.replace(/\.md$/, '')}`;
   if (text === 'refinement view') return '#refinement';
   const model = specifications[path.replace('../../specs/', '')];
   return model && `#specification/${model}`;
@@ -29,11 +28,10 @@ const markdown = new Marked({
 });
 
 /** A page of docs/learn. Its HTML is trusted, because it comes only from the course's own text. */
-export function ChapterText({ page }: { page: string }): JSX.Element {
+export function ChapterText({ text }: { text: string }): JSX.Element {
   const html = useMemo(
-    () =>
-      markdown.parse(textOf(`chapters/${page}`), { async: false }).replaceAll('<pre>', '<pre tabindex="0">'),
-    [page],
+    () => markdown.parse(text, { async: false }).replaceAll('<pre>', '<pre tabindex="0">'),
+    [text],
   );
   return <article class="chapter" dangerouslySetInnerHTML={{ __html: html }} />;
 }

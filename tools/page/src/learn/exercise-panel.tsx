@@ -1,24 +1,25 @@
-import { exercises, type Grade, type NumberedExercise, startingText } from '@synod/course/internal';
+import type { Grade } from '@synod/course/internal';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { TextEditor } from '../components/text-editor.js';
 import type { SpecificationViewState } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 import { loadWork, saveWork } from './progress.js';
+import type { CourseExercise } from './types.js';
 
 interface PanelProps {
-  readonly exercise: NumberedExercise;
+  readonly exercise: CourseExercise;
+  readonly next: CourseExercise | undefined;
   readonly onGraded: () => void;
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
 /** The link to an exercise. */
-export const exerciseRoute = ({ page, name }: NumberedExercise): string =>
-  `#learn/${page.replace(/\.md$/, '')}/${name}`;
+export const exerciseRoute = ({ page, name }: CourseExercise): string => `#learn/${page}/${name}`;
 
 /** Grades an answer whenever it changes. A newer answer stops the grading of an older one. */
 function useGrade(
-  exercise: NumberedExercise,
+  exercise: CourseExercise,
   text: string | undefined,
   onGraded: () => void,
 ): Grade | undefined {
@@ -41,9 +42,8 @@ function useGrade(
 }
 
 /** One exercise: its editor, its grade and its hints. */
-export function ExercisePanel({ exercise, onGraded, openSpecification }: PanelProps): JSX.Element {
-  const { name, file, given } = exercise;
-  const start = startingText(exercise);
+export function ExercisePanel({ exercise, next, onGraded, openSpecification }: PanelProps): JSX.Element {
+  const { name, file, given, start } = exercise;
   const [text, setText] = useState(() => loadWork(name)?.text);
   const [resets, setResets] = useState(0);
   const grade = useGrade(exercise, text, onGraded);
@@ -51,9 +51,9 @@ export function ExercisePanel({ exercise, onGraded, openSpecification }: PanelPr
     () => (grade?.line === undefined ? undefined : { file, line: grade.line, message: grade.message }),
     [grade],
   );
-  const change = (next: string): void => {
-    saveWork(name, { text: next, hasPassed: false });
-    setText(next);
+  const change = (answer: string): void => {
+    saveWork(name, { text: answer, hasPassed: false });
+    setText(answer);
   };
   const reset = (): void => {
     if (!confirm('Discard your answer to this exercise?')) return;
@@ -64,7 +64,7 @@ export function ExercisePanel({ exercise, onGraded, openSpecification }: PanelPr
     <>
       <TextEditor key={resets} file={file} text={text ?? start} problem={problem} onChange={change} />
       <div role="status" class={`grade ${grade?.verdict ?? ''}`}>
-        {grade !== undefined && <GradeText {...{ exercise, grade, openSpecification }} />}
+        {grade !== undefined && <GradeText {...{ next, grade, openSpecification }} />}
         {grade === undefined && (text === undefined ? 'Your answer is graded as you type.' : 'Grading …')}
       </div>
       <Hints hints={exercise.hints} />
@@ -93,13 +93,12 @@ export function ExercisePanel({ exercise, onGraded, openSpecification }: PanelPr
 }
 
 function GradeText({
-  exercise,
+  next,
   grade,
   openSpecification,
-}: Omit<PanelProps, 'onGraded'> & { grade: Grade }): JSX.Element {
+}: Pick<PanelProps, 'next' | 'openSpecification'> & { grade: Grade }): JSX.Element {
   const { verdict, message, line, counterexample } = grade;
   const [headline, ...details] = message.split('\n');
-  const next = exercises.slice(exercises.indexOf(exercise) + 1).find(({ grader }) => grader !== undefined);
   const title = { passed: 'Passed.', failed: 'Not yet.', inconclusive: 'Inconclusive.' }[verdict];
   return (
     <>

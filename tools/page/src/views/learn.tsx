@@ -1,10 +1,12 @@
-import { chapters, type NumberedExercise, pathsIn, textOf } from '@synod/course/internal';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ErrorMessage } from '../components/common.js';
 import { ChapterText } from '../learn/chapter-text.js';
 import { ExercisePanel, exerciseRoute } from '../learn/exercise-panel.js';
 import { loadWork } from '../learn/progress.js';
-import type { SpecificationViewState } from '../types.js';
+import type { Course, CourseExercise } from '../learn/types.js';
+import type { Problem, SpecificationViewState } from '../types.js';
+import { problemOf, WorkerClient } from '../worker/client.js';
 
 interface LearnProps {
   /** The name of a page of docs/learn, and the name of an exercise. */
@@ -12,56 +14,51 @@ interface LearnProps {
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
-const titleOf = (page: string): string => /^# (.*)/.exec(textOf(`chapters/${page}`))?.[1] ?? page;
-const hasPassed = ({ name }: NumberedExercise): boolean => loadWork(name)?.hasPassed === true;
-
 /** The course: a chapter beside one of its exercises. */
-export function LearnView({ route: [pageName, exerciseName], openSpecification }: LearnProps): JSX.Element {
-  const page = pathsIn('chapters').includes(`chapters/${pageName}.md`) ? `${pageName}.md` : 'README.md';
-  const { exercises = [] } = chapters.find((chapter) => chapter.page === page) ?? {};
+export function LearnView(props: LearnProps): JSX.Element {
+  const [course, setCourse] = useState<Course>();
+  const [problem, setProblem] = useState<Problem>();
+  useEffect(() => {
+    const worker = new WorkerClient();
+    void worker
+      .call('course')
+      .then(setCourse, (error: unknown) => setProblem(problemOf(error)))
+      .finally(() => worker.stop());
+    return () => worker.stop();
+  }, []);
+  if (problem !== undefined) return <ErrorMessage problem={problem} />;
+  return course === undefined ? (
+    <p class="busy">Loading the course …</p>
+  ) : (
+    <CoursePage {...props} course={course} />
+  );
+}
+
+function CoursePage({
+  course,
+  route: [pageName = '', exerciseName],
+  openSpecification,
+}: LearnProps & { course: Course }): JSX.Element {
+  const page = Object.hasOwn(course.pages, pageName) ? pageName : 'README';
+  const exercises = course.exercises.filter((exercise) => exercise.page === page);
   const exercise = exercises.find(({ name }) => name === exerciseName) ?? exercises[0];
+  const next =
+    exercise &&
+    course.exercises.slice(course.exercises.indexOf(exercise) + 1).find(({ needsNode }) => !needsNode);
   // A grade changes the marks, which are read from storage.
   const [, setGradeCount] = useState(0);
-  useEffect(() => scrollTo(0, 0), [page]);
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, [page]);
   return (
     <div class="learn">
-      <nav aria-label="Chapters">
-        <a href="#learn" aria-current={page === 'README.md' ? 'page' : undefined}>
-          Contents
-        </a>
-        {chapters.map((chapter, index) => (
-          <a
-            key={chapter.page}
-            href={`#learn/${chapter.page.replace(/\.md$/, '')}`}
-            aria-label={titleOf(chapter.page)}
-            title={titleOf(chapter.page)}
-            aria-current={chapter.page === page ? 'page' : undefined}
-          >
-            {index + 1}
-          </a>
-        ))}
-      </nav>
-      <ChapterText page={page} />
+      <ChapterLinks {...{ course, page }} />
+      <ChapterText text={course.pages[page] ?? ''} />
       {exercise !== undefined && (
         <section class="exercise" aria-label="Exercises">
-          <nav aria-label="Exercises of this chapter">
-            {exercises.map((other) => (
-              <a
-                key={other.name}
-                href={exerciseRoute(other)}
-                aria-current={other === exercise ? 'page' : undefined}
-              >
-                {other.number}
-                {hasPassed(other) && (
-                  <span class="done" role="img" aria-label="passed">
-                    {' ✓'}
-                  </span>
-                )}
-              </a>
-            ))}
-          </nav>
+          <ExerciseLinks exercises={exercises} current={exercise} />
           <h2>{exercise.title}</h2>
-          {exercise.grader === undefined ? (
+          {exercise.needsNode ? (
             <p>
               This exercise needs Node.js. In a terminal, run{' '}
               <code>synod learn course --exercise {exercise.number}</code>
@@ -70,11 +67,63 @@ export function LearnView({ route: [pageName, exerciseName], openSpecification }
             <ExercisePanel
               key={exercise.name}
               onGraded={() => setGradeCount((count) => count + 1)}
-              {...{ exercise, openSpecification }}
+              {...{ exercise, next, openSpecification }}
             />
           )}
         </section>
       )}
     </div>
+  );
+}
+
+function ChapterLinks({ course, page }: { course: Course; page: string }): JSX.Element {
+  const chapters = [...new Set(course.exercises.map((exercise) => exercise.page))];
+  return (
+    <nav aria-label="Chapters">
+      <a href="#learn" aria-current={page === 'README' ? 'page' : undefined}>
+        Contents
+      </a>
+      {chapters.map((chapter, index) => {
+        const title = /^# (.*)/.exec(course.pages[chapter] ?? '')?.[1];
+        return (
+          <a
+            key={chapter}
+            href={`#learn/${chapter}`}
+            aria-label={title}
+            title={title}
+            aria-current={chapter === page ? 'page' : undefined}
+          >
+            {index + 1}
+          </a>
+        );
+      })}
+    </nav>
+  );
+}
+
+function ExerciseLinks({
+  exercises,
+  current,
+}: {
+  exercises: readonly CourseExercise[];
+  current: CourseExercise;
+}): JSX.Element {
+  return (
+    <nav aria-label="Exercises of this chapter">
+      {exercises.map((exercise) => (
+        <a
+          key={exercise.name}
+          href={exerciseRoute(exercise)}
+          aria-current={exercise === current ? 'page' : undefined}
+        >
+          {exercise.number}
+          {loadWork(exercise.name)?.hasPassed === true && (
+            <span class="done" role="img" aria-label="passed">
+              {' ✓'}
+            </span>
+          )}
+        </a>
+      ))}
+    </nav>
   );
 }

@@ -1,4 +1,5 @@
 import type { Grade } from '@synod/course/internal';
+import type { Course } from '../learn/types.js';
 import type {
   EnabledStep,
   FalseFormula,
@@ -11,8 +12,8 @@ import type {
   ValenceNode,
   ValidatedTrace,
 } from '../types.js';
+import { describeCourse, gradeExercise } from './course.js';
 import { findCounterexample } from './find-counterexample.js';
-import { gradeExercise } from './grade-exercise.js';
 import { ModelSession } from './model-session.js';
 import { toProblem } from './problem.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
@@ -29,6 +30,7 @@ export interface WorkerApi {
   valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
+  course(): Course;
   grade(exercise: string, text: string): Grade;
   findCounterexample(source: ModelSource): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
@@ -81,6 +83,7 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
   findCounterexample: (source) => findCounterexample(source, postProgress),
   disabledSteps: (state) => currentSession().disabledSteps(state),
   validate: validateTraceFiles,
+  course: describeCourse,
   grade: gradeExercise,
 };
 
