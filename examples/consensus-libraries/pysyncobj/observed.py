@@ -18,7 +18,7 @@ MEMBERSHIP = bytes([syncobj._COMMAND_TYPE.MEMBERSHIP])
 class ObservedJournal:
     def __init__(self, inner: Journal, server: str, trace: TextIO, voters: Callable[[], list[str]]) -> None:
         self._inner, self._server, self._trace, self._voters = inner, server, trace, voters
-        self._logged_voters = voters()
+        self._logged_voters = voters() if len(inner) == 0 else []
         self._logged_commit = 0
         self._installing = False
         if len(inner) > 0:
@@ -31,6 +31,9 @@ class ObservedJournal:
 
     def add(self, command: bytes, index: int, term: int) -> None:
         self._inner.add(command, index, term)
+        if self._installing or command.startswith(MEMBERSHIP):
+            # A new server starts with its members already set, so log them even if the entry changes nothing.
+            self._logged_voters = []
         if not self._installing:
             self._line("Store", index, term, hashlib.sha256(command).hexdigest()[:16])
         elif len(self._inner) == 2:
