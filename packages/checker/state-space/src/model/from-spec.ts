@@ -53,36 +53,10 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   const { engine, spec, file } = opened;
   const checks = spaceChecks(spec, engineAssumptions(engine, spec));
   const displayName = name ?? file;
-  const enumerate = (maxStates: number): Enumerated | undefined => {
-    const { graph, states, expanded } = exploreGraph(opened, maxStates);
-    if (expanded < states.size) return undefined;
-    const operators = spec.formulas.operators.flatMap((operatorName) => {
-      const operator = engine.operator(operatorName);
-      if (operator === undefined || operator.formals.length > 0) return [];
-      return [
-        [operatorName, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const,
-      ];
-    });
-    const explicit = graphSpace(
-      { ...graph, name: '' },
-      {
-        parameters: true,
-        formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
-        operators: new Map(operators),
-        invariants: engineInvariants(engine, states),
-      },
-    );
-    const space: ExtendedSpace = {
-      ...explicit,
-      properties: () => engineProperties(engine, opened.lowered, states.words),
-      unconstrained: (onExcluded) => specSpace(opened, onExcluded),
-    };
-    return { graph, space };
-  };
   const exploration = explorationOf({
     name: displayName,
     limit,
-    enumerate,
+    enumerate: (maxStates) => enumerateEngine(opened, maxStates),
     onDemand: () => specSpace(opened),
     // A goal-directed engine also lists the definitions that only call an action.
     actions: () => compiledEngine(spec, file, false).engine.actions.map((action) => action.name),
@@ -117,6 +91,32 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     warnings: [],
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
   });
+}
+
+function enumerateEngine(opened: OpenedEngine, maxStates: number): Enumerated | undefined {
+  const { engine, spec } = opened;
+  const { graph, states, expanded } = exploreGraph(opened, maxStates);
+  if (expanded < states.size) return undefined;
+  const operators = spec.formulas.operators.flatMap((operatorName) => {
+    const operator = engine.operator(operatorName);
+    if (operator === undefined || operator.formals.length > 0) return [];
+    return [[operatorName, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const];
+  });
+  const explicit = graphSpace(
+    { ...graph, name: '' },
+    {
+      parameters: true,
+      formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
+      operators: new Map(operators),
+      invariants: engineInvariants(engine, states),
+    },
+  );
+  const space: ExtendedSpace = {
+    ...explicit,
+    properties: () => engineProperties(engine, opened.lowered, states.words),
+    unconstrained: (onExcluded) => specSpace(opened, onExcluded),
+  };
+  return { graph, space };
 }
 
 function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph {
