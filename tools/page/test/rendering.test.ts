@@ -100,6 +100,7 @@ describe('opened files', () => {
     });
     expect(redRows(html)).toEqual([2]);
     expect(html.replaceAll('&quot;', '"')).toContain('{"msg":"sat","user":"node-2"}');
+    expect(html).toContain('2 records: 2 events, 0 ignored, 0 unreadable');
   });
 
   it('may include a mapping for a log that is not JSON', async () => {

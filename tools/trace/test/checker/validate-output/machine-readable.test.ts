@@ -66,6 +66,14 @@ describe('the JUnit report', () => {
     );
   });
 
+  it('has the counts of a log', () => {
+    const counts = { total: 3, events: 2, ignored: 0, skipped: 0, unreadable: 1, gaps: 0, continuations: 0 };
+    const records = { ...counts, unusedRules: ['rule 2'], unusedPaths: [] };
+    expect(reportsJunit([{ ...reports.conforming, records }])).toContain(
+      '3 records: 2 events, 0 ignored, 1 unreadable; 1 rule never applied',
+    );
+  });
+
   it('escapes markup from a trace', () => {
     const xml = reportsJunit([hostile]);
     expect(xml).not.toContain('<script>');
