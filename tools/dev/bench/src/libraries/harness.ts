@@ -94,13 +94,14 @@ export async function runHarness(
 }
 
 async function build(harness: Harness, command: string): Promise<Harness> {
-  // Someone may have run cargo in the example.
-  const filter = (path: string): boolean => basename(path) !== 'target';
-  await cp(harness.library.directory, harness.directory, { recursive: true, filter });
+  await cp(harness.library.directory, harness.directory, { recursive: true, filter: isSource });
   await mkdir(cacheOf(harness.library), { recursive: true });
   await succeed(harness, command);
   return harness;
 }
+
+/** Someone may have run cargo in the example. */
+const isSource = (path: string): boolean => basename(path) !== 'target';
 
 const cacheOf = ({ id }: Library): string => join(cacheDirectory(process.env), 'libraries', id);
 
