@@ -47,9 +47,10 @@ describe('recorded runs without options', () => {
   });
 
   it.each(withoutOptions)('$files: $verdict', ({ files: [file = ''], verdict }) => {
-    const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `));
+    // The table shortens long paths.
+    const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `.slice(0, 45)));
     const shown = verdict === 'could not tell' ? 'inconclusive' : verdict.replace(/ at line \d+$/, '');
-    expect(row).toMatch(new RegExp(` spec ${shown}$`));
+    expect(row).toMatch(new RegExp(` ${file.startsWith('observed-') ? 'window' : 'spec'} ${shown}$`));
     const line = / at line (\d+)$/.exec(verdict)?.[1];
     const headlines = run.stdout.split('\n').filter((text) => text.startsWith(`${recorded(file)}:`));
     expect(headlines.map((text) => /^\S+:(\d+):/.exec(text)?.[1])).toEqual(line === undefined ? [] : [line]);
