@@ -70,6 +70,11 @@ const testCommands = (seed) => {
       'large models',
       'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
     ],
+    ['ObservedRaft and ObservedLog', 'SYNOD_MODELS=all npx vitest run --mode all observed/models.long'],
+    [
+      'ObservedRaft, by simulation',
+      `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
+    ],
     ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
     ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
     ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
