@@ -20,7 +20,7 @@ const lines =
   (text: string): Answer =>
   () =>
     text.replaceAll('; ', '\n');
-export const code =
+const code =
   (text: string): Answer =>
   (start) =>
     start.replace('// Your code here.', () => text);

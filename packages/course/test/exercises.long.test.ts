@@ -4,13 +4,13 @@ import { gradeExercise } from '../src/node/internal.js';
 import { type Answer, answers, submit } from './answers.js';
 
 describe.each(exercises)('$number $name', { timeout: 300_000 }, (exercise) => {
-  const { start, right = [], wrong = [] } = answers[exercise.name] ?? {};
+  const { start, right, wrong } = answers[exercise.name] ?? expect.unreachable();
   const grade = (answer: Answer) => gradeExercise(exercise, submit(exercise, answer));
 
   it('fails the starting file', async () => {
     expect(await grade((text) => text)).toMatchObject({
       verdict: 'failed',
-      message: expect.stringMatching(start ?? /^$/),
+      message: expect.stringMatching(start),
     });
   });
 

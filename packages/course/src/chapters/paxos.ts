@@ -51,7 +51,7 @@ export const paxosExercises: readonly Exercise[] = [
       return Promise.all(
         Object.entries(traceAdvice).map(async ([file, advice]) => {
           const { divergence } = await validate(file, files[file] ?? '');
-          return { expected: [String(divergence?.first?.line)], advice };
+          return { expected: [String(divergence?.first.line)], advice };
         }),
       );
     }),

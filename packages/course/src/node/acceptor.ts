@@ -39,7 +39,7 @@ export function callStep(
     effects?: readonly (Effect | undefined)[];
   };
   const isEffect = (effect: Effect | undefined): boolean =>
-    effect?.type === 'persist' || (effect?.type === 'send' && typeof effect.message?.type === 'string');
+    effect?.type === 'persist' || (effect?.type === 'send' && 'type' in Object(effect.message));
   if (typeof next !== 'object' || next === null || !Array.isArray(effects) || !effects.every(isEffect))
     throw new Rejection(
       `step must return { state, effects }, with effects as in types.ts, but it returned ${show(result)}.`,
@@ -95,9 +95,10 @@ class Cluster {
           ]
         : []),
     ].join('\n  ');
-    const fields = (of: unknown): string =>
-      canonical(variables.map((name) => `${name} ${(of as AcceptorState)[name]}`));
-    return this.#network.size > sent || fields(before) !== fields(node.state);
+    return (
+      this.#network.size > sent ||
+      variables.some((name) => (before as AcceptorState)[name] !== (node.state as AcceptorState)[name])
+    );
   }
 
   observe(): object {

@@ -18,6 +18,10 @@ export function frozen<T>(value: T): T {
   return value;
 }
 
+function refuseImport(name: string): never {
+  throw new Error(`an answer can import only types, so it cannot load ${name}`);
+}
+
 /** A learner's module. */
 export class Program {
   readonly printed: string[] = [];
@@ -31,14 +35,11 @@ export class Program {
       if (this.printed.push(format(...args)) > maxPrintedLines) this.printed.shift();
     };
     const console = { log: print, info: print, warn: print, error: print, debug: print, dir: print };
-    const require = (name: string): never => {
-      throw new Error(`an answer can import only types, so it cannot load ${name}`);
-    };
     this.guard('Loading the file', () => {
       const { code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true });
       compileFunction(code, ['exports', 'require', 'console'], { filename: file })(
         this.#exports,
-        require,
+        refuseImport,
         console,
       );
     });

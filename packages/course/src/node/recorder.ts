@@ -41,7 +41,7 @@ export const usefulRecorder: ProgramGrader = async (program) => {
   };
   for (const [file, bug] of Object.entries(bugs)) {
     const original = textOf(`models/${file}`);
-    const faultyLine = (await validate(file, original)).divergence?.first?.line ?? 0;
+    const faultyLine = (await validate(file, original)).divergence?.first.line ?? 0;
     const lines = [
       original.slice(0, original.indexOf('\n')),
       ...messagesOf(original)

@@ -9,7 +9,7 @@ let dir: string;
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'synod-learn-'));
 });
-afterEach(() => rmSync(dir, { recursive: true, force: true }));
+afterEach(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
 
 const steps = 'exercises/1.1-enabled-steps/enabled-steps.txt';
 const counter = 'exercises/1.2-counter/Counter.tla';
@@ -90,7 +90,7 @@ it('grades on save, and survives a loop, an exit and a syntax error', { timeout:
   write(generator, '\nexport function* Next( {;');
   await shows('consensus.ts:2');
   write(steps, rightSteps);
-  await shows('1 of 27 passed. Next: 1.2');
+  await shows('1 of 28 passed. Next: 1.2');
   child.stdin.write('s\n');
   await shows('Next: 1.3');
   child.stdin.write('q\n');

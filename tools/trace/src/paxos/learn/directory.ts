@@ -55,7 +55,7 @@ export class CourseDirectory {
     const files: { [name: string]: string } = {};
     for (const file of [exercise.file, ...Object.keys(exercise.given)]) {
       try {
-        files[file] = decodeText(readFileSync(this.#pathOf(exercise, file)), { file });
+        files[file] = decode(readFileSync(this.#pathOf(exercise, file)), file);
       } catch {
         // Some editors remove a file while they save it. The grader reports an answer that stays missing.
       }
@@ -83,6 +83,15 @@ export class CourseDirectory {
 
   #pathOf({ number, name }: NumberedExercise, file: string): string {
     return join(this.#dir, 'exercises', `${number}-${name}`, file);
+  }
+}
+
+/** A comment in a legacy encoding must not make an answer unreadable. */
+function decode(bytes: Buffer, file: string): string {
+  try {
+    return decodeText(bytes, { file });
+  } catch {
+    return bytes.toString('latin1');
   }
 }
 

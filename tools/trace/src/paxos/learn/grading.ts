@@ -72,7 +72,7 @@ export class Grading {
     const grade = await this.#inWorker({ name: exercise.name, files });
     if (grade.verdict === 'passed')
       this.#course.writeOwn('passed', [...this.#passed.add(digestOf(files))].join('\n'));
-    const { counterexample: specification } = grade;
+    const specification = grade.counterexample && { ...grade.counterexample, says: grade.message };
     const page = specification && this.#course.writeOwn(`${exercise.name}.html`, pageText({ specification }));
     return { ...grade, exercise, isStarted, page };
   }

@@ -1,4 +1,4 @@
-import { Checklist, type Conclusion } from '@synod/checklist/internal';
+import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { exercises, findExercise, type NumberedExercise } from '@synod/course/internal';
 import { InputError } from '@synod/tla';
@@ -19,6 +19,8 @@ export interface LearnOptions {
 }
 
 const defaultTimeoutSeconds = 60;
+
+const checkOf = ({ name }: NumberedExercise): Check => ({ kind: 'comparison', name });
 
 /** @throws InputError if the options contradict each other, or name no exercise */
 function selectedExercise({
@@ -77,7 +79,6 @@ export async function checkCommand(dir: string, options: LearnOptions): Promise<
   const course = new CourseDirectory(dir);
   course.assertExists();
   const wanted = selected === undefined ? exercises : [selected];
-  const checkOf = ({ name }: NumberedExercise) => ({ kind: 'comparison', name }) as const;
   const checklist = new Checklist(wanted.map(checkOf));
   const grading = new Grading(course, options.timeout ?? defaultTimeoutSeconds);
   const results: Result[] = [];

@@ -25,7 +25,7 @@ export async function watchCourse(
     const command = line.trim().toLowerCase();
     commands.push(command);
     // Do not wait for an answer that loops.
-    if (command === 'q' && commands.length === 1) void grading.close();
+    if (command === 'q' && commands.length === 1) session.interrupt();
   });
   try {
     session.moveTo(first ?? (await grading.firstUnfinished()));
@@ -48,11 +48,18 @@ class Session {
   readonly #seen: Map<NumberedExercise, string>;
   readonly #hintsShown = new Map<NumberedExercise, number>();
   #current: NumberedExercise | undefined;
+  #isInterrupted = false;
 
   constructor(course: CourseDirectory, grading: Grading) {
     this.#course = course;
     this.#grading = grading;
     this.#seen = new Map(exercises.map((exercise) => [exercise, this.#digest(exercise)]));
+  }
+
+  /** Abandons the grading that is in progress, if any. */
+  interrupt(): void {
+    this.#isInterrupted = true;
+    void this.#grading.close();
   }
 
   moveTo(exercise: NumberedExercise | undefined): void {
@@ -89,7 +96,7 @@ class Session {
     // An editor may still be writing, or may have moved the old file away.
     const before = this.#digest(exercise);
     await sleep(pollMs / 2);
-    if (this.#digest(exercise) !== before) return true;
+    if (this.#isInterrupted || this.#digest(exercise) !== before) return true;
     this.#course.restore(exercise);
     const digest = this.#digest(exercise);
     this.#seen.set(exercise, digest);
@@ -100,7 +107,7 @@ class Session {
       pollMs,
     );
     const result = await this.#grading.grade(exercise).finally(() => clearInterval(timer));
-    if (this.#digest(exercise) !== digest) {
+    if (this.#isStale(exercise, digest)) {
       this.#seen.delete(exercise);
       return true;
     }
@@ -125,6 +132,10 @@ class Session {
     console.log(
       `Hint ${index + 1} of ${exercise.hints.length} for ${exercise.number}: ${exercise.hints[index]}`,
     );
+  }
+
+  #isStale(exercise: NumberedExercise, digest: string): boolean {
+    return this.#isInterrupted || this.#digest(exercise) !== digest;
   }
 
   #digest(exercise: NumberedExercise): string {
