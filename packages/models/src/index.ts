@@ -23,13 +23,13 @@ export { validateObserved } from './observed/validate.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
+export { raftTarget } from './open/raft-target.js';
 export {
   type ModelCatalogue,
   noSpecificationError,
   openSelected,
   type SpecificationSelection,
 } from './open/selection.js';
-export { raftTarget } from './open/raft-target.js';
 export { typeScriptTarget } from './open/typescript-target.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
 export { type Algorithm, readAlgorithms, readStoryModels, type StoryModel } from './study/algorithms.js';

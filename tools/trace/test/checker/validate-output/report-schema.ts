@@ -95,12 +95,74 @@ const recordCounts = z.strictObject({
   refusesUnused: z.literal(true).optional(),
 });
 
+const divergence = z
+  .strictObject({
+    first: event,
+    rule: z
+      .strictObject({
+        name: z.string(),
+        requirement: z.string(),
+        evidence: z.array(z.strictObject({ file: z.string(), line: z.int().positive(), note: z.string() })),
+      })
+      .optional(),
+    prefixes: z.array(prefix),
+    prefixCount: z.int().nonnegative(),
+    lanes: z.array(
+      z.strictObject({
+        process: z.string().optional(),
+        earlier: z.int().positive().optional(),
+        events: z.array(event),
+        later: z.int().positive().optional(),
+      }),
+    ),
+    bound: z.string().optional(),
+    repeated: z.string().optional(),
+    suggestions: z.array(suggestion).optional(),
+    shrunk: z
+      .strictObject({ shortest: z.boolean(), events: z.array(event), lines: z.array(z.string()) })
+      .optional(),
+  })
+  .optional();
+
+const invariants = z
+  .array(
+    z.strictObject({
+      status: z.enum(['violated', 'unknown']),
+      names: z.array(z.string()),
+      file: z.string().optional(),
+      line: z.int().positive().optional(),
+      message: z.string(),
+    }),
+  )
+  .optional();
+
+const verdict = z.enum(['conforms', 'diverges', 'could not tell']);
+
+const instances = z.strictObject({
+  total: z.int(),
+  diverging: z.int(),
+  inconclusive: z.int(),
+  unfinished: z.int().optional(),
+  reports: z.array(
+    z.strictObject({
+      key: z.union([z.string(), z.array(z.string())]),
+      afterFinal: z.literal(true).optional(),
+      verdict,
+      reason: z.string().optional(),
+      events: z.int().nonnegative(),
+      matched: z.int().nonnegative(),
+      divergence,
+      invariants,
+    }),
+  ),
+});
+
 const execution = z.strictObject({
   files: z.array(z.string()),
   spec: z.string(),
   against: z.string(),
   engine: z.enum(['graph', 'model', 'tlc']),
-  verdict: z.enum(['conforms', 'diverges', 'could not tell']),
+  verdict,
   reason: z.string().optional(),
   ballots: z.int().nonnegative().optional(),
   order: z.enum(['total', 'clock', 'interval']),
@@ -110,38 +172,9 @@ const execution = z.strictObject({
   skippedLines,
   leftOut: skippedLines,
   records: recordCounts.optional(),
-  divergence: z
-    .strictObject({
-      first: event,
-      prefixes: z.array(prefix),
-      prefixCount: z.int().nonnegative(),
-      lanes: z.array(
-        z.strictObject({
-          process: z.string().optional(),
-          earlier: z.int().positive().optional(),
-          events: z.array(event),
-          later: z.int().positive().optional(),
-        }),
-      ),
-      bound: z.string().optional(),
-      repeated: z.string().optional(),
-      suggestions: z.array(suggestion).optional(),
-      shrunk: z
-        .strictObject({ shortest: z.boolean(), events: z.array(event), lines: z.array(z.string()) })
-        .optional(),
-    })
-    .optional(),
-  invariants: z
-    .array(
-      z.strictObject({
-        status: z.enum(['violated', 'unknown']),
-        names: z.array(z.string()),
-        file: z.string().optional(),
-        line: z.int().positive().optional(),
-        message: z.string(),
-      }),
-    )
-    .optional(),
+  divergence,
+  instances: instances.optional(),
+  invariants,
   unchecked: unchecked.optional(),
   covered: z
     .strictObject({
@@ -188,7 +221,7 @@ const execution = z.strictObject({
 export const reportsSchema = z.strictObject({
   format: z.literal(1),
   exitCode: z.literal([0, 1, 2]),
-  verdict: execution.shape.verdict,
+  verdict,
   unchecked,
   executions: z.array(execution),
   leftOut: z.array(z.strictObject({ file: z.string(), reason: z.string() })).optional(),
