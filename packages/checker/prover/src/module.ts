@@ -14,6 +14,7 @@ import type { Hints } from './proof/discharge.js';
 import type { ProofResult, TheoremResult } from './result.js';
 import { selectTasks, type Task, taskOf } from './select.js';
 import { Session } from './session.js';
+import type { ProvedQuery } from './smt/script.js';
 import { createSolver } from './smt/solver.js';
 import { claimsOf, proveTheorem, type TheoremContext } from './theorem.js';
 
@@ -26,8 +27,17 @@ export function verdictOf({ verdict }: Conclusion): ProofResult['verdict'] {
   return ({ passed: 'proved', violated: 'failed', inconclusive: 'unknown' } as const)[verdict];
 }
 
-/** Implements `prove`, and also returns the conclusion from which its verdict follows. */
-export async function proveModule(spec: string | URL, options: ProveOptions): Promise<ModuleProof> {
+/**
+ * Implements `prove`, and also returns the conclusion from which its verdict follows.
+ *
+ * @param onQueries receives each result with the queries of the proofs that were completed for it. Later theorems may
+ * rest on those proofs, even if this one is not proved.
+ */
+export async function proveModule(
+  spec: string | URL,
+  options: ProveOptions,
+  onQueries?: (theorem: TheoremResult, queries: readonly ProvedQuery[]) => void,
+): Promise<ModuleProof> {
   validateOptions(options);
   const deadline = createDeadline(options);
   const limits = { signal: options.signal, deadline: deadline.at };
@@ -44,7 +54,10 @@ export async function proveModule(spec: string | URL, options: ProveOptions): Pr
   const solver = createSolver(deadline);
   let theorem = '';
   const onProgress = (done: number, total: number): void => options.onProgress?.({ theorem, done, total });
-  const session = new Session(source, { solver, rounds: options.rounds ?? 2, hints, recorded, onProgress });
+  const proofs: (readonly ProvedQuery[])[] = [];
+  const onProved = (queries: readonly ProvedQuery[]): void => void proofs.push(queries);
+  const rounds = options.rounds ?? 2;
+  const session = new Session(source, { solver, rounds, hints, recorded, onProgress, onProved });
   const inferenceConfig = options.infer === true ? config : undefined;
   const theorems: TheoremResult[] = [];
   const checkedInstances = new Set<number>();
@@ -66,6 +79,8 @@ export async function proveModule(spec: string | URL, options: ProveOptions): Pr
       claims,
     );
     theorems.push(result);
+    const queries = proofs.splice(0).flat();
+    onQueries?.(result, queries);
     options.onResult?.(result);
   };
   try {

@@ -1,6 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -77,6 +86,32 @@ describe('synod prove', { timeout: 120_000 }, () => {
     expect(status).toBe(1);
   });
 
+  it('writes the queries of the proofs, and replaces only those of an earlier run', async () => {
+    const out = join(dir, 'smt');
+    mkdirSync(out);
+    writeFileSync(join(out, 'index.json'), '{"format": "synod-smt"}');
+    for (const name of ['Old-0001.smt2', 'notes.smt2']) writeFileSync(join(out, name), '');
+    await prove(counter, '--invariant', 'TypeOK', '--invariant', 'Small', '--emit-smt', 'smt');
+    const { theorems } = JSON.parse(readFileSync(join(out, 'index.json'), 'utf8')) as {
+      theorems: { queries: { file: string }[] }[];
+    };
+    expect(theorems).toMatchObject([
+      { module: 'Counter', name: 'TypeOK', outcome: 'proved', assuming: ['N \\in Int'] },
+      { name: 'Small', outcome: 'failed', queries: [] },
+    ]);
+    const files = theorems.flatMap(({ queries }) => queries.map(({ file }) => file));
+    expect(readdirSync(out).toSorted()).toEqual([...files, 'index.json', 'notes.smt2']);
+    expect(readFileSync(join(out, files[0] ?? ''), 'utf8')).toMatch(
+      /^; TypeOK: .*\(set-logic UFLIA\)\n\(declare-fun .*\(assert .*\(check-sat\)\n$/s,
+    );
+  });
+
+  it("does not overwrite another program's index.json", async () => {
+    writeFileSync(join(dir, 'index.json'), '[]');
+    expectOneLine(await prove(counter, '--emit-smt', '.'), /choose a new directory/);
+    expect(readFileSync(join(dir, 'index.json'), 'utf8')).toBe('[]');
+  });
+
   it('does not pass if nothing was attempted', async () => {
     expectOneLine(await prove(counter, '--theorem', 'Live'), /no safety theorem/);
   });
@@ -103,6 +138,7 @@ describe('synod prove', { timeout: 120_000 }, () => {
     [`${counter} --cfg Missing.cfg`, /Missing\.cfg: cannot read/],
     [`${counter} --invariant Small --theorem Safe`, /not both/],
     [`${counter} --invariant x<2`, /--invariant expects the name of a definition/],
+    [`${counter} --emit-smt ${counter}`, /cannot write the SMT-LIB files/],
     [`${counter} --rounds 6`, /from 1 to 5/],
     [`${counter} --theorem Save`, /no theorem Save/],
     ['Missing.tla', /Missing\.tla: cannot read/],

@@ -1,4 +1,5 @@
-import type { Solver } from '../smt/solver.js';
+import type { ProvedQuery } from '../smt/script.js';
+import type { Solver, SolverResult } from '../smt/solver.js';
 import { allOf, keyOf, not, type Term } from '../smt/term.js';
 import { hasQuantifierAlternation } from '../smt/witnesses.js';
 import { findRefutation, type Refutation } from './counterexample.js';
@@ -24,6 +25,8 @@ export interface DischargeOptions {
   /** Receives the hints for this proof, if it succeeds. */
   readonly recorded: Hints;
   readonly onProgress: (done: number, total: number) => void;
+  /** Receives the queries on which this proof rests, if it succeeds. */
+  readonly onProved: (queries: readonly ProvedQuery[]) => void;
 }
 
 /** One part of an obligation's goal. */
@@ -92,15 +95,18 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
     if (!isProved) return { kind: 'open', obligation: goal.obligation };
   }
   for (const [name, hint] of prover.hints) options.recorded.set(name, hint);
+  options.onProved(prover.queries);
   return { kind: 'proved' };
 }
+
+const goalName = (proof: string, { kind, scenario, subject }: Obligation): string =>
+  `${proof}: ${scenario.path.label}: ${subject.name}${kind === 'holds' ? '' : ` ${kind}`}`;
 
 function goalsOf(proof: string, obligations: readonly Obligation[]): readonly Goal[] {
   const counts = new Map<string, number>();
   return obligations.flatMap((obligation) =>
     splitGoal(obligation.goal).map((term) => {
-      const { kind, scenario, subject } = obligation;
-      const name = `${proof}: ${scenario.path.label}: ${subject.name}${kind === 'holds' ? '' : ` ${kind}`}`;
+      const name = goalName(proof, obligation);
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
       return {
@@ -115,6 +121,7 @@ function goalsOf(proof: string, obligations: readonly Obligation[]): readonly Go
 
 class GoalProver {
   readonly hints: Hints = new Map();
+  readonly queries: ProvedQuery[] = [];
   readonly #problem: Problem;
   readonly #options: DischargeOptions;
   readonly #usableLemmas = new Map<Obligation, boolean>();
@@ -134,7 +141,8 @@ class GoalProver {
       const [first] = easy;
       if (first === undefined || (easy.length === 1 && first.kind !== 'defined')) continue;
       const goal = allOf(easy.map(strongerGoal));
-      if (await this.#isProved({ kind: 'holds', scenario, subject: first.subject, goal }, goal))
+      const name = [...new Set(easy.map(({ subject }) => subject.name))].join(', ');
+      if (await this.#isProved({ kind: 'holds', scenario, subject: { ...first.subject, name }, goal }, goal))
         for (const item of easy) proved.add(item);
     }
     const open: Obligation[] = [];
@@ -156,9 +164,18 @@ class GoalProver {
     strategy: Strategy = { name: 'easy', keeps: 'none' },
   ): Promise<boolean> {
     const text = this.#queryText(obligation, goal, strategy);
-    return (
-      (await this.#options.solver.check({ text, rlimitMillions: resourceLimitOf(0) })).status === 'unsat'
-    );
+    return (await this.#check({ goal: goalName(this.#options.name, obligation), text }, 0)) === 'unsat';
+  }
+
+  /** Every query of a proof must go through here, so that another solver can check it. */
+  async #check(query: ProvedQuery, round: number): Promise<SolverResult['status']> {
+    const { status } = await this.#options.solver.check({
+      text: query.text,
+      rlimitMillions: resourceLimitOf(round),
+      seed: round,
+    });
+    if (status === 'unsat') this.queries.push(query);
+    return status;
   }
 
   async attemptHinted(goal: Goal): Promise<boolean> {
@@ -177,11 +194,7 @@ class GoalProver {
     if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
     const text = this.#queryText(goal.obligation, goal.term, strategy);
     if (goal.satisfiableQueries.has(text)) return false;
-    const { status } = await this.#options.solver.check({
-      text,
-      rlimitMillions: resourceLimitOf(round),
-      seed: round,
-    });
+    const status = await this.#check({ goal: goal.name, text }, round);
     if (status === 'sat') goal.satisfiableQueries.add(text);
     if (status === 'unsat' && (strategy !== quickStrategy || round > 0))
       this.hints.set(goal.name, `${strategy.name}, round ${round + 1}`);

@@ -99,3 +99,23 @@ export function scriptOf(terms: readonly Term[]): Script {
   for (const term of terms) script.assert(term);
   return script;
 }
+
+/** A query that Z3 found unsatisfiable. `text` has only its declarations and assertions. */
+export interface ProvedQuery {
+  readonly goal: string;
+  readonly text: string;
+}
+
+/** The query as a complete script in standard SMT-LIB, for any solver. */
+export function standaloneScript({ goal, text }: ProvedQuery): string {
+  return [
+    // The goal's name is the user's text, which must not end the comment.
+    `; ${goal.replaceAll(/[^ -~]+/g, ' ')}`,
+    '; The goal holds if the answer is unsat.',
+    '(set-info :smt-lib-version 2.6)',
+    `(set-logic ${/\((?:\*|div|mod) /.test(text) ? 'UFNIA' : 'UFLIA'})`,
+    text,
+    '(check-sat)',
+    '',
+  ].join('\n');
+}

@@ -17,6 +17,7 @@ Prove the safety theorems of a TLA+ specification for all values of its constant
 --library <path>     additional directory or jar to search for modules; can be repeated
 --rounds <n>         rounds of solver strategies, from 1 to 5; each has four times the resource limit of the previous one (default: 2)
 --record             write the successful strategies to NAME.proof.json, so that later runs try them first
+--emit-smt <dir>     write the queries on which the proofs rest as SMT-LIB files, with an index.json, for another solver to check
 --timeout <seconds>  stop after this many seconds
 --json               print the result as JSON
 synod prove

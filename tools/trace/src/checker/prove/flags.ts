@@ -11,6 +11,7 @@ export interface ProveFlags {
   readonly library?: readonly string[];
   readonly rounds?: number;
   readonly record?: boolean;
+  readonly emitSmt?: string;
   /** The total time limit for all modules, in seconds. */
   readonly timeout?: number;
   readonly json?: boolean;

@@ -6,6 +6,7 @@ import { proveModule, theoremCheck } from '@synod/prover/internal';
 import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
 import { bundledModules, type UnprovedTheorem } from './bundled.js';
+import { openSmtDirectory, type SmtWriter } from './emit-smt.js';
 import { type ProveFlags, toOptions } from './flags.js';
 import { reportJson } from './json.js';
 import { countsText, type ModuleReport, type TheoremRow, toReport, unprovedTheoremRow } from './report.js';
@@ -31,6 +32,7 @@ export async function proveCommand(
   const options = toOptions(file, flags);
   const targets =
     file === undefined ? bundledTargets(await openProject()) : [{ file, theorems: options.theorems }];
+  const writeSmt = flags.emitSmt === undefined ? undefined : openSmtDirectory(flags.emitSmt);
   const deadline = flags.timeout === undefined ? undefined : performance.now() + flags.timeout * 1000;
   const controller = new AbortController();
   const { signal } = controller;
@@ -39,7 +41,7 @@ export async function proveCommand(
   try {
     for (const target of targets) {
       const timeoutMs = deadline && Math.min(Math.max(1, deadline - performance.now()), maxTimeoutMs);
-      modules.push(await proveTarget(target, { ...options, signal, timeoutMs }, flags));
+      modules.push(await proveTarget(target, { ...options, signal, timeoutMs }, flags, writeSmt));
     }
   } finally {
     removeHandler();
@@ -62,6 +64,7 @@ async function proveTarget(
   { file, theorems, open = [] }: Target,
   options: ProveOptions,
   flags: ProveFlags,
+  writeSmt: SmtWriter | undefined,
 ): Promise<ModuleReport> {
   const paint = colours(flags.color);
   const print = flags.json === true ? (): void => {} : console.log;
@@ -76,9 +79,9 @@ async function proveTarget(
   };
   const onProgress: ProveOptions['onProgress'] = ({ theorem, done, total }) =>
     progress(`${module}, ${theorem}${total === 0 ? ' …' : `: ${done} of ${total} goals proved`}`);
-  const proof = await proveModule(file, { ...options, theorems, onProgress, onResult }).finally(() =>
-    progress.done(),
-  );
+  const proof = await proveModule(file, { ...options, theorems, onProgress, onResult }, (theorem, queries) =>
+    writeSmt?.(module, theorem, queries),
+  ).finally(() => progress.done());
   const { result } = proof;
   const checklist = new Checklist(open.map(({ name }) => theoremCheck(module, name)));
   checklist.include(proof.conclusion, module);
