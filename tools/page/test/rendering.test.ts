@@ -91,6 +91,12 @@ Next == Take \\/ \\E n \\in 1..9 : Send(n)
 describe('opened files', () => {
   const sourceOf = (texts: { readonly [name: string]: string }) => bundled.sourceForFiles(filesOf(texts));
 
+  it('are refused if only the command line can validate them', () => {
+    expect(() => sourceOf({ 'run.ndjson': ndjson({ trace: 1, spec: 'ObservedRaft' }) })).toThrow(
+      'synod validate',
+    );
+  });
+
   it('may include a mapping, and the logged line is shown', async () => {
     const lines = [{ when: { '$.msg': 'sat' }, action: 'Sit', params: { u: '$.user' } }];
     const { html } = await open({
