@@ -101,7 +101,7 @@ ElectionRestriction(c, t, l, ballots) ==
 ElectionSafety(c, t) == HasLeader(t) => leader[t] = c
 
 (* Figure 3: a leader has the entries committed in earlier terms.          *)
-LeaderCompleteness(l, t) == t > commitTerm => IsPrefix(committed, l)
+LeaderCompleteness(l, entries) == IsPrefix(entries, l)
 
 (* Counts the votes for c in term t, after a new one.                      *)
 Count(c, t) ==
@@ -113,7 +113,7 @@ Count(c, t) ==
    IN /\ ElectionRestriction(c, t, run.log, ballots)
       /\ IF ~ wins THEN UNCHANGED <<leader, led>>
          ELSE /\ ElectionSafety(c, t)
-              /\ LeaderCompleteness(run.log, t)
+              /\ t > commitTerm => LeaderCompleteness(run.log, committed)
               /\ leader' = (t :> c) @@ leader
               /\ led' = (t :> run.log) @@ led
 
@@ -253,12 +253,18 @@ Truncate(server, index) ==
 (***************************************************************************)
 (* Commitment.                                                             *)
 (***************************************************************************)
+CommittedIn(l, t) ==
+   /\ IsPrefix(l, led[t])
+   /\ \E n \in DOMAIN led[t] :
+         n >= Len(l) /\ led[t][n][1] = t /\ Replicated(t, n)
+
 IsCommitted(l) ==
-   \/ IsPrefix(l, committed)
-   \/ \E t \in DOMAIN led :
-         /\ IsPrefix(l, led[t])
-         /\ \E n \in DOMAIN led[t] :
-               n >= Len(l) /\ led[t][n][1] = t /\ Replicated(t, n)
+   IsPrefix(l, committed) \/ \E t \in DOMAIN led : CommittedIn(l, t)
+
+(* The terms that have a leader, and follow all that have committed l.     *)
+TermsAfter(l) ==
+   LET T == {t \in DOMAIN led : CommittedIn(l, t)}
+   IN {u \in DOMAIN led : T # {} /\ \A t \in T : t < u}
 
 (* 5.4.2: a majority has stored the last entry of l, or a later one, in    *)
 (* the term that created it. Replicas of older entries do not count.       *)
@@ -275,7 +281,8 @@ Claim(s, l) ==
    /\ StateMachineSafety(l)
    /\ CommitRule(l)
    /\ IF Len(l) <= Len(committed) THEN UNCHANGED <<committed, commitTerm>>
-      ELSE /\ committed' = l
+      ELSE /\ \A u \in TermsAfter(l) : LeaderCompleteness(led[u], l)
+           /\ committed' = l
            /\ commitTerm' = LET T == DOMAIN leader \cup {currentTerm[s], commitTerm}
                             IN CHOOSE t \in T : \A u \in T : u <= t
    /\ UNCHANGED <<currentTerm, votedFor, votes, campaign, counted, leader, led,

@@ -95,7 +95,7 @@ it('names the rule, its definition and the lines that led to it', async () => {
 });
 
 it('says so if nothing was committed', async () => {
-  const report = await check({ 'run.ndjson': trace(correct, { constants: { FirstIndex: 9 } }) });
+  const report = await check({ 'run.ndjson': trace(correct.slice(0, 5)) });
   expect(report).toMatchObject({ verdict: 'conforms', unchecked: [{ waiver: 'nothing-to-check' }] });
 });
 
@@ -107,6 +107,16 @@ it('lets a follower remove matching entries only once a quorum has superseded it
   expect(await run(['Enter', 'a', 2])).toMatchObject(violates('TruncatesOnlyConflicts'));
   expect(await run(['Store', 'b', 2, 2, 'y'])).toMatchObject(violates('LeaderAppendOnly'));
 });
+
+/** Numbers each server's lines, and gives them the time of their position. */
+function timed(): Fields {
+  const counts = new Map<unknown, number>();
+  return ([, process], index) => {
+    const seq = counts.get(process) ?? 0;
+    counts.set(process, seq + 1);
+    return { process, seq, start: index, end: index };
+  };
+}
 
 describe('the order of the lines', () => {
   it.each(orders)('does not depend on the order of the files: %s %s %s', async (...servers) => {
@@ -128,16 +138,6 @@ describe('the order of the lines', () => {
     expect(await check({ 'run.ndjson': trace(earlyCommit) })).toMatchObject(inconclusive('CommitRule'));
     expect(await check(split(earlyCommit, ['a', 'b', 'c']), together)).toMatchObject({ verdict: 'conforms' });
   });
-
-  /** Numbers each server's lines, and gives them the time of their position. */
-  function timed(): Fields {
-    const counts = new Map<unknown, number>();
-    return ([, process], index) => {
-      const seq = counts.get(process) ?? 0;
-      counts.set(process, seq + 1);
-      return { process, seq, start: index, end: index };
-    };
-  }
 
   it('follows timestamps, but only warns unless the clock is shared', async () => {
     const files = (lines: Line[], header = {}) => split(lines, ['a', 'b', 'c'], header, timed());
@@ -341,4 +341,102 @@ describe('ObservedLog without a common order', () => {
       inconclusive('DecidedEntrySurvives'),
     );
   });
+});
+
+/** Reads lines such as `Vote a a 1; Configure a 2 ["a"] []`. */
+const parse = (text: string) =>
+  text
+    .split('; ')
+    .map(
+      (line) =>
+        line
+          .split(' ')
+          .map((word): unknown => (/^[a-z]/i.test(word) ? word : JSON.parse(word))) as unknown as Line,
+    );
+const abc = ['a', 'b', 'c'];
+const elected = 'Vote a a 1; Vote b a 1; Store a 1 1 x; Store b 1 1 x';
+
+describe('no pass for what was not checked', () => {
+  it('a later leader is elected without an entry, before it is committed', async () => {
+    const lines = parse(`${elected}; Configure c 1 ["c"] []; Vote c c 2; Commit a 1`);
+    expect(await check({ 'run.ndjson': trace(lines, { ...total, ...three }) })).toMatchObject(
+      violates('LeaderCompleteness'),
+    );
+    expect(await check(split(lines, abc, three), together)).toMatchObject(violates('LeaderCompleteness'));
+  });
+
+  it('the log starts at index 0', async () => {
+    const run = (term: number, constants = {}) =>
+      check({
+        'run.ndjson': trace(parse(`Vote a a 1; Vote b a 1; Store a 0 ${term} x; Store b 0 ${term} y`), {
+          constants,
+        }),
+      });
+    expect(await run(1)).toMatchObject(inconclusive('"FirstIndex": 0'));
+    expect(await run(1, { FirstIndex: 0 })).toMatchObject(violates('LogMatching'));
+    expect(await run(0)).toMatchObject({ verdict: 'conforms' });
+  });
+
+  it('an empty file hides a voter', async () => {
+    expect(await check(split(parse(`${elected}; Commit a 1`), [...abc, 'd', 'e']), together)).toMatchObject(
+      inconclusive('List the initial voters'),
+    );
+  });
+
+  it("a voter's file is missing", async () => {
+    const run = (servers: string[]) =>
+      check(split(parse(elected), servers, three), { ...together, strict: true });
+    expect(await run(['a', 'b'])).toMatchObject(inconclusive('no lines of c'));
+    expect(await run(abc)).toMatchObject({ verdict: 'conforms' });
+  });
+});
+
+it('does not take a placeholder for a vote', async () => {
+  const lines = parse('Vote a a 1; Vote b 0 1; Vote b a 1');
+  expect(await check({ 'run.ndjson': trace(lines, total) })).toMatchObject(inconclusive('log "None"'));
+});
+
+it.each([
+  [
+    'ObservedRaft',
+    'CommitRule',
+    'Vote b b 1; Vote a b 1; Store a 1 1 y; Store b 1 1 y',
+    'Store a 2 1 x',
+    'Configure b 2 ["b","c"] []',
+    'Store b 2 1 x; Commit a 2',
+  ],
+  [
+    'ObservedRaft',
+    'ConfigurationsOverlap',
+    'Vote c c 1',
+    'Configure c 1 ["c"] []',
+    'Vote a c 1',
+    'Enter b 1',
+  ],
+  [
+    'ObservedLog',
+    'DecidedOnMajority',
+    'Write a 1 x; Write b 1 x',
+    'Decide c 1 x; Write c 1 x',
+    'Truncate a 0',
+    'Decide b 1 x',
+  ],
+])(
+  '%s asks for timestamps if the order decides %s, and then uses them',
+  async (spec, rule, start, first, second, end) => {
+    const run = (parts: string[], header = {}, fields?: Fields) =>
+      check(split(parse(parts.join('; ')), abc, { spec, ...three, ...header }, fields), together);
+    const withTimes = (...parts: string[]) => run(parts, { order: 'interval' }, timed());
+    expect(await withTimes(start, first, second, end)).toMatchObject({ verdict: 'conforms' });
+    expect(await withTimes(start, second, first, end)).toMatchObject(violates(rule));
+    const { verdict, reason } = await run([start, first, second, end]);
+    expect(reason ?? verdict).toMatch(/^conforms$|Add timestamps/);
+  },
+);
+
+it('rejects a commit by the old voters that no order allows', async () => {
+  const lines = parse(
+    `${elected}; Configure a 1 ["a","c"] []; Store c 1 1 x; Store a 2 1 y; Commit b 1; Store b 2 1 y; Store a 3 1 z; Commit a 3`,
+  );
+  expect(await check(split(lines, abc, three), together)).toMatchObject(violates('CommitRule'));
 });

@@ -1,5 +1,5 @@
-// Interleaves the servers' lines. A condition on another server can only become true, so a line that fails may wait, and
-// the first order that works is as good as any.
+// Interleaves the servers' lines. A line that fails may wait for the lines of other servers. The few conditions that those
+// lines can also make false are `repairable`, or are left to a lenient monitor, so no other order needs to be tried.
 
 import type { TraceEvent } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
@@ -55,6 +55,8 @@ export interface MergeResult {
   readonly failure?: Failure;
   /** A line that was taken although it violated a rule at that point, and whose damage later lines repaired. */
   readonly repaired?: Failure;
+  /** Whether the merge ever had more than one line to choose from. */
+  readonly hadChoice: boolean;
 }
 
 /** Whether one event is known to have happened before another. */
@@ -90,27 +92,49 @@ export async function merge(
   for (const cursor of cursors) await advance(cursor);
   const queue = [...cursors];
   const forced = new Map<Step, Rejection>();
+  let hadChoice = false;
   for (let matched = 0; ; matched += 1) {
     queue.sort((a, b) => (a.priority === b.priority ? 0 : a.priority < b.priority ? -1 : 1));
     const ready = queue.filter((cursor) => isReady(cursor, queue, precedes));
+    hadChoice ||= ready.length > 1;
     const due = ready.filter(({ retryAt }) => retryAt <= matched);
     let outcome = takeOne(due, monitor, matched);
     if (Array.isArray(outcome) && due.length < ready.length) outcome = takeOne(ready, monitor, matched);
     if (Array.isArray(outcome)) {
-      const isFinal = lanes.length === 1 || outcome.some(({ violation }) => violation.status === 'final');
-      const repairable = isFinal
-        ? undefined
-        : outcome.find(({ violation }) => violation.status === 'repairable');
-      if (repairable === undefined) return resultOf(cursors, matched, outcome, monitor, forced);
-      monitor.step(repairable.line.step, true);
-      forced.set(repairable.line.step, repairable);
-      outcome = repairable.cursor;
+      const chosen = forcible(outcome, cursors, precedes);
+      if (chosen === undefined) return { ...resultOf(cursors, matched, outcome, monitor, forced), hadChoice };
+      monitor.step(chosen.line.step, true);
+      if (chosen.violation.status === 'repairable') forced.set(chosen.line.step, chosen);
+      outcome = chosen.cursor;
     }
     outcome.taken += 1;
     if (outcome.recent.push(outcome.head as Line) > recentLines) outcome.recent.shift();
     onLine(matched + 1);
     await advance(outcome);
   }
+}
+
+/** The line to take when all are rejected. */
+function forcible(
+  rejections: readonly Rejection[],
+  cursors: readonly Cursor[],
+  precedes: Precedes | undefined,
+): Rejection | undefined {
+  if (rejections.some(({ violation }) => violation.status === 'final')) return undefined;
+  const hasFixedPosition = ({ cursor, line: { event } }: Rejection): boolean =>
+    cursors.every((other) => {
+      const [last, next] = [other.recent.at(-1), other.head];
+      return (
+        other === cursor ||
+        (precedes !== undefined &&
+          (last === undefined || precedes(last.event, event)) &&
+          (next === undefined || precedes(event, next.event)))
+      );
+    });
+  return rejections.find((rejection) => {
+    const { status } = rejection.violation;
+    return status === 'deferred' || (status === 'repairable' && !hasFixedPosition(rejection));
+  });
 }
 
 function isReady({ head }: Cursor, cursors: readonly Cursor[], precedes: Precedes | undefined): boolean {
@@ -145,7 +169,7 @@ function resultOf(
   blocked: readonly Rejection[],
   monitor: Monitor,
   forced: ReadonlyMap<Step, Rejection>,
-): MergeResult {
+): Omit<MergeResult, 'hadChoice'> {
   const waiting = cursors.find(({ head }) => head !== undefined)?.head;
   if (blocked.length === 0 && waiting !== undefined) {
     const message = "the clocks or timestamps contradict the order of a server's lines.";

@@ -1,6 +1,6 @@
 // What the merge and the report need from the implementation of a specification.
 
-import type { Place } from '@synod/tla';
+import type { InputError, Place } from '@synod/tla';
 import type { EntryTable } from './entry-table.js';
 import type { Signatures, Step } from './steps.js';
 
@@ -9,7 +9,7 @@ export interface Monitor {
   /**
    * Takes a step, or leaves the state unchanged and returns the rule that it violates.
    *
-   * @param force take the step even if a violation is `repairable`
+   * @param force take the step even if a violation is `repairable` or `deferred`
    * @throws InputError if the step shows that lines are missing
    */
   step(step: Step, force: boolean): Violation | undefined;
@@ -17,6 +17,8 @@ export interface Monitor {
   priority(step: Step): number;
   /** The first forced step whose violation no later step has repaired. */
   unrepaired?(): { readonly step: Step; readonly violation: Violation } | undefined;
+  /** At the end of a run: an entry that was left unchecked, although it looks like an ordinary one. */
+  skippedEntry?(): InputError | undefined;
   /** The number of entries that some server has reported as committed. */
   readonly committedCount: number;
 }
@@ -26,14 +28,20 @@ export interface Violation {
   readonly rule: string;
   /**
    * What steps of other servers can do about it if their order is unknown. `pending`: they may provide what is missing.
-   * `repairable`: the same, but perhaps only after this step.
+   * `repairable`: the same, but perhaps only after this step. `deferred`: none is violated, but the step should come last.
    */
-  readonly status: 'final' | 'pending' | 'repairable';
+  readonly status: 'final' | 'pending' | 'repairable' | 'deferred';
   /** Of several pending violations, the one with the lowest rank is most likely the cause of the others. */
   readonly rank?: number;
   /** A function, because most pending violations are never reported. */
   readonly explain: () => Explanation;
 }
+
+export const deferral: Violation = {
+  rule: '',
+  status: 'deferred',
+  explain: () => ({ message: '', evidence: [] }),
+};
 
 export interface Explanation {
   readonly message: string;
@@ -46,12 +54,21 @@ export interface Constants {
   readonly firstIndex: number;
 }
 
+/**
+ * The effect of a Configure line depends on its position among the lines of other servers. A lenient monitor gives it the
+ * most favourable one, so that what it rejects is a violation in every order. What it accepts need not conform.
+ */
+export interface Leniency {
+  /** The voters of the run's first Configure line for each index. */
+  readonly configurations: ReadonlyMap<number, { readonly voters: readonly string[]; readonly place: Place }>;
+}
+
 export interface ObservedSpecification {
   readonly name: string;
   readonly signatures: Signatures;
   /** What each rule requires, and its source. */
   readonly rules: { readonly [rule: string]: string };
-  readonly createMonitor: (constants: Constants, table: EntryTable) => Monitor;
+  readonly createMonitor: (constants: Constants, table: EntryTable, leniency?: Leniency) => Monitor;
 }
 
 /** Formats a set of servers for a message. */

@@ -5,6 +5,7 @@ import { formatError, InputError } from '@synod/tla';
 import { EntryTable } from './entry-table.js';
 import { fileLane, serverLanes } from './lanes.js';
 import { type Failure, type Lane, type MergeResult, merge, type Precedes } from './merge.js';
+import type { Leniency } from './monitor.js';
 import type { Run } from './run.js';
 import type { Survey } from './survey.js';
 
@@ -16,6 +17,7 @@ export interface Attempt extends MergeResult {
   readonly doubt?: string;
   /** What was ignored to let the run conform. */
   readonly warning?: string;
+  readonly skippedEntry: InputError | undefined;
 }
 
 const byClock: Precedes = (a, b) => {
@@ -43,14 +45,32 @@ export function checkInOrder(run: Run, together: boolean): Promise<Attempt> {
 }
 
 function inCausalOrder(run: Run, survey: Survey): Promise<Attempt> {
-  return attempt(run, serverLanes(run, survey), 'clock', survey.hasClocks ? byClock : undefined);
+  return inPartialOrder(run, survey, 'clock', survey.hasClocks ? byClock : undefined);
+}
+
+export const askForOrder =
+  'Add timestamps from a shared clock and "order": "interval", or write all lines to one file with "order": "total"';
+
+/** The merge tries one position for each Configure line. A violation counts only if no other position avoids it. */
+async function inPartialOrder(
+  run: Run,
+  survey: Survey,
+  order: Attempt['order'],
+  precedes: Precedes | undefined,
+): Promise<Attempt> {
+  const first = await attempt(run, serverLanes(run, survey), order, precedes);
+  if (!dependsOnOrder(first.failure) || !first.hadChoice || survey.configurations.size === 0) return first;
+  const lenient = await attempt(run, serverLanes(run, survey), order, precedes, survey);
+  if (lenient.failure !== undefined) return lenient;
+  const doubt = `That depends on the order of a Configure line and the lines of other servers. ${askForOrder}`;
+  return { ...first, doubt };
 }
 
 async function inLineOrderByDefault(run: Run, survey: Survey): Promise<Attempt> {
   const inLineOrder = await attempt(run, [fileLane(run)], 'total');
   if (!dependsOnOrder(inLineOrder.failure)) return inLineOrder;
   const causal = await inCausalOrder(run, survey);
-  if (causal.failure !== undefined)
+  if (causal.failure !== undefined && causal.doubt === undefined)
     return causal.failure.line.index === inLineOrder.failure.line.index ? inLineOrder : causal;
   const doubt =
     'That is a violation only if the lines are in the order in which they happened. If they are, add "order": "total" to the header. If they were merged from several servers, pass --together';
@@ -58,7 +78,7 @@ async function inLineOrderByDefault(run: Run, survey: Survey): Promise<Attempt> 
 }
 
 async function inTimeOrder(run: Run, survey: Survey, hasSharedClock: boolean): Promise<Attempt> {
-  const timed = await attempt(run, serverLanes(run, survey), 'interval', byTime);
+  const timed = await inPartialOrder(run, survey, 'interval', byTime);
   if (hasSharedClock || !dependsOnOrder(timed.failure)) return timed;
   const causal = await inCausalOrder(run, survey);
   const warning = `${failureText(timed.failure)}. This follows from the timestamps, which were then ignored. If the servers share a clock, use "order": "interval".`;
@@ -70,12 +90,18 @@ async function attempt(
   lanes: readonly Lane[],
   order: Attempt['order'],
   precedes?: Precedes,
+  leniency?: Leniency,
 ): Promise<Attempt> {
   const table = new EntryTable();
   try {
-    const monitor = run.specification.createMonitor(run.constants, table);
+    const monitor = run.specification.createMonitor(run.constants, table, leniency);
     const result = await merge(lanes, monitor, precedes, run.onMatched);
-    return { ...result, committedCount: monitor.committedCount, order };
+    return {
+      ...result,
+      committedCount: monitor.committedCount,
+      order,
+      skippedEntry: monitor.skippedEntry?.(),
+    };
   } finally {
     table.close();
     for (const { lines } of lanes) await lines.return?.();

@@ -6,8 +6,8 @@ import {
   type TraceEvent,
   type TraceStream,
 } from '@synod/conformance/internal';
-import { InputError } from '@synod/tla';
-import { serverList } from './monitor.js';
+import { InputError, type Place } from '@synod/tla';
+import { type Leniency, serverList } from './monitor.js';
 import type { Step } from './steps.js';
 
 /** A trace file that can be read more than once. */
@@ -25,7 +25,7 @@ export interface Part {
   count: number;
 }
 
-export interface Survey {
+export interface Survey extends Leniency {
   readonly events: number;
   /** The number of files that have only a header. */
   readonly emptyFiles: number;
@@ -63,6 +63,7 @@ export async function surveyRun(
 ): Promise<Survey> {
   const servers = new Map<string, Part[]>();
   const candidates = new Set<string>();
+  const configurations = new Map<number, { readonly voters: readonly string[]; readonly place: Place }>();
   const initial = { index: Number.NEGATIVE_INFINITY, voters: new Map<string, readonly string[]>() };
   const found = {
     events: 0,
@@ -83,6 +84,7 @@ export async function surveyRun(
         if (parts.at(-1)?.source !== source) parts.push({ source, offset, first: event, count: 0 });
         (parts.at(-1) as Part).count += 1;
         if (typeof candidate === 'string') candidates.add(candidate);
+        if (voters !== undefined) getOrCreate(configurations, index, () => ({ voters, place: event.place }));
         if (voters !== undefined && index >= firstIndex) found.changesMembership = true;
         else if (voters !== undefined && voters.length > 0 && index >= initial.index) {
           if (index > initial.index) initial.voters.clear();
@@ -103,7 +105,14 @@ export async function surveyRun(
   }
   for (const [server, parts] of servers) sortParts(server, parts);
   const truncatedProcess = numbering.finish();
-  return { ...found, truncatedProcess, servers, candidates, initialVoters: [...initial.voters.values()] };
+  return {
+    ...found,
+    truncatedProcess,
+    servers,
+    candidates,
+    configurations,
+    initialVoters: [...initial.voters.values()],
+  };
 }
 
 /** Checks the optional sequence numbers and clocks, across files. */
@@ -166,5 +175,7 @@ export function inferVoters(survey: Survey, file: string): readonly string[] {
     fail(
       `only ${serverList([...servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
     );
+  if (survey.emptyFiles > names.length - servers.size)
+    fail('a file has only a header, so its server is unknown');
   return names;
 }

@@ -12,7 +12,7 @@ import {
 import { formatError, InputError } from '@synod/tla';
 import type { LogOptions } from '../log-runs/validate.js';
 import { serverList } from './monitor.js';
-import { type Attempt, checkInOrder, dependsOnOrder, failureText } from './orders.js';
+import { type Attempt, askForOrder, checkInOrder, dependsOnOrder, failureText } from './orders.js';
 import { divergenceReport } from './report.js';
 import { type ObservedContext, openRun, type Run } from './run.js';
 import type { ObservedSource } from './survey.js';
@@ -51,7 +51,17 @@ export async function validateObserved(
     const { order, matched, failure, warning } = attempt;
     const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
     const records = sumRecords(run.streams.map((stream) => stream.records));
-    const uncompared = warning === undefined ? [] : [warning];
+    const truncated = failure === undefined ? run.survey?.truncatedProcess : undefined;
+    const silent = failure === undefined ? serversWithoutFile(run) : [];
+    const uncompared = [
+      ...(warning === undefined ? [] : [warning]),
+      ...(truncated === undefined
+        ? []
+        : [`the clocks show that the last lines of ${truncated} are missing.`]),
+      ...(silent.length === 0
+        ? []
+        : [`there are no lines of ${serverList(silent)} to check. ${askForFiles}.`]),
+    ];
     const match: MatchReport = {
       ...base,
       against: `voters ${serverList(run.constants.voters)}`,
@@ -82,14 +92,16 @@ async function verdictOf(
   attempt: Attempt,
   { openProject }: ObservedContext,
 ): Promise<Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>> {
-  const { failure, repaired } = attempt;
+  const { failure, repaired, skippedEntry } = attempt;
   if (failure === undefined) {
+    if (skippedEntry !== undefined) return { verdict: 'could not tell', reason: formatError(skippedEntry) };
     if (repaired === undefined) return { verdict: 'conforms' };
-    const reason = `${failureText(repaired)}. Later lines restore it, and without a common order it is unclear whether it was already decided. Write all lines to one file, with "order": "total".`;
+    const reason = `${failureText(repaired)}. Later lines restore it, and without a common order it is unclear whether it was already decided. ${askForOrder}.`;
     return { verdict: 'could not tell', reason };
   }
   const gap = run.streams.find(({ header }) => header.gap !== undefined)?.header.gap;
-  const doubt = (dependsOnOrder(failure) ? missingLines(run) : undefined) ?? attempt.doubt;
+  const doubt =
+    (dependsOnOrder(failure) ? missingLines(run) : undefined) ?? placeholderVote(run) ?? attempt.doubt;
   const skipped = { leftOut: run.streams.flatMap(({ leftOut }) => leftOut), header: run.streams[0].header };
   const reason =
     (gap && gapText(gap)) ??
@@ -101,14 +113,30 @@ async function verdictOf(
 }
 
 /** Says which server's lines appear to be missing. They could have what a rejected line waits for. */
-function missingLines({ survey, sources, constants }: Run): string | undefined {
-  if (survey === undefined) return undefined;
-  if (survey.truncatedProcess !== undefined)
-    return `But the clocks show that the last lines of ${survey.truncatedProcess} are missing`;
+function missingLines(run: Run): string | undefined {
+  const truncated = run.survey?.truncatedProcess;
+  if (truncated !== undefined) return `But the clocks show that the last lines of ${truncated} are missing`;
+  const silent = serversWithoutFile(run);
+  return silent.length === 0 ? undefined : `But there are no lines of ${serverList(silent)}. ${askForFiles}`;
+}
+
+const askForFiles =
+  'Pass the files of all servers with --together; that of a server that never ran needs only its header';
+
+/** The voters without lines, if each server has its own file and too few files are empty. */
+function serversWithoutFile({ survey, sources, constants }: Run): readonly string[] {
+  if (survey === undefined) return [];
   const silent = constants.voters.filter((voter) => !survey.servers.has(voter));
   const isSplit = sources.length > 1 || survey.servers.size === 1;
-  if (!isSplit || silent.length <= survey.emptyFiles) return undefined;
-  return `But there are no lines of ${serverList(silent)}. Pass the files of all servers with --together; that of a server that never ran needs only its header`;
+  return isSplit && silent.length > survey.emptyFiles ? silent : [];
+}
+
+/** Libraries save "no vote" as one of these values. A real candidate would have logged its own vote. */
+function placeholderVote({ survey }: Run): string | undefined {
+  const name = ['0', '-1', 'null', 'nil'].find(
+    (id) => survey?.candidates.has(id) === true && !survey.servers.has(id),
+  );
+  return name && `But the candidate ${name} has no lines. If it stands for no vote, log "None" instead`;
 }
 
 function ignoredOptions({ failure }: Attempt, { shrink, suggestHidden }: ObservedOptions): readonly string[] {

@@ -30,8 +30,6 @@ const seeds = [
 interface Run {
   readonly seed: number;
   readonly cluster: Cluster;
-  /** Whether the run omits the lines that are acceptable only in one order. */
-  readonly isSplittable: boolean;
   /** A rejected line changes nothing on either side, so the run goes on without it. */
   readonly accepted: Line[];
   readonly rules: Set<string>;
@@ -57,7 +55,7 @@ describe.each([
   const runs: Run[] = [];
 
   function play(run: Run, module: CompiledModule, table: EntryTable): void {
-    const { seed, cluster, isSplittable, accepted } = run;
+    const { seed, cluster, accepted } = run;
     const random = seededRandom(seed);
     const monitor = createMonitor(cluster, table);
     let state = module.initial;
@@ -66,12 +64,6 @@ describe.each([
       const proposal = generator.propose(overview, cluster, random);
       const line = random(6) === 0 ? corrupt(proposal, cluster, random) : proposal;
       const next = module.next(state, line);
-      if (
-        isSplittable &&
-        next !== undefined &&
-        generator.dependsOnOrder(line, overview, module.value(next, 'Overview'))
-      )
-        continue;
       const [step] = readExecutionSync(traceText(spec, cluster, [line]), 'run.ndjson').events.map(readStep);
       const rule = violatedRule(monitor, step as Step);
       if ((next === undefined) !== (rule !== undefined)) {
@@ -90,8 +82,8 @@ describe.each([
       const module = await compileModule(spec, cluster, (text) =>
         text.replace(/^====/m, (end) => `${generator.overview}\n${end}`),
       );
-      for (const [at, seed] of seeds.entries()) {
-        const run: Run = { seed, cluster, isSplittable: at % 2 === 0, accepted: [], rules: new Set() };
+      for (const seed of seeds) {
+        const run: Run = { seed, cluster, accepted: [], rules: new Set() };
         // With room for two pages, most entries are read back from the temporary file.
         const table = new EntryTable(2);
         try {
@@ -115,8 +107,8 @@ describe.each([
     expect(Object.keys(rules).filter((rule) => !violated.has(rule))).toEqual([]);
   });
 
-  it('a conforming trace conforms with one file per server, in any order', { timeout: slow }, async () => {
-    for (const { seed, cluster, accepted } of runs.filter((run) => run.isSplittable)) {
+  it('a conforming trace never diverges with one file per server', { timeout: slow }, async () => {
+    for (const { seed, cluster, accepted } of runs) {
       const random = seededRandom(seed);
       const servers = [...cluster.servers];
       const texts = cluster.servers.map(() => {
@@ -128,8 +120,7 @@ describe.each([
         );
       });
       const { verdict, reason, divergence } = await validateTexts(spec, texts);
-      // ObservedLog cannot tell whether a value that was removed and written again had been decided in between.
-      const isAmbiguous = verdict === 'could not tell' && reason?.includes('Later lines restore it') === true;
+      const isAmbiguous = verdict === 'could not tell' && /Add timestamps|FirstIndex is/.test(reason ?? '');
       const outcome = isAmbiguous ? 'conforms' : (divergence?.rule?.name ?? reason ?? verdict);
       expect(outcome, traceText(spec, cluster, accepted)).toBe('conforms');
     }

@@ -10,11 +10,6 @@ export interface LineGenerator {
   /** Defines the operator `Overview`, whose value `propose` takes. */
   readonly overview: string;
   propose(overview: TlaValue, cluster: Cluster, random: Random): Line;
-  /**
-   * Whether the module may accept the line only because of its position among the lines of other servers. Such a
-   * trace need not conform once that order is lost.
-   */
-  dependsOnOrder(line: Line, before: TlaValue, after: TlaValue): boolean;
 }
 
 function pick<T>(random: Random, items: readonly T[]): T {
@@ -75,7 +70,6 @@ interface Overview {
   readonly servers: RaftServer;
   readonly leaders: RaftLeader;
   readonly decided: { readonly index: number; readonly value: string };
-  readonly replicas: readonly [server: string, index: number];
 }
 
 function records<Field extends keyof Overview>(overview: TlaValue, field: Field): readonly Overview[Field][] {
@@ -154,23 +148,11 @@ export const raftLines: LineGenerator = {
       [2, () => membershipLine(server, leading, cluster, random)],
     ]);
   },
-  // The order decides whether a candidate has won yet, and which entries exist when a leader's own write lags.
-  dependsOnOrder([action, name, , voters], before) {
-    if (action !== 'Configure') return false;
-    const servers = records(before, 'servers');
-    const { term, vote, log } = servers.find((server) => server.name === name) as RaftServer;
-    const leader = records(before, 'leaders').find((candidate) => candidate.term === term);
-    if (leader?.name === name) return log.length < leader.log.length;
-    // Voters that a follower has made up would let it win elections that it should not.
-    const leading = servers.find((server) => server.name === leader?.name);
-    return vote === name || JSON.stringify(leading?.voters.elements) !== JSON.stringify(voters);
-  },
 };
 
 export const logLines: LineGenerator = {
   overview: `Overview == [
-  decided |-> {[index |-> i, value |-> decided[i]] : i \\in DOMAIN decided},
-  replicas |-> {p \\in Server \\X DOMAIN decided : p[2] \\in DOMAIN disk[p[1]] /\\ disk[p[1]][p[2]] = decided[p[2]]}]`,
+  decided |-> {[index |-> i, value |-> decided[i]] : i \\in DOMAIN decided}]`,
   propose(overview, { servers, voters, firstIndex }, random) {
     const decided = records(overview, 'decided');
     const valueAt = (slot: number): string =>
@@ -186,10 +168,5 @@ export const logLines: LineGenerator = {
       [2, () => ['Snapshot', server, index - 1]],
       [1, () => ['Configure', server, index + 1, toggled(voters, server)]],
     ]);
-  },
-  // No correct protocol drops a replica of a decided value, although the module only requires that a majority remains.
-  dependsOnOrder(_, before, after) {
-    const kept = new Set(records(after, 'replicas').map(String));
-    return records(before, 'replicas').some((replica) => !kept.has(String(replica)));
   },
 };

@@ -7,6 +7,7 @@ import {
   type Constants,
   type Explanation,
   isMajority,
+  type Leniency,
   type Monitor,
   type ObservedSpecification,
   serverList,
@@ -61,11 +62,17 @@ class LogMonitor implements Monitor {
   readonly #members: Members[];
   /** The decided slots that a forced step has left without a majority. */
   readonly #endangered = new Map<number, { readonly step: Step; readonly violation: Violation }>();
+  /** For each undecided slot and digest, the servers that have stored that value and then removed it. */
+  readonly #removed = new Map<number, Map<number, Set<string>>>();
   readonly #values: EntryTable;
   readonly #firstIndex: number;
 
-  constructor({ voters, firstIndex }: Constants, values: EntryTable) {
-    this.#members = [{ index: Number.NEGATIVE_INFINITY, voters }];
+  constructor({ voters, firstIndex }: Constants, values: EntryTable, leniency: Leniency | undefined) {
+    const known = [...(leniency?.configurations ?? [])].toSorted(([a], [b]) => a - b);
+    this.#members = [
+      { index: Number.NEGATIVE_INFINITY, voters },
+      ...known.map(([index, members]) => ({ index, ...members })),
+    ];
     this.#firstIndex = firstIndex;
     this.#values = values;
   }
@@ -80,7 +87,7 @@ class LogMonitor implements Monitor {
       case 'Truncate':
         return this.#save(step, step.index + 1, [], true, force);
       case 'Decide':
-        return this.#decide(step, step.index, digestOf(step.value));
+        return this.#decide(step, step.index, digestOf(step.value), force);
       case 'Snapshot':
         return this.#snapshot(step, step.index);
       case 'Configure':
@@ -142,6 +149,11 @@ class LogMonitor implements Monitor {
       this.#endangered.set(slot, { step, violation });
     }
     for (const [slot, digest] of changes) {
+      const old = undecided.get(slot)?.digest;
+      if (old !== undefined && old !== digest && !this.#decided.has(slot)) {
+        const removed = getOrCreate(this.#removed, slot, () => new Map<number, Set<string>>());
+        getOrCreate(removed, old, () => new Set<string>()).add(step.server);
+      }
       if (digest === undefined) written.delete(slot);
       else written.add(slot, slot);
       if (digest === undefined || this.#isDecided(slot, digest)) undecided.delete(slot);
@@ -166,7 +178,8 @@ class LogMonitor implements Monitor {
     };
   }
 
-  #decide({ server, place }: Step, slot: number, digest: number): Violation | undefined {
+  #decide(step: Step, slot: number, digest: number, force: boolean): Violation | undefined {
+    const { server, place } = step;
     if (this.#decided.has(slot)) {
       if (this.#isDecided(slot, digest)) return undefined;
       const message = `${server} decides a different value in slot ${slot}`;
@@ -179,6 +192,9 @@ class LogMonitor implements Monitor {
     const voters = this.#votersOf(slot);
     const has = (voter: string): boolean => this.#disk(voter).undecided.get(slot)?.digest === digest;
     if (!isMajority(voters, has)) {
+      // Without a common order, a server may have removed the value only after this step.
+      const removers = this.#removed.get(slot)?.get(digest);
+      const hadMajority = isMajority(voters, (voter) => has(voter) || removers?.has(voter) === true);
       const explain = (): Explanation => ({
         message: `${server} decides slot ${slot}, but that value is stored by ${serverList(voters.filter(has))} out of {${serverList(voters)}}`,
         evidence: voters.map((voter) => [
@@ -186,8 +202,17 @@ class LogMonitor implements Monitor {
           `${voter} writes ${has(voter) ? 'this' : 'another'} value in slot ${slot}`,
         ]),
       });
-      return { rule: 'DecidedOnMajority', status: 'pending', rank: slot, explain };
+      const violation: Violation = {
+        rule: 'DecidedOnMajority',
+        status: hadMajority ? 'repairable' : 'pending',
+        rank: slot,
+        explain,
+      };
+      if (!force) return violation;
+      const explanation = explain();
+      this.#endangered.set(slot, { step, violation: { ...violation, explain: () => explanation } });
     }
+    this.#removed.delete(slot);
     this.#decided.add(slot, slot);
     this.#values.set(row, slot, digest, place);
     this.committedCount += 1;
@@ -227,7 +252,12 @@ class LogMonitor implements Monitor {
           ...(this.#decided.max >= index ? [this.#decision(this.#decided.max)] : []),
         ],
       });
-      return { rule: 'ConfigurationAgreement', status: 'final', explain };
+      return {
+        rule: 'ConfigurationAgreement',
+        status: previous.index === index ? 'final' : 'pending',
+        rank: index - 0.5,
+        explain,
+      };
     }
     if (previous.index !== index) this.#members.splice(at + 1, 0, { index, voters, place });
     return undefined;
@@ -238,5 +268,5 @@ export const observedLog: ObservedSpecification = {
   name: 'ObservedLog',
   signatures,
   rules,
-  createMonitor: (constants, values) => new LogMonitor(constants, values),
+  createMonitor: (constants, values, leniency) => new LogMonitor(constants, values, leniency),
 };

@@ -8,6 +8,7 @@ import { pending, violated } from './rules.js';
 import {
   configurationText,
   dropConfigsAfter,
+  election,
   isQuorum,
   type Leader,
   lastWrite,
@@ -27,13 +28,10 @@ export function commits(leader: Leader, log: Log): boolean {
   if (slot > leader.branch.length || !isPrefix(log, leaderLog(leader.branch))) return false;
   const has = (server: string): boolean => (leader.acked.get(server)?.slot ?? 0) >= slot;
   const { now, earlier } = leader.campaign;
-  if (isQuorum(now, has)) return true;
-  for (let at = earlier.length - 1; at >= 0; at -= 1) {
-    const { config, until } = earlier[at] as (typeof earlier)[number];
-    if (slot > until) break;
-    if (isQuorum(config, has)) return true;
-  }
-  return false;
+  return (
+    isQuorum(now, has) ||
+    earlier.findLast(({ config, until }) => slot <= until && isQuorum(config, has)) !== undefined
+  );
 }
 
 export function isCommitted(state: RaftState, log: Log): boolean {
@@ -63,10 +61,28 @@ function claim(state: RaftState, server: Server, log: Log, place: Place): Violat
   }
   if (!isCommitted(state, log))
     return pending('CommitRule', seenTerm(server), () => explainUncommitted(state, server, log));
+  const incomplete = incompleteLeader(state, server, log);
+  if (incomplete !== undefined) return incomplete;
   state.committed = log;
   state.committedPlace = place;
   state.commitTerm = Math.max(state.commitTerm, state.highestLeaderTerm, server.currentTerm);
   return undefined;
+}
+
+/** Finds a leader that lacks the log, although its term follows all that have committed it. */
+function incompleteLeader(state: RaftState, server: Server, log: Log): Violation | undefined {
+  let lacking: Leader | undefined;
+  for (const leader of state.leadersDownTo(lastTerm(log))) {
+    if (commits(leader, log)) break;
+    if (!isPrefix(log, leaderLog(leader.branch))) lacking = leader;
+  }
+  if (lacking === undefined) return undefined;
+  const { name, branch } = lacking;
+  const evidence = [state.creation(log), election(lacking)];
+  return pending('LeaderCompleteness', branch.term, () => ({
+    message: `${server.name} commits ${state.entryText(log)}, but ${name} has won term ${branch.term} without it`,
+    evidence,
+  }));
 }
 
 function explainUncommitted(state: RaftState, server: Server, log: Log): Explanation {

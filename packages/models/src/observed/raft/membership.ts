@@ -1,8 +1,8 @@
 // The membership rules of ObservedRaft.tla.
 
-import type { Violation } from '../monitor.js';
+import { deferral, type Explanation, type Violation } from '../monitor.js';
 import { isCommitted } from './commitment.js';
-import { leaderLog, prefix } from './logs.js';
+import { lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
   type Configuration,
@@ -14,14 +14,38 @@ import {
   seenTerm,
 } from './state.js';
 
-/** The server adopts a configuration. */
-export function configure(state: RaftState, server: Server, config: Configuration): Violation | undefined {
-  const campaign = state.candidates.get(seenTerm(server))?.get(server.name)?.campaign;
+/**
+ * The server adopts a configuration. For a candidate, the effect depends on the lines of other servers: on whether it has
+ * won yet, and on the entries that followers have stored ahead of it. A lenient check assumes the best of both.
+ */
+export function configure(
+  state: RaftState,
+  server: Server,
+  config: Configuration,
+  force: boolean,
+): Violation | undefined {
+  const { deferred } = state;
+  const term = seenTerm(server);
+  const campaign = state.candidates.get(term)?.get(server.name)?.campaign;
+  deferred?.delete(server);
   if (campaign !== undefined && config.slot > campaign.now.slot && !hasSameVoters(config, campaign.now)) {
     const leader = state.leadership(server);
-    const violation = leader && unsafeChange(state, leader, config);
-    if (violation !== undefined) return violation;
-    campaign.earlier.push({ config: campaign.now, until: leader?.branch.length ?? server.log.length });
+    const hasSurelyWon = lastTerm(server.log) === term;
+    if (leader !== undefined && (hasSurelyWon || deferred === undefined)) {
+      const violation = unsafeChange(state, leader, config, hasSurelyWon);
+      if (violation !== undefined) return violation;
+    }
+    const hasLost = leader === undefined && state.leaders.has(term);
+    if (deferred !== undefined && !hasLost && !force) {
+      deferred.add(server);
+      return deferral;
+    }
+    // Had another deferred line come first, followers might have stored any number of further entries.
+    const until =
+      deferred !== undefined && deferred.size > 0
+        ? Number.POSITIVE_INFINITY
+        : (leader?.branch.length ?? server.log.length);
+    campaign.earlier.push({ config: campaign.now, until });
     campaign.now = config;
   }
   dropConfigsAfter(server, Math.max(0, config.slot - 1));
@@ -40,12 +64,21 @@ function majoritiesIntersect(a: readonly string[], b: readonly string[]): boolea
   return Math.floor(a.length / 2) + Math.floor(b.length / 2) + 2 > new Set([...a, ...b]).size;
 }
 
-function unsafeChange(state: RaftState, leader: Leader, config: Configuration): Violation | undefined {
+function unsafeChange(
+  state: RaftState,
+  leader: Leader,
+  config: Configuration,
+  hasSurelyWon: boolean,
+): Violation | undefined {
   const old = leader.campaign.now;
   const change = `${leader.name} changes the voters from ${configurationText(old)} to ${configurationText(config)}`;
   const evidence = [[old.place, `${leader.name} adopts ${configurationText(old)}`]] as const;
-  if (!old.sets.some((a) => config.sets.some((b) => majoritiesIntersect(a, b))))
-    return violated('ConfigurationsOverlap', () => ({ message: `${change} in one step`, evidence }));
+  if (!old.sets.some((a) => config.sets.some((b) => majoritiesIntersect(a, b)))) {
+    const explain = (): Explanation => ({ message: `${change} in one step`, evidence });
+    return hasSurelyWon
+      ? violated('ConfigurationsOverlap', explain)
+      : pending('ConfigurationsOverlap', leader.branch.term, explain);
+  }
   const log = leaderLog(leader.branch);
   if (old.slot <= log.length && isCommitted(state, prefix(log, old.slot))) return undefined;
   return pending('OneChangeAtATime', leader.branch.term, () => ({

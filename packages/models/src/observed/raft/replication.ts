@@ -36,6 +36,7 @@ export function overwrite(
 ): Violation | undefined {
   const start = state.slot(index - 1);
   if (start > server.log.length) return gap(state, server, index);
+  for (const [at, { term }] of entries.entries()) state.skip(index + at, term, place);
   let log = prefix(server.log, start);
   const added: Addition[] = [];
   for (const { term, command } of entries.slice(Math.max(0, state.firstIndex - index))) {

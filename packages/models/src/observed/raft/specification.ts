@@ -1,5 +1,6 @@
 // ObservedRaft.tla for long traces: a step takes constant or logarithmic time, and no log is held in memory.
 
+import { InputError } from '@synod/tla';
 import type { Monitor, ObservedSpecification, Violation } from '../monitor.js';
 import type { StepOf } from '../steps.js';
 import { apply, commit, snapshot } from './commitment.js';
@@ -26,7 +27,7 @@ const signatures = {
 
 type RaftStep = StepOf<typeof signatures>;
 
-function take(state: RaftState, step: RaftStep): Violation | undefined {
+function take(state: RaftState, step: RaftStep, force: boolean): Violation | undefined {
   const server = state.server(step.server);
   const { place } = step;
   switch (step.action) {
@@ -48,12 +49,13 @@ function take(state: RaftState, step: RaftStep): Violation | undefined {
     case 'Commit':
       return commit(state, server, step.index, place);
     case 'Apply':
+      state.skip(step.index, step.term, place);
       return apply(state, server, step, step.command);
     case 'Snapshot':
       return snapshot(state, server, step);
     case 'Configure': {
       const sets = step.outgoing.length === 0 ? [step.voters] : [step.voters, step.outgoing];
-      return configure(state, server, { slot: state.slot(step.index), sets, place });
+      return configure(state, server, { slot: state.slot(step.index), sets, place }, force);
     }
     case 'Restart':
       return restart(state, server, step, step.index);
@@ -67,14 +69,25 @@ function priority(step: RaftStep): number {
   return isClaim ? step.index + 0.5 : Number.MIN_SAFE_INTEGER;
 }
 
+/** Entries before FirstIndex are written without an election. One of an elected leader shows that the constant is wrong. */
+function skippedEntry({ skipped, leaders, firstIndex }: RaftState): InputError | undefined {
+  for (const [term, { index, place }] of skipped) {
+    if (!leaders.has(term)) continue;
+    const message = `entry ${index} was not checked, because FirstIndex is ${firstIndex}, but its term ${term} has an elected leader. If that leader created it, set "constants": {"FirstIndex": ${index}} in the header. Otherwise do not log it.`;
+    return new InputError('constants', message, place);
+  }
+  return undefined;
+}
+
 export const observedRaft: ObservedSpecification = {
   name: 'ObservedRaft',
   signatures,
   rules: raftRules,
-  createMonitor(constants, entries): Monitor {
-    const state = new RaftState(constants, entries);
+  createMonitor(constants, entries, leniency): Monitor {
+    const state = new RaftState(constants, entries, leniency !== undefined);
     return {
-      step: (step) => take(state, step as RaftStep),
+      step: (step, force) => take(state, step as RaftStep, force),
+      skippedEntry: () => skippedEntry(state),
       priority: (step) => priority(step as RaftStep),
       get committedCount() {
         return state.committed.length;

@@ -77,6 +77,10 @@ export class RaftState {
   committed: Log = emptyLog;
   committedPlace: Place | undefined;
   commitTerm = 0;
+  /** For each term, the first entry before FirstIndex that a line mentions. */
+  readonly skipped: Map<number, { readonly index: number; readonly place: Place }> = new Map();
+  /** Only in a lenient check: the servers whose next line is a deferred Configure. */
+  readonly deferred: Set<Server> | undefined;
   readonly entries: EntryTable;
   readonly firstIndex: number;
   readonly #initial: Configuration;
@@ -84,7 +88,8 @@ export class RaftState {
   /** In ascending order of terms. */
   readonly #leaderList: Leader[] = [];
 
-  constructor({ voters, firstIndex }: Constants, entries: EntryTable) {
+  constructor({ voters, firstIndex }: Constants, entries: EntryTable, isLenient: boolean) {
+    this.deferred = isLenient ? new Set() : undefined;
     this.#initial = { slot: 0, sets: [voters] };
     this.firstIndex = firstIndex;
     this.entries = entries;
@@ -102,6 +107,11 @@ export class RaftState {
 
   slot(index: number): number {
     return Math.max(0, index - this.firstIndex + 1);
+  }
+
+  /** Notes an entry that is not checked, if it comes before FirstIndex. */
+  skip(index: number, term: number, place: Place): void {
+    if (index < this.firstIndex) getOrCreate(this.skipped, term, () => ({ index, place }));
   }
 
   index(slot: number): number {
@@ -130,6 +140,12 @@ export class RaftState {
       if (predicate(leader)) return leader;
     }
     return undefined;
+  }
+
+  /** The leaders of `term` and later ones, latest first. */
+  *leadersDownTo(term: number): Generator<Leader> {
+    const first = this.#position(term);
+    for (let at = this.#leaderList.length - 1; at >= first; at -= 1) yield this.#leaderList[at] as Leader;
   }
 
   /** Describes a log by its last entry. */
