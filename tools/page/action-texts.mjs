@@ -40,6 +40,21 @@ export async function actionTexts(workspace) {
   );
 }
 
+/** The code of the functions that transcribe some definitions, without comments, keyed by names such as `Paxos!votes`. */
+export function transcriptions(workspace, names) {
+  const texts = ['voting', 'paxos', 'multipaxos'].flatMap((name) => {
+    const dir = join(workspace, 'packages', name, 'src');
+    const files = readdirSync(dir, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
+    return files.toSorted().map((file) => readFileSync(join(dir, file), 'utf8'));
+  });
+  const entries = texts.flatMap((text) =>
+    [...text.matchAll(/@spec (\w+!\w+) \*\/\nexport (function.*?\n\})/gs)]
+      .filter(([, name]) => names.has(name))
+      .map(([, name, code]) => [name, code.replaceAll(/ +\/\/ .*/g, '')]),
+  );
+  return Object.fromEntries(entries);
+}
+
 /** Pairs each specification line with the code whose trailing comment quotes it. Code without such a comment joins the previous row. */
 function alignRows(spec, code, descriptions) {
   const rows = [{ description: '', tla: [spec[0]], typeScript: [] }];

@@ -3,7 +3,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
-import { actionTexts } from './action-texts.mjs';
+import { actionTexts, transcriptions } from './action-texts.mjs';
+import { openRefinements } from './dist/worker/refinement.js';
 import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
 const packageDir = import.meta.dirname;
@@ -92,11 +93,23 @@ async function bundledFiles() {
     specs,
     studyModels: Object.keys(readSpecs('specs/study')).flatMap((file) => /^(.*)\.cfg$/.exec(file)?.[1] ?? []),
     actions: await actionTexts(workspace),
+    mappings: transcriptions(workspace, await mappingNames(specs)),
     exampleTrace: { name, text },
     // Validated at build time, so that the initial render does not wait for the worker.
     exampleResult: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
     modelGroups: modelGroups(),
   };
+}
+
+/** The definitions that the refinement mappings of the menu's specifications use, such as `Paxos!votes`. */
+async function mappingNames(specs) {
+  const names = new Set();
+  for (const { root } of modelGroups()[0].models) {
+    const { levels } = await openRefinements({ root, files: specs, cfg: specs[`${root}.cfg`] });
+    for (const { definition } of levels.flatMap(({ mapping }) => mapping))
+      if (definition !== undefined) names.add(`${definition.module}!${definition.name}`);
+  }
+  return names;
 }
 
 /** The models in the specification menu. */

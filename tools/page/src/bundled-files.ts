@@ -21,6 +21,8 @@ export interface BundledFiles {
   readonly studyModels: readonly string[];
   readonly modelGroups: readonly ModelGroup[];
   readonly actions: readonly ActionTexts[];
+  /** The TypeScript of the definitions that refinement mappings use, by names such as `Paxos!votes`. */
+  readonly mappings: { readonly [definition: string]: string };
   readonly exampleTrace: OpenedFile;
   /** The result of validating the example trace. */
   readonly exampleResult: ValidatedTrace;
@@ -52,6 +54,12 @@ export class BundledContent {
 
   get actions(): readonly ActionTexts[] {
     return this.#files.actions;
+  }
+
+  /** The TypeScript of a refinement mapping. Undefined if there is none, or if the model's module is not the bundled one. */
+  transcription({ files }: ModelSource, module: string, name: string): string | undefined {
+    const { specs, mappings } = this.#files;
+    return files[`${module}.tla`] === specs[`${module}.tla`] ? mappings[`${module}!${name}`] : undefined;
   }
 
   get exampleTrace(): OpenedFile {

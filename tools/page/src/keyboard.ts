@@ -1,6 +1,6 @@
 /** The lists in which the up and down arrows move the focus between buttons. */
 const listSelector =
-  '.run, .choices, .story, .disabled-steps, .ballot-diagram, .network, .message-list, .index, .valence-graph';
+  '.run, .choices, .story, .disabled-steps, .ballot-diagram, .network, .message-list, .index, .valence-graph, .step-choices, .switches';
 
 /**
  * Handles a key press: the left and right arrows step through the current view, and the up and down arrows move the

@@ -12,6 +12,7 @@ import { CodeView } from './views/code.js';
 import { CounterexampleView } from './views/counterexample.js';
 import { CoverageView } from './views/coverage.js';
 import { LearnView } from './views/learn.js';
+import { RefinementView } from './views/refinement.js';
 import { SpecificationView } from './views/specification.js';
 import { StartView } from './views/start.js';
 import { StoriesView } from './views/stories.js';
@@ -34,6 +35,7 @@ const views = {
   stories: 'Scenarios',
   cluster: 'Cluster',
   specification: 'Specification',
+  refinement: 'Refinement',
   code: 'Code',
   logs: 'Traces',
 };
@@ -146,7 +148,9 @@ function Page(): JSX.Element {
   };
   const openSpecification = (next: SpecificationViewState): void => {
     setSpecification(next);
-    location.hash = 'specification';
+    location.hash = location.hash.startsWith('#refinement')
+      ? `refinement/${next.source.root}`
+      : 'specification';
   };
   const { open, openError, openCount } = useFileOpener({ openScenario, openSpecification, setTraces });
   useWindowEvents(({ newURL }) => {
@@ -175,6 +179,14 @@ function Page(): JSX.Element {
               viewState={specification}
               onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
               setViewState={setSpecification}
+            />
+          )}
+          {view === 'refinement' && (
+            <RefinementView
+              key={route}
+              {...{ bundled, route }}
+              opened={specification.source}
+              onRouteChange={(next) => updateUrl(view, next)}
             />
           )}
           {view === 'code' && <CodeView actions={bundled.actions} {...{ route, navigate }} />}

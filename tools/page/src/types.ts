@@ -18,6 +18,8 @@ export interface ModelSource {
   readonly quotedConstants?: readonly string[];
   /** A definition that the search for a counterexample requires to stay reachable, as `--always-possible` does. */
   readonly alwaysPossible?: string;
+  /** If set, a search checks these properties instead of the cfg file's properties, invariants, postconditions and deadlock. */
+  readonly onlyProperties?: readonly string[];
 }
 
 /** An enabled step and the state that it leads to. */

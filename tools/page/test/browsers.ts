@@ -85,3 +85,16 @@ export async function press(page: Page, text: string): Promise<void> {
     throw new Error(`button "${text}" not found`);
   });
 }
+
+/** Presses Tab until the focused element has this text or ARIA label. */
+export async function tabTo(page: Page, text: string): Promise<void> {
+  const hasFocus = (expected: string): boolean => {
+    const element = document.activeElement as HTMLElement;
+    return element !== document.body && (element.ariaLabel ?? element.innerText).includes(expected);
+  };
+  for (let presses = 0; presses < 200; presses++) {
+    await page.keyboard.press('Tab');
+    if (await page.evaluate(hasFocus, text)) return;
+  }
+  throw new Error(`Tab does not reach "${text}"`);
+}

@@ -1,12 +1,12 @@
 /// <reference lib="dom" />
 import type { Page } from 'puppeteer-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { browsers, expectText, launch, open, press } from './browsers.js';
+import { browsers, expectText, launch, open, tabTo } from './browsers.js';
 
 const [chrome] = browsers;
 
 async function replaceAnswer(page: Page, text: string): Promise<void> {
-  await page.focus('.exercise .cm-content');
+  await tabTo(page, (await page.$eval('.exercise .cm-content', (editor) => editor.ariaLabel)) ?? '');
   await page.keyboard.down('Control');
   await page.keyboard.press('a');
   await page.keyboard.up('Control');
@@ -14,18 +14,20 @@ async function replaceAnswer(page: Page, text: string): Promise<void> {
 }
 
 it.skipIf(chrome.path === undefined)(
-  'grades an exercise in the browser, and keeps the answer',
+  'grades an exercise in the browser by keyboard alone, and keeps the answer',
   { timeout: 300_000 },
   async () => {
     const browser = await launch(chrome);
     onTestFinished(() => browser.close());
     const { page, errors } = await open(browser, '#learn/3-simple-algorithms/block-majority');
     await expectText(page, 'Why simple algorithms fail');
-    await press(page, 'Show hint 1');
+    await tabTo(page, 'Show hint 1');
+    await page.keyboard.press('Enter');
     await expectText(page, 'A vote never changes');
     await replaceAnswer(page, 'Propose(n1, red)\nCrash(n3)');
     await expectText(page, 'a client can still get an answer');
-    await press(page, 'Step through this run');
+    await tabTo(page, 'Step through this run');
+    await page.keyboard.press('Enter');
     await page.waitForFunction(() => location.hash.includes('Crash'));
     await page.goBack();
     await expectText(page, 'a client can still get an answer');

@@ -70,6 +70,12 @@ it('docs/replication.md refers to and quotes only code that exists', () => {
   expect(quoted.filter((line) => !lines.has(line))).toEqual([]);
 });
 
+it('the README quotes a whole action and its transcription', () => {
+  const [, tla, typeScript] = /^```tla\n(.*?)^```.*?^```ts\n(.*?)^```/ms.exec(read('README.md')) ?? [];
+  expect(read('specs/Paxos.tla')).toContain(`\n${tla}\n`);
+  expect(read('packages/paxos/src/Phase2b.ts').replaceAll(/ +\/\/ .*/g, '')).toContain(`\n${typeScript}`);
+});
+
 it('CONTRIBUTING.md points at definitions that exist', () => {
   const pointers = [...read('CONTRIBUTING.md').matchAll(/\[`(\w+)`\]\(([^)]+\.ts)\)(?: in `([^`]+)`)?/g)];
   expect(pointers.length).toBeGreaterThanOrEqual(6);

@@ -23,7 +23,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'tlc/values.long',
     'tlc/verdicts.long',
   ],
-  chromium: ['docs/sign-up.long', 'page/test/learn.long', 'page/test/page.long'],
+  chromium: ['docs/sign-up.long', 'page/test/learn.long', 'page/test/page.long', 'page/test/refinement.long'],
   firefox: ['page/test/page.long'],
   go: ['etcd-raft.long', 'etcdctl-keys.long', 'etcdctl-members.long', 'go-recipes.long'],
   python: [

@@ -13,7 +13,7 @@ const specifications: { readonly [file: string]: string } = {
 function routeOf(href: string, text: string): string | undefined {
   const [path = ''] = href.split('#');
   if (/^[\w-]+\.md$/.test(path)) return `#learn/${path.replace(/\.md$/, '')}`;
-  if (text === 'refinement view') return '#refinement';
+  if (text === 'refinement view') return '#refinement/MCPaxosTiny';
   const model = specifications[path.replace('../../specs/', '')];
   return model && `#specification/${model}`;
 }

@@ -56,6 +56,7 @@ const maxReplayedStates = 1000;
 export function useSpecification(
   viewState: SpecificationViewState,
   onPathChange: (viewState: SpecificationViewState) => void,
+  { stepsOnly = false }: { readonly stepsOnly?: boolean } = {},
 ): SpecificationExplorer {
   const worker = useRef(new WorkerClient());
   const [openedModel, setOpened] = useState<OpenedModel>();
@@ -95,7 +96,7 @@ export function useSpecification(
   useShownResult(activity === undefined ? search.result : undefined, worker.current, [runState, setRun]);
   useEffect(() => () => worker.current.stop(), []);
   const state = run[position];
-  const details = useStateDetails(state, { call, runTask });
+  const details = useStateDetails(state, { call, runTask }, stepsOnly);
   useLayoutEffect(() => {
     if (state !== undefined)
       onPathChange({ source: viewState.source, path: toPath(run.slice(0, position + 1)) });
@@ -146,7 +147,11 @@ async function replayResult(result: SearchResult, worker: WorkerClient): Promise
 }
 
 /** Queries the worker about a state. Late responses about a previous state are discarded. */
-function useStateDetails(state: EnabledStep | undefined, { call, runTask }: WorkerCalls): StateDetails {
+function useStateDetails(
+  state: EnabledStep | undefined,
+  { call, runTask }: WorkerCalls,
+  stepsOnly: boolean,
+): StateDetails {
   const [details, setDetails] = useState<StateDetails & { readonly forState?: EnabledStep }>({});
   useLayoutEffect(() => {
     if (state === undefined) return undefined;
@@ -158,7 +163,7 @@ function useStateDetails(state: EnabledStep | undefined, { call, runTask }: Work
     };
     runTask(async () => {
       const info = await call('inspect', state.to);
-      if (!add(info) || !add({ disabled: await call('disabledSteps', state.to) })) return;
+      if (!add(info) || stepsOnly || !add({ disabled: await call('disabledSteps', state.to) })) return;
       const valences = await call('valences', [state.to, ...info.next.map(({ to }) => to)]);
       if (add({ valences: valences?.values, decisions: valences?.name }))
         add({ valenceLevels: await call('valenceLevels', state.to) });

@@ -9,9 +9,11 @@ export interface LoadedModel {
   readonly config: Config;
 }
 
+const noChecks = { invariants: [], postcondition: undefined, postconditions: [], checkDeadlock: false };
+
 /** Parses a model and passes it to `compile`. If that fails and no cfg file was opened, the error asks for one. */
 export async function withModel<T>(
-  { root, files, cfg }: ModelSource,
+  { root, files, cfg, onlyProperties }: ModelSource,
   compile: (model: LoadedModel) => T | Promise<T>,
 ): Promise<T> {
   const modules = await loadModules(root, (name) => {
@@ -19,7 +21,9 @@ export async function withModel<T>(
     return Promise.resolve(text === undefined ? undefined : { text, file });
   });
   try {
-    return await compile({ root, modules, config: parseConfig(cfg, `${root}.cfg`) });
+    const config = parseConfig(cfg, `${root}.cfg`);
+    const checks = onlyProperties && { ...noChecks, properties: onlyProperties };
+    return await compile({ root, modules, config: { ...config, ...checks } });
   } catch (cause) {
     if (cfg !== '' || !(cause instanceof InputError)) throw cause;
     const message = `No cfg file was opened. Select ${root}.tla and its cfg file together. (${cause.message})`;

@@ -1,5 +1,6 @@
 import type { Grade } from '@synod/course/internal';
 import type { Course } from '../learn/types.js';
+import type { RefinementInfo, StepImage } from '../refinement/types.js';
 import type {
   EnabledStep,
   FalseFormula,
@@ -9,6 +10,7 @@ import type {
   Problem,
   SearchResult,
   StateInfo,
+  StateText,
   ValenceNode,
   ValidatedTrace,
 } from '../types.js';
@@ -16,6 +18,7 @@ import { describeCourse, gradeExercise } from './course.js';
 import { findCounterexample } from './find-counterexample.js';
 import { ModelSession } from './model-session.js';
 import { toProblem } from './problem.js';
+import { mapStep, openRefinements } from './refinement.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
 
 /** The methods that the page can call on its worker. */
@@ -30,6 +33,8 @@ export interface WorkerApi {
   valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
+  openRefinements(source: ModelSource): RefinementInfo;
+  mapStep(before: StateText | undefined, after: StateText): readonly StepImage[];
   course(): Course;
   grade(exercise: string, text: string): Grade;
   findCounterexample(source: ModelSource): SearchResult;
@@ -83,6 +88,8 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
   findCounterexample: (source) => findCounterexample(source, postProgress),
   disabledSteps: (state) => currentSession().disabledSteps(state),
   validate: validateTraceFiles,
+  openRefinements,
+  mapStep,
   course: describeCourse,
   grade: gradeExercise,
 };

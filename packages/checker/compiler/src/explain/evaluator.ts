@@ -368,7 +368,7 @@ function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => 
 }
 
 /** A placeholder for `x` or `x'` in a missing state. It can be passed around, but throws when it is inspected. */
-function missingValue(variable: string): ConcreteValue {
+export function missingValue(variable: string): ConcreteValue {
   // Created once, because capturing a stack is slow and this is thrown for nearly every guard that is explained.
   const error = new MissingStateError(variable);
   const throwError = (): never => {
@@ -382,7 +382,7 @@ function missingValue(variable: string): ConcreteValue {
  *
  * @throws InputError `tla-variable` if the state has missing or unknown variables
  */
-function stateReader(variables: readonly string[]): (state: State) => readonly ConcreteValue[] {
+export function stateReader(variables: readonly string[]): (state: State) => readonly ConcreteValue[] {
   const cache = new WeakMap<object, ConcreteValue>();
   const read = (value: TlaValue): ConcreteValue =>
     typeof value === 'object' ? getOrCompute(cache, value, () => fromTla(value)) : fromTla(value);

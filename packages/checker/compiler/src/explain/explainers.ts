@@ -153,7 +153,7 @@ function conjunctOf(
 }
 
 /** Removes comments, and collapses whitespace outside strings. */
-function oneLine(text: string): string {
+export function oneLine(text: string): string {
   return text
     .replace(/("(?:[^"\\\n]|\\.)*")|(?:\\\*.*|\(\*[\s\S]*?\*\)|\s)+/g, (_, quoted?: string) => quoted ?? ' ')
     .trim();

@@ -159,7 +159,7 @@ export function splitImplication(formula: Formula): readonly [Formula, Formula] 
 }
 
 /** Wraps one conjunct of a LET's body in the definitions that it uses. Unused ones are dropped, because they may have a higher TLA+ level than the conjunct. */
-function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
+export function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
   const used = reachable(definitionsIn(body));
   const definitions = formula.definitions.filter((definition) => used.has(definition));
   return definitions.length === 0 ? body : { ...formula, definitions, body };

@@ -1,0 +1,181 @@
+import { EvaluationError, key, type TlaValue } from '@synod/tla';
+import { type Conjunct, oneLine, type Verdict } from '../explain/explainers.js';
+import { contains } from '../ir/analysis.js';
+import type { Formula, Local } from '../ir/formula.js';
+import { inlineCall } from '../ir/substitute.js';
+import type { Span } from '../parse/syntax.js';
+import { within } from './levels.js';
+import {
+  type Inputs,
+  type Queries,
+  type Query,
+  singletonOf,
+  tuplesOf,
+  unionOver,
+  type Wrap,
+} from './queries.js';
+
+/** A conjunct of an abstract action or initial predicate. */
+export interface Condition {
+  /** Its source text on one line, including the quantifiers directly around it. */
+  readonly text: string;
+  /** False if it reads the next state. */
+  readonly isGuard: boolean;
+  /** The values of the `\E` variables that make it true, or that come closest to doing so. */
+  readonly witness: readonly (readonly [name: string, value: TlaValue])[];
+  readonly explanation: Conjunct;
+}
+
+/** The abstract action that a step takes or, if there is none, the one that comes closest. */
+export interface AbstractStep {
+  /** For example, `VoteFor(a2, 0, v1)`. */
+  readonly label: string;
+  readonly holds: boolean;
+  /** All conjuncts if the action holds, and otherwise the false ones. */
+  readonly conditions: readonly Condition[];
+}
+
+/** One disjunct of a next-state relation. */
+interface Disjunct {
+  readonly formula: Formula;
+  /** The innermost call that contains it, which names its steps. */
+  readonly call: Formula<'call'> | undefined;
+  /** The variables of the `\E`s around it. */
+  readonly locals: readonly Local[];
+  readonly wrap: Wrap;
+  /** Forms the union of a set over all values of `locals`. */
+  readonly union: Wrap;
+}
+
+interface CompiledDisjunct {
+  readonly arguments: Query;
+  readonly body: Query;
+  readonly describe: (verdict: Verdict, inputs: Inputs) => AbstractStep;
+}
+
+/** The number of false action instances that are compared. */
+const maxCandidates = 2000;
+
+/**
+ * Returns a function that finds the disjunct of a next-state relation or an initial predicate that holds. If none does,
+ * it prefers one that has the right effect and a false guard, because that is the step that the implementation attempted.
+ */
+export function stepFinder(
+  relation: Formula,
+  queries: Queries,
+): (inputs: Inputs) => AbstractStep | undefined {
+  const top = { formula: relation, call: undefined, locals: [], wrap: identity, union: identity };
+  const disjuncts = split(top, queries).map((disjunct) => compile(disjunct, queries));
+  return (states) => {
+    const candidates = disjuncts.flatMap((disjunct) =>
+      (attempt(() => tuplesOf(disjunct.arguments, states)) ?? []).map((values) => ({
+        ...disjunct,
+        inputs: { ...states, values },
+      })),
+    );
+    const taken = candidates.find(({ body, inputs }) => attempt(() => body.value(inputs)) === true);
+    const steps = (taken ? [taken] : candidates.slice(0, maxCandidates)).flatMap(
+      ({ body, describe, inputs }) => attempt(() => describe(body.explain(inputs), inputs)) ?? [],
+    );
+    return steps.toSorted((a, b) => effects(a) - effects(b) || a.conditions.length - b.conditions.length)[0];
+  };
+}
+
+const effects = ({ conditions }: AbstractStep): number => conditions.filter((item) => !item.isGuard).length;
+
+const identity: Wrap = (formula) => formula;
+
+function attempt<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof EvaluationError) return undefined;
+    throw error;
+  }
+}
+
+/** Splits a relation as TLC does to name its steps: at `\/` and `\E`, and through definitions. */
+function split(disjunct: Disjunct, queries: Queries): readonly Disjunct[] {
+  const { formula, locals, wrap, union } = disjunct;
+  const { facts: analysis } = queries.lowering;
+  const inside = (part: Partial<Disjunct>): readonly Disjunct[] => split({ ...disjunct, ...part }, queries);
+  if (formula.op === 'or') return formula.items.flatMap((item) => inside({ formula: item }));
+  if (formula.op === 'let')
+    return inside({ formula: formula.body, wrap: within(formula, wrap), union: within(formula, union) });
+  if (formula.op === 'exists')
+    return inside({
+      formula: formula.body,
+      locals: [...locals, ...formula.bounds.flatMap((bound) => bound.locals)],
+      union: (set) => union(unionOver(formula, set)),
+    });
+  if (formula.op !== 'call' || !formula.definition.action || analysis.isRecursive(formula.definition))
+    return [disjunct];
+  const body = inlineCall(formula.definition, formula.arguments, queries.lowering);
+  const parts = inside({ formula: body, call: formula });
+  // The innermost call is kept whole, so that its explanation has the names of its parameters.
+  return parts.some(({ call }) => call !== formula) ? parts : [{ ...disjunct, call: formula }];
+}
+
+function compile({ formula, call, locals, wrap, union }: Disjunct, queries: Queries): CompiledDisjunct {
+  // The parameters of an instance have qualified names.
+  const operands = (call?.arguments ?? [])
+    .filter((_, index) => call?.definition.parameters[index]?.name.includes('!') === false)
+    .map((operand): ((inputs: Inputs) => string) => {
+      if (operand.op === 'lambda') return () => operand.span.text;
+      const query = queries.compile(wrap(operand), locals);
+      return (inputs) => attempt(() => key(query.value(inputs))) ?? operand.span.text;
+    });
+  const name = call?.definition.action?.split('!').at(-1) ?? oneLine(formula.span.text);
+  const conditionOf = conditionReader(formula, queries);
+  return {
+    arguments: queries.compile(union(singletonOf(locals, formula))),
+    body: queries.compile(wrap(formula), locals),
+    describe: ({ holds, conjuncts }, inputs) => ({
+      label: operands.length === 0 ? name : `${name}(${operands.map((text) => text(inputs)).join(', ')})`,
+      holds,
+      conditions: (formula === call ? (conjuncts[0]?.because ?? []) : conjuncts).map(conditionOf),
+    }),
+  };
+}
+
+/** Returns a function that relates the conjuncts of an explanation to the formulas that they come from. */
+function conditionReader(root: Formula, { lowering }: Queries): (conjunct: Conjunct) => Condition {
+  const actions = new Set<Span>();
+  const quantifiers: Formula<'forall' | 'exists'>[] = [];
+  contains(root, (part) => {
+    if (lowering.facts.reads(part).next.size > 0) actions.add(part.span);
+    if (part.op === 'forall' || part.op === 'exists') quantifiers.push(part);
+    return false;
+  });
+  const withQuantifiers = (span: Span): Span => {
+    const outer = quantifiers.find((quantifier) => quantifier.body.span === span && quantifier.span !== span);
+    return outer === undefined ? span : withQuantifiers(outer.span);
+  };
+  const witnessOf = ({ span, bindings, because }: Conjunct): Condition['witness'] => [
+    ...Object.entries(bindings).filter(([name]) =>
+      quantifiers.some(
+        ({ op, bounds, body }) =>
+          op === 'exists' &&
+          isInside(span, body.span) &&
+          bounds.some(({ locals }) => locals.some((local) => local.name === name)),
+      ),
+    ),
+    ...because.flatMap(witnessOf),
+  ];
+  return (explanation) => ({
+    text: oneLine(withQuantifiers(explanation.span).text),
+    isGuard: !actions.has(explanation.span),
+    witness: [
+      ...new Map(witnessOf(explanation).map((entry) => [`${entry[0]} ${key(entry[1])}`, entry])).values(),
+    ],
+    explanation,
+  });
+}
+
+function isInside(inner: Span, outer: Span): boolean {
+  return (
+    inner.file === outer.file &&
+    (inner.line - outer.line || inner.column - outer.column) >= 0 &&
+    (inner.endLine - outer.endLine || inner.endColumn - outer.endColumn) <= 0
+  );
+}

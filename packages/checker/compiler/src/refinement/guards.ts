@@ -1,0 +1,89 @@
+import { oneLine } from '../explain/explainers.js';
+import { contains } from '../ir/analysis.js';
+import type { Definition, Formula } from '../ir/formula.js';
+import { subformulas } from '../ir/traverse.js';
+import type { Lowering } from '../lower/environment.js';
+import type { Span } from '../parse/syntax.js';
+
+/** A conjunct of an action that does not read the next state. */
+export interface Guard {
+  /** The action and the guard's number in it, such as `Phase2a.2`. */
+  readonly id: string;
+  readonly action: string;
+  /** Its source text, on one line. */
+  readonly text: string;
+  readonly span: Span;
+}
+
+/**
+ * Lists the guards that can be removed from a next-state relation, in source order.
+ *
+ * @param properties a guard that these also use is omitted, because removing it would weaken them too
+ */
+export function guardsOf(
+  next: Formula,
+  properties: readonly Formula[],
+  { facts }: Lowering,
+): readonly Guard[] {
+  const excluded = new Set<Span>();
+  for (const property of properties) contains(property, ({ span }) => !excluded.add(span));
+  const found: Omit<Guard, 'id'>[] = [];
+  const visited = new Set<Definition>();
+  const isAction = (formula: Formula): boolean => facts.reads(formula).next.size > 0;
+  const visit = (formula: Formula, action: string): void => {
+    if (formula.op === 'call') {
+      const { definition } = formula;
+      if (visited.has(definition) || !isAction(definition.body)) return;
+      visited.add(definition);
+      visit(definition.body, definition.action ?? action);
+    } else if (formula.op === 'and') {
+      for (const item of formula.items) {
+        const { span } = item;
+        if (isAction(item) || hasConjuncts(item)) visit(item, action);
+        else if (!excluded.has(span) && !isTypeTest(item)) {
+          excluded.add(span);
+          found.push({ action, text: oneLine(span.text), span });
+        }
+      }
+    } else if (formula.op === 'exists' || formula.op === 'let') visit(formula.body, action);
+    else if (['or', 'if', 'case'].includes(formula.op))
+      for (const part of subformulas(formula).filter(isAction)) visit(part, action);
+  };
+  visit(next, 'Next');
+  const counts = new Map<string, number>();
+  return found
+    .toSorted(
+      ({ span: a }, { span: b }) => a.file.localeCompare(b.file) || a.line - b.line || a.column - b.column,
+    )
+    .map((guard) => {
+      counts.set(guard.action, (counts.get(guard.action) ?? 0) + 1);
+      return { ...guard, id: `${guard.action}.${counts.get(guard.action)}` };
+    });
+}
+
+function hasConjuncts(formula: Formula): boolean {
+  return formula.op === 'exists' || formula.op === 'let' ? hasConjuncts(formula.body) : formula.op === 'and';
+}
+
+/** Whether a guard is like `m.type = "2a"`. Without it, the rest of the action would read fields that do not exist. */
+function isTypeTest(formula: Formula): boolean {
+  const [left, right] = formula.op === 'builtin' && formula.name === '=' ? formula.arguments : [];
+  const isField = left?.op === 'apply' && left.function.op === 'local' && left.argument.op === 'constant';
+  return isField && right?.op === 'constant' && typeof right.value === 'string';
+}
+
+/** Replaces guards with TRUE in the text of their module. The rest keeps its lines and columns, on which bullets depend. */
+export function withoutGuards(text: string, guards: readonly Guard[]): string {
+  const lines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
+  for (const { span } of guards.toSorted((a, b) => b.span.column - a.span.column)) {
+    for (let line = span.line; line <= span.endLine; line++) {
+      const old = lines[line - 1] ?? '';
+      const start = line === span.line ? span.column - 1 : 0;
+      const end = line === span.endLine ? span.endColumn - 1 : old.length;
+      const blank = old.slice(start, end).replaceAll(/[^\t]/g, ' ');
+      const replacement = line === span.line ? `TRUE${blank.slice('TRUE'.length)}` : blank;
+      lines[line - 1] = old.slice(0, start) + replacement + old.slice(end);
+    }
+  }
+  return lines.join('\n');
+}

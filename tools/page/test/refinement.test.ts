@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { firstFailure, imageText, levelTitle, runSummary } from '../src/refinement/describe.js';
+import { exampleRun, formatRefinementRoute, parseRefinementRoute } from '../src/refinement/route.js';
+import { weakenedModel } from '../src/refinement/weaken.js';
+import type { ModelSource } from '../src/types.js';
+import { ModelSession } from '../src/worker/model-session.js';
+import { mapStep, openRefinements } from '../src/worker/refinement.js';
+import { bundled } from './models.js';
+
+async function follow(source: ModelSource, path: readonly string[], removed: readonly string[] = []) {
+  const info = await openRefinements(source);
+  const run = (await ModelSession.open(weakenedModel(source, info, removed))).replay({ path });
+  expect(run).toHaveLength(path.length);
+  const images = run.map(({ state }, index) => mapStep(run[index - 1]?.state, state));
+  return { info, images, texts: images.map((row) => row.map(imageText).join(' | ')) };
+}
+
+it('maps six steps of Paxos to four of Voting and one of Consensus, with witnesses', async () => {
+  const { info, images, texts } = await follow(bundled.source('MCPaxosTiny'), exampleRun('MCPaxosTiny'));
+  expect(texts).toEqual([
+    'initial state | initial state',
+    'stutters | stutters',
+    'IncreaseMaxBal(a1, 0) | stutters',
+    'IncreaseMaxBal(a2, 0) | stutters',
+    'stutters | stutters',
+    'VoteFor(a1, 0, v1) | stutters',
+    'VoteFor(a2, 0, v1) | Next',
+  ]);
+  expect(runSummary(info, images)).toBe('6 steps of Paxos are 4 steps of Voting and 1 step of Consensus.');
+  expect(images[6]?.[0]?.conditions.at(-1)).toMatchObject({
+    text: '\\E Q \\in Quorum : ShowsSafeAt(Q, b, v)',
+    witness: 'Q = {a1, a2}, c = -1',
+  });
+  expect(info.guards.map(({ id }) => id)).toEqual([
+    'Phase1b.1',
+    'Phase2a.1',
+    'Phase2a.2',
+    'Phase2a.3',
+    'Phase2b.1',
+  ]);
+});
+
+const abstract = `---- MODULE A ----
+EXTENDS Integers
+VARIABLE y
+Init == y = 0
+Inc(n) == y < 1 /\\ y' = y + n
+Next == \\E n \\in 1..2 : Inc(n)
+Spec == Init /\\ [][Next]_y
+====`;
+
+/** A counter that takes two steps for each step of A. */
+function model(definitions: string): ModelSource {
+  const text = `\ufeff---- MODULE M ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Next ==\t/\\ (x + 0) <
+\t\t(3)
+\t/\\ x' = x + 1
+A == INSTANCE A WITH y <- x \\div 2
+P(e) == INSTANCE A WITH y <- e
+${definitions}
+====`.replaceAll('\n', '\r\n');
+  return { root: 'M', files: { 'M.tla': text, 'A.tla': abstract }, cfg: 'INIT Init NEXT Next PROPERTY R' };
+}
+
+const fourSteps = ['0', 'Next', 'Next', 'Next', 'Next'];
+
+describe("a user's module", () => {
+  it.each([
+    'A!Spec',
+    'P(x \\div 2)!Spec',
+    'LET h == x \\div 2 IN P(h)!Spec',
+    'LET I == INSTANCE A WITH y <- x \\div 2 IN I!Spec',
+    'A!Init /\\ [][A!Next]_(x \\div 2)',
+    '\\A k \\in {2} : P(x \\div k)!Init /\\ [][UNCHANGED (x \\div k) \\/ P(x \\div k)!Next]_x',
+  ])('follows %s, and blames the false guard of the attempted action', async (property) => {
+    const { info, images, texts } = await follow(model(`R == ${property}`), fourSteps, ['Next.1']);
+    expect(texts).toEqual(['initial state', 'stutters', 'Inc(1)', 'stutters', 'no counterpart']);
+    expect(firstFailure(info, images)?.text).toBe('Step 4 has no counterpart in A.');
+    expect(images[4]?.[0]).toMatchObject({ label: 'Inc(1)', conditions: [{ text: 'y < 1' }] });
+  });
+
+  it.each([
+    ['P(x + 1)!Spec', 'The initial state has no counterpart in A.'],
+    ['[][A!Next]_x', 'Step 1 has no counterpart in A.'],
+    ['P(<<0>>[x + 1])!Spec', 'Step 1 cannot be evaluated in A.'],
+  ])('does not pass %s', async (property, text) => {
+    const { info, images } = await follow(model(`R == ${property}`), ['0', 'Next']);
+    expect(firstFailure(info, images)?.text).toBe(text);
+  });
+
+  it.each([
+    '[](x < 9)',
+    'A!Init',
+    'A!Spec \\/ P(x)!Spec',
+    '\\E k \\in {1} : P(k)!Spec',
+    '[][A!Next \\/ P(x)!Next]_x',
+  ])('says that it cannot follow %s', async (property) => {
+    const { levels, omissions } = await openRefinements(model(`R == ${property}`));
+    expect([levels.length, omissions.length]).toEqual([0, 1]);
+  });
+});
+
+it('follows one instance per slot, and the theorems of each', async () => {
+  const info = await openRefinements(bundled.source('MCRaft'));
+  expect(info.levels.map((level) => levelTitle(level, info))).toEqual([
+    'VotingSafe V(1)',
+    'Consensus V(1)!C',
+    'VotingSafe V(2)',
+    'Consensus V(2)!C',
+    'Log',
+  ]);
+  expect(info.omissions).toEqual([]);
+});
+
+it('shows a transcription only for the bundled text of a module', () => {
+  const source = bundled.source('MCPaxosTiny');
+  expect(bundled.transcription(source, 'Paxos', 'votes')).toMatch(/^function votes/);
+  expect(bundled.transcription({ ...source, files: { 'Paxos.tla': '' } }, 'Paxos', 'votes')).toBeUndefined();
+});
+
+it('keeps the run, the position and the switches in the route', () => {
+  const route = { root: 'M', removed: ['A.1', 'B.2'], position: 1, path: ['0', 'A(1)~1', 'B'] };
+  expect(parseRefinementRoute(formatRefinementRoute(route), 'Other')).toEqual(route);
+});
