@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { Modules, Span } from '@synod/compiler';
 import type { Theory } from '@synod/compiler/internal';
@@ -28,6 +29,30 @@ export const toSentence = (text: string): string =>
 
 export const unprovedReasonPrefix = 'Could not prove';
 
+/** False for the built-in modules and for the formulas that the prover composes, whose files do not exist. */
+const isInSource = (place: Place | undefined): boolean => place?.file !== undefined && existsSync(place.file);
+
+const remedies: readonly (readonly [RegExp, string])[] = [
+  [/timed out\.$/, 'Raise the time limit, or prove fewer theorems at a time.'],
+  [/may change it\.$/, 'Add the variable to the subscript.'],
+  [/prover cannot use\.$/, 'Express the premise in Init and Next, or model-check the theorem.'],
+  [/could not be confirmed\.$/, 'Run "synod explore" on the model.'],
+  [
+    /(?:not supported[^.]*|too deeply for the prover)\.$/,
+    'Rewrite it, or model-check the theorem with "synod explore".',
+  ],
+];
+
+/** Gives an `unknown` result a location in the user's files, and something to try, unless it has them. */
+export function withRemedy({ outcome, reason = '', at }: Diagnosis, theorem: Span): Partial<Diagnosis> {
+  if (outcome !== 'unknown') return {};
+  const [, remedy] = remedies.find(([pattern]) => pattern.test(reason)) ?? [];
+  return {
+    reason: remedy ? `${reason} ${remedy}` : reason,
+    at: at && isInSource(at) ? at : placeOf(theorem),
+  };
+}
+
 /** Describes an obligation that was neither proved nor refuted. */
 export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
   const { kind, scenario, subject, conditions = [] } = obligation;
@@ -42,10 +67,16 @@ export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
       : `${subject.name}${context}`;
   const cause =
     unassigned.length === 0 ? overlapHint(obligation) : ` Nothing constrains ${unassigned.join(', ')} here.`;
-  const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
+  const spans = conditions.map((condition) => condition.span).filter(isInSource);
+  const span = (conditions.length === 1 || !isInSource(subject.span) ? spans[0] : undefined) ?? subject.span;
+  const advice = descriptions.includes('the set is finite')
+    ? 'If the set is finite, say so with IsFiniteSet in an ASSUME or in the invariant.'
+    : kind === 'holds'
+      ? 'Add a lemma or a stronger invariant, or raise --rounds.'
+      : 'State the missing fact in an ASSUME or in the type invariant.';
   return {
     outcome: 'unknown',
-    reason: `${unprovedReasonPrefix} ${goalText}, and found no small counterexample.${cause}`,
+    reason: `${unprovedReasonPrefix} ${goalText}, and found no small counterexample.${cause} ${advice}`,
     at: placeOf(span),
   };
 }

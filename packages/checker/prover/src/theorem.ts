@@ -5,14 +5,14 @@ import type { Theory } from '@synod/compiler/internal';
 import type { Config } from '@synod/tla';
 import { recordOutcome, theoremCheck } from './checklist.js';
 import type { CrossCheckResult, ProvableClaim } from './cross-check.js';
-import { type Diagnosis, placeOf, unprovedReasonPrefix } from './diagnose.js';
+import { type Diagnosis, placeOf, unprovedReasonPrefix, withRemedy } from './diagnose.js';
 import { UnsupportedError } from './encode/encoding.js';
 import { proveByInference } from './infer/infer.js';
 import { type Claim, splitTheorem } from './proof/claim.js';
 import { implicitAssumptions } from './proof/constants.js';
 import type { TheoremResult } from './result.js';
 import { oneLine, type Task } from './select.js';
-import { describeUnsupported, type Session } from './session.js';
+import { describeUnsupported, type SafetyClaim, type Session } from './session.js';
 import { proveFormula, proveSafety } from './tactics.js';
 
 export interface TheoremContext {
@@ -76,6 +76,7 @@ export async function proveTheorem(
     hasLiveness: skipped.length > 0,
     skipped: skipped.map(({ span }) => ({ formula: oneLine(span.text), place: placeOf(span) })),
     ...worst,
+    ...withRemedy(worst, task.span),
     ...(inferred.length > 0 ? { inferred } : {}),
     using: [...new Set(results.flatMap(({ using = [] }) => using))],
     assuming: worst.outcome === 'not attempted' ? [] : implicitAssumptions(session.uses),
@@ -124,10 +125,24 @@ async function proveClaim(
         ? { ...claimResult, reason: `${claimResult.reason} ${inference}` }
         : inference;
   }
+  if (claimResult.outcome === 'proved' && !(await provesSufficientStep(session, name, claim))) {
+    const reason =
+      'Could not prove [](P => []Q), which needs every step to preserve Q, or every step to preserve P. Add an invariant from which that follows, or state it for a stronger Q.';
+    claimResult = { outcome: 'unknown', reason, at: placeOf(claim.span) };
+  }
   const auxiliary = session
     .invariantsOf(claim.system)
     .filter(({ formulas }) => formulas !== claim.safety.always);
   return { ...claimResult, using: auxiliary.map((invariant) => invariant.name) };
+}
+
+async function provesSufficientStep(session: Session, name: string, claim: SafetyClaim): Promise<boolean> {
+  for (const step of claim.sufficientSteps ?? []) {
+    const safety = { initial: [], always: [], steps: [step] };
+    if ((await proveSafety(session, `${name} stable`, { ...claim, safety })).outcome === 'proved')
+      return true;
+  }
+  return claim.sufficientSteps === undefined;
 }
 
 /** Looks for a violation in the model of the cfg file. It overrules a proof, and settles an attempt that was inconclusive. */

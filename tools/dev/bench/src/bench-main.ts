@@ -7,6 +7,7 @@ import { formatError, InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { corpusCommand } from './corpus/command.js';
+import { proofsCommand } from './corpus/proofs.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
@@ -66,6 +67,7 @@ const program = new Command('bench')
     process.exitCode = await bench(options);
   })
   .addCommand(corpusCommand(root))
+  .addCommand(proofsCommand(root))
   .addCommand(logCommand(root))
   .addCommand(servicesCommand(root))
   .addCommand(tracingCommand(root));

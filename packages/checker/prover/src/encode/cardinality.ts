@@ -46,13 +46,21 @@ const families = new WeakMap<Encoding, SetFamily[]>();
 
 /** Requires a set to be finite. A constant set is assumed to be finite, as it is in every TLC model. */
 export function requireFinite(encoding: Encoding, set: SetValue): void {
-  const constant = set.constant ?? (encoding.tracksFiniteness ? undefined : set.superset?.constant);
-  // Assume finiteness only for atoms (opaque values): an ASSUME could make a set of numbers or strings infinite.
-  const hasOnlyAtoms = (): boolean =>
-    set.shapes().every((shape) => shape.kind === 'scalar' && isAtomSort(shape.sort));
-  if (constant !== undefined && hasOnlyAtoms() && set.isFinite() !== true)
-    encoding.recordUse('finite', constant);
+  assumeFiniteConstants(encoding, set);
   encoding.require(set.isFinite(), 'the set is finite');
+}
+
+/** Assumes that the constants are finite of whose union the set is a subset. */
+function assumeFiniteConstants(encoding: Encoding, set: SetValue): void {
+  if (set.constant === undefined) {
+    if (encoding.tracksFiniteness) return;
+    for (const part of set.superset ? [set.superset] : (set.parts ?? []))
+      assumeFiniteConstants(encoding, part);
+    return;
+  }
+  // Assume finiteness only for atoms (opaque values): an ASSUME could make a set of numbers or strings infinite.
+  const hasOnlyAtoms = set.shapes().every((shape) => shape.kind === 'scalar' && isAtomSort(shape.sort));
+  if (hasOnlyAtoms && set.isFinite() !== true) encoding.recordUse('finite', set.constant);
 }
 
 /** Whether a set has at most `count` elements, encoded without arithmetic. */

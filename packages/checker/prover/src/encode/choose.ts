@@ -7,7 +7,7 @@ import { joinShapes, shapeKey } from './shape.js';
 import { symbolic } from './symbolic.js';
 import type { SetValue, Shape, Value } from './value.js';
 
-const isFlat = (shape: Shape): boolean =>
+export const isFlat = (shape: Shape): boolean =>
   shape.kind === 'scalar' || (shape.kind === 'record' && [...shape.fields.values()].every(isFlat));
 
 /** CHOOSE: a Skolem function of the set's free variables, with an axiom that its value is in the set unless the set is empty. */

@@ -84,6 +84,8 @@ export class Encoding {
   span: Span | undefined;
   /** Whether the specification applies `IsFiniteSet` to a set that is not a constant. */
   tracksFiniteness = false;
+  /** Returns the instances of the axioms of sums for the terms of a query. */
+  sumAxiomsFor: (terms: readonly Term[]) => readonly Term[] = () => [];
   /** Union-find over sorts: atoms that are compared with each other must have one sort. */
   readonly #merged: Map<Sort, Sort>;
   readonly #symbols = new Map<string, SmtSymbol>();
@@ -152,7 +154,8 @@ export class Encoding {
   axiomsFor(terms: readonly Term[], domains?: Domains): readonly Term[] {
     const mentioned = new Set<string>();
     const included = new Map<Axiom, Term>();
-    for (let added = terms; added.length > 0; ) {
+    const instances = domains ? [] : this.sumAxiomsFor(terms);
+    for (let added = [...terms, ...instances]; added.length > 0; ) {
       walk(added, (term) => is('apply', term) && mentioned.add(symbolPrefixOf(term.symbol)));
       added = this.#axioms
         .filter((axiom) => !included.has(axiom) && axiom.prefixes.every((prefix) => mentioned.has(prefix)))
@@ -162,7 +165,7 @@ export class Encoding {
           return term;
         });
     }
-    return [...included.values()].filter((term) => term !== true);
+    return [...instances, ...included.values()].filter((term) => term !== true);
   }
 
   /** Evaluates under a quantifier or a guard, which well-definedness conditions may assume. */

@@ -17,6 +17,7 @@ import {
   string,
 } from './core.js';
 import type { Encoding } from './encoding.js';
+import { evaluateFold } from './fold.js';
 import { applyFunction, isTupleOf, update } from './functions.js';
 import { checkElements, filter, flatMap, functionSet, product, recordSet } from './sets.js';
 import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
@@ -169,6 +170,8 @@ export class Evaluator {
 
   #evaluate(formula: Formula, scope: Scope): Value {
     const { encoding } = this;
+    const fold = evaluateFold(this, formula, scope);
+    if (fold !== undefined) return fold;
     const expanded = this.expand(formula, scope);
     if (expanded !== undefined) return this.value(...expanded);
     const value = (inner: Formula): Value => this.value(inner, scope);

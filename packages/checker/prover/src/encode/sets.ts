@@ -101,6 +101,7 @@ export function union(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
     has: (value) => disjoin(encoding, [a, b], (set) => member(encoding, value, set)),
     shapes: () => [...a.shapes(), ...b.shapes()],
     isFinite: () => and(a.isFinite(), b.isFinite()),
+    parts: [a, b],
     size: (sizeOf): Term => {
       const added = onlyElement(b);
       if (added !== undefined) return add(sizeOf(a), ite(member(encoding, added, a), 0, 1));

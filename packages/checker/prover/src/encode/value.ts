@@ -39,6 +39,8 @@ export interface SetValue {
   /** The cardinality of a finite set, if it follows from the set's construction. */
   readonly size?: (sizeOf: (set: SetValue) => Term) => Term;
   readonly superset?: SetValue | undefined;
+  /** For a union, its operands. */
+  readonly parts?: readonly SetValue[];
   readonly interval?: readonly [from: Term, to: Term];
   /** The name of the CONSTANT that this value represents. */
   readonly constant?: string;

@@ -2,6 +2,7 @@ import type { Formula } from '@synod/compiler';
 import { builtin, contains, splitImplication, type Theory } from '@synod/compiler/internal';
 import { UnsupportedError } from '../encode/encoding.js';
 import { isConstantLevel, unfold } from './conjuncts.js';
+import { stabilityOf } from './stability.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
@@ -34,6 +35,8 @@ export type Claim = { readonly span: Formula['span'] } & (
       readonly safety: Safety;
       /** The module instances (`INSTANCE`) whose actions or specifications the conclusion uses. */
       readonly refinedInstances: readonly number[];
+      /** For `[](P => []Q)`: action properties of which one must be proved in addition to `safety`. */
+      readonly sufficientSteps?: readonly Formula[];
     }
   /** A known pure liveness form, which the prover skips. */
   | { readonly kind: 'liveness' }
@@ -56,6 +59,11 @@ export function splitTheorem(theory: Theory, theorem: Formula): readonly Claim[]
       const sides = splitImplication(part);
       if (sides !== undefined) return visit([...premises, sides[0]], sides[1]);
       if (theory.isPureLiveness(part)) return [{ kind: 'liveness', span: bodyOf(part).span }];
+      const stability = stabilityOf(theory, part);
+      if (stability !== undefined)
+        return safetyClaims(theory, premises, part, stability.safety).map((claim) =>
+          claim.kind === 'safety' ? { ...claim, sufficientSteps: stability.sufficientSteps } : claim,
+        );
       return [{ kind: 'unsupported', error: explainUnsplit(theory, premises, part), span: part.span }];
     });
     if (initial.length + always.length + steps.length === 0) return others;
@@ -78,7 +86,10 @@ function explainUnsplit(theory: Theory, premises: readonly Formula[], part: Form
   }
   return part.op === 'forall' && !premises.some((premise) => theory.analysis.isTemporal(premise))
     ? unsupported('a quantifier around a specification', part)
-    : unsupported('a temporal formula that is neither []P, [][A]_v nor a known form of liveness', part);
+    : unsupported(
+        'a temporal formula that is neither []P, [][A]_v, [](P => []Q) nor a known form of liveness',
+        part,
+      );
 }
 
 function safetyClaims(
