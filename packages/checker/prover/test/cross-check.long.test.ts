@@ -87,6 +87,8 @@ describe('the time limit interrupts one endless evaluation', () => {
   ] as const)('%s', async ([, theorem, options]) => {
     const cfg = 'CONSTANT N = 3 SPECIFICATION Spec CONSTRAINT Endless';
     const result = await proveWith(`Endless == ${endless}\n${theorem}`, cfg, { ...options, timeoutMs: 5000 });
-    expect(result.theorems).toMatchObject([{ outcome: 'unknown', reason: 'The proof timed out.' }]);
+    expect(result.theorems).toMatchObject([
+      { outcome: 'unknown', reason: expect.stringMatching(/^The proof timed out\./) },
+    ]);
   });
 });

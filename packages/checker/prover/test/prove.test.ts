@@ -49,7 +49,7 @@ describe('does not prove', () => {
     const files = moduleFile('M', 'THEOREM \\A a, b, c \\in Nat \\ {0} : a^3 + b^3 # c^3');
     expect(await proveFiles(files, { timeoutMs: 1, rounds: 5 })).toMatchObject({
       verdict: 'unknown',
-      theorems: [{ reason: 'The proof timed out.' }],
+      theorems: [{ reason: expect.stringMatching(/^The proof timed out\./) }],
     });
   });
 

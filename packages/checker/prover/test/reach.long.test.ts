@@ -56,10 +56,19 @@ test('a fold is recognized by its definition, and not by its name', async () => 
   });
   await expectOutcomes(using(folds, `${claim('Outside', '2')}\n${claim('True')}`));
   await expectOutcomes(using(folds.replace('op(f(x), folded', 'op(base, folded'), claim('Edited')));
-  await expectOutcomes({
-    ...withFolds('THEOREM Redefined == FoldSet(+, 0, {1}) = 1'),
+  await expectOutcomes(
+    moduleFile('M', 'FoldSet(op(_, _), base, S) == base\nTHEOREM Redefined == FoldSet(+, 0, {1}) = 1'),
+  );
+});
+
+test("warns that a native fold replaces the one in the user's copy of its module", async () => {
+  const files = withFolds('THEOREM FoldSet(+, 0, {1}) = 1');
+  expect((await proveFiles(files)).warnings).toEqual([]);
+  const { warnings } = await proveFiles({
+    ...files,
     'FiniteSetsExt.tla': '---- MODULE FiniteSetsExt ----\nFoldSet(op(_, _), base, S) == base\n====\n',
   });
+  expect(warnings).toEqual([expect.stringContaining('FiniteSetsExt.tla is not used')]);
 });
 
 test('[](P => []Q) needs Q in all later states', () =>

@@ -1,7 +1,8 @@
 // Recognizes folds that are sums. Addition is commutative and associative, so the order of such a fold does not matter.
-import type { Formula, Local } from '@synod/compiler';
+import type { Formula, Local, Modules } from '@synod/compiler';
 import { add, freeIn, is, newVariable, substitute, type Term, type Variable } from '../smt/term.js';
 import { asInteger } from './core.js';
+import type { Encoding } from './encoding.js';
 import type { Evaluator, Scope } from './evaluate.js';
 import { applyFunction } from './functions.js';
 import { sumOver } from './sum.js';
@@ -13,6 +14,7 @@ type Definition = Formula<'call'>['definition'];
 export function evaluateFold(evaluator: Evaluator, formula: Formula, scope: Scope): Value | undefined {
   if (!isFold(formula)) return undefined;
   const { encoding } = evaluator;
+  if (formula.op === 'builtin') encoding.nativeFolds.add(formula.name);
   const [op, base, third] = formula.arguments as [Formula, Formula, Formula];
   const call = (lambda: Formula, ...values: Value[]): Value => {
     if (lambda.op !== 'lambda') return encoding.unsupported('this operator argument');
@@ -34,6 +36,16 @@ export function evaluateFold(evaluator: Evaluator, formula: Formula, scope: Scop
   };
   const sum = sumOver(encoding, evaluator.set(formula.arguments.at(-1) as Formula, scope), summand);
   return integer(add(asInteger(encoding, evaluator.value(base, scope)), sum));
+}
+
+/** A native fold replaces the definition in the user's copy of its module, so a proof says nothing about that text. */
+export function replacedFoldWarnings({ nativeFolds }: Encoding, modules: Modules): readonly string[] {
+  return [...nativeFolds].flatMap((name) => {
+    const module = name === 'FoldSet' ? 'FiniteSetsExt' : 'Functions';
+    return modules.get(module)?.isBuiltIn === true
+      ? []
+      : [`${name} has its standard meaning, as in TLC; its definition in ${module}.tla is not used`];
+  });
 }
 
 /** Whether a term is `total` plus something that does not depend on it. */
