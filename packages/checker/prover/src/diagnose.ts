@@ -67,8 +67,8 @@ export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
       : `${subject.name}${context}`;
   const cause =
     unassigned.length === 0 ? overlapHint(obligation) : ` Nothing constrains ${unassigned.join(', ')} here.`;
-  const spans = conditions.map((condition) => condition.span).filter(isInSource);
-  const span = (conditions.length === 1 || !isInSource(subject.span) ? spans[0] : undefined) ?? subject.span;
+  const first = conditions.map((condition) => condition.span).find(isInSource);
+  const span = (conditions.length === 1 || !isInSource(subject.span) ? first : undefined) ?? subject.span;
   const advice = descriptions.includes('the set is finite')
     ? 'If the set is finite, say so with IsFiniteSet in an ASSUME or in the invariant.'
     : kind === 'holds'

@@ -170,7 +170,9 @@ export class Evaluator {
 
   #evaluate(formula: Formula, scope: Scope): Value {
     const { encoding } = this;
-    const fold = evaluateFold(this, formula, scope);
+    const fold = evaluateFold(encoding, formula, (operand, bound = []) =>
+      this.value(operand, { ...scope, locals: new Map([...scope.locals, ...bound]) }),
+    );
     if (fold !== undefined) return fold;
     const expanded = this.expand(formula, scope);
     if (expanded !== undefined) return this.value(...expanded);

@@ -1,9 +1,8 @@
 // Recognizes folds that are sums. Addition is commutative and associative, so the order of such a fold does not matter.
 import type { Formula, Local, Modules } from '@synod/compiler';
 import { add, freeIn, is, newVariable, substitute, type Term, type Variable } from '../smt/term.js';
-import { asInteger } from './core.js';
+import { asInteger, asSet } from './core.js';
 import type { Encoding } from './encoding.js';
-import type { Evaluator, Scope } from './evaluate.js';
 import { applyFunction } from './functions.js';
 import { sumOver } from './sum.js';
 import { integer, type Value } from './value.js';
@@ -11,21 +10,22 @@ import { integer, type Value } from './value.js';
 type Definition = Formula<'call'>['definition'];
 
 /** The value of a fold over a set. Undefined for any other formula. */
-export function evaluateFold(evaluator: Evaluator, formula: Formula, scope: Scope): Value | undefined {
+export function evaluateFold(
+  encoding: Encoding,
+  formula: Formula,
+  evaluate: (operand: Formula, bound?: readonly (readonly [Local, Value])[]) => Value,
+): Value | undefined {
   if (!isFold(formula)) return undefined;
-  const { encoding } = evaluator;
   if (formula.op === 'builtin') encoding.nativeFolds.add(formula.name);
   const [op, base, third] = formula.arguments as [Formula, Formula, Formula];
   const call = (lambda: Formula, ...values: Value[]): Value => {
     if (lambda.op !== 'lambda') return encoding.unsupported('this operator argument');
     const bound = lambda.parameters.map((local, index) => [local, values[index] as Value] as const);
-    return evaluator.value(lambda.body, { ...scope, locals: new Map([...scope.locals, ...bound]) });
+    return evaluate(lambda.body, bound);
   };
   const operand = (element: Value): Value => {
     if (formula.op === 'call') return call(third, element);
-    return formula.name === 'FoldSet'
-      ? element
-      : applyFunction(encoding, evaluator.value(third, scope), element);
+    return formula.name === 'FoldSet' ? element : applyFunction(encoding, evaluate(third), element);
   };
   const summand = (element: Value): Term => {
     const total = newVariable('total', 'Int');
@@ -34,8 +34,8 @@ export function evaluateFold(evaluator: Evaluator, formula: Formula, scope: Scop
       ? substitute(step.term, new Map([[total, 0]]))
       : encoding.unsupported('a fold that is not a sum of integers');
   };
-  const sum = sumOver(encoding, evaluator.set(formula.arguments.at(-1) as Formula, scope), summand);
-  return integer(add(asInteger(encoding, evaluator.value(base, scope)), sum));
+  const sum = sumOver(encoding, asSet(encoding, evaluate(formula.arguments.at(-1) as Formula)), summand);
+  return integer(add(asInteger(encoding, evaluate(base)), sum));
 }
 
 /** A native fold replaces the definition in the user's copy of its module, so a proof says nothing about that text. */

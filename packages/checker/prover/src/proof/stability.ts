@@ -1,12 +1,11 @@
 import type { Formula } from '@synod/compiler';
 import { builtin, splitImplication, type Theory } from '@synod/compiler/internal';
-import type { Safety } from './claim.js';
 import { isConstantLevel, primed, unfold } from './conjuncts.js';
 
 /** `[](P => []Q)`, reduced to invariants and action properties. */
 export interface Stability {
   /** `[](P => Q)` and `[](P => Q')`. They follow from the formula, so their counterexamples refute it. */
-  readonly safety: Safety;
+  readonly safety: Readonly<Record<'initial' | 'always' | 'steps', readonly Formula[]>>;
   /** `Q => Q'` and `P => P'`. If every step satisfies the same one of them, `safety` implies the formula. */
   readonly sufficientSteps: readonly Formula[];
 }
