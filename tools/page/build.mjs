@@ -9,6 +9,7 @@ import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
 const packageDir = import.meta.dirname;
 const workspace = resolve(packageDir, '../..');
+const studyIndex = JSON.parse(readFileSync(join(workspace, 'specs/study/study.json'), 'utf8'));
 
 /** Reads the .tla and .cfg files of a directory, keyed by file name. */
 const readSpecs = (dir) =>
@@ -83,7 +84,10 @@ async function bundledFiles() {
   // `synod study` checks its properties one at a time. The page checks all the state invariants together.
   const study = Object.entries(readSpecs('specs/study')).map(([name, text]) => [
     name,
-    text.replace(/^INVARIANTS? .*/m, 'INVARIANTS Agreement Validity'),
+    text.replace(
+      /^INVARIANTS? .*/m,
+      `INVARIANTS Agreement Validity${name === 'MCEndlessPaxos.cfg' ? '\nPROPERTY DecidesWhenNobodyFails' : ''}`,
+    ),
   ]);
   const specs = { ...Object.fromEntries(study), ...readSpecs('specs') };
   const name = 'paxos-forgotten-promise.ndjson';
@@ -98,6 +102,11 @@ async function bundledFiles() {
     // Validated at build time, so that the initial render does not wait for the worker.
     exampleResult: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
     modelGroups: modelGroups(),
+    storyModels: Object.fromEntries(
+      [...studyIndex.algorithms, ...studyIndex.models].flatMap(({ story, model }) =>
+        story === undefined ? [] : [[story, model]],
+      ),
+    ),
   };
 }
 
@@ -114,24 +123,27 @@ async function mappingNames(specs) {
 
 /** The models in the specification menu. */
 function modelGroups() {
-  const { algorithms } = JSON.parse(readFileSync(join(workspace, 'specs/study/study.json'), 'utf8'));
   const models = [
-    ['MCPaxosTiny', 'Paxos', 'Three acceptors (any two are a quorum), two values, and ballots 0 and 1.'],
+    ['MCPaxosTiny', 'Paxos', 'Proposers and acceptors choose a value by exchanging messages.'],
     ['MCVoting', 'Voting', "Paxos without messages: acceptors read each other's votes directly."],
     ['MCConsensus', 'Consensus', 'The consensus problem itself: a single value is chosen.'],
     ['MCMultiPaxosOne', 'MultiPaxos', 'One Paxos instance for each slot of a log.'],
     ['MCReplicatedLog', 'ReplicatedLog', 'The replicated log, as implemented by the cluster.'],
     ['MCRaft', 'Raft', 'An alternative algorithm for log replication.'],
   ];
-  const failingModels = algorithms.map(({ model, title, alone: standaloneTitle = title }) => ({
-    root: model,
-    title: standaloneTitle.charAt(0).toUpperCase() + standaloneTitle.slice(1),
-  }));
+  const studyModels = (isFailing) =>
+    studyIndex.algorithms
+      .filter(({ fails }) => Object.keys(fails).length > 0 === isFailing)
+      .map(({ model, title, alone: standaloneTitle = title }) => ({
+        root: model,
+        title: standaloneTitle.charAt(0).toUpperCase() + standaloneTitle.slice(1),
+      }));
   return [
     {
       group: 'Specifications',
       models: models.map(([root, title, description]) => ({ root, title, description })),
     },
-    { group: 'Simpler algorithms that fail', models: failingModels },
+    { group: 'Algorithms that fail', models: studyModels(true) },
+    { group: 'Algorithms that work under an assumption', models: studyModels(false) },
   ];
 }

@@ -5,3 +5,4 @@
  */
 
 export { toBehaviour } from './describe/check-result.js';
+export { storyModels } from './story-models.js';

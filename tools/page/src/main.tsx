@@ -76,7 +76,8 @@ function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
 function initialSpecification(view: ViewName, route: readonly string[]): SpecificationViewState {
   const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
   const { specification } = content;
-  if (specification === undefined) return { source: bundled.source(root), path };
+  if (specification === undefined)
+    return path[0] === 'find' ? counterexampleSearch(root) : { source: bundled.source(root), path };
   return specification.violation === undefined ? specification : { source: specification.source, path: [] };
 }
 

@@ -66,6 +66,12 @@ export interface Problem {
   readonly column?: number;
 }
 
+/** The pairs of ballot and value for which the module's `ChosenAt` and `SafeAt` hold, if it defines them. */
+export interface BallotMarks {
+  readonly chosen?: readonly (readonly [number, string])[] | undefined;
+  readonly safe?: readonly (readonly [number, string])[] | undefined;
+}
+
 /** The enabled steps and the violated invariants of a state. */
 export interface StateInfo {
   /** The first few steps that change the state. */
@@ -76,6 +82,7 @@ export interface StateInfo {
   /** The constraints that exclude further steps. */
   readonly excludedBy: readonly string[];
   readonly violated: readonly FalseFormula[];
+  readonly marks: BallotMarks;
   /** The error that stopped the evaluation of the invariants or the steps. */
   readonly problem: Problem | undefined;
 }
@@ -112,6 +119,13 @@ export interface ValenceNode {
   /** The step labels on a path from the root of the graph to this state. */
   readonly labels: readonly string[];
   readonly valence: readonly string[];
+}
+
+/** The states of the valence graph, by distance from the current one. There are none if the model is too large. */
+export interface ValenceLevels {
+  readonly levels: readonly (readonly ValenceNode[])[];
+  /** Whether states are omitted. */
+  readonly isPartial: boolean;
 }
 
 /** A file that the user has opened or dropped. */
@@ -167,6 +181,8 @@ export interface TraceStep {
   readonly isCause?: true;
   /** The state after the step, if known. */
   readonly state?: StateText;
+  /** What the ballot diagram marks in that state. */
+  readonly marks?: BallotMarks;
 }
 
 /** A validated trace: the report that the command line prints, and the events in the order of a matching behaviour. */

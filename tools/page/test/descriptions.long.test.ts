@@ -119,7 +119,9 @@ it('lists enabled and disabled steps', async () => {
   ]);
   const [disabled] = paxos.disabledSteps(start?.to ?? 0);
   expect(disabled?.conditions[0]?.text).toBe('\\E m \\in msgs');
-  expect(explainDisabledStep(disabled?.label ?? '', start?.state ?? {})).toBe('a1 has no ballot to promise');
+  expect(explainDisabledStep(disabled?.label ?? '', start?.state ?? {}, disabled?.conditions ?? [])).toBe(
+    'a1 has no ballot to promise',
+  );
 });
 
 it('finds a counterexample in a model that can return to its initial state', async () => {
@@ -188,4 +190,66 @@ it('keeps a fold open when the folds are rebuilt', () => {
   const fold = { first: 2, last: 7 };
   expect(layOutRun(10, [fold], [], 0).items).not.toContain(5);
   expect(layOutRun(10, [{ ...fold }], [fold], 0).items).toContain(5);
+});
+
+/** Takes steps from the first initial state. */
+async function stepThrough(model: ReturnType<typeof source>, steps: string) {
+  const session = await ModelSession.open(model);
+  const { to = 0, state = {} } = session.replay({ path: ['0', ...steps.split(';')] }).at(-1) ?? {};
+  const reason = (label: string) =>
+    explainDisabledStep(
+      label,
+      state,
+      session.disabledSteps(to).find((step) => step.label === label)?.conditions ?? [],
+    );
+  return { marks: session.inspect(to).marks, reason };
+}
+
+it("takes chosen and safe values from the module's operators", async () => {
+  const paxos = source('MCPaxosTiny');
+  const steps = 'Phase1a(0);Phase1b(a1);Phase1b(a2);Phase1b(a3);Phase2a(0, v1);Phase2b(a1);Phase2b(a2)';
+  expect((await stepThrough(paxos, steps)).marks).toEqual({
+    chosen: [[0, 'v1']],
+    safe: [
+      [0, 'v1'],
+      [0, 'v2'],
+      [1, 'v1'],
+    ],
+  });
+  const unanimous = { ...paxos, cfg: paxos.cfg.replace(/Quorum = .*/, 'Quorum = {{a1, a2, a3}}') };
+  expect((await stepThrough(unanimous, steps)).marks.chosen).toEqual([]);
+});
+
+it('explains a step by its false conjunct, and has no sentence for an edited one', async () => {
+  const steps = ['Phase1a(1)', 'Phase1b(a1)', 'Phase1b(a2)'].join(';');
+  const paxos = source('MCPaxosTiny');
+  expect((await stepThrough(paxos, steps)).reason('Phase2a(0, v1)')).toBe(
+    'ballot 0 cannot propose v1 without a quorum of promises',
+  );
+  const text = files['Paxos.tla']?.replace('m.bal > maxBal[a]', 'm.bal - 1 >= maxBal[a]') ?? '';
+  const edited = await stepThrough({ ...paxos, files: { ...files, 'Paxos.tla': text } }, steps);
+  expect(edited.reason('Phase1b(a1)')).toBeUndefined();
+});
+
+it('does not blame a vote when nobody has voted', async () => {
+  const events = [
+    { trace: 1, spec: 'Paxos' },
+    { action: 'Phase1a', params: { b: 1 } },
+    ...['a1', 'a2'].map((a) => ({ action: 'Phase1b', params: { a } })),
+    { action: 'Phase2a', params: { b: 0, v: 'v1' } },
+  ];
+  const bytes = Buffer.from(events.map((event) => JSON.stringify(event)).join('\n'));
+  const result = await validateTraceFiles([{ name: 'log', bytes }], source('MCPaxosTiny'));
+  const { divergence } = result.report;
+  const state = toBallotState(stateAfter(result, result.allowed) ?? {});
+  expect(divergence && explainDivergence(divergence, state).text).toBe(
+    'Ballot 0 proposed v1 without a quorum of promises.',
+  );
+});
+
+it('draws all 50 states of majority voting that are three steps ahead', async () => {
+  const session = await ModelSession.open(source('Majority'));
+  const start = session.info.initial.find(({ state }) => state['proposed'] === '{blue, red}');
+  const graph = session.valenceLevels(start?.to ?? 0);
+  expect([graph?.levels[3]?.length, graph?.isPartial]).toEqual([50, false]);
 });

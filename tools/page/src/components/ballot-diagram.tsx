@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { maxBallotColumns as maxColumns } from '../limits.js';
 import type { BallotState, Vote } from '../state/ballot-state.js';
 
 /** The CSS class that gives a value its colour. */
@@ -30,9 +31,6 @@ interface DiagramProps {
   readonly illegalVote?: Vote | undefined;
 }
 
-/** More ballots than this do not fit side by side. */
-const maxColumns = 6;
-
 const ascending = (numbers: Iterable<number>): number[] => [...new Set(numbers)].toSorted((a, b) => a - b);
 
 /** The ballots to draw: all of them if they fit, and otherwise the highest ones in use. */
@@ -53,22 +51,43 @@ type TrackProps = DiagramProps & { readonly columns: readonly number[] };
 export function BallotDiagram(props: DiagramProps): JSX.Element {
   const { ballotState } = props;
   const columns = ballotColumns(props);
+  const omitted = [...ballotState.started].filter((ballot) => !columns.includes(ballot)).length;
   return (
-    <div
-      class="ballot-diagram"
-      style={`--columns: ${Math.max(columns.length, 1)}`}
-      role="img"
-      aria-label={describeDiagram(ballotState)}
-    >
-      <BallotHeader {...props} columns={columns} />
-      {ballotState.acceptors.map((acceptor) => (
-        <div class="ballot-row" key={acceptor}>
-          <span class="row-label" title={acceptor}>
-            {acceptor}
+    <>
+      <div
+        class="ballot-diagram"
+        style={`--columns: ${Math.max(columns.length, 1)}`}
+        role="img"
+        aria-label={describeDiagram(ballotState, omitted > 0)}
+      >
+        <BallotHeader {...props} columns={columns} />
+        {ballotState.acceptors.map((acceptor) => (
+          <div class="ballot-row" key={acceptor}>
+            <span class="row-label" title={acceptor}>
+              {acceptor}
+            </span>
+            <AcceptorTrack {...props} {...{ acceptor, columns }} />
+          </div>
+        ))}
+        {ballotState.safe !== undefined && <SafeValues {...props} columns={columns} />}
+      </div>
+      {omitted > 0 && <p class="muted small">Lower ballots not shown: {omitted}.</p>}
+    </>
+  );
+}
+
+/** The values that satisfy the module's `SafeAt` in each ballot. */
+function SafeValues({ ballotState: { safe = [] }, columns }: TrackProps): JSX.Element {
+  return (
+    <div class="ballot-row header-row">
+      <span class="row-label">safe</span>
+      <span class="track">
+        {columns.map((column) => (
+          <span key={column}>
+            {safe.flatMap(([ballot, value]) => (ballot === column ? [value] : [])).join(', ')}
           </span>
-          <AcceptorTrack {...props} {...{ acceptor, columns }} />
-        </div>
-      ))}
+        ))}
+      </span>
     </div>
   );
 }
@@ -99,7 +118,7 @@ function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.E
     `--column: ${columns.filter((other) => other < ballot).length}`;
   return (
     <span class="track">
-      {[...chosen]
+      {[...(chosen ?? [])]
         .filter(([ballot]) => columns.includes(ballot))
         .map(([ballot, value]) => (
           <span key={ballot} class={`chosen ${colourClass(value, values)}`} style={columnStyle(ballot)} />
@@ -121,7 +140,7 @@ function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.E
   );
 }
 
-export function BallotLegend(): JSX.Element {
+export function BallotLegend({ hasChosen = true }: { hasChosen?: boolean }): JSX.Element {
   return (
     <p class="legend">
       <span>
@@ -136,23 +155,30 @@ export function BallotLegend(): JSX.Element {
       <span>
         <i class="mark" /> vote
       </span>
-      <span>
-        <i class="shade" /> chosen
-      </span>
+      {hasChosen && (
+        <span>
+          <i class="shade" /> chosen
+        </span>
+      )}
     </p>
   );
 }
 
 /** Describes the diagram for screen readers. */
-function describeDiagram({ acceptors, promised, votes, chosen }: BallotState): string {
+function describeDiagram(
+  { acceptors, promised, votes, chosen, safe = [] }: BallotState,
+  isPartial: boolean,
+): string {
   const rows = acceptors.map((acceptor) => {
     const promise = promised.get(acceptor) ?? -1;
     const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);
     const voteTexts = acceptorVotes.map(({ ballot, value }) => `voted for ${value} in ballot ${ballot}`);
     return `${acceptor} has ${[promise < 0 ? 'made no promise' : `promised ballot ${promise}`, ...voteTexts].join(', ')}`;
   });
+  const chosenValues = [...new Set(chosen?.values())].join(' and ') || 'no value';
   return [
     ...rows,
-    chosen.size === 0 ? 'no value is chosen' : `${[...new Set(chosen.values())].join(' and ')} is chosen`,
+    ...safe.map(([ballot, value]) => `${value} is safe at ballot ${ballot}`),
+    ...(chosen === undefined ? [] : [`${chosenValues} is chosen${isPartial ? ' in the ballots shown' : ''}`]),
   ].join('; ');
 }

@@ -93,7 +93,7 @@ export function DisabledSteps({ state, details }: { state: StateText; details: S
       <div class="disabled-steps">
         {details.disabled === undefined && <Progress>Evaluating guards…</Progress>}
         {details.disabled?.map(({ label, description, conditions }) => {
-          const paxosReason = explainDisabledStep(label, state);
+          const paxosReason = explainDisabledStep(label, state, conditions);
           const reason = paxosReason ?? (description === undefined ? undefined : `Disabled: ${description}`);
           return (
             <details key={label}>

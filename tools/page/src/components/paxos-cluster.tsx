@@ -3,7 +3,7 @@ import type { InFlight, Move, World } from '@synod/simulator';
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageSelector, messageText, type Simulation } from '../simulation/paxos.js';
-import { type BallotState, toBallotState } from '../state/ballot-state.js';
+import { type BallotState, clusterBallotState } from '../state/ballot-state.js';
 import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './ballot-diagram.js';
 
 interface DiagramProps {
@@ -35,7 +35,7 @@ export function PaxosClusterDiagram({
   const [partitioned, setPartitioned] = useState<ReadonlySet<NodeId>>(new Set());
   const sides = shownProposers(cluster, world, selected);
   const ballotState = currentBallotState(simulation);
-  const chosen = [...new Set(ballotState?.chosen.values())];
+  const chosen = [...new Set(ballotState?.chosen?.values())];
   const context: DiagramContext = { world, values, partitioned, applyMove };
   const otherMessages = world.messages.filter(
     (packet) => !cluster.acceptors.some((node) => sides.some((side) => isBetween(packet, side, node))),
@@ -103,7 +103,7 @@ function isBetween({ from, to }: InFlight, side: NodeId | undefined, acceptor: N
 
 /** The current promises and votes. If a running acceptor has lost a promise, its lower in-memory ballot is shown. */
 function currentBallotState({ world, rows, start }: Simulation): BallotState | undefined {
-  const ballotState = toBallotState(rows.at(-1)?.state ?? start);
+  const ballotState = clusterBallotState(rows.at(-1)?.state ?? start);
   if (ballotState === undefined) return undefined;
   const promised = new Map(ballotState.promised);
   for (const acceptor of world.cluster.acceptors) {

@@ -15,7 +15,8 @@ export function actionSentence(modules: Modules, { action, parameters }: Label):
   const definition = [...modules.values()]
     .flatMap(({ units }) => units)
     .find((unit) => unit.type === 'definition' && unit.name === action);
-  if (definition?.type !== 'definition') return undefined;
+  // The comment on Next describes all steps, and so tells none of them apart.
+  if (definition?.type !== 'definition' || action === 'Next') return undefined;
   const [first = ''] = definition.documentation
     .replace(/\s+/g, ' ')
     .trim()

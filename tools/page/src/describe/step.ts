@@ -1,7 +1,9 @@
+import type { Conjunct } from '@synod/conformance/internal';
 import { InputError, parseActionLabel } from '@synod/tla';
 import { type BallotState, toBallotState } from '../state/ballot-state.js';
 import { plainText } from '../state/values.js';
 import type { StateText } from '../types.js';
+import { guardFailure } from './guard.js';
 
 /** The kind of marker that represents a step in the page's list of steps. */
 export type Marker = 'prepare' | 'promise' | 'proposal' | 'vote' | 'other';
@@ -116,36 +118,37 @@ export function messageSources(
   });
 }
 
-/** Explains why a step of Paxos or Voting is disabled in a state. Returns undefined for other specifications. */
-export function explainDisabledStep(label: string, state: StateText): string | undefined {
+/** Explains a disabled step of Paxos or Voting by its first false conjunct. Returns undefined for an unknown conjunct. */
+export function explainDisabledStep(
+  label: string,
+  state: StateText,
+  conjuncts: readonly Conjunct[],
+): string | undefined {
   const ballotState = toBallotState(state);
-  if (ballotState === undefined) return undefined;
   const { name, args } = splitLabel(label);
-  const [firstArg = '', second = '', third = ''] = args;
-  const promised = ballotState.promised.get(firstArg) ?? -1;
-  const proposed = ballotState.proposed.get(Number(firstArg));
-  const promises = [...ballotState.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
-  switch (name) {
-    case 'Phase1b':
-      return ballotState.started.size === 0
-        ? `${firstArg} has no ballot to promise`
-        : `${firstArg} has promised ballot ${promised}, and no higher ballot has started`;
-    case 'Phase2a':
-      if (proposed !== undefined) return `ballot ${firstArg} has already proposed ${proposed}`;
-      if (2 * promises <= ballotState.acceptors.length)
-        return `ballot ${firstArg} cannot propose ${second} without a quorum of promises`;
-      return `ballot ${firstArg} cannot propose ${second}: a promise reports a vote for another value`;
-    case 'Phase2b':
-      return ballotState.proposed.size === 0
-        ? `${firstArg} has no proposal to vote for`
-        : `${firstArg} cannot vote: it has promised ballot ${promised}`;
-    case 'IncreaseMaxBal':
-      return `${firstArg} has already promised ballot ${promised}`;
-    case 'VoteFor':
-      if (Number(second) < promised)
-        return `${firstArg} cannot vote in ballot ${second}: it has promised ballot ${promised}`;
-      return `${firstArg} cannot vote for ${third} in ballot ${second}`;
+  const [first = '', second = '', third = ''] = args;
+  const failure = ballotState && guardFailure(name, conjuncts, ballotState);
+  if (failure === undefined) return undefined;
+  const cannot =
+    name === 'Phase2a'
+      ? `ballot ${first} cannot propose ${second}`
+      : `${first} cannot vote for ${third} in ballot ${second}`;
+  switch (failure.kind) {
+    case 'no-message':
+      return `${first} has no ${name === 'Phase1b' ? 'ballot to promise' : 'proposal to vote for'}`;
+    case 'promised':
+      return name === 'Phase1b' || name === 'IncreaseMaxBal'
+        ? `${first} has already promised ballot ${failure.promised}`
+        : `${first} cannot vote in ballot ${failure.ballot}: it has promised ballot ${failure.promised}`;
+    case 'already-proposed':
+      return `ballot ${first} has already proposed ${failure.value}`;
+    case 'no-quorum':
+      return `${cannot} without a quorum of promises`;
+    case 'other-vote-reported':
+      return `${cannot}: a promise reports a vote for another value`;
+    case 'already-voted':
+      return `${first} has already voted in ballot ${second}`;
     default:
-      return undefined;
+      return `${cannot}: ${failure.acceptor} has voted for another value in it`;
   }
 }

@@ -4,7 +4,9 @@ import { thousands } from '@synod/tla';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
 import type { RunRow } from '../components/run-list.js';
 import type { BallotState, Vote } from '../state/ballot-state.js';
+import { parseCached, plainText } from '../state/values.js';
 import type { StateText, TraceStep, ValidatedTrace } from '../types.js';
+import { guardFailure } from './guard.js';
 import { describeStep, messageSources } from './step.js';
 
 type InvariantReport = NonNullable<TraceReport['invariants']>[number];
@@ -57,71 +59,60 @@ export function falseConjuncts({ divergence }: TraceReport): readonly Conjunct[]
 }
 
 /**
- * Explains why an event of Paxos or Voting is not allowed. For other specifications, returns only the event's line and
- * label.
+ * Explains why an event of Paxos or Voting is not allowed, by its first false conjunct. For an unknown conjunct, returns
+ * only the event's line and label, and the view shows the conjunct's text.
  */
 export function explainDivergence(
-  { first }: { readonly first: EventReport },
+  divergence: NonNullable<TraceReport['divergence']>,
   ballotState: BallotState | undefined,
 ): DivergenceExplanation {
-  const { text, line, index, action, params } = first;
+  const { text, line, index, action = '', params } = divergence.first;
   const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
-  const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
-  const [firstArg = '', secondArg = '', thirdArg = ''] = args;
-  if (ballotState === undefined) return generic;
-  const promised = ballotState.promised.get(firstArg) ?? -1;
-  const brokenPromise = { acceptor: firstArg, ballot: promised };
+  const conjuncts = firstMismatch(divergence)?.mismatch.conjuncts ?? [];
+  const failure = ballotState && guardFailure(action, conjuncts, ballotState);
+  if (ballotState === undefined || failure === undefined) return generic;
+  const bound = (name: string): string | undefined => {
+    const value = conjuncts[0]?.bindings?.[name];
+    return value === undefined ? undefined : plainText(parseCached(value));
+  };
+  if (action === 'Phase2a') {
+    const proposal = `Ballot ${bound('b')} proposed ${bound('v')}`;
+    const row = `ballot ${bound('b')} proposes ${bound('v')}`;
+    if (failure.kind === 'already-proposed')
+      return { text: `${proposal} after it had proposed ${failure.value}.`, row };
+    const reason =
+      failure.kind === 'no-quorum'
+        ? 'without a quorum of promises'
+        : 'although a promise reported a vote for another value';
+    return { text: `${proposal} ${reason}.`, row };
+  }
+  const [acceptor] = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
+  if (failure.kind !== 'promised' || acceptor === undefined || acceptor !== bound('a')) return generic;
+  const { ballot, promised } = failure;
+  // The conjunct may be false for a message other than the one that the event handled.
+  const recorded = recordedValue(divergence.first, 'maxVBal', acceptor);
+  if (action === 'Phase2b' && recorded !== undefined && recorded !== ballot) return generic;
+  const brokenPromise = { acceptor, ballot: Number(promised) };
   if (action === 'Phase1b' || action === 'IncreaseMaxBal') {
-    const ballot = recordedValue(first, 'maxBal', firstArg) ?? secondArg;
-    if (ballot === '' || Number(ballot) > promised) return generic;
+    if ((bound('b') ?? recordedValue(divergence.first, 'maxBal', acceptor)) !== ballot) return generic;
     return {
-      text: `${firstArg} promised ballot ${ballot} after it had promised ballot ${promised}.`,
-      row: `${firstArg} promises ballot ${ballot}`,
+      text: `${acceptor} promised ballot ${ballot} after it had promised ballot ${promised}.`,
+      row: `${acceptor} promises ballot ${ballot}`,
       brokenPromise,
     };
   }
-  if (action === 'Phase2b' || action === 'VoteFor') {
-    const ballot = Number(
-      recordedValue(first, 'maxVBal', firstArg) ??
-        recordedValue(first, 'maxBal', firstArg) ??
-        (secondArg || Number.NaN),
-    );
-    const value = recordedValue(first, 'maxVal', firstArg) ?? (thirdArg || ballotState.proposed.get(ballot));
-    if (Number.isNaN(ballot) || value === undefined) return generic;
-    const row = `${firstArg} votes for ${value} in ballot ${ballot}`;
-    const illegalVote = { acceptor: firstArg, ballot, value };
-    if (ballot < promised)
-      return {
-        text: `${firstArg} voted in ballot ${ballot} after it had promised ballot ${promised}.`,
-        row,
-        illegalVote,
-        brokenPromise,
-        consequence: `The proposer of ballot ${promised} relies on that promise and may propose a different value, so two values could be chosen.`,
-      };
-    const proposed = ballotState.proposed.get(ballot);
-    if (action === 'Phase2b' && proposed !== value)
-      return {
-        text: `${firstArg} voted for ${value} in ballot ${ballot}, whose proposer had proposed ${proposed ?? 'nothing'}.`,
-        row,
-        illegalVote,
-      };
-    return {
-      text: `${firstArg} voted for ${value} in ballot ${ballot}, which was not safe.`,
-      row,
-      illegalVote,
-    };
-  }
-  if (action !== 'Phase2a') return generic;
-  const row = `ballot ${firstArg} proposes ${secondArg}`;
-  const proposed = ballotState.proposed.get(Number(firstArg));
-  if (proposed !== undefined)
-    return { text: `Ballot ${firstArg} proposed ${secondArg} after it had proposed ${proposed}.`, row };
-  const promises = [...ballotState.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
-  const lacksQuorum = 2 * promises <= ballotState.acceptors.length;
+  const value =
+    bound('v') ??
+    recordedValue(divergence.first, 'maxVal', acceptor) ??
+    ballotState.proposed.get(Number(ballot));
+  if (value === undefined) return generic;
   return {
-    text: `Ballot ${firstArg} proposed ${secondArg} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
-    row,
+    text: `${acceptor} voted in ballot ${ballot} after it had promised ballot ${promised}.`,
+    row: `${acceptor} votes for ${value} in ballot ${ballot}`,
+    illegalVote: { acceptor, ballot: Number(ballot), value },
+    brokenPromise,
+    consequence: `The proposer of ballot ${promised} relies on that promise and may propose a different value, so two values could be chosen.`,
   };
 }
 

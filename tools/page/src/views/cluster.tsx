@@ -10,7 +10,7 @@ import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { type LogScenario, simulateLog } from '../simulation/log.js';
 import { appendMove, type ClusterSetup, simulate } from '../simulation/paxos.js';
-import { toBallotState } from '../state/ballot-state.js';
+import { clusterBallotState } from '../state/ballot-state.js';
 
 /** A single-decree Paxos cluster and its schedule of moves (simulator inputs), from the user or a scripted scenario. */
 export interface PaxosScenario extends ClusterSetup {
@@ -205,7 +205,7 @@ function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly st
 function paxosHeadline(scenario: PaxosScenario): string {
   const { world, rows, start } = simulate(scenario, scenario.moves);
   const learned = new Set(world.run().learned.map(({ val }) => val));
-  const [value, other] = new Set(toBallotState(rows.at(-1)?.state ?? start)?.chosen.values());
+  const [value, other] = new Set(clusterBallotState(rows.at(-1)?.state ?? start)?.chosen?.values());
   if (other !== undefined) return `Agreement is violated: both ${value} and ${other} are chosen.`;
   if (learned.size === 1) return `${[...learned].join('')} is chosen.`;
   return value === undefined

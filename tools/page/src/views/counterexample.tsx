@@ -100,7 +100,7 @@ export function CounterexamplePanels({
             {ballotState !== undefined && (
               <>
                 <BallotDiagram ballotState={ballotState} {...diagramExtent(states)} />
-                <BallotLegend />
+                <BallotLegend hasChosen={false} />
               </>
             )}
             <StateTables state={state} before={states[position - 2]} />

@@ -12,6 +12,7 @@ import { TextEditor } from '../components/text-editor.js';
 import { ValenceGraph } from '../components/valence-graph.js';
 import { VerdictMessage, Warnings } from '../components/verdict.js';
 import { describeStep, messageSources } from '../describe/step.js';
+import { maxValenceStates } from '../limits.js';
 import { diagramExtent, toBallotState } from '../state/ballot-state.js';
 import type {
   EnabledStep,
@@ -156,7 +157,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
     [run, position, isViolated],
   );
   const { values, ballots } = useMemo(() => diagramExtent(run.map((step) => step.state)), [run]);
-  const ballotState = toBallotState(state.state);
+  const ballotState = toBallotState(state.state, details.marks);
   // The valence of a state is the set of values that can still be decided from it.
   const valence = valences?.[0];
   const colours = values.length > 0 ? values : [...new Set(valences?.flat())].toSorted();
@@ -174,7 +175,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         {ballotState !== undefined && (
           <Panel title="Current state">
             <BallotDiagram {...{ ballotState, values, ballots }} />
-            <BallotLegend />
+            <BallotLegend hasChosen={ballotState.chosen !== undefined} />
           </Panel>
         )}
         <Panel title={ballotState === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>
@@ -190,10 +191,21 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
             </p>
           )}
         </Panel>
-        {valenceLevels !== undefined && valenceLevels.length > 1 && (
+        {valenceLevels?.levels.length === 0 && (
+          <p class="muted small">
+            The values that can still be decided are not shown: the model has more than{' '}
+            {thousands(maxValenceStates)} states.
+          </p>
+        )}
+        {valenceLevels !== undefined && valenceLevels.levels.length > 1 && (
           <Panel title="Values that can still be decided, up to three steps ahead">
+            {valenceLevels.isPartial && (
+              <p class="notice">
+                Some states are omitted: a full column shows only the first that were found.
+              </p>
+            )}
             <ValenceGraph
-              levels={valenceLevels}
+              levels={valenceLevels.levels}
               values={colours}
               onSelect={({ labels }) => replay({ path: [...toPath(run.slice(0, position + 1)), ...labels] })}
             />

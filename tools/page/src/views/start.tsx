@@ -27,7 +27,7 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
   }, [result]);
   const isAtDivergence = position > matchedSteps;
   const state = stateAfter(result, Math.min(position, matchedSteps));
-  const ballotState = state && toBallotState(state);
+  const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
   const [condition] = conditions;
   return (
     <div class="start">

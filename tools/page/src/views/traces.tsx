@@ -323,7 +323,7 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const isAtDivergence = divergence !== undefined && position > allowed;
   const stepCount = Math.min(position, allowed);
   const state = stateAfter(result, stepCount);
-  const ballotState = state && toBallotState(state);
+  const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
   const conditions = isAtDivergence ? falseConjuncts(report) : [];
   const title = position === 0 ? 'Before the first line' : `After line ${rows[position - 1]?.number}`;
   return (
@@ -334,7 +334,7 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
             {...{ ballotState, values, ballots }}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
           />
-          <BallotLegend />
+          <BallotLegend hasChosen={ballotState.chosen !== undefined} />
         </Panel>
       )}
       {conditions.length > 0 && (

@@ -8,7 +8,7 @@ import type {
   SearchResult,
   SpecificationViewState,
   StateInfo,
-  ValenceNode,
+  ValenceLevels,
 } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 import { type Search, useSearch } from './use-search.js';
@@ -20,7 +20,7 @@ export interface StateDetails extends Partial<StateInfo> {
   readonly valences?: readonly (readonly string[])[] | undefined;
   /** The name of the set of decided values. */
   readonly decisions?: string | undefined;
-  readonly valenceLevels?: readonly (readonly ValenceNode[])[] | undefined;
+  readonly valenceLevels?: ValenceLevels | undefined;
 }
 
 /** The state and controls of the specification view. */

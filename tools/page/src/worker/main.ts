@@ -11,7 +11,7 @@ import type {
   SearchResult,
   StateInfo,
   StateText,
-  ValenceNode,
+  ValenceLevels,
   ValidatedTrace,
 } from '../types.js';
 import { describeCourse, gradeExercise } from './course.js';
@@ -32,9 +32,9 @@ export interface WorkerApi {
   /** For each state, its valence: the values that can still be decided from it. */
   valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
-  valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
   openRefinements(source: ModelSource): RefinementInfo;
   mapStep(before: StateText | undefined, after: StateText): readonly StepImage[];
+  valenceLevels(state: number): ValenceLevels | undefined;
   course(): Course;
   grade(exercise: string, text: string): Grade;
   findCounterexample(source: ModelSource): SearchResult;

@@ -21,8 +21,10 @@ import type {
   Problem,
   StateInfo,
   StateText,
+  ValenceLevels,
   ValenceNode,
 } from '../types.js';
+import { ballotMarks } from './ballot-marks.js';
 import { type LoadedModel, withModel } from './load.js';
 import { toProblem } from './problem.js';
 import { computeValence, type Valence } from './valence.js';
@@ -34,7 +36,7 @@ const maxLabelSearchStates = 2000;
 const maxCountedInitialStates = 100_000;
 
 /** The maximum number of states per level of the valence graph. */
-const maxStatesPerLevel = 30;
+const maxStatesPerLevel = 60;
 
 /** A step, or an initial state if it has no label. */
 interface Step {
@@ -55,14 +57,16 @@ export class ModelSession {
   readonly #model: CompiledModel;
   readonly #evaluator: Evaluator;
   readonly #states: EngineStates;
+  readonly #values: TlaValue | undefined;
   #labels: readonly Label[] | undefined;
-  #valence: Valence | 'none' | undefined;
+  #valence: Valence | 'none' | 'too-large' | undefined;
 
   private constructor({ modules, root, config }: LoadedModel) {
     this.#modules = modules;
     this.#model = compileModel({ modules, root, config, labels: true });
     this.#evaluator = evaluator(modules, root, config.constants, config);
     this.#states = engineStates(this.#model.engine);
+    this.#values = config.constants['Value'];
     this.info = this.#describe();
   }
 
@@ -90,6 +94,7 @@ export class ModelSession {
       stuttering: allowed.length - changing.length,
       excludedBy: [...new Set(steps.flatMap(({ excludedBy }) => excludedBy ?? []))],
       violated,
+      marks: ballotMarks(this.#evaluator, this.#stateText(stateId), this.#values),
       problem: invariantError ?? error,
     };
   }
@@ -154,18 +159,20 @@ export class ModelSession {
       });
     }
     const valence = this.#valence;
-    if (valence === 'none') return undefined;
+    if (valence === 'none' || valence === 'too-large') return undefined;
     const values = states.map((state) => valence.of(this.#words(state)));
     return values.every((value) => value !== undefined) ? { name: valence.name, values } : undefined;
   }
 
   /**
-   * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined in
-   * the same cases as `valences`.
+   * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined if
+   * the specification has no set of decided values.
    */
-  valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
+  valenceLevels(start: number): ValenceLevels | undefined {
     const valence = (state: number): readonly string[] => this.valences([state])?.values[0] ?? [];
-    if (this.valences([start]) === undefined) return undefined;
+    if (this.valences([start]) === undefined)
+      return this.#valence === 'too-large' ? { levels: [], isPartial: true } : undefined;
+    let isPartial = false;
     const levels: ValenceNode[][] = [[{ id: start, predecessors: [], labels: [], valence: valence(start) }]];
     const seen = new Set([start]);
     for (let depth = 0; depth < 3; depth++) {
@@ -176,15 +183,16 @@ export class ModelSession {
           const existing = level.get(to);
           const segment = `${label?.key}${occurrence === 0 ? '' : `~${occurrence}`}`;
           if (existing !== undefined) existing.predecessors.push(node.id);
-          else if (!seen.has(to) && level.size < maxStatesPerLevel)
-            level.set(to, { predecessors: [node.id], labels: [...node.labels, segment] });
+          else if (seen.has(to)) return;
+          else if (level.size === maxStatesPerLevel) isPartial = true;
+          else level.set(to, { predecessors: [node.id], labels: [...node.labels, segment] });
         });
       }
       if (level.size === 0) break;
       for (const to of level.keys()) seen.add(to);
       levels.push(Array.from(level, ([id, node]) => ({ id, ...node, valence: valence(id) })));
     }
-    return levels;
+    return { levels, isPartial };
   }
 
   #describe(): OpenedModel {

@@ -1,9 +1,7 @@
 import type { Engine } from '@synod/compiler';
 import { traverseStateSpace } from '@synod/compiler/internal';
 import { key, TlaSet } from '@synod/tla';
-
-/** Valence is computed only for a model with at most this many states. */
-const maxStates = 20_000;
+import { maxValenceStates } from '../limits.js';
 
 /** The values that a set of decisions can still come to contain. It describes a state, and is not a check. */
 export interface Valence {
@@ -13,21 +11,21 @@ export interface Valence {
   readonly of: (state: Int32Array) => readonly string[] | undefined;
 }
 
-/** Returns undefined if the model is too large, or has no set named `answers` or `chosen`. */
-export function computeValence(engine: Engine): Valence | undefined {
+/** Returns undefined if the model has no set named `answers` or `chosen`. */
+export function computeValence(engine: Engine): Valence | 'too-large' | undefined {
   const decisions = findDecisions(engine);
   if (decisions === undefined) return undefined;
   const predecessors: number[][] = [];
   const { states, expanded } = traverseStateSpace(
     engine,
-    { limit: maxStates },
+    { limit: maxValenceStates },
     {
       state: () => predecessors.push([]),
       from: () => {},
       step: (from, _, to) => predecessors[to]?.push(from),
     },
   );
-  if (expanded < states.size) return undefined;
+  if (expanded < states.size) return 'too-large';
   const valences: Set<string>[] = [];
   for (let state = 0; state < states.size; state++) {
     const value = decisions.value(states.words(state));

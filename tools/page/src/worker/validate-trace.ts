@@ -1,3 +1,4 @@
+import { evaluator } from '@synod/compiler';
 import {
   type BehaviourStep,
   type EventReport,
@@ -15,8 +16,10 @@ import {
 } from '@synod/conformance/browser';
 import { escapeInvisible, listedRuns, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
+import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
+import { ballotMarks } from './ballot-marks.js';
 import { findCauses } from './causes.js';
 import { withModel } from './load.js';
 
@@ -33,6 +36,9 @@ export interface ValidationOptions {
   /** Enables the search for missing events, and sets its timeout. After a timeout, the report may be incomplete. */
   readonly suggestTimeoutMs?: number;
 }
+
+/** The length of the longest value of a variable for which `ChosenAt` is evaluated. */
+const maxMarkedLength = 10_000;
 
 /** The length to which a line of an application log is truncated. */
 const maxLogLineLength = 2000;
@@ -67,9 +73,26 @@ export async function validateTraceFiles(
       expired: () => performance.now() > deadline,
     }),
   });
-  const result = toValidatedTrace(report, validationResult);
+  const result = await withBallotMarks(toValidatedTrace(report, validationResult), source);
   const textOf = (file: string): string => new TextDecoder().decode(files[names.indexOf(file)]?.bytes);
   return escapeInvisible(mapping === undefined ? result : withLoggedLine(result, textOf));
+}
+
+async function withBallotMarks(result: ValidatedTrace, source: ModelSource): Promise<ValidatedTrace> {
+  const last = result.steps.findLast(({ state }) => state !== undefined)?.state;
+  if (last === undefined || toBallotState(last) === undefined) return result;
+  const operators = await withModel(source, ({ modules, root, config }) =>
+    evaluator(modules, root, config.constants, config),
+  );
+  // Evaluation takes time in proportion to the state, so the large states of a long trace are left unshaded.
+  const isSmall = (state: StateText): boolean =>
+    Object.values(state).every(({ length }) => length < maxMarkedLength);
+  const steps = result.steps.map((step) =>
+    step.state !== undefined && isSmall(step.state)
+      ? { ...step, marks: ballotMarks(operators, step.state) }
+      : step,
+  );
+  return { ...result, steps };
 }
 
 function withoutConstants(trace: Trace, names: readonly string[]): Trace {

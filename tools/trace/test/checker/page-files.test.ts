@@ -1,3 +1,5 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { contentOf } from '../../src/checker/page/handler.js';
@@ -21,4 +23,17 @@ it('a name selects a narrated scenario (story) or a model, and a mistyped name i
   expect(() => contentOf(['MCPaxosTny'])).toThrow(
     'no file, story or model named MCPaxosTny (did you mean MCPaxosTiny?)',
   );
+});
+
+it('a story that model checking generates opens the search on its model', () => {
+  expect(contentOf(['majority'])).toEqual({ place: 'specification/Majority/find' });
+});
+
+it('a trace includes the specification that its header names', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-page-'));
+  const texts = { 'log.ndjson': '{"trace":1,"spec":"Tickets"}', 'Tickets.tla': '', 'Tickets.cfg': '' };
+  for (const [name, text] of Object.entries(texts)) writeFileSync(join(dir, name), text);
+  const { files } = contentOf([join(dir, 'log.ndjson')]);
+  rmSync(dir, { recursive: true });
+  expect(files?.map(({ name }) => name)).toEqual(Object.keys(texts));
 });

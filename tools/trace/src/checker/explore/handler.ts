@@ -25,6 +25,14 @@ export async function exploreCommand(
   const run = await checkInTerminal(file, { ...options, onPrint });
   const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
   await print(report);
+  if (
+    bundled?.entry.folder === 'study' &&
+    flags.config === undefined &&
+    exitCodeOf(report.conclusion) === 0
+  ) {
+    const note = (await import('./study-note.js')).studyNote(file, bundled.entry.name);
+    if (note !== undefined) console.error(`synod: ${note}`);
+  }
   return report.conclusion;
 }
 

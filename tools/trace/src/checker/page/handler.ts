@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { type PageContent, pageModels, pageText } from '@synod/page';
+import { storyModels } from '@synod/page/internal';
 import { logStories, stories } from '@synod/simulator';
 import { decodeText, InputError } from '@synod/tla';
 
@@ -21,7 +22,8 @@ export interface PageOptions {
  */
 export async function pageCommand(args: readonly string[], { out }: PageOptions): Promise<0> {
   const text = pageText(contentOf(args));
-  for (const file of expandFolders(args)) if (file.endsWith('.tla')) await rejectJavaOverrides(file);
+  for (const file of withTraceSpecification(expandFolders(args)))
+    if (file.endsWith('.tla')) await rejectJavaOverrides(file);
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
   console.log(`${file}${out === undefined ? ': open this file if no browser starts' : ''}`);
@@ -38,10 +40,12 @@ export function contentOf(args: readonly string[]): PageContent {
     if (storyNames.includes(first)) return { place: `stories/${first}` };
     const models = pageModels();
     if (models.includes(first)) return { place: `specification/${first}` };
-    const message = `no file, story or model named ${first}${didYouMean(first, [...storyNames, ...models])}`;
+    const generated = storyModels(pageText());
+    if (generated.has(first)) return { place: `specification/${generated.get(first)}/find` };
+    const message = `no file, story or model named ${first}${didYouMean(first, [...storyNames, ...generated.keys(), ...models])}`;
     throw new InputError('missing-file', message);
   }
-  const files = expandFolders(args);
+  const files = withTraceSpecification(expandFolders(args));
   const texts = new Map<string, string>();
   for (const file of files) texts.set(file, readTextFile(file));
   const hasCfg = files.some((file) => file.endsWith('.cfg'));
@@ -53,6 +57,26 @@ export function contentOf(args: readonly string[]): PageContent {
     if (!hasCfg && files.includes(file) && existsSync(cfg)) texts.set(cfg, readTextFile(cfg));
   }
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
+}
+
+/** Unless a module is given, adds the one that a trace's header or a mapping names, if it is in the same directory. */
+function withTraceSpecification(files: readonly string[]): readonly string[] {
+  if (files.some((file) => file.endsWith('.tla'))) return files;
+  for (const file of files.filter((name) => statSync(name, { throwIfNoEntry: false })?.isFile() === true)) {
+    const text = readTextFile(file).trimStart();
+    const header = file.endsWith('.json') ? text : (text.split('\n', 1)[0] ?? '');
+    const module = ['model', 'spec']
+      .flatMap((field) => new RegExp(`"${field}"\\s*:\\s*"(\\w+)"`).exec(header)?.[1] ?? [])
+      .flatMap((name) => [`MC${name}`, name])
+      .map((name) => join(dirname(file), name))
+      .find(
+        (path) =>
+          existsSync(`${path}.tla`) &&
+          (existsSync(`${path}.cfg`) || files.some((name) => name.endsWith('.cfg'))),
+      );
+    if (module !== undefined) return [...files, `${module}.tla`];
+  }
+  return files;
 }
 
 function expandFolders(args: readonly string[]): readonly string[] {
