@@ -131,19 +131,22 @@ function modelGroups() {
     ['MCReplicatedLog', 'ReplicatedLog', 'The replicated log, as implemented by the cluster.'],
     ['MCRaft', 'Raft', 'An alternative algorithm for log replication.'],
   ];
-  const studyModels = (isFailing) =>
-    studyIndex.algorithms
-      .filter(({ fails }) => Object.keys(fails).length > 0 === isFailing)
-      .map(({ model, title, alone: standaloneTitle = title }) => ({
-        root: model,
-        title: standaloneTitle.charAt(0).toUpperCase() + standaloneTitle.slice(1),
-      }));
   return [
     {
       group: 'Specifications',
       models: models.map(([root, title, description]) => ({ root, title, description })),
     },
-    { group: 'Algorithms that fail', models: studyModels(true) },
-    { group: 'Algorithms that work under an assumption', models: studyModels(false) },
+    { group: 'Algorithms that fail', models: studyMenu(true) },
+    { group: 'Algorithms that work under an assumption', models: studyMenu(false) },
   ];
+}
+
+/** The algorithms of the study that violate a property, or those that violate none. */
+function studyMenu(isFailing) {
+  return studyIndex.algorithms
+    .filter(({ fails }) => Object.keys(fails).length > 0 === isFailing)
+    .map(({ model, title, alone: standaloneTitle = title }) => ({
+      root: model,
+      title: standaloneTitle.charAt(0).toUpperCase() + standaloneTitle.slice(1),
+    }));
 }

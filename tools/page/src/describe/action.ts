@@ -1,6 +1,7 @@
 import type { Modules } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import { key } from '@synod/tla';
+import type { StateText } from '../types.js';
 
 /** A longer sentence does not fit in the page's list of steps. */
 const maxSentenceLength = 100;
@@ -33,4 +34,12 @@ export function actionSentence(modules: Modules, { action, parameters }: Label):
   const isSentence =
     substituted.length <= maxSentenceLength && substituted.split(' ').length >= minSentenceWords;
   return !isSentence || !isSubstituted ? undefined : substituted.replace(/\.$/, '');
+}
+
+/** Describes a step that has no action of its own by its result: `chosen' = {v1}`. Undefined if that is too long. */
+export function nextStateFormula(state: StateText): string | undefined {
+  const formula = Object.entries(state)
+    .map(([name, value]) => `${name}' = ${value}`)
+    .join(', ');
+  return formula.length <= maxSentenceLength ? formula : undefined;
 }

@@ -145,8 +145,8 @@ function SpecificationHeader({
 /** The path, the current state and the next steps. */
 export function ExplorerView(props: { explorer: SpecificationExplorer; state: EnabledStep }): JSX.Element {
   const { explorer, state } = props;
-  const { run, position, details, openedModel, goTo, takeStep, replay } = explorer;
-  const { violated = [], valences, valenceLevels, decisions } = details;
+  const { run, position, details, openedModel, goTo, takeStep } = explorer;
+  const { violated = [], valences, decisions } = details;
   const violation = shownViolation(explorer);
   const isViolated = violated.length > 0 || violation !== undefined;
   const rows = useMemo(
@@ -191,26 +191,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
             </p>
           )}
         </Panel>
-        {valenceLevels?.levels.length === 0 && (
-          <p class="muted small">
-            The values that can still be decided are not shown: the model has more than{' '}
-            {thousands(maxValenceStates)} states.
-          </p>
-        )}
-        {valenceLevels !== undefined && valenceLevels.levels.length > 1 && (
-          <Panel title="Values that can still be decided, up to three steps ahead">
-            {valenceLevels.isPartial && (
-              <p class="notice">
-                Some states are omitted: a full column shows only the first that were found.
-              </p>
-            )}
-            <ValenceGraph
-              levels={valenceLevels.levels}
-              values={colours}
-              onSelect={({ labels }) => replay({ path: [...toPath(run.slice(0, position + 1)), ...labels] })}
-            />
-          </Panel>
-        )}
+        <ValencePanel {...{ explorer, colours }} />
       </div>
       <div class="next-column">
         <NextSteps values={colours} {...{ details, takeStep }} />
@@ -218,6 +199,35 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         <DisabledSteps state={state.state} details={details} />
       </div>
     </div>
+  );
+}
+
+/** The valence graph, with a note on what it omits. */
+function ValencePanel(props: { explorer: SpecificationExplorer; colours: readonly string[] }): JSX.Element {
+  const { explorer, colours } = props;
+  const { run, position, replay } = explorer;
+  const { valenceLevels } = explorer.details;
+  return (
+    <>
+      {valenceLevels?.levels.length === 0 && (
+        <p class="muted small">
+          The values that can still be decided are not shown: the model has more than{' '}
+          {thousands(maxValenceStates)} states.
+        </p>
+      )}
+      {valenceLevels !== undefined && valenceLevels.levels.length > 1 && (
+        <Panel title="Values that can still be decided, up to three steps ahead">
+          {valenceLevels.isPartial && (
+            <p class="notice">Some states are omitted: a full column shows only the first that were found.</p>
+          )}
+          <ValenceGraph
+            levels={valenceLevels.levels}
+            values={colours}
+            onSelect={({ labels }) => replay({ path: [...toPath(run.slice(0, position + 1)), ...labels] })}
+          />
+        </Panel>
+      )}
+    </>
   );
 }
 

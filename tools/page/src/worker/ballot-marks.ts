@@ -19,10 +19,11 @@ export function ballotMarks(evaluator: Evaluator, text: StateText, values?: TlaV
   if (ballotState === undefined) return {};
   const state = Object.fromEntries(Object.entries(text).map(([name, value]) => [name, parseCached(value)]));
   const used = [...new Set([...ballotState.started, ...ballotState.promised.values()])];
-  const highest = Math.max(1, ...used);
+  // The run, and not this state, determines how many of the first ballots are drawn.
+  const firstBallots = Array.from({ length: maxBallotColumns }, (_, ballot) => ballot);
   const ballots =
-    highest < maxBallotColumns
-      ? Array.from({ length: highest + 1 }, (_, ballot) => ballot)
+    Math.max(...used) < maxBallotColumns
+      ? firstBallots
       : used.toSorted((a, b) => a - b).slice(-maxBallotColumns);
   const satisfying = (
     operator: string,

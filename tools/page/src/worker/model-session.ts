@@ -9,7 +9,7 @@ import {
 import { shownConjuncts } from '@synod/conformance/browser';
 import type { Label } from '@synod/spec';
 import { key, SynodError, type TlaValue } from '@synod/tla';
-import { actionSentence } from '../describe/action.js';
+import { actionSentence, nextStateFormula } from '../describe/action.js';
 import { falseAssumptionText } from '../describe/check-result.js';
 import { maxDisabledSteps, maxEnabledSteps } from '../limits.js';
 import type {
@@ -254,11 +254,13 @@ export class ModelSession {
   }
 
   #toEnabledStep({ label, to, occurrence, excludedBy }: Step): EnabledStep {
-    const description = label && actionSentence(this.#modules, label);
+    const state = this.#stateText(to);
+    const description =
+      label?.action === 'Next' ? nextStateFormula(state) : label && actionSentence(this.#modules, label);
     return {
       label: label?.key ?? '',
       to,
-      state: this.#stateText(to),
+      state,
       ...(description === undefined ? {} : { description }),
       ...(occurrence === 0 ? {} : { occurrence }),
       ...(excludedBy === undefined ? {} : { excludedBy }),

@@ -26,11 +26,11 @@ export async function exploreCommand(
   const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
   await print(report);
   if (
-    bundled?.entry.folder === 'study' &&
+    /specs[\\/]study[\\/]\w+\.tla$/.test(file) &&
     flags.config === undefined &&
     exitCodeOf(report.conclusion) === 0
   ) {
-    const note = (await import('./study-note.js')).studyNote(file, bundled.entry.name);
+    const note = (await import('./study-note.js')).studyNote(file);
     if (note !== undefined) console.error(`synod: ${note}`);
   }
   return report.conclusion;

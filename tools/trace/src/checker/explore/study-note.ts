@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
 interface StudyIndex {
   readonly algorithms: readonly { readonly model: string; readonly fails: object }[];
@@ -11,7 +11,8 @@ interface StudyIndex {
  *
  * @param file the module of a bundled model in `specs/study`
  */
-export function studyNote(file: string, name: string): string | undefined {
+export function studyNote(file: string): string | undefined {
+  const name = basename(file, '.tla');
   const index = join(dirname(file), 'study.json');
   if (!existsSync(index)) return undefined;
   const { algorithms } = JSON.parse(readFileSync(index, 'utf8')) as StudyIndex;
