@@ -78,15 +78,16 @@ export async function validateTraceFiles(
   return escapeInvisible(mapping === undefined ? result : withLoggedLine(result, textOf));
 }
 
+// Evaluation takes time in proportion to the state, so the large states of a long trace are left unshaded.
+const isSmall = (state: StateText): boolean =>
+  Object.values(state).every(({ length }) => length < maxMarkedLength);
+
 async function withBallotMarks(result: ValidatedTrace, source: ModelSource): Promise<ValidatedTrace> {
   const last = result.steps.findLast(({ state }) => state !== undefined)?.state;
   if (last === undefined || toBallotState(last) === undefined) return result;
   const operators = await withModel(source, ({ modules, root, config }) =>
     evaluator(modules, root, config.constants, config),
   );
-  // Evaluation takes time in proportion to the state, so the large states of a long trace are left unshaded.
-  const isSmall = (state: StateText): boolean =>
-    Object.values(state).every(({ length }) => length < maxMarkedLength);
   const steps = result.steps.map((step) =>
     step.state !== undefined && isSmall(step.state)
       ? { ...step, marks: ballotMarks(operators, step.state) }
