@@ -71,9 +71,9 @@ function testPageIn(installed: (typeof browsers)[number]): void {
     await press(page, 'ballot 0 starts');
     await expectText(page, 'a1 promises ballot 0');
     await press(page, 'a1 promises ballot 0');
-    await expectText(page, 'a1 has promised ballot 0, and no higher ballot has started');
+    await expectText(page, 'a1 has already promised ballot 0');
     const reopened = await open(browser, await page.evaluate(() => location.hash));
-    await expectText(reopened.page, 'a1 has promised ballot 0, and no higher ballot has started');
+    await expectText(reopened.page, 'a1 has already promised ballot 0');
     await reopened.page.evaluate(() => location.assign('#specification/MCPaxosTiny/0/Phase1a(1)'));
     await expectText(reopened.page, 'a1 promises ballot 1');
     expect([...errors, ...reopened.errors]).toEqual([]);
