@@ -11,6 +11,8 @@ import {
 import { type ConstantUses, UnsupportedError, withEncoding } from './encode/encoding.js';
 import { UnassignedError } from './encode/evaluate.js';
 import { replacedFoldWarnings } from './encode/fold.js';
+import type { Hidden } from './encode/hide.js';
+import { actionOf, operatorsToHide } from './proof/action-lemmas.js';
 import type { Claim, System } from './proof/claim.js';
 import { distinctConjuncts } from './proof/conjuncts.js';
 import { type Background, encodeConstants } from './proof/constants.js';
@@ -47,6 +49,7 @@ export class Session {
   readonly warnings: Set<string> = new Set();
   readonly #lemmas: ProvedFormula[] = [];
   readonly #invariants: (Invariant & { readonly system: System })[] = [];
+  readonly #actions: (ProvedFormula & { readonly system: System })[] = [];
   /** The auxiliary invariants that could not be proved, each with the number of invariants proved before the attempt. */
   readonly #failures: { readonly name: string; readonly provedCount: number; readonly system: System }[] = [];
 
@@ -56,16 +59,15 @@ export class Session {
   }
 
   /** The invariants that have been proved for a transition system. */
-  invariantsOf({ conjuncts }: System): readonly Invariant[] {
-    return this.#invariants.filter(({ system }) =>
-      [...system.conjuncts].every((conjunct) => conjuncts.has(conjunct)),
-    );
+  invariantsOf(system: System): readonly Invariant[] {
+    return provedFor(system, this.#invariants);
   }
 
   /** Stops using the results so far as lemmas, because one of them has been refuted. */
   forgetProofs(): void {
     this.#lemmas.length = 0;
     this.#invariants.length = 0;
+    this.#actions.length = 0;
   }
 
   /** Whether each conjunct of these formulas is syntactically a conjunct of a proved invariant. */
@@ -120,12 +122,18 @@ export class Session {
     return attempt;
   }
 
-  /** Proves the initial condition and the action properties of a claim from the proved invariants. */
+  /** Proves the initial condition and the action properties of a claim from the proved invariants and action properties. */
   async proveSteps(name: string, claim: SafetyClaim): Promise<Diagnosis> {
     const { initial, steps } = claim.safety;
     if (initial.length + steps.length === 0) return proved;
     const goals = steps.length === 0 ? { initial } : { initial, steps };
-    return this.#diagnose(claim, await this.#runSafety(name, claim.system, goals, this.options.rounds));
+    const { system } = claim;
+    const attempt = await this.#runSafety(name, system, goals, this.options.rounds);
+    if (attempt.kind === 'proved')
+      this.#actions.push(
+        ...steps.map((step) => ({ name, formula: actionOf(this.source.theory, step), system })),
+      );
+    return this.#diagnose(claim, attempt);
   }
 
   /** Encodes the constants as SMT terms, and calls `build` with that encoding. @throws UnsupportedError */
@@ -155,16 +163,28 @@ export class Session {
     return attempt.kind === 'open' ? describeUnprovedObligation(attempt.obligation) : attempt.diagnosis;
   }
 
-  #runSafety(
+  /** A proof is first attempted with the operators of the proved action properties hidden. */
+  async #runSafety(
     name: string,
     system: System,
-    goals: Omit<SafetyGoals, 'provedInvariants' | 'lemmas'>,
+    goals: Pick<SafetyGoals, 'inductive' | 'implied' | 'initial' | 'steps'>,
     rounds: number,
   ): Promise<Attempt> {
-    const provedInvariants = this.invariantsOf(system).flatMap(({ formulas }) => formulas);
-    const build = (background: Background): Problem =>
-      safetyObligations(background, system, { provedInvariants, lemmas: this.#lemmas, ...goals });
-    return this.#run(name, system.premises, build, rounds);
+    const { inductive = [], implied = [], steps = [] } = goals;
+    const actions = provedFor(system, this.#actions);
+    const known = {
+      provedInvariants: this.invariantsOf(system).flatMap(({ formulas }) => formulas),
+      lemmas: this.#lemmas,
+      actionLemmas: inductive.length + steps.length > 0 ? actions : [],
+    };
+    const run = (label: string, hidden: Hidden): Promise<Attempt> => {
+      const build = (background: Background): Problem =>
+        safetyObligations(background, system, { ...known, ...goals, hidden });
+      return this.#run(label, system.premises, build, rounds);
+    };
+    const hidden = operatorsToHide(this.source.theory, actions, [...inductive, ...implied, ...steps]);
+    const abstract = hidden.size > 0 ? await run(`${name} abstract`, hidden) : undefined;
+    return abstract?.kind === 'proved' ? abstract : run(name, new Map());
   }
 
   async #run(
@@ -191,6 +211,14 @@ export class Session {
       );
     return discharge(problem, { ...this.options, name, rounds });
   }
+}
+
+/** The results that hold for a system, because they were proved from a subset of its conjuncts. */
+function provedFor<Result extends { readonly system: System }>(
+  { conjuncts }: System,
+  results: readonly Result[],
+): readonly Result[] {
+  return results.filter(({ system }) => [...system.conjuncts].every((conjunct) => conjuncts.has(conjunct)));
 }
 
 /** Whether each conjunct of `parts` is syntactically a conjunct of `whole`. */

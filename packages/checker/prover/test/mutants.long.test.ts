@@ -4,7 +4,7 @@ import { compileModel, exploreEngine } from '@synod/compiler';
 import { InputError, parseConfig } from '@synod/tla';
 import { describe, expect, test } from 'vitest';
 import { type Mutant, mutantsOf } from './mutate.js';
-import { bundled, createPicker, type Files, proveFiles, sourceOf, theoremOf } from './support.js';
+import { bundled, createPicker, type Files, hintsOf, proveFiles, sourceOf, theoremOf } from './support.js';
 
 const mutantsSetting = process.env['SYNOD_PROOF_MUTANTS'];
 const sampleSize = mutantsSetting === 'all' ? Number.POSITIVE_INFINITY : Number(mutantsSetting ?? 1);
@@ -21,6 +21,8 @@ interface Subject {
   readonly invariants: Readonly<Record<string, string>>;
   /** The conclusion of the theorem Implementation. */
   readonly refines?: string;
+  /** The module that proves Implementation, if the subject needs lemmas for that. */
+  readonly proof?: string;
 }
 
 const lemmas = ['AllSafeAtZero', 'ChoosableThm', 'VotesSafeImpliesConsistency', 'ShowsSafety'];
@@ -37,12 +39,22 @@ const subjects: Readonly<Record<string, Subject>> = {
     invariants: { Induction: 'InductiveInv', Invariance: 'Inv' },
     refines: 'V!Spec',
   },
+  MultiPaxos: {
+    instances: [
+      'Acceptor = {a1} Quorum = {{a1}} Slot = {1, 2}',
+      'Acceptor = {a1, a2} Quorum = {{a1, a2}} Slot = {1}',
+      'Acceptor = {a1, a2} Quorum = {{a1}, {a2}} Slot = {1}',
+    ].map((constants) => `${constants} Command = {c1, c2} Ballot = {0, 1} None = None`),
+    invariants: { Induction: 'InductiveInv', Invariance: 'Inv' },
+    refines: 'L!Spec',
+    proof: 'MultiPaxosProof',
+  },
 };
 
 const filesWith = (module: string, text: string): Files => ({
   [`${module}.tla`]: text,
   ...Object.fromEntries(
-    Object.keys(subjects)
+    [...Object.keys(subjects), 'Log']
       .filter((name) => name !== module)
       .map((name) => [`${name}.tla`, bundled(name)]),
   ),
@@ -80,13 +92,25 @@ function noneIfUnsupported(error: unknown): readonly string[] {
 /** The outcome of the first of the theorems that is not proved. */
 async function outcomeOf(module: string, { text }: Mutant, theorems: readonly string[]): Promise<string> {
   const controller = new AbortController();
-  const result = await proveFiles(filesWith(module, text), {
-    theorems,
-    signal: controller.signal,
-    onResult: ({ name, outcome }) => {
-      if (theorems.includes(name) && outcome !== 'proved') controller.abort();
+  const { proof } = subjects[module] as Subject;
+  if (proof !== undefined && theorems.includes('Implementation')) {
+    const files = { [`${proof}.tla`]: bundled(proof), ...filesWith(module, text), ...hintsOf(proof) };
+    const { verdict } = await proveFiles(files, {
+      signal: controller.signal,
+      onResult: ({ outcome }) => void (outcome === 'proved' || controller.abort()),
+    });
+    return verdict;
+  }
+  const result = await proveFiles(
+    { ...filesWith(module, text), ...hintsOf(module) },
+    {
+      theorems,
+      signal: controller.signal,
+      onResult: ({ name, outcome }) => {
+        if (theorems.includes(name) && outcome !== 'proved') controller.abort();
+      },
     },
-  });
+  );
   return (
     theorems.map((name) => theoremOf(result, name).outcome).find((item) => item !== 'proved') ?? 'proved'
   );

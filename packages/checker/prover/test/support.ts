@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadModules } from '@synod/compiler';
@@ -12,6 +12,12 @@ export type Files = Readonly<Record<string, string>>;
 
 export const bundled = (name: string): string =>
   readFileSync(new URL(`../../../../specs/${name}.tla`, import.meta.url), 'utf8');
+
+/** The recorded strategies of a bundled module, if it has any. */
+export function hintsOf(name: string): Files {
+  const url = new URL(`../../../../specs/${name}.proof.json`, import.meta.url);
+  return existsSync(url) ? { [`${name}.proof.json`]: readFileSync(url, 'utf8') } : {};
+}
 
 /** The file of a module. Its body starts on line 3. */
 export const moduleFile = (name: string, body: string): Files => ({

@@ -146,14 +146,17 @@ describe('synod prove', { timeout: 120_000 }, () => {
     expectOneLine(await prove(...args.split(' ')), message);
   });
 
-  it.each(bundledModules.filter(({ theorems }) => theorems !== undefined))(
-    'lists every theorem of $module as proved or unproved',
-    ({ module, theorems = [], open = [] }) => {
-      const text = readFileSync(join(root, 'specs', `${module}.tla`), 'utf8');
-      const names = Array.from(text.matchAll(/^THEOREM (\w+)/gm), ([, name]) => name);
-      expect(new Set([...theorems, ...open.map(({ name }) => name)])).toEqual(new Set(names));
-      for (const { name, statement } of open)
-        expect(text.replaceAll(/\s+/g, ' ')).toContain(`THEOREM ${name} == ${statement}`);
-    },
-  );
+  it('leaves no theorem of MultiPaxos out', () => {
+    const textOf = (module: string): string =>
+      readFileSync(join(root, 'specs', `${module}.tla`), 'utf8').replaceAll(/\s+/g, ' ');
+    const [specification, proof] = [textOf('MultiPaxos'), textOf('MultiPaxosProof')];
+    const { theorems = [] } = bundledModules.find(({ module }) => module === 'MultiPaxos') ?? {};
+    const names = Array.from(specification.matchAll(/THEOREM (\w+)/g), ([, name]) => name);
+    expect(new Set([...theorems, 'Implementation'])).toEqual(new Set(names));
+    const [, premise] =
+      /THEOREM Implementation == \((.+?)\) => \(Spec => L!Spec\) -/.exec(specification) ?? [];
+    expect(proof).toContain(`HasLastSlot == ${premise} THEOREM`);
+    expect(proof).toContain('THEOREM RefinesLog == HasLastSlot => (Spec => L!Spec) =');
+    expect(bundledModules).toContainEqual({ module: 'MultiPaxosProof' });
+  });
 });

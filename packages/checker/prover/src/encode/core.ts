@@ -16,6 +16,7 @@ import {
   literal,
   newVariable,
   not,
+  or,
   type Sort,
   same,
   subtract,
@@ -167,7 +168,7 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
     return a.sort === 'Bool' ? iff(a.term, b.term) : equals(a.term, b.term);
   if (isAtom(a)) return equalToAtom(encoding, a, b);
   if (isAtom(b)) return equalToAtom(encoding, b, a);
-  if (a.kind === 'set' && b.kind === 'set') return and(isSubset(encoding, a, b), isSubset(encoding, b, a));
+  if (a.kind === 'set' && b.kind === 'set') return equalSets(encoding, a, b);
   if (a.kind === 'record' && b.kind === 'record') {
     const fields = [...a.fields].sort((x, y) => tagRank(y) - tagRank(x) || (x[0] < y[0] ? -1 : 1));
     return (
@@ -187,6 +188,13 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
   return shortCircuitAnd(encoding, sameDomain, () =>
     every(encoding, f.domain, (x) => equal(encoding, f.at(x), g.at(x))),
   );
+}
+
+function equalSets(encoding: Encoding, a: SetValue, b: SetValue): Term {
+  if (a.interval === undefined || b.interval === undefined)
+    return and(isSubset(encoding, a, b), isSubset(encoding, b, a));
+  const [[i, j], [k, l]] = [a.interval, b.interval];
+  return or(and(equals(i, k), equals(j, l)), and(not(atMost(i, j)), not(atMost(k, l))));
 }
 
 /** A box is a first-order handle for a set or a function. Values with the same box are equal. */

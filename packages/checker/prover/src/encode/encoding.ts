@@ -59,6 +59,8 @@ export interface Condition {
   readonly term: Term;
   /** Implies `term`. It omits most of the context, so it is much smaller, and usually still provable. */
   readonly stronger: Term;
+  /** The condition without any context. Implies `term`. */
+  readonly bare: Term;
   readonly description: string;
   readonly span: Span | undefined;
 }
@@ -196,7 +198,7 @@ export class Encoding {
     const stronger = withContext((guard) =>
       allOf(conjuncts(guard).filter((fact) => isSmallFactAbout(fact, unproved))),
     );
-    this.#conditions.push({ term, stronger, description, span: this.span });
+    this.#conditions.push({ term, stronger, bare: unproved, description, span: this.span });
   }
 
   /** Returns the result of an evaluation with its well-definedness conditions. They are discarded if `evaluate` throws. */
@@ -207,10 +209,15 @@ export class Encoding {
 
   /** Evaluates outside all quantifiers and guards. Returns the result, and its well-definedness condition. */
   isolated<Result>(evaluate: () => Result): readonly [Result, Term] {
+    const [result, conditions] = this.withoutContext(() => this.collect(evaluate));
+    return [result, allOf(conditions.map(({ term }) => term))];
+  }
+
+  /** Evaluates outside all quantifiers and guards, so that the well-definedness conditions may not assume them. */
+  withoutContext<Result>(evaluate: () => Result): Result {
     const context = this.#context.splice(0);
     try {
-      const [result, conditions] = this.collect(evaluate);
-      return [result, allOf(conditions.map(({ term }) => term))];
+      return evaluate();
     } finally {
       this.#context.push(...context);
     }

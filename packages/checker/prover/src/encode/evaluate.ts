@@ -19,6 +19,7 @@ import {
 import type { Encoding } from './encoding.js';
 import { evaluateFold } from './fold.js';
 import { applyFunction, isTupleOf, update } from './functions.js';
+import { type Hidden, hide } from './hide.js';
 import { checkElements, filter, flatMap, functionSet, product, recordSet } from './sets.js';
 import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
 
@@ -73,6 +74,8 @@ const maxTermSize = 500_000;
 export class Evaluator {
   readonly encoding: Encoding;
   readonly theory: Theory;
+  /** The operators whose definitions are not expanded. Changing it is always sound. */
+  hidden: Hidden = new Map();
   readonly #constant: (index: number) => Value;
   #evaluations = 0;
 
@@ -175,6 +178,7 @@ export class Evaluator {
     );
     if (fold !== undefined) return fold;
     const expanded = this.expand(formula, scope);
+    if (formula.op === 'call' && this.hidden.has(formula.definition)) return this.#hiddenCall(formula, scope);
     if (expanded !== undefined) return this.value(...expanded);
     const value = (inner: Formula): Value => this.value(inner, scope);
     const predicate = (inner: Formula): Term => this.predicate(inner, scope);
@@ -223,6 +227,15 @@ export class Evaluator {
           ? this.#binder(formula, scope)
           : this.#collection(formula, scope);
     }
+  }
+
+  #hiddenCall({ definition, arguments: operands }: Formula<'call'>, scope: Scope): Value {
+    const evaluate = (values: readonly Value[]): Value => {
+      const bound = definition.parameters.map((local, index) => [local, values[index] as Value] as const);
+      return this.value(definition.body, { ...scope, locals: new Map([...scope.locals, ...bound]) });
+    };
+    const values = operands.map((operand) => this.value(operand, scope));
+    return hide(this.encoding, this.hidden.get(definition)?.isSequence === true, values, evaluate);
   }
 
   #literal({ value }: Formula<'constant'>): Value {

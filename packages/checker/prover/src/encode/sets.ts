@@ -206,7 +206,10 @@ export function functionSet(encoding: Encoding, domain: SetValue, range: SetValu
   const has = (value: Value): Term =>
     testFunction(encoding, value, (f) =>
       shortCircuitAnd(encoding, and(hasValidLength(f), equal(encoding, f.domain, domain)), () =>
-        every(encoding, domain, (key) => member(encoding, f.at(key), range)),
+        // A sequence's own domain is equal, and keeps the `n` of `\E n : f \in [1..n -> S]` out of the quantifier.
+        every(encoding, f.length === undefined ? domain : f.domain, (key) =>
+          member(encoding, f.at(key), range),
+        ),
       ),
     );
   const shapes: SetValue['shapes'] = () => [

@@ -60,7 +60,9 @@ export function recordShapes(
 
 export function functionShape(encoding: Encoding, domain: SetValue, range: readonly Shape[]): Shape {
   const fixed = ifNoFreeVariables(encoding, domain);
-  if (fixed === undefined && domain.interval?.[0] === 1) return { kind: 'sequence', range };
+  // `[1..0 -> S]` is a set of sequences too, so that its union with `[1..n -> S]` has one shape.
+  const [from, to] = domain.interval ?? [];
+  if (from === 1 && (fixed === undefined || to === 0)) return { kind: 'sequence', range };
   return { kind: 'function', domain: fixed, keys: joinShapes(encoding, domain.shapes()), range };
 }
 

@@ -5,7 +5,15 @@ import { hasQuantifierAlternation } from '../smt/witnesses.js';
 import { findRefutation, type Refutation } from './counterexample.js';
 import type { Lemma, Obligation, Problem } from './obligation.js';
 import { largerSizes, type ModelSize, smallSizes } from './small-models.js';
-import { queryText, quickStrategy, type Strategy, splitGoal, strategiesFor } from './strategies.js';
+import {
+  abstractStrategies,
+  queryText,
+  quickStrategy,
+  relatedStrategy,
+  type Strategy,
+  splitGoal,
+  strategiesFor,
+} from './strategies.js';
 
 export type Outcome =
   | { readonly kind: 'proved' }
@@ -63,7 +71,7 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
     return open;
   };
   const refute = async (list: readonly Goal[], sizes: readonly ModelSize[]): Promise<Outcome | undefined> => {
-    for (const { obligation, term } of list) {
+    for (const { obligation, term } of problem.isAbstract ? [] : list) {
       const refutation = await findRefutation(
         problem.background,
         { ...obligation, goal: term },
@@ -77,7 +85,8 @@ export async function discharge(problem: Problem, options: DischargeOptions): Pr
   let refuted: Outcome | undefined;
   const hard = await filterUnproved(goals, async (goal) => {
     if (refuted !== undefined) return false;
-    if ((await prover.attemptHinted(goal)) || (await prover.attempt(goal, quickStrategy, 0))) return true;
+    if ((await prover.attemptHinted(goal)) || (await prover.attempt(goal, prover.firstStrategy, 0)))
+      return true;
     refuted = await refute([goal], smallSizes);
     return false;
   });
@@ -122,11 +131,14 @@ function goalsOf(proof: string, obligations: readonly Obligation[]): readonly Go
 class GoalProver {
   readonly hints: Hints = new Map();
   readonly queries: ProvedQuery[] = [];
+  /** The strategy for a goal without a hint. */
+  readonly firstStrategy: Strategy;
   readonly #problem: Problem;
   readonly #options: DischargeOptions;
   readonly #usableLemmas = new Map<Obligation, boolean>();
 
   constructor(problem: Problem, options: DischargeOptions) {
+    this.firstStrategy = problem.isAbstract ? relatedStrategy : quickStrategy;
     this.#problem = problem;
     this.#options = options;
   }
@@ -161,17 +173,25 @@ class GoalProver {
   async #isProved(
     obligation: Obligation,
     goal: Term,
-    strategy: Strategy = { name: 'easy', keeps: 'none' },
+    strategy: Strategy = { name: 'easy', keeps: this.#problem.isAbstract ? 'related' : 'none' },
   ): Promise<boolean> {
     const text = this.#queryText(obligation, goal, strategy);
-    return (await this.#check({ goal: goalName(this.#options.name, obligation), text }, 0)) === 'unsat';
+    // With hidden definitions, a query that does not succeed at once usually runs to the limit.
+    const limit = this.#problem.isAbstract && strategy.name === 'easy' ? resourceLimitOf(-2) : undefined;
+    return (
+      (await this.#check({ goal: goalName(this.#options.name, obligation), text }, 0, limit)) === 'unsat'
+    );
   }
 
   /** Every query of a proof must go through here, so that another solver can check it. */
-  async #check(query: ProvedQuery, round: number): Promise<SolverResult['status']> {
+  async #check(
+    query: ProvedQuery,
+    round: number,
+    rlimitMillions = resourceLimitOf(round),
+  ): Promise<SolverResult['status']> {
     const { status } = await this.#options.solver.check({
       text: query.text,
-      rlimitMillions: resourceLimitOf(round),
+      rlimitMillions,
       seed: round,
     });
     if (status === 'unsat') this.queries.push(query);
@@ -185,18 +205,21 @@ class GoalProver {
   }
 
   async attemptAll(goal: Goal, round: number): Promise<boolean> {
-    for (const strategy of strategiesFor(goal.obligation))
+    for (const strategy of this.#problem.isAbstract ? abstractStrategies : strategiesFor(goal.obligation))
       if (await this.attempt(goal, strategy, round)) return true;
     return false;
   }
 
   async attempt(goal: Goal, strategy: Strategy, round: number): Promise<boolean> {
     if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
-    const text = this.#queryText(goal.obligation, goal.term, strategy);
+    const actionLemmas: Lemma[] = [];
+    for (const lemma of strategy.constructs ? (goal.obligation.actionLemmas ?? []) : [])
+      if (await this.#isUsable(lemma)) actionLemmas.push(lemma);
+    const text = this.#queryText({ ...goal.obligation, actionLemmas }, goal.term, strategy);
     if (goal.satisfiableQueries.has(text)) return false;
     const status = await this.#check({ goal: goal.name, text }, round);
     if (status === 'sat') goal.satisfiableQueries.add(text);
-    if (status === 'unsat' && (strategy !== quickStrategy || round > 0))
+    if (status === 'unsat' && (strategy !== this.firstStrategy || round > 0))
       this.hints.set(goal.name, `${strategy.name}, round ${round + 1}`);
     return status === 'unsat';
   }
@@ -206,7 +229,7 @@ class GoalProver {
     const isUsable =
       this.#usableLemmas.get(condition) ??
       ((await this.#isProved(condition, strongerGoal(condition))) ||
-        (await this.#isProved(condition, condition.goal, quickStrategy)));
+        (await this.#isProved(condition, condition.goal, this.firstStrategy)));
     this.#usableLemmas.set(condition, isUsable);
     return isUsable;
   }

@@ -122,7 +122,7 @@ function conclusionObligations(
   locals: Locals,
 ): readonly Obligation[] {
   const { now, next } = scenario.path;
-  const instances = instantiateLemmas(background, lemmas, scenario, now, scenario.hypotheses);
+  const instances = instantiateLemmas(background, lemmas, scenario, scopeOf(now), scenario.hypotheses);
   const facts = translate(background, splitPrimed(conclusion, theorem.name), scopeOf(now, next, locals));
   return facts.flatMap((part, index) => {
     const fact = { ...part, formula: theorem.formula };

@@ -31,6 +31,8 @@ export interface Obligation {
   readonly goal: Term;
   /** For `defined`, the well-definedness conditions that make up the goal. */
   readonly conditions?: readonly Condition[];
+  /** The subject's well-definedness conditions, which have their own obligation. Only some proof strategies assume them. */
+  readonly definedness?: readonly Term[];
   /** Further hypotheses. */
   readonly extraHypotheses?: readonly Term[];
   /** For a step, the hypothesis that is to be preserved. */
@@ -39,6 +41,8 @@ export interface Obligation {
   readonly earlier?: readonly Term[];
   /** Instances of earlier theorems. Only some proof strategies assume them. */
   readonly lemmas?: readonly Lemma[];
+  /** Instances of proved action properties. Only some proof strategies assume them. */
+  readonly actionLemmas?: readonly Lemma[];
 }
 
 /** An instance of a proved formula. It can be used once `condition`, its well-definedness obligation, is proved. */
@@ -52,6 +56,8 @@ export interface Lemma {
 export interface Problem {
   readonly background: Background;
   readonly obligations: readonly Obligation[];
+  /** Whether definitions are hidden. A model of the symbols need not be a state then, so no counterexample is sought. */
+  readonly isAbstract?: boolean;
   /** Holds if there is an initial state. Undefined if the claim has no initial predicate. */
   readonly hasInitialState?: Term;
 }
@@ -89,7 +95,8 @@ export function validityObligations(
   overrides: Partial<Obligation> = {},
 ): readonly Obligation[] {
   const goal = allOf(newConjuncts(scenario, fact.term));
-  return goal === true ? [] : [{ kind: 'holds', scenario, subject: fact, goal, ...overrides }];
+  const definedness = fact.conditions.map(({ term }) => term);
+  return goal === true ? [] : [{ kind: 'holds', scenario, subject: fact, goal, definedness, ...overrides }];
 }
 
 /** The obligation that a fact is well defined. @param known the keys of conditions that are known to hold */
@@ -100,7 +107,9 @@ export function definednessObligations(
   known: ReadonlySet<string> = new Set(),
 ): readonly Obligation[] {
   const byKey = new Map(fact.conditions.map((condition) => [keyOf(condition.term), condition]));
-  const conditions = [...byKey].flatMap(([key, condition]) => (known.has(key) ? [] : [condition]));
+  const conditions = [...byKey].flatMap(([key, condition]) =>
+    known.has(key) || known.has(keyOf(condition.bare)) ? [] : [condition],
+  );
   if (conditions.length === 0) return [];
   return [
     {

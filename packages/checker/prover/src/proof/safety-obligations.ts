@@ -1,9 +1,11 @@
 import type { Formula } from '@synod/compiler';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { fitsShapes } from '../encode/fits-shapes.js';
+import type { Hidden } from '../encode/hide.js';
 import type { Value } from '../encode/value.js';
-import { allOf, anyOf, keyOf, not } from '../smt/term.js';
+import { allOf, anyOf, keyOf, not, type Term } from '../smt/term.js';
 import { hasQuantifierAlternation } from '../smt/witnesses.js';
+import { actionOf } from './action-lemmas.js';
 import type { System } from './claim.js';
 import { actionName, type Conjunct, distinctConjuncts, primed } from './conjuncts.js';
 import type { Background, Fact } from './constants.js';
@@ -28,6 +30,10 @@ export interface SafetyGoals {
   /** Invariants that have already been proved. */
   readonly provedInvariants: readonly Formula[];
   readonly lemmas: readonly ProvedFormula[];
+  /** Actions that have been proved for every step that changes the state. */
+  readonly actionLemmas: readonly ProvedFormula[];
+  /** Operators whose definitions are hidden, except in the initial states. */
+  readonly hidden: Hidden;
   /** Invariants to prove by mutual induction. */
   readonly inductive?: readonly Formula[];
   /** Invariants to derive from the others, without induction. */
@@ -58,6 +64,11 @@ interface Context {
 
 const asConjunct = (name: string, formula: Formula): Conjunct => ({ name, formula, span: formula.span });
 
+const conditionsOf = (facts: readonly Fact[]): readonly Term[] =>
+  facts.flatMap(({ conditions }) => conditions.map(({ term }) => term));
+
+const conditionKeys = (facts: readonly Fact[]): readonly string[] => conditionsOf(facts).map(keyOf);
+
 export function safetyObligations(background: Background, system: System, goals: SafetyGoals): Problem {
   const { theory } = background.evaluator;
   const provedCount = distinctConjuncts(goals.provedInvariants, 'the invariant').length;
@@ -68,6 +79,7 @@ export function safetyObligations(background: Background, system: System, goals:
   const invariant = [original.slice(0, provedCount), original.slice(provedCount)].flatMap((parts) =>
     parts.toSorted((a, b) => Number(isTypeFact(theory, b)) - Number(isTypeFact(theory, a))),
   );
+  background.evaluator.hidden = goals.hidden;
   const encoded = encodeSystem(background, system, invariant);
   const { now, init, next } = encoded;
   const before = translate(background, invariant, scopeOf(now));
@@ -90,8 +102,8 @@ export function safetyObligations(background: Background, system: System, goals:
     before,
     state,
     provedCount,
-    knownConditions: new Set(before.flatMap(({ conditions }) => conditions.map(({ term }) => keyOf(term)))),
-    lemmas: instantiateLemmas(background, goals.lemmas, state, now, state.hypotheses),
+    knownConditions: new Set(conditionKeys(before)),
+    lemmas: instantiateLemmas(background, goals.lemmas, state, scopeOf(now), state.hypotheses),
   };
   const constants: Scenario = {
     kind: 'constants',
@@ -123,7 +135,8 @@ export function safetyObligations(background: Background, system: System, goals:
     ...(usesSteps ? next.paths : []).flatMap((path) => stepObligations(context, path)),
     ...stutteringObligations(context),
   ];
-  return { background, obligations, hasInitialState: anyOf(init.paths.map(({ guards }) => allOf(guards))) };
+  const hasInitialState = anyOf(init.paths.map(({ guards }) => allOf(guards)));
+  return { background, obligations, hasInitialState, isAbstract: goals.hidden.size > 0 };
 }
 
 /** Each variable that has no type in the invariant must have its inferred type (shape) in `state`. */
@@ -159,7 +172,10 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
     premises,
   };
   const parts = [...invariant.slice(provedCount), ...distinctConjuncts(goals.initial ?? [], 'Init')];
+  // No lemma describes the initial states, so nothing is hidden in them.
+  background.evaluator.hidden = new Map();
   const facts = translate(background, parts, scopeOf(path.now));
+  background.evaluator.hidden = goals.hidden;
   return [
     ...shapeObligations(context, scenario, path.now),
     ...facts.flatMap((fact, index) => [
@@ -229,6 +245,11 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
     formula: primed(fact.formula),
   }));
   const changed = after.map(({ term }) => newConjuncts(scenario, term));
+  const step = scopeOf(path.now, path.next);
+  // Lemmas may rely only on the conjuncts that are already proved, whose conditions have obligations in `induction`.
+  const known = new Set([...knownConditions, ...conditionKeys(after.slice(0, provedCount))]);
+  const proved = changed.slice(0, provedCount).flat();
+  const actionLemmas = instantiateLemmas(background, goals.actionLemmas, scenario, step, proved, known);
   const induction = after.flatMap((fact, index) => {
     // The preceding conjuncts may be assumed in the next state: each is already proved or has its own obligation.
     const earlier = changed.slice(0, index).flat();
@@ -237,13 +258,19 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
       inductionHypothesis: before[index]?.term,
       earlier: earlier.filter((term) => hasQuantifierAlternation(not(term))),
       lemmas: context.lemmas,
+      actionLemmas,
     };
     return [
       ...definednessObligations(scenario, fact, earlier, knownConditions),
       ...validityObligations(scenario, fact, extraFacts),
     ];
   });
-  const steps = translate(background, stepGoals(goals), scopeOf(path.now, path.next));
+  // `UNCHANGED vars` would bring back the variables that the hidden operators stand for.
+  const { theory, hidden } = background.evaluator;
+  const actions = stepGoals(goals).map((goal) =>
+    hidden.size > 0 ? { ...goal, formula: actionOf(theory, goal.formula) } : goal,
+  );
+  const steps = translate(background, actions, step);
   const lemmas =
     steps.length === 0
       ? []
@@ -251,12 +278,17 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
           background,
           goals.lemmas,
           scenario,
-          path.next,
+          scopeOf(path.next),
           after.map(({ term }) => term),
         );
   const refinement = steps.flatMap((fact) => [
-    ...definednessObligations(scenario, fact, changed.flat(), knownConditions),
-    ...validityObligations(scenario, fact, { lemmas, earlier: changed.flat() }),
+    ...definednessObligations(scenario, fact, changed.flat(), known),
+    ...validityObligations(scenario, fact, {
+      lemmas,
+      actionLemmas,
+      earlier: changed.flat(),
+      definedness: conditionsOf([...before, ...after, fact]),
+    }),
   ]);
   return [...shapeObligations(context, scenario, path.next), ...induction, ...refinement];
 }

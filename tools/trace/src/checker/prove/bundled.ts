@@ -10,6 +10,12 @@ interface BundledModule {
   readonly open?: readonly UnprovedTheorem[];
 }
 
+const modelCheckedOnly = (name: string, property: string): UnprovedTheorem => ({
+  name,
+  statement: `Spec => ${property}`,
+  reason: "This conjunct of ReplicatedLog's theorem has no proof yet. It is only model-checked.",
+});
+
 /** The modules that `synod prove` proves by default. Each module is listed after the module that it refines. */
 export const bundledModules: readonly BundledModule[] = [
   { module: 'Consensus' },
@@ -17,15 +23,15 @@ export const bundledModules: readonly BundledModule[] = [
   { module: 'Paxos' },
   { module: 'FlexibleVoting' },
   { module: 'FlexiblePaxos' },
+  // Its theorem Implementation needs lemmas, so MultiPaxosProof restates and proves it.
+  { module: 'MultiPaxos', theorems: ['Induction', 'Invariance', 'Refinement', 'Liveness'] },
+  { module: 'MultiPaxosProof' },
   {
-    module: 'MultiPaxos',
-    theorems: ['Induction', 'Invariance', 'Refinement', 'Liveness'],
+    module: 'ReplicatedLogProof',
     open: [
-      {
-        name: 'Implementation',
-        statement: '(\\E s \\in Slot : \\A t \\in Slot : t <= s) => (Spec => L!Spec)',
-        reason: 'The proof that MultiPaxos refines Log is still open. The refinement is only model-checked.',
-      },
+      modelCheckedOnly('RefinesVoting', 'VotingInEachSlot'),
+      modelCheckedOnly('RefinesExecutedLog', 'E!SpecOne'),
+      modelCheckedOnly('RefinesMultiPaxos', 'M!Spec'),
     ],
   },
 ];
