@@ -11,7 +11,13 @@ import { proofsCommand } from './corpus/proofs.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
-import { checkerMarkers, type Markers, partitionMarkers, replaceTable } from './output/performance-page.js';
+import {
+  checkerMarkers,
+  type Markers,
+  partitionMarkers,
+  raftMarkers,
+  replaceTable,
+} from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
 import { createBenchmarks } from './rows/definitions.js';
@@ -113,6 +119,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
 
 /** The table of docs/performance.md that a result belongs in. */
 function markersOf({ benchmark }: BenchmarkResult): Markers {
+  if (benchmark.group === 'raft') return raftMarkers;
   return benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
 }
 

@@ -17,6 +17,11 @@ export const partitionMarkers: Markers = {
   end: '<!-- end: npm run bench partition -->',
 };
 
+export const raftMarkers: Markers = {
+  begin: '<!-- begin: npm run bench raft -->',
+  end: '<!-- end: npm run bench raft -->',
+};
+
 export const corpusMarkers: Markers = {
   begin: '<!-- begin: npm run bench corpus -->',
   end: '<!-- end: npm run bench corpus -->',
