@@ -40,6 +40,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['completion', ['bash'], 0, /^complete .* synod$/m],
   ['complete', ['--', 'expl'], 0, /^explore\b/m],
   ['history', [join(dir, 'register.ndjson')], 0, /linearizable/],
+  ['learn', ['course', '--write'], 0, /\b1\.1\b/, { cwd: dir }],
   ['init', ['tickets'], 0, /tickets\/Tickets\.tla/, { cwd: dir }],
 ];
 

@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { program } from '../dist/program.js';
 import { freePorts } from '../src/cluster/local/ports.js';
-import { root } from './synod.js';
+import { root, synod } from './synod.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));
 const writeTemp = (name: string, text: string): string => {
@@ -52,6 +52,7 @@ const calls: readonly (readonly [call: string, exitCode: number, verdict: string
   [`coverage ${empty} --model MCConsensus`, 2, 'could not tell'],
   [`history ${history}`, 1, 'not linearizable'],
   [`history ${history} --initial 3`, 0, 'linearizable'],
+  [`learn ${join(dir, 'course')} --check --exercise 1.2`, 1, 'diverges'],
   ['generate --model MCConsensus --cover steps', 0, 'done'],
   ['drive --model MCPaxosOne --roles --cover actions', 0, 'conforms'],
   ['simulate --seeds 1..2', 0, 'conforms'],
@@ -125,6 +126,7 @@ let member: Pick<ServiceMember<unknown, unknown, unknown, unknown>, 'stop'>;
 let address = '';
 
 beforeAll(async () => {
+  await synod(['learn', join(dir, 'course'), '--write']);
   const [port] = await freePorts(1);
   address = `127.0.0.1:${port}`;
   const options = { id: 'a1', members: { a1: address } };

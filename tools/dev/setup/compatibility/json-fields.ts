@@ -28,6 +28,7 @@ export const standaloneCases: readonly string[] = [
   'history inputs/linearizable.ndjson inputs/stale-read.ndjson',
   'study PlainVariable',
   'valence Majority',
+  'learn stored/course --check --exercise 1.2',
   'ledger stored/node',
   'ledger stored/node --verify',
   'ledger stored/member',
@@ -39,6 +40,7 @@ export function readStandaloneFields(root: string): Promise<Names> {
   return withScratch(async ({ dir }) => {
     unpack(nodeSample(), join(dir, 'stored/node'));
     unpack(JSON.parse(readSample('4f5dd073/member.json')).files, join(dir, 'stored'));
+    await runCommand(root, ['learn', join(dir, 'stored/course'), '--write']);
     const bases: Record<string, string> = { traces: root, inputs: import.meta.dirname, stored: dir };
     const resolvePath = (arg: string): string => join(bases[/^(\w+)\//.exec(arg)?.[1] ?? ''] ?? '', arg);
     const fields: Record<string, readonly string[]> = {};

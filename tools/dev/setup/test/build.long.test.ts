@@ -58,8 +58,8 @@ describe('in a copy of the repository', () => {
   }
 
   it.each([
-    ['specs/Paxos.tla', 'page setup trace'],
-    ['specs/study/study.json', 'page setup trace'],
+    ['specs/Paxos.tla', 'course page setup trace'],
+    ['specs/study/study.json', 'course page setup trace'],
     ['traces/executions/paxos-forgotten-promise.ndjson', 'page setup trace'],
     ['tools/page/conjunct-descriptions.json', 'page setup trace'],
     ['packages/paxos/src/Phase2b.ts', /\bpage paxos\b.* trace\b/],

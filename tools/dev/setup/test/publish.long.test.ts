@@ -48,12 +48,19 @@ describe('the published packages', () => {
   it.each(packed)('$name contains the required files and no tests', slow, async ({ file }) => {
     const { output } = await run('tar', ['tzf', file]);
     const files = output.trimEnd().split('\n');
-    for (const required of ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.d.ts', 'src/index.ts']) {
+    const manifest = await run('tar', ['xzOf', file, 'package/package.json']);
+    const entry = '.' in JSON.parse(manifest.output).exports ? 'index' : 'internal';
+    for (const required of [
+      'LICENSE',
+      'README.md',
+      `dist/${entry}.js`,
+      `dist/${entry}.d.ts`,
+      `src/${entry}.ts`,
+    ]) {
       expect(files).toContain(`package/${required}`);
     }
     const forbidden = /\.test\.|tsbuildinfo|tsconfig|\/(?:test|fuzz|fixtures|node_modules)\//;
     expect(files.filter((name) => forbidden.test(name))).toEqual([]);
-    const manifest = await run('tar', ['xzOf', file, 'package/package.json']);
     expect(manifest.output).not.toContain('workspace:');
     expect(JSON.parse(manifest.output)).toMatchObject({ license: 'MIT', type: 'module', engines: {} });
   });

@@ -243,7 +243,7 @@ export function boundHint(
  * @returns the message
  */
 export function corruptLineReason(
-  { outcome: { first } }: { readonly outcome: Pick<Validation['outcome'], 'first'> },
+  { outcome: { first } }: { readonly outcome: Validation['outcome'] | Pick<Validation['outcome'], 'first'> },
   { leftOut: skippedLines = [], header }: Pick<Trace, 'leftOut'> & Partial<Pick<Trace, 'header'>>,
 ): string | undefined {
   if (first === undefined) return undefined;

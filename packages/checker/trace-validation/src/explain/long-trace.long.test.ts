@@ -31,6 +31,7 @@ async function countingTrace(
     said: log.said,
     saidBy: (index: number) => log.saidBy(index),
     place: (index: number) => log.place(index),
+    stamped: () => log.stamped?.() ?? [],
     event(index: number) {
       materialized.add(index);
       return log.event(index);

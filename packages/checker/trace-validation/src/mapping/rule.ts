@@ -66,10 +66,13 @@ export function matchRule({ conditions }: Rule, line: Json): Match {
 
 /** A condition on an unreadable value is decided only if all possible values give the same result. */
 function evaluate(condition: Condition, value: Reading): ConditionResult {
-  if (!(value instanceof Unreadable)) return condition.holds(value);
+  if (!(value instanceof Unreadable)) {
+    const result = condition.holds(value);
+    return result === 'too long' ? new Unreadable(`the value for ${condition.text} is too long`) : result;
+  }
   const { candidates, isPresent } = value.known;
   if (candidates === undefined)
-    return isPresent === true && condition.isExistenceTest === true ? condition.holds(null) : value;
+    return isPresent === true && condition.isExistenceTest === true ? evaluate(condition, null) : value;
   const results = candidates.map((candidate) => evaluate(condition, candidate));
   if (results.every((result) => result === false)) return false;
   // Two values that both match may be two records that lost their line break.
@@ -167,7 +170,8 @@ export interface Condition {
   readonly names: readonly string[];
   /** Set if the result depends only on whether the field is present. */
   readonly isExistenceTest?: true;
-  holds(value: Json | undefined): ConditionResult;
+  /** `'too long'` is an older way to say that the value is unreadable, which hand-written conditions may use. */
+  holds(value: Json | undefined): ConditionResult | 'too long';
 }
 
 /** Whether a condition holds. A matching regular expression returns its named groups, if any, instead of `true`. */

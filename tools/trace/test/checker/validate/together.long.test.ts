@@ -105,7 +105,7 @@ describe('files that do not form one execution', () => {
     ],
     [
       'a duplicate seq',
-      other.replaceAll('"a2"', '"a1"'),
+      other.replaceAll('"a1"', '"a9"').replaceAll('"a2"', '"a1"'),
       `a2.ndjson:2: seq: process a1 repeats 0 (${a1}:2); expected 4. Events are numbered from 0, without gaps or duplicates.`,
     ],
   ])('are rejected: %s', slow, async (_, content, message) => {
