@@ -21,4 +21,13 @@ NextWithoutLock ==
       \/ /\ \A s \in Thread : pc[s] # "holding"
          /\ Move(t, "waiting", "holding")
          /\ UNCHANGED locked
+
+(* The states that the task rules out. The locks above reach only some.    *)
+Forbidden ==
+   /\ pc \in [Thread -> {"idle", "waiting", "holding"}]
+   /\ locked \in BOOLEAN
+   /\ \/ \E s, t \in Thread : s # t /\ pc[s] = "holding" /\ pc[t] = "holding"
+      \/ locked # \E t \in Thread : pc[t] = "holding"
+
+Stay == UNCHANGED <<pc, locked>>
 =============================================================================

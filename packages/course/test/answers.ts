@@ -139,6 +139,10 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [tla('Safe == FALSE'), /too strong/],
       [tla(`Safe == ${exclusive}`), /too weak.*Release/],
       [tla(t`Safe == locked <=> \E u \in Thread : pc[u] = "holding"`), /too weak.*two threads/],
+      [
+        tla(t`Safe == locked <=> Cardinality({u \in Thread : pc[u] = "holding"}) = 1`),
+        /too weak: it is true in the state below[^]*locked = FALSE/,
+      ],
     ],
   },
   'consensus-next': {
@@ -330,6 +334,17 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [edit(proposer, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /Phase2a allows only/],
       [edit(proposer, ['!state.hasProposed && ', '']), /and then/],
       [edit(proposer, ['?? state.ownValue', "?? 'v1'"]), /neither its own value/],
+      [
+        edit(proposer, ['promises.length > state', 'promises.length >= state']),
+        /before a quorum[^]*4 acceptors/,
+      ],
+      [
+        edit(proposer, [
+          '2 * promises.length > state.acceptors.length',
+          'promises.length + 1 >= state.acceptors.length',
+        ]),
+        /has not proposed[^]*5 acceptors/,
+      ],
     ],
   },
   restart: {
@@ -340,6 +355,16 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [
         edit(unchanged, recovers, ['reply }]', "reply }, { type: 'persist', record: state }]"]),
         /records on disk: \[\]/,
+      ],
+      [
+        edit(
+          unchanged,
+          ['export function recover', 'const memory = {};\nexport function recover'],
+          ['return { id, maxBal', 'return (records.length > 0 && memory[id]) || { id, maxBal'],
+          ['promised, effects: [', "(memory[acc] = promised), effects: [{ type: 'persist', record: 0 }, "],
+          ['voted, effects: [', "(memory[acc] = voted), effects: [{ type: 'persist', record: 0 }, "],
+        ),
+        /records on disk: \[ 0 \]/,
       ],
     ],
   },

@@ -104,22 +104,23 @@ export function sameValue(reference: Reference, [call, bounds = 'unused \\in {0}
 }
 
 /**
- * Requires an invariant that holds for a correct module, and fails for each faulty one.
+ * Requires an invariant that holds for a correct module, and fails for each faulty one. It must also be false in every
+ * state that satisfies the reference's `Forbidden`, for which `Stay` is the next-state relation.
  *
  * @param faulty the name of each faulty next-state relation, and a description of its bug
  */
 export function catchesBugs(reference: Reference, invariant: string, faulty: Files): Grader {
   return async ({ file, files }) => {
-    const model = (next: string): ModelSource =>
+    const model = (next: string, init = 'Init', negation = ''): ModelSource =>
       modelOf(
         reference,
         files,
         [
           `EXTENDS ${reference.module}`,
           `Yours == INSTANCE ${moduleOf(file)}`,
-          `${invariant} == Yours!${invariant}`,
+          `${invariant} == ${negation}Yours!${invariant}`,
         ],
-        `INIT Init\nNEXT ${next}\nINVARIANT ${invariant}`,
+        `INIT ${init}\nNEXT ${next}\nINVARIANT ${invariant}`,
       );
     await assertHolds(
       model('Next'),
@@ -132,6 +133,11 @@ export function catchesBugs(reference: Reference, invariant: string, faulty: Fil
       if (verdict !== 'violated')
         throw new Rejection(`${invariant} is too weak: it is true in every state of a lock in which ${bug}.`);
     }
+    await assertHolds(
+      model('Stay', 'Forbidden', '~ '),
+      file,
+      () => `${invariant} is too weak: it is true in the state below, which the task rules out.`,
+    );
     return `${invariant} holds for the correct lock, and catches ${counted(Object.keys(faulty).length, 'faulty one')}.`;
   };
 }

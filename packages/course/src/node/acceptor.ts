@@ -112,6 +112,7 @@ class Cluster {
 
   #start(id: string, disk: readonly unknown[]): unknown {
     if (!this.#restarts) return { id, maxBal: -1, maxVBal: -1, maxVal: null };
+    this.#program.restart();
     const state = this.#program.call('recover', id, structuredClone(disk));
     if (typeof state !== 'object' || state === null)
       throw new Rejection(

@@ -26,7 +26,8 @@ function refuseImport(name: string): never {
 export class Program {
   readonly printed: string[] = [];
   readonly #file: string;
-  readonly #exports: { [name: string]: unknown } = {};
+  readonly #evaluate: (exports: object) => void;
+  #exports: { [name: string]: unknown } = {};
 
   /** @throws Rejection if the file has a syntax error, or throws */
   constructor(file: string, text: string) {
@@ -35,14 +36,18 @@ export class Program {
       if (this.printed.push(format(...args)) > maxPrintedLines) this.printed.shift();
     };
     const console = { log: print, info: print, warn: print, error: print, debug: print, dir: print };
-    this.guard('Loading the file', () => {
+    this.#evaluate = this.guard('Loading the file', () => {
       const { code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true });
-      compileFunction(code, ['exports', 'require', 'console'], { filename: file })(
-        this.#exports,
-        refuseImport,
-        console,
-      );
+      const body = compileFunction(code, ['exports', 'require', 'console'], { filename: file });
+      return (exports: object) => void body(exports, refuseImport, console);
     });
+    this.restart();
+  }
+
+  /** Evaluates the module afresh, so that its top-level variables are lost, as in a crash. */
+  restart(): void {
+    this.#exports = {};
+    this.guard('Loading the file', () => this.#evaluate(this.#exports));
   }
 
   /** @throws Rejection if the function is not exported, or throws */

@@ -1,14 +1,13 @@
 // Delivers promises to the learner's proposer in every order, and evaluates Phase2a of Paxos.tla on each proposal.
 import type { Evaluator } from '@synod/compiler';
 import { counted, parseValue } from '@synod/tla';
-import { constants, paxosFiles } from '../chapters/models.js';
+import { paxosFiles } from '../chapters/models.js';
 import { Rejection } from '../exercise.js';
 import { evaluatorOf, load } from '../model.js';
 import { callStep } from './acceptor.js';
 import { canonical, type Message } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';
 
-const acceptors = ['a1', 'a2', 'a3'];
 const ballot = 2;
 const orders = ['012', '021', '102', '120', '201', '210'].map((order) => Array.from(order, Number));
 
@@ -21,7 +20,7 @@ const promise = (acc: string, bal: number, [mbal, mval]: readonly [number, strin
 });
 
 /** Each combination of reported votes in each order: plain, and with a duplicate and a promise for an older ballot. */
-function* deliveries(): Iterable<readonly Message[]> {
+function* everyDelivery(acceptors: readonly string[]): Iterable<readonly Message[]> {
   for (const [older, newer] of [
     ['v1', 'v2'],
     ['v2', 'v1'],
@@ -40,6 +39,28 @@ function* deliveries(): Iterable<readonly Message[]> {
         yield promises.flatMap((message) => [promise(message.acc ?? '', 0, votes[0]), message, message]);
       }
   }
+}
+
+/** One run for each acceptor, in which it alone reports the newer vote. */
+function someDeliveries(acceptors: readonly string[]): Iterable<readonly Message[]> {
+  return acceptors.map((newest) =>
+    acceptors.map((acc) => promise(acc, ballot, acc === newest ? [1, 'v2'] : [0, 'v1'])),
+  );
+}
+
+/** With three acceptors alone, "two", "at least half" and "all but one" would pass for a majority. */
+const clusters = [
+  [3, everyDelivery],
+  [4, someDeliveries],
+  [5, someDeliveries],
+] as const;
+
+function majorityConstants(acceptors: readonly string[]): string {
+  const quorums = acceptors
+    .reduce<string[][]>((subsets, acc) => subsets.flatMap((subset) => [subset, [...subset, acc]]), [[]])
+    .filter((subset) => 2 * subset.length > acceptors.length)
+    .map((quorum) => `{${quorum.join(', ')}}`);
+  return `CONSTANTS Value = {v1, v2} Acceptor = {${acceptors.join(', ')}} Quorum = {${quorums.join(', ')}} Ballot = {0, 1, 2} None = None`;
 }
 
 /** Whether Phase2a(ballot, value) is enabled if `msgs` has only the promises that the proposer has received. */
@@ -67,6 +88,7 @@ function phase2aGuard(evaluator: Evaluator): (received: readonly Message[], valu
 
 function checkRun(
   program: Program,
+  acceptors: readonly string[],
   own: string,
   messages: readonly Message[],
   isEnabled: ReturnType<typeof phase2aGuard>,
@@ -77,7 +99,7 @@ function checkRun(
     const received = messages.slice(0, index + 1);
     const rejection = (problem: string): Rejection =>
       new Rejection(
-        `${problem}\nThe proposer leads ballot ${ballot}, its own value is ${own}, and it has received:\n  ${received.map(show).join('\n  ')}`,
+        `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${own}, and it has received:\n  ${received.map(show).join('\n  ')}`,
       );
     const allowed = ['v1', 'v2'].filter((value) => isEnabled(received, value));
     const result = callStep(program, state, message);
@@ -106,19 +128,22 @@ function checkRun(
     }
     if (proposed === undefined && allowed.length > 0)
       throw rejection(
-        'A quorum has promised, but your proposer has not proposed. It cannot wait for more: the third acceptor may have crashed.',
+        'A quorum has promised, but your proposer has not proposed. It cannot wait for more: the others may have crashed.',
       );
   }
 }
 
 export const safeProposer: ProgramGrader = async (program) => {
-  const cfg = constants({ ballots: 3, hasNone: true });
-  const isEnabled = phase2aGuard(evaluatorOf(await load({ root: 'Paxos', files: paxosFiles, cfg })));
   let runs = 0;
-  for (const messages of deliveries())
-    for (const own of ['v1', 'v2']) {
-      checkRun(program, own, messages, isEnabled);
-      runs++;
-    }
+  for (const [size, deliveries] of clusters) {
+    const acceptors = Array.from({ length: size }, (_, index) => `a${index + 1}`);
+    const cfg = majorityConstants(acceptors);
+    const isEnabled = phase2aGuard(evaluatorOf(await load({ root: 'Paxos', files: paxosFiles, cfg })));
+    for (const messages of deliveries(acceptors))
+      for (const own of ['v1', 'v2']) {
+        checkRun(program, acceptors, own, messages, isEnabled);
+        runs++;
+      }
+  }
   return `In ${counted(runs, 'run')}, your proposer proposed as soon as Phase2a allowed it, and never otherwise.`;
 };
