@@ -142,6 +142,8 @@ async function followInstances(
   { file, name, stream, target, engine, hooks, stop }: FollowedLog,
   { options, search, progress }: ValidationContext,
 ): Promise<TraceReport> {
+  // Events that are held back to be sorted arrive only after the timeout, when they have all been read.
+  const isHeldBack = stream.header.byTime === true;
   let current: TraceEvent | undefined;
   // Inherits the stream's other fields, which change as it is read.
   const log = Object.create(stream, {
@@ -153,7 +155,7 @@ async function followInstances(
     log,
     model: target,
     files: [file],
-    options: { ...reportOptions(options, search), engine },
+    options: { ...reportOptions(options, isHeldBack ? withGrace(search) : search), engine },
     onWarning: (message) => options.onWarning?.(message),
   });
   hooks.onIdle = () => {
@@ -168,13 +170,13 @@ async function followInstances(
       if (validator.hasRejection) break;
       current = undefined;
       progress(`${name}: ${validator.events} events in ${validator.instances} instances; waiting for more`);
-      if (stop.signal.reason === 'timeout') break;
+      if (stop.signal.reason === 'timeout' && !isHeldBack) break;
     }
   } catch (caught) {
     if (!(caught instanceof InputError)) throw caught;
     error = caught;
   }
-  return validator.finish(error, finalDeadline(search)).report;
+  return validator.finish(error, isHeldBack ? undefined : finalDeadline(search)).report;
 }
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */

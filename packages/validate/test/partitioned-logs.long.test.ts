@@ -104,6 +104,13 @@ it('warns about an invariant while it follows, and passes when it is stopped', a
   expect(stop.signal.reason).toMatch(/a\.log:3: invariant Unpaid is violated at this event \(instance b\)/);
 });
 
+it('validates all the events that were held back for sorting when following times out', async () => {
+  const placed = Array.from({ length: 1100 }, (_, i) => `Place:${i}:${i}`).join(' ');
+  const { files, options } = project({ 'a.log': `${placed} Ship:0:1100` }, { orderBy: '$.t' });
+  const result = await validateTraces(files, { ...options, follow: true, timeoutMs: 1500 });
+  expect(result).toMatchObject({ verdict: 'diverges', executions: [{ events: 1101 }] });
+});
+
 it('refuses the engines that validate only single runs', async () => {
   const { files, options } = project({ 'a.log': 'Place:a' });
   await expect(validateTraces(files, { ...options, engine: 'tlc' })).rejects.toThrow(

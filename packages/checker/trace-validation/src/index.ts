@@ -40,7 +40,7 @@ export { mayRepeatKeys } from './read/repeated-keys.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
 export { type Line, splitLines } from './read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
-export { type RecordCounts, sumRecords, unusedWarnings } from './record-counts.js';
+export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './record-counts.js';
 export type {
   BehaviourStep,
   CoveredRange,

@@ -26,6 +26,7 @@ interface Lane {
 /**
  * Sorts the events of logs by time, and sets their `process` and `seq`. An interval order treats each process as
  * sequential, so the concurrent events of a process `p` are spread over the lanes `p`, `p#2`, `p#3` and so on.
+ * Each instance of a partitioned log has its own lanes.
  */
 export function sortByTime(logs: readonly TimedLog[]): readonly TraceEvent[] {
   const bursts = logs
@@ -33,17 +34,18 @@ export function sortByTime(logs: readonly TimedLog[]): readonly TraceEvent[] {
       burstsOf(log).map((burst) => ({ burst, process: burst[0].laneOf ?? burst[0].process ?? log.file })),
     )
     .toSorted((a, b) => compareTimes(a.burst[0], 'start', b.burst[0], 'start'));
-  const lanesByProcess = new Map<string, Lane[]>();
-  const names = new Set(bursts.map(({ process }) => process));
+  const lanesByProcess = new Map<string | undefined, Lane[]>();
+  const names = new Set(bursts.map(({ burst, process }) => inInstance(burst[0], process)));
   const sorted: TraceEvent[] = [];
   for (const { burst, process } of bursts) {
     const [first] = burst;
-    const lanes = getOrCreate(lanesByProcess, process, () => []);
+    const lanes = getOrCreate(lanesByProcess, inInstance(first, process), () => []);
     let lane = lanes.find(({ last }) => endsBefore(last, first));
     if (lane === undefined) {
       let name = process;
-      for (let n = lanes.length + 1; lanes.length > 0 && names.has(name); n++) name = `${process}#${n}`;
-      names.add(name);
+      for (let n = lanes.length + 1; lanes.length > 0 && names.has(inInstance(first, name)); n++)
+        name = `${process}#${n}`;
+      names.add(inInstance(first, name));
       lane = { name, length: 0, last: first };
       lanes.push(lane);
     }
@@ -54,18 +56,24 @@ export function sortByTime(logs: readonly TimedLog[]): readonly TraceEvent[] {
   return sorted;
 }
 
+/** Identifies a process or lane within the instance of an event, so that other instances cannot affect its order. */
+function inInstance({ key }: TraceEvent, name: string | undefined): string | undefined {
+  return key === undefined ? name : JSON.stringify([key, name]);
+}
+
 function burstsOf({ events, isBatched }: TimedLog): readonly Burst[] {
   const bursts: Burst[] = [];
   const latest = new Map<string | undefined, Burst>();
   // Log viewers export the newest line first.
   for (const event of isBatched !== true && isNewestFirst(events) ? events.toReversed() : events) {
-    const burst = latest.get(event.process);
+    const writer = inInstance(event, event.process);
+    const burst = latest.get(writer);
     const isSameWriter =
       isBatched !== true || event.process !== undefined || burst?.[0].place.line === event.place.line;
     if (burst !== undefined && isSameWriter && isSameInstant(burst[0], event)) burst.push(event);
     else {
       const next: Burst = [event];
-      latest.set(event.process, next);
+      latest.set(writer, next);
       bursts.push(next);
     }
   }
@@ -91,12 +99,14 @@ function endsBefore(a: TraceEvent, b: TraceEvent): boolean {
   return compareTimes(a, 'end', b, 'start') < 0;
 }
 
-/** Marks a trace that is sorted by time as totally ordered if no two events are concurrent, which is faster to validate. */
+/** Marks a trace that is sorted by time as totally ordered if no two events of a run are concurrent, which is faster to validate. */
 export function narrowOrder(trace: Trace): Trace {
   const { header, events } = trace;
   if (header.byTime !== true) return trace;
-  const isTotal = events.every((event, i) => {
-    const previous = events[i - 1];
+  const latest = new Map<string | undefined, TraceEvent>();
+  const isTotal = events.every((event) => {
+    const previous = latest.get(event.key);
+    latest.set(event.key, event);
     return previous === undefined || previous.process === event.process || endsBefore(previous, event);
   });
   return isTotal ? { ...trace, header: { ...header, order: 'total' } } : trace;
@@ -108,11 +118,7 @@ export function narrowOrder(trace: Trace): Trace {
  */
 export function renumberByTime(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const byProcess = new Map<string | undefined, TraceEvent[]>();
-  for (const event of events) {
-    // In a partitioned log, each instance has its own numbers.
-    const name = event.key === undefined ? event.process : JSON.stringify([event.key, event.process]);
-    getOrCreate(byProcess, name, () => []).push(event);
-  }
+  for (const event of events) getOrCreate(byProcess, inInstance(event, event.process), () => []).push(event);
   const seqs = new Map<TraceEvent, number | undefined>();
   for (const log of byProcess.values()) {
     // Each event takes effect at the point of its interval that is closest to the latest start so far.

@@ -198,6 +198,32 @@ describe('a key', () => {
     expect((await report(fields, [...lines, ...steps('Ship:a')])).verdict).toBe('could not tell');
   });
 
+  it('with a lost character makes the event unreadable', async () => {
+    const map = { format: 'journald', partitionBy: '$.MESSAGE', lines: [{ action: '$.DO' }] };
+    for (const MESSAGE of [[0x61, 0xe9], 'a\ufffd']) {
+      const lines = [
+        { DO: 'Place', MESSAGE: 'é' },
+        { DO: 'Place', MESSAGE },
+      ];
+      expect(await report(map, lines, { strict: true })).toMatchObject({
+        verdict: 'could not tell',
+        warnings: [expect.stringContaining('not valid UTF-8')],
+      });
+    }
+  });
+
+  it.each([{}, { partitionBy: '$<k>', let: { id: '$.id', k: 'order-$<id>' } }])(
+    'without a value in logfmt makes the event unreadable: %j',
+    async (extra) => {
+      const lines = ['do=Place id=true retried', 'do=Pay id'];
+      expect(await report({ ...fields, format: 'logfmt', ...extra }, lines, { strict: true })).toMatchObject({
+        verdict: 'could not tell',
+        skippedLines: [{ lines: [2] }],
+        warnings: [expect.stringContaining('$.id has no value')],
+      });
+    },
+  );
+
   it('that is missing excuses only the divergences after it', async () => {
     const failing = Array.from({ length: 7 }, (_, i) => ({ do: 'Ship', id: i }));
     const found = await report(fields, [...failing, { do: 'Pay' }, ...steps('Ship:late')]);
@@ -287,6 +313,23 @@ describe('the order of an instance', () => {
       diverging: 1,
       reports: [{ key: 'b', divergence: { first: { file: 'log0', line: 3 } } }],
     });
+  });
+
+  it('keeps the line order of equal timestamps, whatever other instances log between them', async () => {
+    const map = { ...fields, orderBy: '$.t' };
+    const lines = timed('Pay:a:5 Place:b:6 Place:a:5 Pay:b:7');
+    for (const found of [await report(map, lines), await joined(map, lines, timed('Place:c:5'))])
+      expect(found.instances).toMatchObject({ diverging: 1, reports: [{ key: 'a' }] });
+  });
+
+  it('keeps overlapping events concurrent, whatever other instances log between them', async () => {
+    const map = { ...fields, orderBy: { start: '$.t', end: '$.end' } };
+    const lines = [
+      { do: 'Pay', id: 'a', t: 1, end: 10 },
+      { do: 'Place', id: 'b', t: 2, end: 3 },
+      { do: 'Place', id: 'a', t: 4, end: 5 },
+    ];
+    expect((await report(map, lines)).verdict).toBe('conforms');
   });
 
   it('follows vector clocks that count the events of other instances', async () => {

@@ -35,14 +35,23 @@ export function parseLogfmt(
   if (first === undefined) return undefined;
   // A lost line break may also have damaged the keys where the two records meet.
   if ([first, 'msg'].some((key) => !allEqual(values.get(key) ?? []))) return 'conflict';
+  const withoutValue = bareKeys.filter((key) => !values.has(key));
   for (const key of bareKeys) {
     const known = getOrCreate(values, key, () => [true]);
     // Next to any other value, it is a word of prose, as in `new client client=a`.
     if (known[0] === false) known.push(true);
   }
-  return Object.fromEntries(
+  const record = Object.fromEntries(
     Array.from(values, ([key, all]) => [key, all.length === 1 ? (all[0] as Json) : markRepeat(all, [key])]),
   );
+  return withoutValue.length === 0 ? record : Object.defineProperty(record, bare, { value: withoutValue });
+}
+
+const bare = Symbol('bare keys');
+
+/** The fields of a logfmt record that are true only because they have no value. */
+export function bareKeysOf(record: unknown): readonly string[] {
+  return (record as { readonly [bare]?: readonly string[] } | null | undefined)?.[bare] ?? [];
 }
 
 function typedValue(value: string): Json {

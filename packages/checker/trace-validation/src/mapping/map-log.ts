@@ -169,17 +169,16 @@ function createContext(
   groups: Groups,
   usedPaths?: Set<string>,
 ): TemplateContext {
-  const context: TemplateContext = {
+  return {
     line,
     element: line,
     usedPaths,
     name(name) {
       const template = names.get(name);
-      if (template !== undefined) return template(context);
+      if (template !== undefined) return template(this);
       return groups.get(name) ?? new Absent(`the capture group ${name} did not match`);
     },
   };
-  return context;
 }
 
 /** Sets an event's `seq` to the number of earlier events of its process. */

@@ -1,6 +1,7 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Partition } from '@synod/state-space/internal';
 import { describeValue } from '../read/field-errors.js';
+import { lostCharacter } from './characters.js';
 import { Absent, notAStringReason, toText } from './convert.js';
 import type { Fail } from './errors.js';
 import type { MappingFile, RuleJson } from './file.js';
@@ -53,7 +54,7 @@ export function withKey(
 
 /** @throws UnreadableRecord if the line has no key */
 export function keyOfLine({ key: template }: Rule, context: TemplateContext): string | undefined {
-  const key = template?.(context);
+  const key = template?.({ ...context, omitsBareKeys: true });
   if (key instanceof Absent)
     throw new UnreadableRecord(`the event has no key for "partitionBy": ${key.reason}`);
   return key;
@@ -80,7 +81,12 @@ function compilePart(text: string, ruleName: string, scope: Scope): KeyTemplate 
     if (value instanceof Absent) return value;
     // Loggers write these for a field that was never set.
     if (value === null || value === '') return new Absent(`${text} is ${value === null ? 'null' : 'empty'}`);
-    return toText(value) ?? new Absent(`${text} ${notAStringReason(value)}`);
+    const key = toText(value);
+    if (key === undefined) return new Absent(`${text} ${notAStringReason(value)}`);
+    // Different keys would become one. Loggers write U+FFFD in place of the bytes that they cannot encode.
+    return key.includes(lostCharacter) || key.includes('\ufffd')
+      ? new Absent(`${text} has a character that was lost or is not valid UTF-8`)
+      : key;
   };
 }
 

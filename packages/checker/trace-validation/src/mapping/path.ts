@@ -4,6 +4,7 @@ import { describeValue } from '../read/field-errors.js';
 import { fromBase64, isAscii, lostCharacter, lostCharacterReading, withoutColours } from './characters.js';
 import type { Fields } from './envelope.js';
 import { decodeAdvice } from './format-advice.js';
+import { bareKeysOf } from './logfmt.js';
 import { oneOf, type Reading, readable, repeatedReason, stored, Unreadable } from './unreadable.js';
 
 /** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
@@ -107,6 +108,12 @@ export function updateAt(json: Json, steps: readonly PathStep[], update: (value:
 export function withField(json: Json, name: string, value: Json): Json {
   if (typeof json !== 'object' || json === null) return json;
   return Object.defineProperty(json, name, { value, enumerable: false, configurable: true });
+}
+
+/** Whether a path selects a logfmt key that has no value. */
+export function isBareKey(json: Json, path: FieldPath): boolean {
+  const parent = readPath(json, { ...path, steps: path.steps.slice(0, -1) });
+  return bareKeysOf(parent).some((key) => key === path.steps.at(-1));
 }
 
 const missingFields = Symbol('missing fields');

@@ -13,7 +13,7 @@ import {
   toText,
 } from './convert.js';
 import { type Fail } from './errors.js';
-import { describeMissing, parsePath, valueAt, wildcardAdvice } from './path.js';
+import { describeMissing, isBareKey, parsePath, valueAt, wildcardAdvice } from './path.js';
 import { readRegex } from './regex.js';
 import type { TimeZone } from './timestamp.js';
 import { readable } from './unreadable.js';
@@ -28,6 +28,8 @@ export interface TemplateContext {
   name(name: string): Json | Absent;
   /** Collects the optional paths that had a value. */
   readonly usedPaths?: Set<string> | undefined;
+  /** Whether a logfmt key without a value is absent, rather than true. */
+  readonly omitsBareKeys?: boolean;
 }
 
 /** Computes a value from a log line. An `Absent` result is an error, unless it is optional (`allowed`). */
@@ -206,6 +208,8 @@ function compilePath(text: string, mappingPath: string, scope: Scope): Template 
   return (context) => {
     const root = path.root === '$' ? context.line : context.element;
     const value = valueAt(root, path, scope.verbatim);
+    if (value === true && context.omitsBareKeys === true && isBareKey(root, path))
+      return new Absent(`${text} has no value`);
     return value === undefined ? new Absent(describeMissing(root, path)) : value;
   };
 }

@@ -41,7 +41,7 @@ export function instanceTrace(
 
 /** @throws InputError if the events of an instance are misnumbered */
 export function checkSequence({ order, byTime }: TraceHeader, events: readonly TraceEvent[]): void {
-  // Sorting by time numbers the events of all instances together.
+  // Sorting by time has numbered the events.
   if (byTime === true) return;
   const checker = createSequenceChecker(order);
   for (const event of events) checker.add(event);

@@ -15,6 +15,7 @@ import {
   splitInstances,
   type TraceOutcome,
   traceReportFields,
+  unusedReason,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
 import { escapeInvisible, headline, type SingleInstanceReport, withInstance } from '@synod/conformance/text';
@@ -218,19 +219,27 @@ function suiteUntil(expired: Deadline, model: Model): CoverageSuite {
   }
 }
 
-/** Each instance of a partitioned log counts as a trace. */
+/**
+ * Each instance of a partitioned log counts as a trace. If the mapping has unused rules and refuses them, the conforming
+ * instances count as one inconclusive trace.
+ */
 function addExecution(
   suite: CoverageSuite,
   { files, trace }: Execution,
   context: CoverageContext,
   warn: Warn,
 ): void {
-  let excluded = 0;
+  const refusal = unusedReason(trace.records);
+  let [excluded, refusedEvents] = [0, 0];
   try {
     for (const run of trace.header.partition === undefined ? [trace] : splitInstances(trace)) {
       const outcome = outcomeOf({ files, trace: run }, context, excluded < maxListedInstances, warn);
-      if (suite.add(files, outcome).verdict !== 'conforms') excluded += 1;
+      const conforms = outcome.type === 'judged' && outcome.validation.outcome.conforms;
+      if (conforms && refusal !== undefined) refusedEvents += eventCount(run);
+      else if (suite.add(files, outcome).verdict !== 'conforms') excluded += 1;
     }
+    if (refusal !== undefined && (refusedEvents > 0 || excluded === 0))
+      suite.add(files, { type: 'could not tell', events: refusedEvents, reason: refusal });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: formatError(error) });

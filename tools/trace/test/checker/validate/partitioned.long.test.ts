@@ -34,3 +34,19 @@ it('measures the coverage of the instances that conform', slow, async () => {
   expect(stdout).toContain('3 traces: 2 conform, 1 diverge');
   expect(stderr).toContain('shop.txt:8: Order does not allow Ship here (instance o-18;');
 });
+
+it.each(['$.order', undefined])(
+  'measures no coverage if an unused rule is refused, with the key %s',
+  slow,
+  async (partitionBy) => {
+    const lines = ['Place', 'Pay'].map((action) => ({ when: { '$.do': action }, action }));
+    write('refuse.json', JSON.stringify({ map: 1, spec: 'Order', unused: 'refuse', partitionBy, lines }));
+    write('short.txt', '{"do":"Place","order":1}\n');
+    const { status, stderr } = await synod(
+      ['coverage', 'short.txt', '--map', 'refuse.json', '--spec', 'Order.tla'],
+      { cwd: dir },
+    );
+    expect(status).toBe(2);
+    expect(stderr).toContain('rule 2 (Pay) never applied');
+  },
+);
