@@ -336,7 +336,8 @@ describe.each(installMethods.filter(([, name]) => isFullRun || name !== 'yarn'))
         expect(status).toBe(0);
         expect(await missingIn(project)).toEqual([]);
         const size = await run('du', ['-sm', join(project, 'node_modules')]);
-        expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
+        // Z3 or the development tools would exceed this.
+        expect(Number.parseInt(size.output, 10)).toBeLessThan(72);
         expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
       },
     );

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
@@ -49,7 +49,8 @@ describe('the published packages', () => {
     const { output } = await run('tar', ['tzf', file]);
     const files = output.trimEnd().split('\n');
     const manifest = await run('tar', ['xzOf', file, 'package/package.json']);
-    const entry = '.' in JSON.parse(manifest.output).exports ? 'index' : 'internal';
+    const { exports } = JSON.parse(manifest.output);
+    const entry = basename((exports['.'] ?? exports['./internal']).default, '.js');
     for (const required of [
       'LICENSE',
       'README.md',
