@@ -10,7 +10,6 @@ import {
 } from './diagnose.js';
 import { type ConstantUses, UnsupportedError, withEncoding } from './encode/encoding.js';
 import { UnassignedError } from './encode/evaluate.js';
-import { replacedFoldWarnings } from './encode/fold.js';
 import type { Hidden } from './encode/hide.js';
 import { actionOf, operatorsToHide } from './proof/action-lemmas.js';
 import type { Claim, System } from './proof/claim.js';
@@ -200,8 +199,6 @@ export class Session {
       return { kind: 'rejected', diagnosis: describeUnsupported(error) };
     }
     for (const warning of problem.background.warnings) this.warnings.add(warning);
-    const { encoding } = problem.background.evaluator;
-    for (const warning of replacedFoldWarnings(encoding, this.source.modules)) this.warnings.add(warning);
     const vacuity = await checkVacuity(problem, this.options.solver);
     if (vacuity === 'assumptions' || vacuity === 'init')
       return { kind: 'rejected', diagnosis: { outcome: 'unknown', reason: vacuityReasons[vacuity] } };

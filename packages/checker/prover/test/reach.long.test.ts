@@ -1,6 +1,6 @@
 // Sums, [](P => []Q) and finite unions. The modules have no cfg file, so only the proof itself can reject a theorem.
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { falseSums } from './generate-sums.js';
 import { createPicker, type Files, moduleFile, proveFiles, runs } from './support.js';
 
@@ -61,15 +61,45 @@ test('a fold is recognized by its definition, and not by its name', async () => 
   );
 });
 
-test("warns that a native fold replaces the one in the user's copy of its module", async () => {
-  const files = withFolds('THEOREM FoldSet(+, 0, {1}) = 1');
-  expect((await proveFiles(files)).warnings).toEqual([]);
-  const { warnings } = await proveFiles({
-    ...files,
-    'FiniteSetsExt.tla': '---- MODULE FiniteSetsExt ----\nFoldSet(op(_, _), base, S) == base\n====\n',
+describe.each([
+  ['FiniteSetsExt', 'FoldSet', 'S', 'x', '{1}'],
+  ['Functions', 'FoldFunctionOnSet', 'f, S', 'f[x]', '<<1>>, {1}'],
+])("the user's copy of %s", (module, fold, parameters, operand, operands) => {
+  const standard = String.raw`MapThenFoldSet(op, base, LAMBDA x : ${operand}, LAMBDA s : CHOOSE x \in s : TRUE, S)`;
+  const copy = (body: string): string =>
+    `---- MODULE ${module} ----\nLOCAL INSTANCE Folds\n${fold}(op(_, _), base, ${parameters}) == ${body}\n====\n`;
+  const root = (header: string): Files => ({
+    'M.tla': `---- MODULE M ----\nEXTENDS Integers\n${header}INSTANCE ${module}\nTHEOREM ${fold}(+, 0, ${operands}) = 1\n====\n`,
   });
-  expect(warnings).toEqual([expect.stringContaining('FiniteSetsExt.tla is not used')]);
+  const using = (body: string): Files => ({ ...root(''), [`${module}.tla`]: copy(body) });
+
+  test('is used if it has the standard definition', async () => {
+    expect(await proveFiles(using(standard))).toMatchObject({ verdict: 'proved', warnings: [] });
+  });
+
+  test.each<[string, Files]>([
+    ['its fold is replaced', using('base')],
+    ['an argument is edited', using(standard.replace(`: ${operand},`, ': base,'))],
+    ['it is nested', root(copy('base'))],
+    [
+      'Folds is edited',
+      {
+        ...using(standard),
+        'Folds.tla':
+          '---- MODULE Folds ----\nMapThenFoldSet(op(_, _), base, f(_), pick(_), S) == base\n====\n',
+      },
+    ],
+  ])('leaves a theorem unknown if %s', async (_, files) => {
+    expect((await proveFiles(files)).theorems).toMatchObject([
+      { outcome: 'unknown', reason: expect.stringContaining(`${fold} with a definition other than`) },
+    ]);
+  });
 });
+
+test('the value of a function witness at <<>> is not independent of its other values', () =>
+  expectOutcomes(
+    moduleFile('M', String.raw`THEOREM OutsideRange == \E f \in [Seq({1}) -> {1}] : f[<<>>] = 2`),
+  ));
 
 test('[](P => []Q) needs Q in all later states', () =>
   expectOutcomes(

@@ -84,6 +84,12 @@ export interface Theory {
    * @param instance the index of the INSTANCE, as listed in a `call` node's `enters`
    */
   assumptionsOf(instance: number): readonly Theorem[];
+  /**
+   * The definitions of a native operator in the user's copies of its module, which are otherwise never used.
+   *
+   * @throws InputError if one is invalid or not supported
+   */
+  replacedDefinitions(name: string): readonly Definition[];
   /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
   parse(text: string): Promise<Formula>;
   /** Splits a property into its initial predicates, invariants, action properties and other temporal conjuncts. */
@@ -142,6 +148,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     for (const { body } of owner.statements.filter(isAssumption))
       table.assumptions.push(orUnsupported(() => lower(body, owner), body.span));
   }
+  const replaced = new Map<string, readonly Definition[]>();
   return {
     variables,
     constants: table.constants,
@@ -161,6 +168,8 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     }),
     analysis: lowering.facts,
     assumptionsOf: (instance) => instanceAssumptions(instance, scope, lowering),
+    replacedDefinitions: (name) =>
+      getOrCompute(replaced, name, () => replacedDefinitions(name, scope, lowering)),
     parse: async (text) => {
       const { units } = await parseModule(`---- MODULE Formula ----\nFormula ==\n${text}\n====`, 'formula');
       return lower((units[0] as Statement).body, scope);
@@ -297,6 +306,18 @@ function instanceAssumptions(instance: number, root: Scope, lowering: Lowering):
       },
     })),
   );
+}
+
+function replacedDefinitions(name: string, root: Scope, lowering: Lowering): readonly Definition[] {
+  return root.context.all
+    .filter(({ module, names }) => module.isBuiltIn !== true && names.get(name)?.type === 'standard')
+    .flatMap((owner) =>
+      owner.module.units.flatMap((unit) =>
+        unit.type === 'definition' && unit.name === name
+          ? [lowerDefinition(liftDefinition(unit, owner), lowering)]
+          : [],
+      ),
+    );
 }
 
 function createEvaluator(

@@ -86,8 +86,6 @@ export class Encoding {
   span: Span | undefined;
   /** Whether the specification applies `IsFiniteSet` to a set that is not a constant. */
   tracksFiniteness = false;
-  /** The natively implemented folds that were translated. */
-  readonly nativeFolds: Set<string> = new Set();
   /** Returns the instances of the axioms of sums for the terms of a query. */
   sumAxiomsFor: (terms: readonly Term[]) => readonly Term[] = () => [];
   /** Union-find over sorts: atoms that are compared with each other must have one sort. */

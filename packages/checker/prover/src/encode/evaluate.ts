@@ -173,7 +173,7 @@ export class Evaluator {
 
   #evaluate(formula: Formula, scope: Scope): Value {
     const { encoding } = this;
-    const fold = evaluateFold(encoding, formula, (operand, bound = []) =>
+    const fold = evaluateFold(encoding, this.theory, formula, (operand, bound = []) =>
       this.value(operand, { ...scope, locals: new Map([...scope.locals, ...bound]) }),
     );
     if (fold !== undefined) return fold;

@@ -1,5 +1,7 @@
 // Recognizes folds that are sums. Addition is commutative and associative, so the order of such a fold does not matter.
-import type { Formula, Local, Modules } from '@synod/compiler';
+import type { Formula, Local } from '@synod/compiler';
+import type { Theory } from '@synod/compiler/internal';
+import { InputError } from '@synod/tla';
 import { add, freeIn, is, newVariable, substitute, type Term, type Variable } from '../smt/term.js';
 import { asInteger, asSet } from './core.js';
 import type { Encoding } from './encoding.js';
@@ -12,11 +14,13 @@ type Definition = Formula<'call'>['definition'];
 /** The value of a fold over a set. Undefined for any other formula. */
 export function evaluateFold(
   encoding: Encoding,
+  theory: Theory,
   formula: Formula,
   evaluate: (operand: Formula, bound?: readonly (readonly [Local, Value])[]) => Value,
 ): Value | undefined {
   if (!isFold(formula)) return undefined;
-  if (formula.op === 'builtin') encoding.nativeFolds.add(formula.name);
+  if (formula.op === 'builtin' && !hasStandardMeaning(theory, formula.name))
+    encoding.unsupported(`${formula.name} with a definition other than that of the community modules`);
   const [op, base, third] = formula.arguments as [Formula, Formula, Formula];
   const call = (lambda: Formula, ...values: Value[]): Value => {
     if (lambda.op !== 'lambda') return encoding.unsupported('this operator argument');
@@ -38,14 +42,23 @@ export function evaluateFold(
   return integer(add(asInteger(encoding, evaluate(base)), sum));
 }
 
-/** A native fold replaces the definition in the user's copy of its module, so a proof says nothing about that text. */
-export function replacedFoldWarnings({ nativeFolds }: Encoding, modules: Modules): readonly string[] {
-  return [...nativeFolds].flatMap((name) => {
-    const module = name === 'FoldSet' ? 'FiniteSetsExt' : 'Functions';
-    return modules.get(module)?.isBuiltIn === true
-      ? []
-      : [`${name} has its standard meaning, as in TLC; its definition in ${module}.tla is not used`];
-  });
+/** The outlines of the native folds as the community modules define them, with `MapThenFoldSet`. */
+const standardFolds: Readonly<Record<string, string>> = {
+  FoldSet: '#3(lambda #4,#5 :(#0(#4 #5)) #1 lambda #6 :(#6) lambda #7 :(choose #8(#7) :(TRUE)) #2)',
+  FoldFunctionOnSet:
+    '#4(lambda #5,#6 :(#0(#5 #6)) #1 lambda #7 :(apply(#2 #7)) lambda #8 :(choose #9(#8) :(TRUE)) #3)',
+};
+
+/** A native fold replaces the definition in the user's copy of its module. A proof holds for that text only if they agree. */
+function hasStandardMeaning(theory: Theory, name: string): boolean {
+  try {
+    return theory
+      .replacedDefinitions(name)
+      .every((definition) => isFold(definition.body) && outline(definition) === standardFolds[name]);
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }
 
 /** Whether a term is `total` plus something that does not depend on it. */
@@ -94,6 +107,8 @@ function outline({ parameters, body }: Pick<Definition, 'parameters' | 'body'>):
         return list(nameOf(formula.definition), formula.arguments);
       case 'builtin':
         return list(formula.name, formula.arguments);
+      case 'lambda':
+        return list(`lambda ${formula.parameters.map(nameOf).join()} :`, [formula.body]);
       case 'set':
         return list('set', formula.elements);
       case 'apply':

@@ -37,12 +37,15 @@ export function eliminateFunction(box: Variable, body: Term): Term | undefined {
   const uses = box.sort.startsWith(sharedBoxSort) ? usesOf(box, body) : undefined;
   if (uses === undefined) return undefined;
   const keyed = uses.filter(({ args }) => args.length > 1);
+  const unkeyed = uses.filter(({ args }) => args.length === 1);
+  // A key such as `<<>>` has no scalars, so it is not an argument, but it may equal another key.
+  if (unkeyed.some(({ symbol }) => !symbol.name.endsWith('#content#length'))) return undefined;
   const signatures = new Set(
     keyed.map(({ symbol }) => `${contentSymbol.exec(symbol.name)?.[1]} ${symbol.parameters.join()}`),
   );
   // Keys with different representations may be equal, so the values at them are not independent.
   if (signatures.size > 1 || [...signatures].some((signature) => signature.includes(']['))) return undefined;
-  const [lengths, values] = [variablesFor(uses.filter(({ args }) => args.length === 1)), variablesFor(keyed)];
+  const [lengths, values] = [variablesFor(unkeyed), variablesFor(keyed)];
   const key = (keyed[0]?.symbol.parameters.slice(1) ?? []).map((sort) => newVariable('key', sort));
   const replace = (root: Term, variables: ReadonlyMap<SmtSymbol, Variable>): Term => {
     const visit = (term: Term): Term => {
