@@ -101,6 +101,11 @@ test('the value of a function witness at <<>> is not independent of its other va
     moduleFile('M', String.raw`THEOREM OutsideRange == \E f \in [Seq({1}) -> {1}] : f[<<>>] = 2`),
   ));
 
+test('a finite range of integers does not refute that a function exists', () =>
+  expectOutcomes(
+    moduleFile('M', String.raw`THEOREM True == \E f \in [Nat -> Nat] : \A i \in Nat : f[i] > i`),
+  ));
+
 test('[](P => []Q) needs Q in all later states', () =>
   expectOutcomes(
     moduleFile(

@@ -3,6 +3,7 @@ import type { Theory } from '@synod/compiler/internal';
 import { EvaluationError, key, nameOf, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import type { Condition } from '../encode/encoding.js';
 import type { State } from '../encode/evaluate.js';
+import { sharedBoxSort } from '../encode/symbolic.js';
 import {
   holdsForAllIntegers,
   interpret,
@@ -11,7 +12,7 @@ import {
   TooLargeError,
 } from '../smt/finite-model.js';
 import type { Solver } from '../smt/solver.js';
-import { not } from '../smt/term.js';
+import { is, not, type Sort, type Term, walk } from '../smt/term.js';
 import type { Background } from './constants.js';
 import type { Obligation } from './obligation.js';
 import { NotRepresentableError, reify } from './reify.js';
@@ -66,6 +67,7 @@ export async function findRefutation(
         // the integers outside the range do not affect the result.
         const overRange =
           overAll === 'cannot evaluate' &&
+          !coversAllIntegerCollections(terms) &&
           confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
         return [overAll, overRange] as const;
       });
@@ -76,6 +78,22 @@ export async function findRefutation(
     }
   }
   return undefined;
+}
+
+/**
+ * Whether the terms say something about all functions or sets that involve integers, as the negation of
+ * `\E f \in [Nat -> Nat] : P` does. A finite model has only some of them, so it may lack the witness.
+ */
+function coversAllIntegerCollections(terms: readonly Term[]): boolean {
+  const [universal, withIntegers] = [new Set<Sort>(), new Set<Sort>()];
+  walk(terms, (term) => {
+    if (is('forall', term)) for (const { sort } of term.variables) universal.add(sort);
+    if (!is('apply', term)) return;
+    const [box, ...key] = term.symbol.parameters;
+    if (box?.startsWith(sharedBoxSort) === true && [...key, term.symbol.sort].includes('Int'))
+      withIntegers.add(box);
+  });
+  return [...withIntegers].some((sort) => universal.has(sort));
 }
 
 /**
