@@ -89,8 +89,8 @@ function coversAllIntegerCollections(terms: readonly Term[]): boolean {
   walk(terms, (term) => {
     if (is('forall', term)) for (const { sort } of term.variables) universal.add(sort);
     if (!is('apply', term)) return;
-    const [box, ...key] = term.symbol.parameters;
-    if (box?.startsWith(sharedBoxSort) === true && [...key, term.symbol.sort].includes('Int'))
+    const [box, ...rest] = term.symbol.parameters;
+    if (box?.startsWith(sharedBoxSort) === true && [...rest, term.symbol.sort].includes('Int'))
       withIntegers.add(box);
   });
   return [...withIntegers].some((sort) => universal.has(sort));
