@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { expect, it } from 'vitest';
@@ -6,6 +7,10 @@ import { root } from '../synod.js';
 
 /** Fixed, so that the page does not depend on the terminal that runs the test. */
 const helpWidth = 110;
+
+/** The text above this line is edited in the page itself. */
+const marker =
+  '<!-- The rest of this page is generated. To update: npx vitest run tools/trace/test/docs/command-reference.test.ts -u -->';
 
 /** The subcommands that the help lists, without commander's implicit `help`. */
 function subcommands(command: Command): readonly Command[] {
@@ -26,7 +31,7 @@ function helpBlock(command: Command): string {
 function sections(command: Command, parents: readonly string[]): readonly string[] {
   const path = [...parents, command.name()];
   return [
-    `${'#'.repeat(path.length)} ${path.join(' ')}`,
+    `${'#'.repeat(path.length + 1)} ${path.join(' ')}`,
     helpBlock(command),
     ...subcommands(command).flatMap((subcommand) => sections(subcommand, path)),
   ];
@@ -41,14 +46,16 @@ it('docs/commands.md matches the help of every command (update it with vitest -u
       .map((command) => `[\`${command.name()}\`](#synod-${command.name()})`);
     return `| ${group.replace(/:$/, '')} | ${links.join(', ')} |`;
   });
+  const file = join(root, 'docs/commands.md');
+  const text = readFileSync(file, 'utf8');
+  expect(text).toContain(marker);
   const page = [
-    '# Command reference',
-    '<!-- Generated. To update: npx vitest run tools/trace/test/docs/command-reference.test.ts -u -->',
-    'The output of `synod help COMMAND` for every command. See also [Exit codes and JSON output](cli.md).',
+    text.slice(0, text.indexOf(marker)) + marker,
+    'The output of `synod help COMMAND` for every command.',
     ['| Group | Commands |', '|---|---|', ...groups].join('\n'),
-    '## synod',
+    '### synod',
     helpBlock(synod),
     ...commands.flatMap((command) => sections(command, ['synod'])),
   ];
-  await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/commands.md'));
+  await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(file);
 });
