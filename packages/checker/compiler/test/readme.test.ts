@@ -4,7 +4,10 @@ import { explanation, exploration, isStep } from './readme-example.js';
 
 it('the README shows the example that is tested here', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
-  const example = readFileSync(new URL('readme-example.ts', import.meta.url), 'utf8');
+  const example = readFileSync(new URL('readme-example.ts', import.meta.url), 'utf8').replaceAll(
+    "'@synod/",
+    "'synod/",
+  );
   expect(/```ts\n(.*?)```/su.exec(readme)?.[1]).toBe(example);
 });
 

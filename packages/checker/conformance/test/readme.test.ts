@@ -23,7 +23,7 @@ function moduleWith(flip: string): string {
 }
 
 it.each(['readme-example.ts', 'readme-trace-example.ts'])('the README shows %s', (name) =>
-  expect(readme).toContain(`\`\`\`ts\n${file(name)}\`\`\`\n`),
+  expect(readme).toContain(`\`\`\`ts\n${file(name).replaceAll("'@synod/", "'synod/")}\`\`\`\n`),
 );
 
 it('the transcription example distinguishes a working switch from a stuck one', async () => {

@@ -6,7 +6,9 @@ import { counter, verdictOf } from './readme-example.js';
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
 test('the README shows this example verbatim', () => {
-  expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(text('readme-example.ts'));
+  expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(
+    text('readme-example.ts').replaceAll("'@synod/", "'synod/"),
+  );
 });
 
 test('the example draws the diagram in the README', () => {

@@ -6,7 +6,7 @@ const text = (name: string): string => readFileSync(new URL(name, import.meta.ur
 
 test('the README shows the example that is tested here', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
-  expect(example).toBe(text('readme-example.ts'));
+  expect(example).toBe(text('readme-example.ts').replaceAll("'@synod/", "'synod/"));
 });
 
 test('the example has the results that the README states', () => {

@@ -17,10 +17,10 @@ it.skipIf(!tlc)('the README example prints what the README says', { timeout: 60_
   expect(code).toContain("'traces/tlc/MCConsensus'");
   const runnable = code
     .replaceAll(
-      "'@synod/tla/node'",
+      "'synod/tla/node'",
       JSON.stringify(new URL('../../tla/dist/node/index.js', import.meta.url).href),
     )
-    .replaceAll("'@synod/tlc'", JSON.stringify(new URL('../dist/index.js', import.meta.url).href))
+    .replaceAll("'synod/tlc'", JSON.stringify(new URL('../dist/index.js', import.meta.url).href))
     .replaceAll("'traces/tlc/MCConsensus'", JSON.stringify(join(temporaryDir(), 'MCConsensus')));
   const run = spawnSync(process.execPath, ['--input-type=module', '-e', runnable], {
     cwd: fileURLToPath(new URL('../../../..', import.meta.url)),

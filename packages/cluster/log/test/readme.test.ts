@@ -5,12 +5,9 @@ import { run } from './readme-example.js';
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
 test('the README and the examples directory contain the tested example', () => {
-  const tested = text('readme-example.ts');
+  const tested = text('readme-example.ts').replaceAll("'@synod/", "'synod/");
   expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(tested);
-  // The published example imports from the `synod` package.
-  expect(text('../../../../examples/replicated-log/store.ts')).toBe(
-    tested.replace('@synod/log', 'synod/log'),
-  );
+  expect(text('../../../../examples/replicated-log/store.ts')).toBe(tested);
   expect(tested.split('\n').length).toBeLessThan(100);
 });
 

@@ -6,7 +6,7 @@ const text = (name: string): string => readFileSync(new URL(name, import.meta.ur
 
 test('the README contains the tested example', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
-  expect(example).toBe(text('readme-example.ts'));
+  expect(example).toBe(text('readme-example.ts').replaceAll("'@synod/", "'synod/"));
 });
 
 test('all nodes report the same value, even after a restart', async () => {

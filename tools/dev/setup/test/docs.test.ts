@@ -35,14 +35,45 @@ function brokenLinks(file: string): readonly string[] {
   );
 }
 
+/** The Markdown files in a directory and its subdirectories, without installed packages and build output. */
+function markdownIn(dir: string): readonly string[] {
+  return readdirSync(join(root, dir), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${dir}/${entry.name}`;
+    if (entry.isDirectory()) return /^(?:node_modules|target|\..*)$/.test(entry.name) ? [] : markdownIn(path);
+    return entry.name.endsWith('.md') ? [path] : [];
+  });
+}
+
+const allPages = [
+  ...['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md'],
+  ...['docs', 'examples', 'specs', 'traces/executions'].flatMap(markdownIn),
+  ...packageDirs(root).flatMap((dir) =>
+    readdirSync(join(root, dir))
+      .filter((name) => name.endsWith('.md') && name !== 'CHANGELOG.md')
+      .map((name) => `${dir}/${name}`),
+  ),
+];
+
 it('the documentation has no broken links', () => {
-  const top = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'docs/README.md'];
-  const chapters = readdirSync(join(root, 'docs/learn')).map((page) => `docs/learn/${page}`);
-  const files = [...top, ...pages.map((page) => `docs/${page}`), ...chapters];
-  const examples = readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`);
-  const readmes = packageDirs(root).map((dir) => `${dir}/README.md`);
-  const all = [...files, ...readmes, ...examples.filter((file) => existsSync(join(root, file)))];
-  expect(all.flatMap(brokenLinks)).toEqual([]);
+  expect(allPages.flatMap(brokenLinks)).toEqual([]);
+});
+
+it('examples import only the entry points of the synod package', () => {
+  const { exports } = JSON.parse(read('package.json')) as { readonly exports: object };
+  const entryPoints = new Set(Object.keys(exports).map((path) => `synod${path.slice(1)}`));
+  const imports = allPages.flatMap((page) =>
+    Array.from(
+      read(page).matchAll(/\b(?:from|import|require)[ (]['"](@?synod\b[^'" ]*)['"]/g),
+      ([, name = '']) => ({ page, name }),
+    ),
+  );
+  expect(imports.length).toBeGreaterThan(30);
+  expect(imports.filter(({ name }) => !entryPoints.has(name))).toEqual([]);
+});
+
+it('pages for users name no workspace package, because only the workspace can import one', () => {
+  const forUsers = allPages.filter((page) => !/^tools\/(?:dev|trace)\//.test(page));
+  expect(forUsers.filter((page) => /@synod\/\w/.test(read(page)))).toEqual([]);
 });
 
 it('docs/replication.md refers to and quotes only code that exists', () => {

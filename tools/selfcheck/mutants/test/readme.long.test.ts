@@ -5,7 +5,10 @@ import { mutations } from './readme-example.js';
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 
 it('the README contains the example verbatim', () => {
-  const example = readFileSync(new URL('readme-example.ts', import.meta.url), 'utf8');
+  const example = readFileSync(new URL('readme-example.ts', import.meta.url), 'utf8').replaceAll(
+    "'@synod/",
+    "'synod/",
+  );
   expect(readme).toContain(`\`\`\`ts\n${example}\`\`\`\n`);
 });
 
