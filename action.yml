@@ -28,7 +28,7 @@ inputs:
     description: The directory for report.xml (JUnit) and report.html (the HTML report)
     default: synod-report
   package:
-    description: The source from which npm installs Synod. A git URL, a tarball, or a package name in a registry
+    description: The source from which npm installs Synod. A git URL or a tarball
     default: '' # <- the source of Synod. Empty means this repository, at the revision that "uses" names
 
 runs:

@@ -5,7 +5,7 @@ import { applyHelpText, type CommandRunner } from './terminal/define-command.js'
 const shells = ['bash', 'zsh', 'fish', 'powershell'];
 
 const completionHelp = `
-Print a script that enables tab completion of commands and options. Source it in your shell's startup file. It completes "synod" but not "npx synod", so in a project, add node_modules/.bin to PATH first. Bash requires the bash-completion package.
+Print a script that enables tab completion of commands and options. Source it in your shell's startup file. It completes only the plain name "synod", so in a project, add node_modules/.bin to PATH first. Bash requires the bash-completion package.
 source <(synod completion bash)
 synod completion fish | source`;
 

@@ -122,8 +122,8 @@ describe('from the tarball, with npm,', () => {
     slow,
     async () => {
       const { status, output } = await runWithEmptyHome(
-        'npx',
-        ['--no-install', 'synod', 'check', ...models],
+        join(project, 'node_modules/.bin/synod'),
+        ['check', ...models],
         project,
       );
       expect(countConforming(output), output).toBe(models.length);

@@ -51,7 +51,10 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
       filter: (file) => !file.endsWith('node_modules'),
     });
     mkdirSync(join(project, '.git'));
-    for (const command of [`npm install --no-audit --no-fund --save-dev ${tarball}`, 'npx synod init']) {
+    for (const command of [
+      `npm install --no-audit --no-fund --save-dev ${tarball}`,
+      'node_modules/.bin/synod init',
+    ]) {
       const { status, output } = run(command);
       if (status !== 0) throw new Error(output);
       printed = output;

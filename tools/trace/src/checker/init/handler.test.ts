@@ -82,7 +82,8 @@ it('leaves nothing behind when a file cannot be written', () => {
 
 it.each([
   ['no package.json', undefined, ''],
-  ['a version', '^1.2.0', 'synod@^1.2.0'],
+  ['a version, which a public registry would resolve', '^1.2.0', ''],
+  ['an alias of the same name', 'npm:synod@1', ''],
   ['a git URL', 'git+https://git.example/synod.git#v1', 'git+https://git.example/synod.git#v1'],
   ['a tarball in the repository', 'file:vendor/synod.tgz', './packages/app/vendor/synod.tgz'],
   ['a path outside the repository', 'file:../../../synod.tgz', ''],

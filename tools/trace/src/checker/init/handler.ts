@@ -1,6 +1,7 @@
 import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
+import { synodCommand } from '../../synod-command.js';
 import { findInstallSource, hasSynod, needsAllowGit, repositoryRoot, toPosixPath } from './repository.js';
 import type { NewFile, Template } from './template.js';
 import { tickets } from './tickets.js';
@@ -26,7 +27,7 @@ export function initCommand(dir: string, cwd: string = process.cwd(), template: 
     path: toPosixPath(relative(start, join(root, file.path))),
   }));
   writeAllOrNone(files, start);
-  console.log(formatInstructions(template, files, source, hasSynod(join(root, target))));
+  console.log(formatInstructions(template, files, source, hasSynod(join(root, target)), synodCommand(start)));
   if (needsAllowGit(source, start, root))
     console.log(
       '\nnpm 12 and later install synod from git only if .npmrc allows it: echo allow-git=root >>.npmrc',
@@ -85,6 +86,7 @@ function formatInstructions(
   files: readonly NewFile[],
   source: string,
   installed: boolean,
+  synod: string,
 ): string {
   const width = Math.max(...files.map(({ path }) => path.length));
   const path = (name: string): string => files.find((file) => basename(file.path) === name)?.path ?? name;
@@ -93,7 +95,7 @@ function formatInstructions(
     ...files.map((file) => `${file.path.padEnd(width)}  ${file.purpose}`),
     '',
     ...(installed ? [] : ['First, install synod in this project: npm install --save-dev …', '']),
-    ...template.instructions(path, yml),
+    ...template.instructions(path, synod, yml),
     ...(source === ''
       ? ['', `Before you push, set SYNOD in ${yml} to the source that npm installs synod from.`]
       : []),

@@ -47,9 +47,9 @@ export const raft: Template = {
           --strict --junit ${dir}/report.xml --html ${dir}/report.html`,
       },
     ),
-  instructions: (path, workflowPath) => [
+  instructions: (path, synod, workflowPath) => [
     'Run this command, which should pass:',
-    `  npx synod validate ${path('example.ndjson')}`,
+    `  ${synod} validate ${path('example.ndjson')}`,
     '',
     `Then delete line 6 of ${path('example.ndjson')}, and run it again: s1 now commits an entry that only it has stored.`,
     '',

@@ -8,7 +8,7 @@ export function repositoryRoot(dir: string): string {
   return selfAndAncestors(dir).find((directory) => existsSync(join(directory, '.git'))) ?? dir;
 }
 
-/** Whether synod is installed for a directory, so that imports and `npx synod` work there. */
+/** Whether synod is installed for a directory, so that imports work there. */
 export function hasSynod(dir: string): boolean {
   return selfAndAncestors(dir).some((directory) =>
     existsSync(join(directory, 'node_modules', 'synod', 'package.json')),
@@ -18,7 +18,8 @@ export function hasSynod(dir: string): boolean {
 /**
  * Returns the `npm install` argument that installs a project's synod dependency when run at the repository root.
  *
- * @returns '' if no package.json lists synod, or the dependency is a path that exists only on this machine
+ * @returns '' if no package.json lists synod, or the dependency is a version range or a path that exists only on
+ * this machine
  */
 export function findInstallSource(dir: string, root: string): string {
   for (const directory of selfAndAncestors(dir)) {
@@ -35,8 +36,11 @@ function toInstallArgument(specifier: string, directory: string, root: string): 
     return path.startsWith('..') ? '' : `./${toPosixPath(path)}`;
   }
   if (/^(?:git\+file|link|portal|workspace|catalog):/.test(specifier)) return '';
-  // A URL or a GitHub owner/name is used as is. Anything else is a version range.
-  return /[:/]/.test(specifier) && !specifier.startsWith('npm:') ? specifier : `synod@${specifier}`;
+  // An alias names a package that the user chose, such as a copy in a private registry.
+  if (/^npm:(?!synod(?:@|$))/.test(specifier)) return `synod@${specifier}`;
+  // A URL or a GitHub owner/name is used as is. Anything else is a version range, which the workflow would look up in
+  // the public registry, where the project does not own the name.
+  return /[:/]/.test(specifier) && !specifier.startsWith('npm:') ? specifier : '';
 }
 
 function readSynodDependency(file: string): string | undefined {

@@ -18,8 +18,15 @@ export interface Template {
   /** The files of the target directory, with paths relative to it. */
   readonly files: readonly NewFile[];
   readonly workflow: (options: WorkflowOptions) => string;
-  /** What to try first. `path` gives a file's path from its name, and `workflowPath` is that of the workflow. */
-  readonly instructions: (path: (name: string) => string, workflowPath: string) => readonly string[];
+  /**
+   * What to try first. `path` gives a file's path from its name, `synod` is the command that runs synod, and
+   * `workflowPath` is the path of the workflow.
+   */
+  readonly instructions: (
+    path: (name: string) => string,
+    synod: string,
+    workflowPath: string,
+  ) => readonly string[];
 }
 
 interface WorkflowParts {

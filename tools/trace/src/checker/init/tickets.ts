@@ -30,11 +30,11 @@ export const tickets: Template = {
         run: node --test ${dir}/tickets-test.mjs`,
       },
     ),
-  instructions: (path) => [
+  instructions: (path, synod) => [
     'Run these three commands, which should all pass:',
     `  node --test ${path('tickets-test.mjs')}`,
     `  node ${path('run.mjs')}`,
-    `  npx synod validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
+    `  ${synod} validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
     '',
     `Then add a bug: delete the marked line in ${path('tickets.mjs')}, and run them again.`,
     'A late payment can now buy a seat that another buyer holds, so the first and last commands fail.',

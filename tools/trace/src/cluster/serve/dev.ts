@@ -7,6 +7,7 @@ import type { formatLogLine, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
+import { synodCommand } from '../../synod-command.js';
 import { writeClusterConfig } from '../local/nodes.js';
 import { listen } from '../local/ports.js';
 import { type Child, startProcess, stopChildren } from '../local/processes.js';
@@ -125,9 +126,6 @@ function etcdAddresses(
   return ids.map((_, index) => formatAddress({ ...address, port: address.port + index }));
 }
 
-/** Under npx, the program is not on the shell's PATH. */
-const synodCommand = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
-
 function startupBanner(
   { config, members, usesDefaultPorts }: DevCluster,
   children: readonly Child[],
@@ -135,12 +133,13 @@ function startupBanner(
 ): readonly string[] {
   const configFlag = usesDefaultPorts ? '' : ` --config ${config}`;
   const [, second] = children;
+  const synod = synodCommand(process.cwd());
   return [
     'Started a local three-member cluster:',
     ...children.map(({ id, pid }) => `  ${id} at ${members[id]}, process ${pid}`),
     'From another terminal:',
-    `  ${synodCommand} kv put greeting hello${configFlag}`,
-    `  ${synodCommand} kv get greeting${configFlag}`,
+    `  ${synod} kv put greeting hello${configFlag}`,
+    `  ${synod} kv get greeting${configFlag}`,
     ...(etcdEndpoints.length === 0 ? [] : [`  etcdctl --endpoints ${etcdEndpoints.join(',')} get greeting`]),
     `  kill -9 ${second?.pid}`,
     'Press Ctrl-C to stop the cluster.',
@@ -163,7 +162,7 @@ async function reportExit(child: Child, options: string, signal: AbortSignal): P
   const message = lastStderrLine().replace(/^synod: /, '');
   const cause = exitSignal === null ? `exit code ${code}` : exitSignal;
   console.log(`${child.id} exited (${message === '' ? cause : message}). To restart it:`);
-  console.log(`  ${synodCommand} serve ${options}`);
+  console.log(`  ${synodCommand(process.cwd())} serve ${options}`);
 }
 
 /** Returns a log handler that announces each new leader once, and passes every line to `printLine`, if given. */
