@@ -1,4 +1,4 @@
-// Model-checks ObservedRaft.tla and ObservedLog.tla. docs/raft.md describes the models and lists the results.
+// Model-checks ObservedRaft.tla and ObservedLog.tla. specs/README.md describes the models and lists the results.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -7,7 +7,6 @@ testPages([
   ['docs/drive-protocol.md', undefined, 'python3'],
   ['docs/simulator.md'],
   ['docs/proofs.md'],
-  ['docs/raft.md'],
   ['docs/learn/3-simple-algorithms.md'],
   ['docs/learn/7-code.md'],
   ['docs/learn/8-system.md'],

@@ -97,7 +97,7 @@ const rows = Object.values(seededBugs)
   });
 
 it('the documentation lists each seeded bug with the properties that detect it', () => {
-  const docs = new Set(['docs/verification.md', 'docs/raft.md'].flatMap((page) => read(page).split('\n')));
+  const docs = new Set(read('specs/README.md').split('\n'));
   expect(rows.filter((row) => !docs.has(row))).toEqual([]);
 });
 

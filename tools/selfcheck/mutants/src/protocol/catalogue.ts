@@ -19,7 +19,7 @@ export const seededBugs: readonly SeededBug[] = [
 
 export { undetectableBugs };
 
-/** Formats the catalogue of seeded bugs as Markdown, for docs/seeded-bugs.md. */
+/** Formats the catalogue of seeded bugs as Markdown, for this package's seeded-bugs.md. */
 export function protocolMarkdown(): string {
   const rows = seededBugs.map((bug) => row(bug.id, bug.mistake, bug.scenario.label ?? bug.scenario.name));
   const undetectableRows = undetectableBugs.map((bug) => row(bug.id, bug.mistake, bug.proof));

@@ -121,8 +121,11 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     expect(status).toBe(2);
   });
 
-  it('generates the list in docs/seeded-bugs.md', () => {
-    const page = readFileSync(new URL('../../../../../docs/seeded-bugs.md', import.meta.url), 'utf8');
+  it('generates the list in tools/selfcheck/mutants/seeded-bugs.md', () => {
+    const page = readFileSync(
+      new URL('../../../../selfcheck/mutants/seeded-bugs.md', import.meta.url),
+      'utf8',
+    );
     expect(page).toBe(protocolMarkdown());
   });
 });
