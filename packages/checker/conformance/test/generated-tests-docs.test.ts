@@ -7,17 +7,13 @@ import { adapter } from './lock/lock-adapter.js';
 const file = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 const page = file('../../../../docs/model-based-testing.md');
 
-it.each([
-  'lock.ts',
-  'lock-adapter.ts',
-  'lock.test.ts',
-  'lock-trace.test.ts',
-  'lock-specification.ts',
-  'lock-specification.test.ts',
-])('the docs page quotes the tested file %s verbatim', (name) => {
-  const installed = file(`lock/${name}`).replaceAll("'@synod/", "'synod/");
-  expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
-});
+it.each(['lock.ts', 'lock-adapter.ts', 'lock.test.ts', 'lock-trace.test.ts'])(
+  'the docs page quotes the tested file %s verbatim',
+  (name) => {
+    const installed = file(`lock/${name}`).replaceAll("'@synod/", "'synod/");
+    expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
+  },
+);
 
 it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Validate your program"', (name) => {
   expect(file('../../../../docs/validate-your-program.md')).toContain(
@@ -34,15 +30,12 @@ class BuggyLock extends FairLock {
   }
 }
 
-it('the failure message and replay options on the docs page match the actual output', async () => {
+it('the shrunk behaviour and the replay options on the docs page match the actual output', async () => {
   const create = (): FairLock => new BuggyLock();
   const failing = assertDriven(new URL('lock/Lock.tla', import.meta.url), adapter(create), { seed: 1 });
   const printed = await failing.then(
     () => 'passes',
     (error: unknown) => (error as Error).message,
   );
-  const message = printed.replaceAll(/\S*Lock\.tla/g, 'Lock.tla');
-  expect(page).toContain(`\`\`\`text\n${message}\n\`\`\`\n`);
-  const replay = /\{ seed: .* \}$/.exec(message)?.[0];
-  expect(page).toContain(`    await assertDriven(module, adapter(), ${replay});\n`);
+  expect(page).toContain(`\`\`\`text\n${printed.slice(printed.indexOf('behaviour (test'))}\n\`\`\`\n`);
 });

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, synod, withFolder } from '../synod.js';
 
-const page = readFileSync(join(root, 'docs/check-your-paxos.md'), 'utf8');
+const [, page = ''] = readFileSync(join(root, 'docs/trace-validation.md'), 'utf8').split(
+  '\n## Check your own Paxos\n',
+);
 const block = (language: string): string =>
   new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 's').exec(page)?.[1] ?? '';
 const log = block('log');
