@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { packageDirs } from '../packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../../..');
@@ -121,36 +121,62 @@ it('the index lists every page', () => {
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
 });
 
-/** For each row of the README's performance table, the first cells of its source row in docs/performance.md. */
-const sourceRows: Readonly<Record<string, string>> = {
-  'Explore large public models': 'Geometric mean of 21 models',
-  'Explore Paxos with three ballots': '3 ballots, no properties | synod',
-  'Explore Paxos, checking the invariant and the refinement': '3 ballots, Inv and refinement of Voting',
-  'Validate a trace of 5,000 events': '5,000 events, fully observed | spec engine',
-  'Validate a trace of 1,000,000 events': '1,000,000 events, fully observed',
-  'Key-value puts per second, 256 clients': '256, put',
-  'Key-value puts per second, one client': '1, put',
-};
+it('the README has under 1,000 words', () => {
+  expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
+});
 
-/** The numbers in a passage, without the ranges and percentiles in parentheses. */
-const numbersIn = (text: string): readonly string[] =>
-  text.replaceAll(/\(.*?\)/g, '').match(/\d+(?:[,.]\d+)*/g) ?? [];
+/** The cell of docs/performance.md in the only row whose first cell matches. */
+function measured(row: RegExp, column: string): string {
+  const tables = read('docs/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
+  const cells = tables.flatMap((table) => {
+    const [header = [], ...rows] = table.split('\n').map((line) => line.split(/ *\| */).slice(1));
+    return rows
+      .filter(([name = '']) => row.test(name))
+      .flatMap((cells) => cells[header.indexOf(column)] ?? []);
+  });
+  expect(cells, `${row.source}: ${column}`).toEqual([expect.stringMatching(/^[\d.]+$/)]);
+  return cells.join();
+}
 
-it("every figure in the README's performance table is in its row of docs/performance.md", () => {
-  const [, section = ''] = /^## Performance\n(.*?)^## /ms.exec(read('README.md')) ?? [];
-  const rows = [...section.matchAll(/^\| (.*?) \|(.*)$/gm)].slice(1);
-  expect(rows.map(([, task]) => task)).toEqual(Object.keys(sourceRows));
-  const lines = read('docs/performance.md').split('\n');
-  for (const [, task = '', cells = ''] of rows) {
-    const start = `| ${sourceRows[task]} |`;
-    const sources = lines.filter((line) => line.startsWith(start));
-    expect(sources, task).toHaveLength(1);
-    const claimed = numbersIn(cells);
-    expect(claimed, task).not.toEqual([]);
-    // Comparing in order also detects swapped columns.
-    const measured = numbersIn(sources.join().slice(start.length)).filter((number) =>
-      claimed.includes(number),
-    );
-    expect([...new Set(measured)], task).toEqual([...new Set(claimed)]);
-  }
+it("the README's figures are those of docs/performance.md (update them with vitest -u)", async () => {
+  const figures = [
+    measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
+    measured(/^16, put$/, 'Ratio'),
+    measured(/^16, put, etcd v3 API$/, 'Ratio'),
+  ];
+  const text = read('README.md').replaceAll(/\*\*[\d.]+\*\*/g, () => `**${figures.shift()}**`);
+  expect(figures).toEqual([]);
+  await expect(text).toMatchFileSnapshot(join(root, 'README.md'));
+});
+
+describe('a count stands on one page, and elsewhere only in the output of a command', () => {
+  const { models } = JSON.parse(read('specs/models.json')) as {
+    readonly models: readonly { readonly name: string; readonly distinct: number }[];
+  };
+  const states = (model: string): string =>
+    `${models.find(({ name }) => name === model)?.distinct.toLocaleString('en')}`;
+  // Other tests compare each of these sources with the product.
+  const found = (file: string, pattern: RegExp): string => `${pattern.exec(read(file))?.[1]}`;
+  const seededBugs = 'tools/selfcheck/mutants/seeded-bugs.md';
+
+  it.each([
+    ['states of MCPaxosTiny', states('MCPaxosTiny'), 'docs/verification.md'],
+    ['states of MCPaxosSmall', states('MCPaxosSmall'), 'docs/performance.md'],
+    [
+      'transitions of MCPaxosTiny',
+      found('docs/verification.md', /^MCPaxosTiny +\S+ +(\S+)/m),
+      'docs/verification.md',
+    ],
+    [
+      'disabled steps of MCPaxosTiny',
+      found('tools/trace/test/checker/drive-roles.long.test.ts', /rejected +(\S+) disabled/),
+      'docs/verification.md',
+    ],
+    ['seeded bugs', found(seededBugs, /^## (\d+) detected bugs/m), seededBugs],
+  ])('%s: %s', (_, count, home) => {
+    const figure = new RegExp(`(?<![\\w,.:#])${count}(?![,.]?\\d)(?! ?(?:[kMG]i?B|[µm]?s|\\|)(?!\\w))`);
+    const withoutOutput = (page: string): string => read(page).replaceAll(/^```console\n.*?^```/gms, '');
+    expect(read(home)).toMatch(figure);
+    expect(allPages.filter((page) => page !== home && figure.test(withoutOutput(page)))).toEqual([]);
+  });
 });

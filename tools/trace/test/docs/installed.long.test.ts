@@ -85,6 +85,19 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect(validation?.output).toContain('false: held[s] = b  (left is "bob", right is "alice")');
   });
 
+  // install.long.test.ts starts the store, because two clusters at once would compete for its ports.
+  it.each([
+    ['Learn', /^0 of \d+ passed\. Next: 1\.1 /m],
+    ['Check your system', /^synod\/trace\.ndjson .* conforms$/m],
+  ])("the README's commands under %s reach a first result in an empty directory", (heading, result) => {
+    const readme = readFileSync(join(project, 'node_modules/synod/README.md'), 'utf8');
+    const [, commands] = new RegExp(`^## ${heading}\\n\\n\`\`\`sh\\n(.*?)\`\`\``, 'ms').exec(readme) ?? [];
+    const setup = 'set -e; PATH="$PWD/node_modules/.bin:$PATH"; cd "$(mktemp -d empty.XXXXXX)"; mkdir .git';
+    const { status, output } = run(`${setup}\necho q | {\n${commands}}`);
+    expect(output).toMatch(result);
+    expect(status, output).toBe(0);
+  });
+
   it('the generated workflow fails until SYNOD is set, then passes, and fails with the bug', () => {
     const workflow = join(project, '.github/workflows/synod.yml');
     const job = { dir: project };

@@ -3,6 +3,7 @@ import { testPages } from './page.js';
 // The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.
 testPages([
   ['docs/validate-your-program.md', undefined, 'TLC'],
+  ['docs/agents.md'],
   ['docs/simulator.md'],
   ['docs/proofs.md'],
   ['docs/learn/3-simple-algorithms.md'],
