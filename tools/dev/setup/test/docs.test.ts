@@ -132,7 +132,7 @@ function measured(row: RegExp, column: string): string {
     const [header = [], ...rows] = table.split('\n').map((line) => line.split(/ *\| */).slice(1));
     return rows
       .filter(([name = '']) => row.test(name))
-      .flatMap((cells) => cells[header.indexOf(column)] ?? []);
+      .flatMap((values) => values[header.indexOf(column)] ?? []);
   });
   expect(cells, `${row.source}: ${column}`).toEqual([expect.stringMatching(/^[\d.]+$/)]);
   return cells.join();

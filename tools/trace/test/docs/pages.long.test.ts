@@ -4,6 +4,7 @@ import { testPages } from './page.js';
 testPages([
   ['docs/validate-your-program.md', undefined, 'TLC'],
   ['docs/agents.md'],
+  ['docs/linearizability.md'],
   ['docs/simulator.md'],
   ['docs/proofs.md'],
   ['docs/learn/3-simple-algorithms.md'],
