@@ -45,7 +45,7 @@ function markdownIn(dir: string): readonly string[] {
 }
 
 const allPages = [
-  ...['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md'],
+  ...readdirSync(root).filter((name) => name.endsWith('.md')),
   ...['docs', 'examples', 'specs', 'traces/executions'].flatMap(markdownIn),
   ...packageDirs(root).flatMap((dir) =>
     readdirSync(join(root, dir))
