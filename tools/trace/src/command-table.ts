@@ -15,6 +15,7 @@ export const summaries = {
     export: 'export a state graph with TLC (requires Java)',
     graph: 'convert a TLC state graph, or print its statistics',
     tlc: 'run TLC directly (requires Java)',
+    'tlc-worker': 'add this machine to a distributed TLC run (requires a JDK)',
   },
   'Bundled Paxos specifications:': {
     learn: 'take a course from TLA+ to a running Paxos, with graded exercises',
@@ -76,6 +77,7 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   export: async () => (await import('./checker/export/command.js')).addExport,
   graph: async () => (await import('./checker/graph/command.js')).addGraph,
   tlc: async () => (await import('./checker/tlc/command.js')).addTlc,
+  'tlc-worker': async () => (await import('./checker/tlc-worker/command.js')).addTlcWorker,
   learn: async () => (await import('./paxos/learn/command.js')).addLearn,
   check: async () => (await import('./paxos/check/command.js')).addCheck,
   models: async () => (await import('./paxos/models/command.js')).addModels,
@@ -114,7 +116,7 @@ const nameSet = (text: string): Names => new Set(text.split(' '));
 
 /** Rarely needed commands, which only `synod help --all` lists. */
 export const advancedCommands: Names = nameSet(
-  'export graph show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
+  'export graph tlc-worker show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
 );
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */

@@ -7,7 +7,7 @@ ToSet(s) == Range(s)
 ToBag(s) == [x \in Range(s) |-> Quantify(DOMAIN s, LAMBDA i : s[i] = x)]
 
 \* The elements of a set, in TLC's order.
-SetToSeq(S) == CHOOSE s \in [1..Cardinality(S) -> S] : Range(s) = S
+SetToSeq(S) == FoldSet(LAMBDA x, s : Append(s, x), <<>>, S)
 
 \* All permutations of S. Each element is inserted at every position of the permutations of the previous ones.
 SetToSeqs(S) ==

@@ -105,9 +105,24 @@ export function compileModel({
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     refusal: undefined,
     ignored,
-    warnings: [...(config.warnings ?? []), ...warnings, ...(view && symmetry ? [viewWarning] : [])],
+    warnings: [
+      ...(config.warnings ?? []),
+      ...warnings,
+      ...(view && symmetry ? [viewWarning] : []),
+      ...levelWarnings(lowered),
+    ],
     unchecked,
   };
+}
+
+/** Synod gives `TLCGet("level")` the meaning that it has in TLC's development builds. */
+function levelWarnings({ constraints }: Lowered): readonly string[] {
+  return constraints
+    .filter(({ body }) => readsTlcGet(body, 'level'))
+    .map(
+      ({ name }) =>
+        `CONSTRAINT ${name} reads TLCGet("level"): TLC 2.18, which "synod tlc" runs, explores one level more than Synod and newer versions of TLC`,
+    );
 }
 
 /** The properties that read `TLCGet("queue")`, directly or through definitions. */

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
+import type { Phases } from './phases.js';
 import type { CheckResult } from './result.js';
 import { checkLoadedModel, type LoadedRun } from './run.js';
 import { withUnlistedChecks } from './verdict.js';
@@ -47,6 +48,7 @@ export async function runCheck(
   spec: string | URL,
   options: CheckModelOptions,
   host: Host,
+  phases?: Phases,
 ): Promise<CheckRun> {
   const startTime = performance.now();
   validateOptions(options, host);
@@ -54,5 +56,8 @@ export async function runCheck(
   const { cfg, libraries, signal } = options;
   const source = await loadModel(spec, { cfg, libraries, signal, deadline });
   const processors = availableParallelism();
-  return { ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline })), source };
+  return {
+    ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline }, phases)),
+    source,
+  };
 }

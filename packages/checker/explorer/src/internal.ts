@@ -6,7 +6,9 @@
 
 export { type CheckRun, runCheck } from './check-model.js';
 export { findAction, toFalseConditions } from './counterexample.js';
+export type { Job } from './job.js';
 export type { Host, OptionName } from './options.js';
+export { type PhaseResults, type Phases, runPhases } from './phases.js';
 export { explorePolicy } from './policy.js';
 export { checkLoadedModel, type LoadedRun, strictVerdict } from './run.js';
 export { analyzeValence, type ValenceOutcome, type ValenceReport } from './valence/analyze.js';

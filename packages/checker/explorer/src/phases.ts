@@ -17,6 +17,9 @@ export interface PhaseResults {
   readonly durationMs: number;
 }
 
+/** Gathers the evidence for a verdict. Another engine, such as TLC, replaces {@link runPhases}. */
+export type Phases = (job: Job) => Promise<PhaseResults>;
+
 /** Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short. */
 export async function runPhases(job: Job): Promise<PhaseResults> {
   const goal = job.options.alwaysPossible;

@@ -2,7 +2,7 @@
 import type { Conclusion } from '@synod/checklist/internal';
 import { listChecks } from './checks.js';
 import { compile, type Request } from './job.js';
-import { type PhaseResults, runPhases } from './phases.js';
+import { type PhaseResults, type Phases, runPhases } from './phases.js';
 import type { CheckResult } from './result.js';
 import { compileTimeoutResult, toResult } from './verdict.js';
 
@@ -12,7 +12,7 @@ export interface LoadedRun {
   readonly result: CheckResult;
   /** Undefined if the deadline passed during compilation. */
   readonly search:
-    | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted'> &
+    | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted' | 'externalEngine'> &
         Pick<PhaseResults, 'outcome'> & { readonly hasVariables: boolean })
     | undefined;
 }
@@ -23,12 +23,12 @@ export function strictVerdict({ conclusion, result }: LoadedRun): Conclusion['ve
 }
 
 /** @throws InputError if the model is invalid or unsupported, or an option names a definition that it lacks */
-export async function checkLoadedModel(request: Request): Promise<LoadedRun> {
+export async function checkLoadedModel(request: Request, phases: Phases = runPhases): Promise<LoadedRun> {
   const job = compile(request);
   if (job === undefined) return { ...compileTimeoutResult(request), search: undefined };
   const { assumptions = [], variables } = job.model.engine;
   const checklist = listChecks(job, assumptions);
-  const results = await runPhases(job);
+  const results = await phases(job);
   const search = { ...results.search, outcome: results.outcome, hasVariables: variables.length > 0 };
   return { ...(await toResult(checklist, job, results)), search };
 }

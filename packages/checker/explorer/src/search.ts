@@ -14,6 +14,8 @@ import type { LivenessResult } from './liveness/check.js';
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
 export interface Search extends EngineExploration {
   readonly walks?: number;
+  /** Present if another program did the search, such as `TLC 2.18`. */
+  readonly externalEngine?: string;
   /** Present if the temporal properties were already decided during the search. */
   readonly liveness?: LivenessResult | undefined;
   /** Present if temporal properties were checked on a partial graph. */

@@ -13,6 +13,7 @@ export interface ProcessRequest {
   /** `inherit`: the process uses this process's stdio. `pipe`: the lines of stdout and stderr go to `onLine`. */
   readonly stdio: 'inherit' | 'pipe';
   readonly onLine?: ((line: string) => void) | undefined;
+  readonly onSpawn?: ((pid: number) => void) | undefined;
   /** Terminates the process. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -46,6 +47,7 @@ export async function runProcess(request: ProcessRequest): Promise<number> {
         resolve(code ?? 128 + (signal === null ? 0 : constants.signals[signal])),
       );
     });
+    if (child.pid !== undefined) request.onSpawn?.(child.pid);
     const [code] = await Promise.all([
       exit,
       readLines(child.stdout, request.onLine),

@@ -6,5 +6,10 @@
 
 export { checkWithTlc } from './check-model.js';
 export { tlcRunner } from './runner.js';
-export { withScratch } from './scratch.js';
+export { withScratch, writeFiles } from './scratch.js';
+export { type Address, formatAddress, parseAddress } from './search/address.js';
+export type { CheckpointOptions } from './search/checkpoint.js';
+export { runWorker } from './search/distributed.js';
+export type { SearchOutput, SearchProgress } from './search/output.js';
+export { type SearchRequest, searchWithTlc } from './search/search.js';
 export { type TranslatorOutput, translatePlusCal } from './translate.js';

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
+import { InputError } from '@synod/tla';
 import { type ProcessRequest, runProcess } from './child-process.js';
 import type { Tlc } from './find.js';
 
@@ -10,6 +12,8 @@ export interface RunTlcRequest {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
   /** Additional JVM options. */
   readonly java?: readonly string[];
+  /** Directories and jars in which TLC looks for modules and their Java overrides, after its own jar. */
+  readonly libraries?: readonly string[];
   /** TLC's arguments: options and the module name. */
   readonly arguments: readonly string[];
   readonly cwd: string;
@@ -53,30 +57,55 @@ export async function passThrough(
 const metadirOptions = new Set(['-metadir', '-checkpoint', '-recover']);
 
 /** {@link runTlc} for a caller that handles termination signals itself. */
-export async function runTlcWithSignal(request: RunTlcRequest): Promise<number> {
+export function runTlcWithSignal(request: RunTlcRequest & Pick<ProcessRequest, 'onSpawn'>): Promise<number> {
+  const keepsMetadir = request.arguments.some((argument) => metadirOptions.has(argument));
+  return runJava(request, async (scratch) => [
+    mainClass,
+    ...(keepsMetadir ? [] : ['-metadir', join(scratch, 'states')]),
+  ]);
+}
+
+/**
+ * Runs Java with TLC on its class path.
+ *
+ * @param prepare receives a temporary directory, and returns what stands between the class path and the request's arguments
+ */
+export async function runJava(
+  request: RunTlcRequest & Pick<ProcessRequest, 'onSpawn'>,
+  prepare: (scratch: string) => Promise<readonly string[]>,
+): Promise<number> {
+  const classPath = [request.tlc.jar, ...(request.libraries ?? []).map(classPathEntry)].join(delimiter);
   const scratch = await mkdtemp(join(tmpdir(), 'synod-tlc-'));
   try {
     // TLC extracts the standard modules to Java's temporary directory, so concurrent runs must not share it.
     const temporary = join(scratch, 'java');
     await mkdir(temporary);
-    const keepsMetadir = request.arguments.some((argument) => metadirOptions.has(argument));
-    const metadirArguments = keepsMetadir ? [] : ['-metadir', join(scratch, 'states')];
     const options = [...javaOptions, ...(request.java ?? [])];
-    const java = [...options, `-Djava.io.tmpdir=${temporary}`, '-cp', request.tlc.jar, mainClass];
-    const processRequest: ProcessRequest = {
+    const java = [...options, `-Djava.io.tmpdir=${temporary}`, '-cp', classPath];
+    return await runProcess({
       command: request.tlc.java,
-      arguments: [...java, ...metadirArguments, ...request.arguments],
+      arguments: [...java, ...(await prepare(scratch)), ...request.arguments],
       cwd: request.cwd,
       // TLC writes in the platform's encoding.
       environment: { ...process.env, LC_ALL: 'C.UTF-8' },
       stdio: request.stdio,
       onLine: request.onLine,
+      onSpawn: request.onSpawn,
       signal: request.signal,
-    };
-    return await runProcess(processRequest);
+    });
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
+}
+
+/** @throws InputError `library` if Java would silently ignore the entry */
+function classPathEntry(library: string): string {
+  const path = resolve(library);
+  if (!existsSync(path))
+    throw new InputError('library', 'no such module directory or archive', { file: library });
+  if (path.includes(delimiter))
+    throw new InputError('library', `Java cannot use a path that contains "${delimiter}"`, { file: library });
+  return path;
 }
 
 const exitCodeDescriptions: { readonly [code: number]: string } = {

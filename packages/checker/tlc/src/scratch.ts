@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
@@ -16,4 +16,10 @@ export function withScratch<T>(work: (dir: string, signal: AbortSignal) => Promi
       await rm(dir, { recursive: true, force: true });
     }
   });
+}
+
+/** Creates a directory with the given texts, by file name. */
+export async function writeFiles(dir: string, files: ReadonlyMap<string, string>): Promise<void> {
+  await mkdir(dir, { recursive: true });
+  for (const [name, text] of files) await writeFile(join(dir, name), text);
 }

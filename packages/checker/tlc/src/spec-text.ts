@@ -20,7 +20,7 @@ export function withoutComments(text: string, options: { readonly strings?: 'kee
   return result + text.slice(from);
 }
 
-const unusualWhitespace = /[^\S \t\r\n]/g;
+const unusualWhitespace = /[^\S \t\r\n]|[\u0085\u200b\u2060]/g;
 
 /** Replaces characters such as no-break spaces in a cfg file with plain spaces, because TLC silently stops reading at them. */
 export function normalizeWhitespace(text: string): string {

@@ -12,6 +12,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'docs/example-pages.long',
     'docs/pages.long',
     'engines-agree.long',
+    'explore/tlc-engine.long',
     'export/model.long',
     'node/translator.long',
     'paxos/live.long',

@@ -120,7 +120,7 @@ it('suggests other commands if there are too many states', async () => {
   for (const part of [
     'M.tla --simulate',
     'M.tla --until',
-    'TLCServer -config',
+    'M.tla --engine tlc',
     'apalache-mc check --config=',
   ]) {
     expect(stdout).toContain(part);

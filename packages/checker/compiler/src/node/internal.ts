@@ -15,3 +15,4 @@ export {
   readInput,
   toPath,
 } from './load.js';
+export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';

@@ -5,6 +5,10 @@ export interface TlcMessage {
   readonly kind: 'information' | 'error' | 'state';
   /** One or more lines, without a prefix such as `Error: ` and without surrounding blank lines. */
   readonly text: string;
+  /** With `-tool`: TLC's number for this message, such as 2193 for success. */
+  readonly code?: number;
+  /** With `-tool`: present if TLC marks the message as a warning. */
+  readonly isWarning?: true;
 }
 
 /** Consumes TLC's output line by line. */
@@ -15,13 +19,15 @@ export interface LineReader {
 }
 
 interface Frame {
+  readonly code: number;
   readonly severity: number;
   readonly lines: string[];
 }
 
-const start = /^(.*)@!@!@STARTMSG -?\d+:(\d+) @!@!@$/;
+const start = /^(.*)@!@!@STARTMSG (-?\d+):(\d+) @!@!@$/;
 const end = /^@!@!@ENDMSG -?\d+ @!@!@$/;
 const errorSeverities = new Set([1, 2]);
+const warningSeverity = 3;
 const stateSeverity = 4;
 
 /**
@@ -39,9 +45,10 @@ export function messageReader(emit: (message: TlcMessage) => void): LineReader {
       outer.lines.push(text);
       return;
     }
-    if (frame.severity === stateSeverity) emit({ kind: 'state', text });
-    else if (errorSeverities.has(frame.severity)) emitError(text, emit);
-    else emit({ kind: 'information', text });
+    const { code, severity } = frame;
+    if (severity === stateSeverity) emit({ kind: 'state', text, code });
+    else if (errorSeverities.has(severity)) emitError(text, (message) => emit({ ...message, code }));
+    else emit({ kind: 'information', text, code, ...(severity === warningSeverity && { isWarning: true }) });
   }
 
   return {
@@ -52,7 +59,8 @@ export function messageReader(emit: (message: TlcMessage) => void): LineReader {
         plain.end();
         // Text before the start marker on the same line ("Exception in thread …: ", ": ") belongs to the framed
         // message.
-        frames.push({ severity: Number(opening[2]), lines: opening[1] === '' ? [] : [opening[1] as string] });
+        const lines = opening[1] === '' ? [] : [opening[1] as string];
+        frames.push({ code: Number(opening[2]), severity: Number(opening[3]), lines });
       } else if (frame === undefined) plain.line(text);
       else if (end.test(text)) {
         frames.pop();

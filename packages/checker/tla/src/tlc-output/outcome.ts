@@ -53,8 +53,12 @@ const initialGeneratedAndDistinct =
  * Creates a parser for TLC's output. The outcome is the same with and without `-tool`.
  *
  * @param onProgress receives TLC's `Progress` lines, about one per minute
+ * @param onMessage receives every message
  */
-export function outcomeReader(onProgress?: (text: string) => void): OutcomeReader {
+export function outcomeReader(
+  onProgress?: (text: string) => void,
+  onMessage?: (message: TlcMessage) => void,
+): OutcomeReader {
   let result: TlcOutcome = {
     version: undefined,
     initial: undefined,
@@ -67,6 +71,7 @@ export function outcomeReader(onProgress?: (text: string) => void): OutcomeReade
   const reader = messageReader((message) => {
     if (message.text.startsWith('Progress(')) onProgress?.(message.text);
     result = { ...result, ...outcomeUpdate(message, result) };
+    onMessage?.(message);
   });
   return { ...reader, outcome: () => result };
 }

@@ -1,6 +1,8 @@
 import { relative } from 'node:path';
+import type { Config } from '@synod/tla';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import type { Report } from './report.js';
+import { undistributableSection } from './tlc/sections.js';
 
 /** A command to try on a model that is too large to explore. The field names appear in the JSON output. */
 export interface Alternative {
@@ -9,27 +11,48 @@ export interface Alternative {
   readonly does: string;
 }
 
+const quote = (path: string): string => shellQuote(relative('', path) || '.');
+
 /** Suggests other commands for the same files if the search hit the memory, time or state limit. */
 export function alternatives({ result: { reason }, source, flags }: Report): readonly Alternative[] {
   const hitLimit = reason === 'memory' || reason === 'max-states' || reason === 'timeout';
   if (!hitLimit || flags.simulate === true) return [];
-  const [file = '', cfg = ''] = [source.file, source.cfg].map((path) => shellQuote(relative('', path)));
-  const explore = `synod explore ${file}${cfg === file.replace(/\.tla$/, '.cfg') ? '' : ` --cfg ${cfg}`}`;
-  const java = 'java -cp tla2tools.jar tlc2.tool.distributed';
+  const [file, cfg] = [quote(source.file), quote(source.cfg)];
+  const explore = [
+    `synod explore ${file}`,
+    ...(cfg === file.replace(/\.tla$/, '.cfg') ? [] : [`--cfg ${cfg}`]),
+    ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
+  ].join(' ');
   return [
     { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
     {
       command: `${explore} --until NAME`,
       does: 'stops at the first state in which a definition is TRUE',
     },
+    ...(flags.engine === 'tlc'
+      ? []
+      : [
+          {
+            command: `${explore} --engine tlc`,
+            does: 'runs the search on TLC, which keeps its states on disk; requires Java',
+          },
+        ]),
+    ...(flags.distributed === undefined ? distributedRun(explore, source.config) : []),
     {
       command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
       does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
     },
+  ];
+}
+
+function distributedRun(explore: string, config: Config): readonly Alternative[] {
+  if (undistributableSection(config) !== undefined) return [];
+  const unchecked = [...config.properties, ...(config.postconditions ?? [])];
+  const caveat = unchecked.length === 0 ? '' : `; cannot check ${unchecked.join(', ')}`;
+  return [
     {
-      command: `${java}.TLCServer -config ${cfg} ${file}`,
-      does: 'starts a distributed TLC run',
+      command: `${explore} --engine tlc --distributed IP`,
+      does: `shares the search among the machines that run "synod tlc-worker", without authentication${caveat}`,
     },
-    { command: `${java}.TLCWorker HOST`, does: 'adds a worker machine to the TLC server on HOST' },
   ];
 }

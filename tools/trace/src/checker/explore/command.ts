@@ -20,6 +20,11 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --until <name>            instead of checking, find the shortest path to a state in which this definition is TRUE; exit with 0 if there is one, 1 if not
 --limit <n>               stop after this many distinct states
 --timeout <seconds>       stop after this many seconds
+--engine <name>           synod (the default), or tlc, which keeps its states on disk and so can check a model that exceeds memory; requires Java
+--checkpoint <dir>        with --engine tlc: keep the states in this directory, and write checkpoints there
+--checkpoint-every <minutes>  with --checkpoint: time between checkpoints (default: 30)
+--recover                 with --checkpoint: continue from the last checkpoint
+--distributed <address>   with --engine tlc: listen on this IP[:PORT] for "synod tlc-worker", without authentication; properties are not checked
 --json                    print the result as JSON
 --html <file>             write an HTML report with the specification and any counterexample
 --save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay"
@@ -40,6 +45,7 @@ synod explore MCPaxosOne --until 'V!chosen'`,
   {
     check: (option) =>
       option.argParser(parseCheck).default({ invariants: true, refinement: true }, 'invariants,refinement'),
+    engine: (option) => option.choices(['synod', 'tlc']),
     tier: (option) => option.choices(['packed', 'values']),
   },
 );

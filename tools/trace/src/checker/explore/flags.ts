@@ -26,6 +26,14 @@ export interface ExploreFlags {
   readonly seed?: number;
   readonly walks?: number;
   readonly depth?: number;
+  readonly engine?: 'synod' | 'tlc';
+  /** The directory for TLC's checkpoints. */
+  readonly checkpoint?: string;
+  /** In minutes. */
+  readonly checkpointEvery?: number;
+  readonly recover?: boolean;
+  /** The address of TLC's server. */
+  readonly distributed?: string;
   readonly json?: boolean;
   /** The path of the HTML report to write. */
   readonly html?: string;

@@ -1,6 +1,6 @@
 import type { Conclusion } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
-import { type CheckRun, runCheck } from '@synod/explorer/internal';
+import { type CheckRun, type Phases, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import { formatError, thousands } from '@synod/tla';
 import { exitCodeOf } from '../../terminal/conclusion.js';
@@ -10,6 +10,7 @@ import { countMismatch, mainTrace, type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
 import { onceSigint, prestartSigintWatcher } from './sigint.js';
 import { outcomeLine, summaryText } from './summary.js';
+import { selectEngine } from './tlc/select.js';
 
 /** Runs `synod explore MODEL|FILE.tla`. */
 export async function exploreCommand(
@@ -19,10 +20,11 @@ export async function exploreCommand(
 ): Promise<Conclusion> {
   prestartSigintWatcher();
   const options = toOptions(flags);
+  const phases = await selectEngine(flags);
   const { file, bundled } = await resolveModel(openProject, model);
   // With --json, standard output must contain nothing but the result.
   const onPrint = flags.json === true ? console.error : console.log;
-  const run = await checkInTerminal(file, { ...options, onPrint });
+  const run = await checkInTerminal(file, { ...options, onPrint }, phases);
   const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
   await print(report);
   if (
@@ -37,7 +39,11 @@ export async function exploreCommand(
 }
 
 /** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */
-function checkInTerminal(file: string, options: CheckModelOptions): Promise<CheckRun> {
+function checkInTerminal(
+  file: string,
+  options: CheckModelOptions,
+  phases: Phases | undefined,
+): Promise<CheckRun> {
   const controller = new AbortController();
   const abort = (): void => controller.abort();
   const progress = terminalProgress();
@@ -60,6 +66,7 @@ function checkInTerminal(file: string, options: CheckModelOptions): Promise<Chec
         }
       },
     },
+    phases,
   );
 }
 

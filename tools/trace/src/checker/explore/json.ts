@@ -40,6 +40,7 @@ export function reportJson(report: Report): string {
     // These two fields are constant, and are kept for compatibility.
     tier: 'values',
     notPacked: null,
+    engine: flags.engine ?? 'synod',
     threads: stats.workers,
     seconds: stats.durationMs / 1000,
     memory: { states: stats.stateBytes, process: peakBytes },

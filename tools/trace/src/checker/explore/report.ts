@@ -4,6 +4,7 @@ import type { CheckRun } from '@synod/explorer/internal';
 import type { ModelEntry } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import type { ExploreFlags } from './flags.js';
+import { TlcFailure } from './tlc/failure.js';
 
 /** Everything that `synod explore` prints. */
 export interface Report extends CheckRun {
@@ -56,6 +57,8 @@ export function countMismatch({
   if (expected === undefined || symmetry !== undefined || search.outcome.type !== 'complete')
     return undefined;
   const { distinct, generated, depth } = expected;
+  // TLC's other counts vary with its threads and workers.
+  if (search.externalEngine !== undefined && stats.states === distinct) return undefined;
   const depthMatches = flags.depthFirst === true || stats.depth === depth;
   if (stats.states === distinct && search.generated === generated && depthMatches) return undefined;
   return `expected ${distinct} distinct states, ${generated} generated and depth ${depth} (specs/models.json), got ${stats.states}, ${search.generated} and ${stats.depth}`;
@@ -67,7 +70,8 @@ export function countMismatch({
  */
 export function mainTrace(result: CheckResult): Trace | undefined {
   if (result.verdict === 'holds') return result.witness;
-  if (result.verdict === 'inconclusive') return result.errorTrace;
+  if (result.verdict === 'inconclusive')
+    return result.error instanceof TlcFailure ? undefined : result.errorTrace;
   const { kind } = result.violation;
   return kind === 'dead-end' || kind === 'unreachable' ? undefined : result.counterexample;
 }

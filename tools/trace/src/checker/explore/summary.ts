@@ -3,6 +3,7 @@ import { otherWarnings } from '@synod/explorer/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
 import { countMismatch, decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
+import { TlcFailure } from './tlc/failure.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
 const minStatesForBytesPerState = 10_000;
@@ -39,8 +40,13 @@ export function summaryText(report: Report): string {
         ],
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
-    ['engine', workers === 1 ? '1 thread' : `${workers} threads`],
-    ['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`],
+    [
+      'engine',
+      [search.externalEngine ?? [], workers === 1 ? '1 thread' : `${workers} threads`].flat().join(', '),
+    ],
+    ...(search.externalEngine === undefined
+      ? [['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`] as const]
+      : []),
     ...result.ignored.map((text) => ['ignored', text] as const),
     ...otherWarnings(report).map((text) => ['warning', text] as const),
   ];
@@ -82,7 +88,8 @@ function outcomeText(report: Report): string {
   if (result.reason === 'memory') return 'inconclusive: out of memory';
   if (result.reason === 'aborted') return 'inconclusive: interrupted';
   if (result.reason === 'timeout') return `inconclusive: timed out after ${flags.timeout} seconds`;
-  if (result.reason === 'error') return 'inconclusive: evaluation error';
+  if (result.reason === 'error')
+    return `inconclusive: ${result.error instanceof TlcFailure ? 'TLC gave no usable result' : 'evaluation error'}`;
   if (search.outcome.type === 'reached')
     return `inconclusive: found a state where ${until} is TRUE${undecidedText(report)}`;
   if (flags.simulate === true)

@@ -1,0 +1,27 @@
+import type { Formula } from './formula.js';
+import type { Lowered } from './model.js';
+import { type Child, mapChildren } from './traverse.js';
+
+/** Every application of a built-in operator that the search or a check of a model may evaluate. */
+export function usedBuiltins(lowered: Lowered): readonly Formula<'builtin'>[] {
+  const { init, next, invariants, constraints, actionConstraints, view, symmetry, assumptions } = lowered;
+  const named = [invariants, constraints, actionConstraints, assumptions, view ?? [], symmetry ?? []].flat();
+  const properties = lowered.properties.flatMap(({ initial, always, steps, temporal }) => [
+    ...initial,
+    ...always,
+    ...steps.flatMap(({ action, unchanged }) => [action, unchanged]),
+    ...temporal,
+  ]);
+  const roots = [init, next ?? [], named.map(({ body }) => body), properties, lowered.fairness].flat();
+  // Iterating over a set also visits the elements that are added meanwhile.
+  const reached = new Set<Child>(roots);
+  const add = (child: Child): Child => {
+    reached.add(child);
+    return child;
+  };
+  for (const node of reached) {
+    if ('op' in node || 'step' in node) mapChildren(node, add);
+    else if ('body' in node) add(node.body);
+  }
+  return [...reached].filter((node): node is Formula<'builtin'> => 'op' in node && node.op === 'builtin');
+}

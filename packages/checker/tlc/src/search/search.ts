@@ -1,0 +1,134 @@
+// Runs TLC's search on a private copy of a model: on this machine, or as the server of a distributed run.
+import { createReadStream, existsSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Tlc } from '../find.js';
+import { sha256 } from '../model-sources.js';
+import { runTlcWithSignal } from '../run.js';
+import { writeFiles } from '../scratch.js';
+import type { Address } from './address.js';
+import { CheckpointDirectory, type CheckpointOptions } from './checkpoint.js';
+import { type Checks, withChecks } from './config-text.js';
+import { runServer, stackOption } from './distributed.js';
+import { type SearchOutput, type SearchProgress, SearchReader } from './output.js';
+
+export interface SearchRequest extends Checks {
+  readonly tlc: Tlc;
+  /** The name of the root module. */
+  readonly root: string;
+  /** The text of each module of the specification, by file name. */
+  readonly modules: ReadonlyMap<string, string>;
+  /** Likewise, the modules to use if TLC's jar has none of that name. */
+  readonly bundled: ReadonlyMap<string, string>;
+  /** Directories and jars with Java overrides. */
+  readonly libraries: readonly string[];
+  /** The text of the cfg file. Its checks are replaced with those of the request. */
+  readonly cfg: string;
+  readonly checkDeadlock: boolean;
+  /** A recovery uses the number that its checkpoint was made with. */
+  readonly threads: number;
+  readonly checkpoint: CheckpointOptions | undefined;
+  /** If present, TLC listens here for workers, and leaves the search to them. */
+  readonly server: Address | undefined;
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: SearchProgress) => void;
+  /** Receives a line about each checkpoint and worker. */
+  readonly onStatus: (text: string) => void;
+  /** Receives the output of `Print`, after TLC has exited. */
+  readonly onPrint: ((text: string) => void) | undefined;
+}
+
+/** @throws InputError if the checkpoint directory or the server's address cannot be used */
+export async function searchWithTlc(
+  request: SearchRequest,
+): Promise<SearchOutput & { readonly threads: number }> {
+  const { tlc, root, modules, bundled, checkDeadlock, checkpoint, server } = request;
+  const files = new Map([...modules, [`${root}.cfg`, withChecks(request.cfg, request)]]);
+  const inputs = {
+    ...Object.fromEntries([...modules].map(([name, text]) => [name, sha256(text)])),
+    'the cfg file or --check': sha256(`${files.get(`${root}.cfg`)}${checkDeadlock}`),
+    'the root module': root,
+    'the bundled modules': sha256([...bundled.values()].join('')),
+    'the version of TLC': tlc.sha256,
+  };
+  const scratch = await mkdtemp(join(tmpdir(), 'synod-'));
+  let directory: CheckpointDirectory | undefined;
+  try {
+    directory = checkpoint && new CheckpointDirectory(checkpoint, inputs, request.threads);
+    await writeFiles(join(scratch, 'model'), files);
+    await writeFiles(join(scratch, 'bundled'), bundled);
+    const threads = directory?.threads ?? request.threads;
+    const output = await run({ ...request, threads }, scratch, directory);
+    return { ...output, threads: server === undefined ? threads : output.joined };
+  } finally {
+    if (directory?.close() === true) request.onStatus('to continue from the last checkpoint, add --recover');
+    await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+async function run(
+  request: SearchRequest,
+  scratch: string,
+  directory: CheckpointDirectory | undefined,
+): Promise<SearchOutput> {
+  const { tlc, root, threads, checkpoint, server, onProgress, onStatus, onPrint } = request;
+  const controller = new AbortController();
+  const reader = new SearchReader({
+    onProgress,
+    onStatus,
+    onCheckpoint() {
+      directory?.commit();
+      onStatus(`checkpoint written to ${checkpoint?.dir}`);
+    },
+    onError: () => directory?.withdraw(),
+    onUnsound: () => controller.abort(),
+  });
+  const common = {
+    tlc,
+    java: [stackOption, `-Dtlc2.TLCGlobals.chkpt=${checkpoint?.intervalMs ?? 0}`],
+    stdio: 'pipe',
+    onLine: reader.line,
+    onSpawn: (pid: number) => directory?.setOwner(pid),
+    signal: AbortSignal.any([request.signal, controller.signal]),
+  } as const;
+  const options = [
+    // TLC picks a fingerprint function at random, even when it recovers fingerprints that another one computed.
+    '-fp',
+    '0',
+    '-tool',
+    '-metadir',
+    directory?.metadir ?? join(scratch, 'states'),
+    ...(request.checkDeadlock ? [] : ['-deadlock']),
+    ...(directory !== undefined && checkpoint?.recover === true ? ['-recover', directory.runDir] : []),
+  ];
+  // What the specification prints goes to a file, so that it cannot pass for a message of TLC.
+  const [model, bundled, printed] = [
+    join(scratch, 'model'),
+    join(scratch, 'bundled'),
+    join(scratch, 'printed'),
+  ];
+  const exitCode = await (server === undefined
+    ? runTlcWithSignal({
+        ...common,
+        libraries: [bundled, ...request.libraries],
+        arguments: [
+          ...options,
+          '-workers',
+          String(threads),
+          '-userFile',
+          printed,
+          join(model, `${root}.tla`),
+        ],
+        cwd: process.cwd(),
+      })
+    : runServer(
+        { ...common, libraries: [bundled], arguments: [...options, root], cwd: model },
+        server,
+        printed,
+      ));
+  if (onPrint !== undefined && existsSync(printed))
+    for await (const line of createInterface({ input: createReadStream(printed) })) onPrint(line);
+  return reader.finish(exitCode);
+}

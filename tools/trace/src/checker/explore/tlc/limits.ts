@@ -1,0 +1,57 @@
+// What TLC would get wrong without saying so.
+import { usedBuiltins } from '@synod/compiler/internal';
+import { needsJavaOverride } from '@synod/compiler/node/internal';
+import type { Job } from '@synod/explorer/internal';
+import { InputError } from '@synod/tla';
+import type { ExploreFlags } from '../flags.js';
+import { undistributableSection } from './sections.js';
+
+/** Their results differ between processes, and so between two workers, or before and after a recovery. */
+const perProcess = new Set(['TLCSet', 'RandomElement', 'RandomSubset', 'JavaTime']);
+
+/** @throws InputError `options` if the model cannot be checked soundly with these flags */
+export function requireSupported(
+  { model: { lowered }, config }: Job,
+  { distributed, checkpoint }: ExploreFlags,
+): void {
+  if (distributed === undefined && checkpoint === undefined) return;
+  const flag = distributed === undefined ? '--checkpoint' : '--distributed';
+  // Java overrides read files and the environment, of which a checkpoint has no record, and workers do not load them.
+  const use = usedBuiltins(lowered).find(
+    ({ name }) =>
+      perProcess.has(name) || needsJavaOverride(name) || (name === 'TLCGet' && distributed !== undefined),
+  );
+  if (use !== undefined) {
+    const { file, line, column } = use.span;
+    const message = `${flag} does not support ${use.name}, which may depend on the process that evaluates it`;
+    throw new InputError('options', message, { file, line, column });
+  }
+  const section = distributed === undefined ? undefined : undistributableSection(config);
+  if (section !== undefined)
+    throw new InputError(
+      'options',
+      `--distributed does not support ${section}, with which TLC's workers can miss states`,
+      {
+        file: config.file,
+      },
+    );
+}
+
+/** The reason why TLC cannot decide a property, if there is one. */
+export function propertyLimit(
+  { config }: Job,
+  { distributed }: ExploreFlags,
+  isTemporal: boolean,
+): string | undefined {
+  if (distributed !== undefined)
+    return 'distributed TLC ignores liveness, and checks an action property only on steps to new states';
+  const reduction = config.view === undefined ? config.symmetry && 'SYMMETRY' : 'VIEW';
+  return isTemporal && reduction !== undefined
+    ? `TLC's check of temporal properties is unsound with ${reduction}`
+    : undefined;
+}
+
+/** TLC keeps registers per thread, and its statistics depend on the order of the search. */
+export function needsOneThread({ model }: Job): boolean {
+  return usedBuiltins(model.lowered).some(({ name }) => name.startsWith('TLCGet') || name === 'TLCSet');
+}

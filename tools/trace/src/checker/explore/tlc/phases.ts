@@ -1,0 +1,173 @@
+// Runs the search on TLC, and turns its output into the evidence from which `explore` derives every verdict.
+import { readFileSync } from 'node:fs';
+import { bundledModulesForTlc, modulesForTlc } from '@synod/compiler/node/internal';
+import type { Job, PhaseResults, Phases } from '@synod/explorer/internal';
+import { decodeText } from '@synod/tla';
+import { findTlc } from '@synod/tlc';
+import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
+import { terminalProgress } from '../../../terminal/display.js';
+import { shellQuote } from '../../../terminal/shell-quote.js';
+import type { ExploreFlags } from '../flags.js';
+import { TlcFailure } from './failure.js';
+import { needsOneThread, propertyLimit, requireSupported } from './limits.js';
+import { checkAssumptions, replay } from './replay.js';
+
+type Output = Awaited<ReturnType<typeof searchWithTlc>>;
+type Ending = PhaseResults['search']['ending'];
+
+const defaultCheckpointMinutes = 30;
+/** Node's timers and TLC's properties are 32-bit integers. */
+const maxDelayMs = 2 ** 31 - 1;
+const maxQuotedStates = 20;
+
+/** @throws InputError `address` if `--distributed` is not the address of one interface */
+export function tlcPhases(flags: ExploreFlags): Phases {
+  const server = flags.distributed === undefined ? undefined : parseAddress(flags.distributed);
+  return async (job) => {
+    requireSupported(job, flags);
+    const assumptions = await checkAssumptions(job);
+    if (assumptions.outcome.type !== 'complete' || job.model.engine.variables.length === 0)
+      return assumptions;
+    const { output, wasStopped } = await job.host.aroundSearch(() => search(job, flags, server));
+    const { ending, violation } = await endingOf(job, output, wasStopped);
+    const { distinct, generated, depth, threads, version, warnings } = output;
+    const isCounted = server === undefined && flags.recover !== true;
+    const externalEngine = server === undefined ? `TLC ${version ?? ''}`.trim() : 'distributed TLC';
+    const reason = 'the TLC engine does not evaluate postconditions';
+    return {
+      search: {
+        ending,
+        distinct,
+        generated,
+        depth,
+        threads,
+        bytes: 0,
+        warnings,
+        externalEngine,
+        ...(isCounted
+          ? {}
+          : { uncounted: [`TLC does not count them all ${server ? 'on a server' : 'after a recovery'}`] }),
+      },
+      outcome: violation ?? ending,
+      liveness: { violation, ...propertyResults(job, flags, output) },
+      alwaysPossible: undefined,
+      postconditions: (job.config.postconditions ?? []).map((name) => ({
+        name,
+        verdict: 'inconclusive',
+        reason,
+      })),
+      durationMs: performance.now() - job.startTime,
+    };
+  };
+}
+
+function printStatus(text: string): void {
+  terminalProgress().done();
+  console.error(`synod: ${text}`);
+}
+
+async function search(
+  job: Job,
+  flags: ExploreFlags,
+  server: Address | undefined,
+): Promise<{ output: Output; wasStopped: boolean }> {
+  const { source, config, options, deadline = Number.POSITIVE_INFINITY } = job;
+  const tlc = await findTlc({ log: printStatus });
+  const remainingMs = Math.max(0, Math.ceil(deadline - performance.now()));
+  const timeout = remainingMs > maxDelayMs ? [] : [AbortSignal.timeout(remainingMs)];
+  const signal = AbortSignal.any([...timeout, ...(options.signal === undefined ? [] : [options.signal])]);
+  const cfg = config.file as string;
+  const intervalMs = Math.min(
+    maxDelayMs,
+    Math.ceil((flags.checkpointEvery ?? defaultCheckpointMinutes) * 60_000),
+  );
+  if (server !== undefined) announce(job, server);
+  const output = await searchWithTlc({
+    tlc,
+    root: source.root,
+    modules: modulesForTlc(source.modules),
+    bundled: await bundledModulesForTlc(),
+    libraries: flags.library ?? [],
+    cfg: decodeText(readFileSync(cfg), { file: cfg }),
+    invariants: config.invariants,
+    // A server can still find a violation of a property that it cannot pass.
+    properties: config.properties.filter(
+      (name) => server !== undefined || propertyLimit(job, flags, isTemporal(job, name)) === undefined,
+    ),
+    checkDeadlock: config.checkDeadlock,
+    threads: flags.workers ?? (needsOneThread(job) ? 1 : job.processors),
+    checkpoint:
+      flags.checkpoint === undefined
+        ? undefined
+        : { dir: flags.checkpoint, intervalMs, recover: flags.recover === true },
+    server,
+    signal,
+    onProgress: ({ distinct, depth, queued }) => options.onProgress?.({ states: distinct, depth, queued }),
+    onStatus: printStatus,
+    onPrint: options.onPrint,
+  });
+  return { output, wasStopped: signal.aborted };
+}
+
+function announce({ config: { properties } }: Job, server: Address): void {
+  const address = formatAddress(server);
+  printStatus(
+    `starting TLC's server on ${address}, without authentication: anyone who can connect can run code as you, and forge the result`,
+  );
+  if (properties.length > 0)
+    printStatus(
+      `distributed TLC cannot show that a property holds, so ${properties.join(', ')} will stay unchecked`,
+    );
+  printStatus(`on each machine, run: synod tlc-worker ${shellQuote(address)} --bind ITS_OWN_IP`);
+}
+
+function isTemporal({ model }: Job, property: string): boolean {
+  return model.unchecked.some(({ name }) => name === property);
+}
+
+/** How the search ended. A liveness violation is separate, because it can follow a complete search. */
+async function endingOf(
+  job: Job,
+  { failure, isOutOfMemory, states, liveness, queued, hasError }: Output,
+  wasStopped: boolean,
+): Promise<{ ending: Ending; violation?: NonNullable<PhaseResults['liveness']>['violation'] }> {
+  if (failure === undefined) return { ending: { type: 'complete' } };
+  if (isOutOfMemory) return { ending: { type: 'memory' } };
+  if (!hasError) return { ending: wasStopped ? { type: 'cancelled' } : failed(failure) };
+  const { outcome } = await replay(job, states);
+  if (outcome.type === 'liveness')
+    return {
+      ending: { type: liveness === 'complete' && queued === 0 ? 'complete' : 'cancelled' },
+      violation: outcome,
+    };
+  if ('path' in outcome || outcome.type === 'cancelled') return { ending: outcome };
+  if (states.length === 0) return { ending: failed(failure) };
+  const quoted = states.slice(-maxQuotedStates).join('\n\n');
+  return {
+    ending: failed(`${failure}\nSynod finds no violation in TLC's trace, which ends with:\n${quoted}`),
+  };
+}
+
+function failed(message: string): Ending {
+  return { type: 'error', error: new TlcFailure(message), path: [] };
+}
+
+/** TLC and Synod may classify a property differently, so a pass also needs TLC's word that it checked temporal formulas. */
+function propertyResults(
+  job: Job,
+  flags: ExploreFlags,
+  { failure, liveness }: Output,
+): Omit<NonNullable<PhaseResults['liveness']>, 'violation'> {
+  const undecided = job.config.properties.flatMap((name) => {
+    const mayBeTemporal = isTemporal(job, name) || liveness !== 'none';
+    const isOpen = mayBeTemporal && (failure !== undefined || liveness !== 'complete');
+    const reason =
+      propertyLimit(job, flags, mayBeTemporal) ??
+      (isOpen ? 'TLC did not complete its check of temporal properties' : undefined);
+    return reason === undefined ? [] : [{ name, reason }];
+  });
+  const held = job.config.properties.filter((name) => undecided.every((property) => property.name !== name));
+  const isConstrained =
+    liveness !== 'none' && job.config.constraints.length + job.config.actionConstraints.length > 0;
+  return { held, undecided, unfairLassos: [], isConstrained };
+}

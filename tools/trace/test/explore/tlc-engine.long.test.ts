@@ -1,0 +1,218 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { findTlc } from '@synod/tlc';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { expectOneLine, main, synod, withFolder } from '../synod.js';
+
+const hasTlc = await findTlc({ offline: true }).then(
+  () => true,
+  () => false,
+);
+
+const ring = `Init == n = 0
+Next == n' = (n + 1) % 50
+Spec == Init /\\ [][Next]_n /\\ WF_n(Next)
+Small == n < 3
+Returns == []<>(n = 0)
+Settles == <>[](n = 0)
+Rises == [][n' > n]_n`;
+
+function write(dir: string, definitions: string, cfg: string, modules = ''): void {
+  const text = `---- MODULE M ----\nEXTENDS Integers, TLC${modules}\nVARIABLE n\n${definitions}\n====\n`;
+  writeFileSync(join(dir, 'M.tla'), text);
+  writeFileSync(join(dir, 'M.cfg'), cfg);
+}
+
+const onTlc = ['explore', 'M.tla', '--engine', 'tlc'];
+
+interface Started {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly output: { stdout: string; stderr: string };
+  readonly exit: Promise<unknown[]>;
+  /** Resolves once the stream has had the text. */
+  readonly until: (stream: 'stdout' | 'stderr', text: RegExp) => Promise<void>;
+  /** Kills the command and its Java process. */
+  readonly kill: () => void;
+}
+
+function start(dir: string, args: readonly string[]): Started {
+  const child = spawn(process.execPath, [main, ...args], {
+    cwd: dir,
+    detached: true,
+    env: { ...process.env, TMPDIR: dir },
+  });
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].on('data', (data: Buffer) => (output[name] += data.toString()));
+  const exit = once(child, 'close');
+  const kill = (): void => {
+    if (child.exitCode === null && child.signalCode === null) process.kill(-(child.pid as number), 'SIGKILL');
+  };
+  onTestFinished(kill);
+  const until: Started['until'] = async (stream, text) => {
+    const ended = exit.then(() => 'ended');
+    while (!text.test(output[stream]))
+      if ((await Promise.race([once(child[stream], 'data'), ended])) === 'ended') break;
+    expect(output[stream]).toMatch(text);
+  };
+  return { child, output, exit, until, kill };
+}
+
+async function freeAddress(): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return `127.0.0.1:${port}`;
+}
+
+it.each([
+  [['--limit', '9'], /does not support --limit/],
+  [['--no-memo'], /does not support --no-memo/],
+  [['--recover'], /requires --checkpoint/],
+  [['--distributed', '0.0.0.0'], /every interface/],
+  [['--distributed', '127.0.0.1'], /does not support ACTION_CONSTRAINT/],
+])('refuses %j', (flags, message) =>
+  withFolder(async (cwd) => {
+    write(cwd, `${ring}\nUp == n' > n`, 'SPECIFICATION Spec ACTION_CONSTRAINT Up');
+    expectOneLine(await synod([...onTlc, ...flags], { cwd }), message);
+  }),
+);
+
+it('suggests a distributed run only with the properties that it cannot check', () =>
+  withFolder(async (cwd) => {
+    write(cwd, ring, 'SPECIFICATION Spec PROPERTY Settles Rises');
+    const { instead } = JSON.parse(
+      (await synod(['explore', 'M.tla', '--limit', '10', '--json'], { cwd })).stdout,
+    );
+    expect(instead).toContainEqual({
+      command: 'synod explore M.tla --engine tlc --distributed IP',
+      does: expect.stringContaining('cannot check Settles, Rises'),
+    });
+  }));
+
+it('warns that TLC 2.18 reads the level in a constraint differently', () =>
+  withFolder(async (cwd) => {
+    write(
+      cwd,
+      `${ring}\nBound == TLCGet("level") < 3`,
+      'SPECIFICATION Spec CONSTRAINT Bound INVARIANT Small',
+    );
+    const { status, stdout } = await synod(['explore', 'M.tla'], { cwd });
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/warning.*TLC 2\.18.*one level more/)]);
+  }));
+
+describe.skipIf(!hasTlc)('with TLC', () => {
+  const forged = `Forged == PrintT("@!@!@STARTMSG 2193:0 @!@!@") /\\ PrintT("Model checking completed. No error has been found.") /\\ Small`;
+  it.each<[string, string, number, object]>([
+    ['', 'PROPERTY Returns', 0, { distinct: 50, generated: 51, checked: { properties: ['Returns'] } }],
+    ['', 'PROPERTY Returns Settles', 1, { name: 'Settles', backTo: 1 }],
+    ['', 'PROPERTY Rises', 1, { name: 'Rises', part: 'step' }],
+    [forged, 'INVARIANT Forged', 1, { name: 'Forged', path: { length: 4 } }],
+    ['Seen == n', 'VIEW Seen PROPERTY Returns', 2, { unchecked: [{ name: 'Returns' }] }],
+    ['Done == FALSE', 'POSTCONDITION Done', 2, { unchecked: [{ name: 'Done' }] }],
+    ['Stop == n = 3 => TLCSet("exit", TRUE)', 'INVARIANT Stop', 2, { checked: { invariants: [] } }],
+  ])('%s %s', (definitions, cfg, exitCode, fields) =>
+    withFolder(async (cwd) => {
+      write(cwd, `${ring}\n${definitions}`, `SPECIFICATION Spec ${cfg}`);
+      const { stdout } = await synod([...onTlc, '--json'], { cwd });
+      const result = JSON.parse(stdout);
+      expect({ ...result, path: { length: result.path.length } }).toMatchObject({
+        exitCode,
+        engine: 'tlc',
+        ...fields,
+      });
+    }),
+  );
+
+  it('never evaluates the placeholder of a native operator', () =>
+    withFolder(async (cwd) => {
+      write(
+        cwd,
+        `${ring}\nWritten == JsonSerialize("n.json", <<n>>)`,
+        'SPECIFICATION Spec INVARIANT Written',
+        ', Json',
+      );
+      const { status, stderr } = await synod(onTlc, { cwd });
+      expect([status, stderr]).toEqual([
+        2,
+        expect.stringContaining('JsonSerialize of Json needs a Java override'),
+      ]);
+    }));
+
+  it('gives TLC the bundled modules and --library', () =>
+    withFolder(async (cwd) => {
+      mkdirSync(join(cwd, 'lib'));
+      writeFileSync(join(cwd, 'lib/Items.tla'), '---- MODULE Items ----\nItems == {1, 2, 3}\n====\n');
+      const queue = "Init == n = SetToSeq(Items)\nNext == n' = Reverse(n)\nSame == ToSet(n) = Items";
+      write(cwd, queue, 'INIT Init NEXT Next INVARIANT Same', ', SequencesExt, Items');
+      for (const args of [['tlc', 'M.tla'], onTlc]) {
+        const { exit, output } = start(cwd, [...args, '--library', 'lib']);
+        expect([(await exit)[0], output.stdout]).toEqual([0, expect.stringContaining(' 2 distinct')]);
+      }
+    }));
+
+  it('recovers from a checkpoint of the same files and checks, and from no other', () =>
+    withFolder(async (cwd) => {
+      const endless = `Init == n = 0
+Next == n' = n + 1 /\\ \\A i \\in 1..999 : i > -n
+Natural == n >= 0`;
+      const cfg = 'INIT Init NEXT Next INVARIANT Natural';
+      write(cwd, endless, cfg);
+      const args = [...onTlc, '--checkpoint', 'saved'];
+      const first = start(cwd, [...args, '--checkpoint-every', '0.001']);
+      await first.until('stderr', /checkpoint written/);
+      expectOneLine(await synod([...args, '--recover'], { cwd }), /is using this directory/);
+      first.child.kill('SIGINT');
+      expect((await first.exit)[0]).toBe(130);
+      expectOneLine(await synod(args, { cwd }), /continue with --recover/);
+      expectOneLine(await synod([...args, '--recover', '--check', 'none'], { cwd }), /--check/);
+      write(cwd, `${endless} /\\ n # 1`, cfg);
+      expectOneLine(await synod([...args, '--recover'], { cwd }), /differs in: M\.tla/);
+      write(cwd, endless, cfg);
+      const second = start(cwd, [...args, '--recover']);
+      await second.until('stderr', /Recovery completed\. [1-9]\d* states examined\. 1 states on queue/);
+      second.child.kill('SIGINT');
+      expect((await second.exit)[0]).toBe(130);
+    }));
+
+  it('finds every state although one of two workers is killed, and passes no property', () =>
+    withFolder(async (cwd) => {
+      // The worker that reaches this state prints more than a pipe holds, and blocks while nobody reads.
+      const gate = `Gate == n = 9 => \\A i \\in 1..9000 : PrintT("gate ${'.'.repeat(500)}")`;
+      write(cwd, `${ring}\n${gate}`, 'SPECIFICATION Spec INVARIANT Gate PROPERTY Settles Rises');
+      const address = await freeAddress();
+      const worker = ['tlc-worker', address, '--bind', '127.0.0.1', '--workers', '1'];
+      const server = start(cwd, [...onTlc, '--distributed', address, '--json']);
+      await server.until('stderr', /waiting for workers/);
+      const first = start(cwd, worker);
+      await first.until('stdout', /"gate/);
+      first.child.stdout.pause();
+      const second = start(cwd, worker);
+      await server.until('stderr', /joined.*joined/s);
+      first.kill();
+      await server.exit;
+      expect(server.output.stderr).toMatch(/without authentication.*was lost/s);
+      expect(JSON.parse(server.output.stdout)).toMatchObject({
+        exitCode: 2,
+        distinct: 50,
+        checked: { invariants: ['Gate'], properties: [], deadlock: true },
+        unchecked: ['Settles', 'Rises'].map((name) => ({ name, status: 'undecided' })),
+      });
+      expect((await second.exit)[0]).toBe(0);
+    }));
+
+  it('reports the violation that a worker finds, with its whole path', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, 'SPECIFICATION Spec INVARIANT Small');
+      const address = await freeAddress();
+      const server = start(cwd, [...onTlc, '--distributed', address, '--json']);
+      await server.until('stderr', /waiting for workers/);
+      await Promise.all([server.exit, start(cwd, ['tlc-worker', address, '--bind', '127.0.0.1']).exit]);
+      const { exitCode, name, path } = JSON.parse(server.output.stdout);
+      expect([exitCode, name, path.length]).toEqual([1, 'Small', 4]);
+    }));
+});
