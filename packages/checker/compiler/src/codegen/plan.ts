@@ -5,6 +5,7 @@ import { buildPlan } from '../plan/planner.js';
 import { splitDisjuncts } from '../plan/split.js';
 import { infiniteSets, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
+import { writeProcedureStep } from './procedure.js';
 import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
 
 /** The context in which the code of a plan is generated. */
@@ -63,6 +64,10 @@ export function writePlan(context: PlanContext, plan: Plan): void {
       const operands = plan.arguments.map((operand) => lazyArgumentCode(w, operand));
       return w.push(`if (${w.emitted.get(`goto ${plan.id}`)}(${operands.join(', ')})) return true;`);
     }
+    case 'procedure':
+    case 'call':
+    case 'return':
+      return writeProcedureStep(w, plan, (inner) => writePlan(context, inner));
     case 'between':
       return writeComposeStep(context, plan);
     case 'successor':

@@ -52,6 +52,23 @@ type Kinds =
    */
   | ({ readonly step: 'join'; readonly body: Plan } & SharedPlan)
   | { readonly step: 'goto'; readonly id: number; readonly arguments: readonly Formula[] }
+  /** A recursive operator that assigns variables. The `call` steps with this id, in `body` and in `next`, run `body`. */
+  | {
+      readonly step: 'procedure';
+      readonly id: number;
+      readonly parameters: readonly Local[];
+      readonly body: Plan;
+      readonly next: Plan;
+    }
+  /** Runs a procedure, and continues at each `return` that it reaches, with `results` bound to that step's arguments. */
+  | {
+      readonly step: 'call';
+      readonly id: number;
+      readonly arguments: readonly Formula[];
+      readonly results: readonly Local[];
+      readonly next: Plan;
+    }
+  | { readonly step: 'return'; readonly id: number; readonly arguments: readonly Formula[] }
   /**
    * A phase boundary in `A \cdot B`. `first` precedes A, which assigns an intermediate state. `second` precedes B,
    * which leads from the intermediate state to the next state. `last` follows B, and restores the original current

@@ -89,6 +89,9 @@ const sequential: ReadonlySet<Plan['step']> = new Set<Plan['step']>([
   'every',
   'join',
   'goto',
+  'procedure',
+  'call',
+  'return',
   'successor',
   'incomplete',
 ]);

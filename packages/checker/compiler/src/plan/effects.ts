@@ -27,6 +27,23 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
   const cache = new Map<Definition, Effects>();
   const combine = (parts: readonly (Formula | undefined)[], directEffects = noEffects): Effects =>
     new Set([...directEffects, ...parts.flatMap((part) => (part === undefined ? [] : [...visit(part)]))]);
+  /** The recursive definitions that the current traversal has entered. */
+  let entered: Set<Definition> | undefined;
+  const effectsOf = (definition: Definition): Effects => {
+    if (!analysis.isRecursive(definition) || entered === undefined)
+      return getOrCompute(cache, definition, () => traverse(definition));
+    // Only part of a cycle is visited from here, so the result is not cached.
+    if (entered.has(definition)) return noEffects;
+    entered.add(definition);
+    return visit(definition.body);
+  };
+  const traverse = (definition: Definition): Effects => {
+    const outer = entered;
+    entered = new Set([definition]);
+    const effects = visit(definition.body);
+    entered = outer;
+    return effects;
+  };
   const visit = (formula: Formula): Effects => {
     switch (formula.op) {
       case 'or':
@@ -49,9 +66,7 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
       case 'operator':
         return branching;
       case 'call':
-        if (analysis.isEvaluatedOnce(formula.definition)) return noEffects;
-        // A recursive call adds no effects.
-        return getOrCompute(cache, formula.definition, () => visit(formula.definition.body), noEffects);
+        return analysis.isEvaluatedOnce(formula.definition) ? noEffects : effectsOf(formula.definition);
       case 'unchanged':
         return visit(expandUnchanged(formula, lowering));
       case 'apply':

@@ -27,6 +27,9 @@ export function countMismatchReasons(
       if (mayRepeatElements(set, analysis)) report('TLC may enumerate duplicate elements of', set);
     if (plan.step === 'when' && hidesAlternatives(plan.condition, analysis, replaced))
       report('TLC may generate a state for each way to satisfy', plan.condition);
+    for (const operand of plan.step === 'call' ? plan.arguments : [])
+      if (operand.op === 'call' && operand.definition.inner && isChoice(operand.definition.body))
+        report('TLC may generate a state for each way to satisfy', operand);
     if (plan.step === 'between' && plan.part === 'first')
       report('TLC counts the intermediate states of', plan);
     subplans(plan).forEach(visit);
@@ -48,6 +51,13 @@ function hidesAlternatives(
   const { name, body } = condition.definition;
   const isOpaque = replaced.has(name) || analysis.isRecursive(condition.definition);
   return isOpaque ? hasAlternatives(body) : hidesAlternatives(body, analysis, replaced);
+}
+
+/** Whether a formula would branch if it were a conjunct of an action. */
+function isChoice(formula: Formula): boolean {
+  return (
+    formula.op === 'or' || formula.op === 'exists' || (formula.op === 'and' && formula.items.some(isChoice))
+  );
 }
 
 function hasAlternatives(formula: Formula): boolean {

@@ -132,7 +132,7 @@ export function planSharedCall(
 }
 
 /** Whether each variable has a value, as Booleans to pass to a shared plan. */
-function flagsOf(
+export function flagsOf(
   { assigned, flags }: PlanPath,
   variables: readonly number[],
   span: Span,
@@ -141,7 +141,7 @@ function flagsOf(
 }
 
 /** The path into a shared plan, and the plan's parameters: one `isAssigned` flag per variable. */
-function withFlags(
+export function withFlags(
   { lowering }: Planner,
   path: PlanPath,
   variables: readonly number[],

@@ -1,4 +1,4 @@
-import type { Formula } from '../ir/formula.js';
+import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import type { Plan, PlanLabel, SharedPlan } from '../ir/plan.js';
 import { unsupportedAt } from '../parse/errors.js';
@@ -28,6 +28,20 @@ export interface Planner extends PlannerInput {
   >;
   /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
   readonly terminals: WeakSet<Continuation>;
+  /** The procedures whose bodies are being planned, outermost first. */
+  readonly procedures: readonly Procedure[];
+}
+
+/** The plan of a recursive operator, for one kind of call. */
+export interface Procedure {
+  readonly id: number;
+  readonly definition: Definition;
+  /** Identifies the definition, and the variables that are or may be assigned on entry. */
+  readonly entry: string;
+  /** Identifies the arguments that are substituted into the body. */
+  readonly fixed: string;
+  /** The variables that it may assign. It returns a flag for each. */
+  readonly results: readonly number[];
 }
 
 /** The planner's state on one path through a plan. */

@@ -1,21 +1,15 @@
 import {
-  applyToConstant,
   builtin,
-  call,
   constant,
   type Definition,
   type Formula,
   type FormulaBound,
   localUse,
-  newDefinition,
   newLocal,
-  splitBounds,
 } from '../ir/formula.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import type { Plan } from '../ir/plan.js';
 import { expandUnchanged, namedArguments, substitute } from '../ir/substitute.js';
-import type { Lowering } from '../lower/environment.js';
-import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
 import {
   assignmentOperators,
@@ -36,6 +30,8 @@ import {
   withAssigned,
   withReads,
 } from './path.js';
+import { forallAsRecursion, outermost, peelFirstElement } from './quantifiers.js';
+import { planRecursiveCall } from './recursion.js';
 
 /**
  * Plans the generation of the states that satisfy a formula, in the way that TLC evaluates it.
@@ -60,6 +56,7 @@ export function buildPlan(
     remainders: new Set<Formula>(),
     joins: new WeakMap(),
     terminals: new WeakSet<Continuation>(),
+    procedures: [],
   };
   const optional = new Set(defaultLabel === '\\cdot' ? input.variables.keys() : []);
   const planner: Planner = { ...input, primed, inEnabled, optional, effects, isLarge, ...tables };
@@ -247,10 +244,10 @@ function planForall(
     if (exits.every(({ assigned, flags }) => assigned.size === path.assigned.size && flags === path.flags))
       return { step: 'every', id, bounds, body: each, next: then(path), span };
   }
-  if (remainders.has(formula)) {
-    throw unsupportedAt('a \\A that assigns different variables for different elements', span);
-  }
-  return planStep(planner, peelFirstElement(formula, lowering, remainders), path, then);
+  const rewritten = remainders.has(formula)
+    ? forallAsRecursion(formula, lowering)
+    : peelFirstElement(formula, lowering, remainders);
+  return planStep(planner, rewritten, path, then);
 }
 
 /** CASE, as a chain of branches. @param message the error if no condition is TRUE */
@@ -279,21 +276,14 @@ function planCase(
   );
 }
 
-/** Inlines a definition, with its arguments as LET definitions. */
+/** Inlines a definition or calls its procedure, with its arguments as LET definitions. */
 function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, then: Continuation): Plan {
   const { lowering } = planner;
   const { facts: analysis } = lowering;
   const { definition, arguments: operands, span } = formula;
-  const { name, action, parameters, body } = definition;
-  if (analysis.isRecursive(definition)) {
-    // In an initial predicate, the operator may assign a variable through a parameter.
-    const isUnassigned = (operand: Formula): boolean =>
-      operand.op === 'variable' && !path.assigned.has(operand.index) && !path.flags.has(operand.index);
-    const passesUnassigned = !planner.primed && operands.some(isUnassigned);
-    if (!passesUnassigned && !mayAssign(planner, formula, path))
-      return planGuard(planner, formula, path, then);
-    throw unsupportedAt(`assigning variables in the recursive operator \`${name}\``, span);
-  }
+  const { action, parameters, body } = definition;
+  const isRecursive = analysis.isRecursive(definition);
+  if (isRecursive && !needsProcedure(planner, formula, path)) return planGuard(planner, formula, path, then);
   const { values, definitions } = namedArguments(parameters, operands, lowering);
   const { label, labelDepth } = path;
   const isAction =
@@ -305,8 +295,21 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
         labelDepth: labelDepth + 1,
       }
     : {};
-  const next = planStep(planner, substitute(body, values, lowering), { ...path, ...named }, then);
+  const inner = { ...path, ...named };
+  const next = isRecursive
+    ? planRecursiveCall(planner, { ...formula, arguments: [...values.values()] }, inner, then, planStep)
+    : planStep(planner, substitute(body, values, lowering), inner, then);
   return planLet(definitions, next, span);
+}
+
+/**
+ * Whether a call of a recursive operator may assign a variable, perhaps through a parameter. Once it has, it remains a
+ * procedure, so that its remaining disjunctions are counted as in TLC.
+ */
+function needsProcedure(planner: Planner, formula: Formula<'call'>, path: PlanPath): boolean {
+  if (planner.effects(formula).size === 0) return false;
+  const isActive = planner.procedures.some(({ definition }) => definition === formula.definition);
+  return isActive || unassignedReads(planner, [formula], path).length > 0;
 }
 
 /** `f[a]`, where the body of f assigns variables: inlines the body for that argument. */
@@ -415,51 +418,6 @@ function planAssignment(
     const bound = { locals: [element], tuple: false, set, span: right.span };
     return { step: 'each', bound, next: assign(localUse(element, span)), span };
   });
-}
-
-/**
- * Splits off the last bound name or tuple pattern of a quantifier. It becomes the outermost loop, because the first
- * bound name varies fastest.
- */
-function outermost(formula: Formula<'forall' | 'exists'>): {
-  readonly bound: FormulaBound;
-  readonly inner: Formula;
-} {
-  const single = splitBounds(formula.bounds);
-  const bound = single.at(-1) as FormulaBound;
-  const bounds = single.slice(0, -1);
-  return { bound, inner: bounds.length === 0 ? formula.body : { ...formula, bounds } };
-}
-
-/**
- * Rewrites a `\A` that assigns variables to `S = {} \/ A(first) /\ \A x \in S \ {first} : A(x)`. The first element
- * assigns them, and the others only test them.
- *
- * @param remainders receives the `\A` over the remaining elements
- */
-function peelFirstElement(
-  formula: Formula<'forall' | 'exists'>,
-  lowering: Lowering,
-  remainders: Set<Formula>,
-): Formula {
-  const { span } = formula;
-  const { bound, inner } = outermost(formula);
-  const { set, locals, tuple } = bound;
-  const anyElement = { locals: [newLocal(lowering, 'element')], tuple: false, set, span: bound.span };
-  const body: Formula = { op: 'choose', bound: anyElement, body: constant(true, span), span };
-  const definition = newDefinition(lowering, 'first', body);
-  const first = call(definition, span);
-  const values = locals.map(
-    (local, index) => [local, tuple ? applyToConstant(first, index + 1, span) : first] as const,
-  );
-  const setLiteral = (elements: readonly Formula[]): Formula => ({ op: 'set', elements, span });
-  const rest = { ...bound, set: builtin('\\', [set, setLiteral([first])], span) };
-  const remainder = substitute({ ...formula, bounds: [rest], body: inner }, new Map(), lowering);
-  remainders.add(remainder);
-  const items = [substitute(inner, new Map(values), lowering), remainder];
-  const emptyCase = { condition: builtin('=', [set, setLiteral([])], span), value: constant(true, span) };
-  const other: Formula = { op: 'let', definitions: [definition], body: { op: 'and', items, span }, span };
-  return { op: 'case', arms: [emptyCase], other, span };
 }
 
 /** Plans a formula as a plain Boolean test. */

@@ -267,7 +267,8 @@ function actionPaths(next: Formula, lowering: Lowering, seen?: Set<Definition>):
     const action = nameOf(definition);
     if (action !== undefined && !entered.some((outer) => nameOf(outer) === action))
       paths.push({ action, call: formula, rebuild });
-    if (seen?.has(definition) === true) return;
+    // The outermost call of a recursive operator labels all of its steps.
+    if (seen?.has(definition) === true || analysis.isRecursive(definition)) return;
     seen?.add(definition);
     visit(inlineCall(definition, operands, lowering), [...entered, definition], rebuild);
   };

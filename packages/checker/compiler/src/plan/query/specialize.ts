@@ -63,6 +63,11 @@ function sliceToAction(plan: Plan, action: string, dead: ReadonlySet<number>): P
     const label = enclosingLabels(plan.label).find((item) => item.action === action);
     return label && { ...plan, label };
   }
+  if (plan.step === 'procedure') {
+    // Its body ends no step: it returns to the first call.
+    const next = sliceToAction(plan.next, action, dead);
+    return next && { ...plan, next };
+  }
   if (plan.step === 'goto') return dead.has(plan.id) ? undefined : plan;
   const rest = plan.step === 'join' ? plan.rest : plan.step === 'every' ? plan.next : undefined;
   const slicedRest = rest && sliceToAction(rest, action, dead);
@@ -171,6 +176,7 @@ function infer(plan: Plan, scope: InferenceScope): Inferences {
       return infer(plan.next, inner);
     }
     case 'between':
+    case 'return':
       return [];
     case 'incomplete':
       return undefined;

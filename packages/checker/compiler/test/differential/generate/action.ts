@@ -49,7 +49,32 @@ const forms: readonly ((writer: Writer, targets: Targets) => string)[] = [
   assignInSequence,
   assignOptionally,
   assignments,
+  assignRecursively,
+  assignForAll,
 ];
+
+/** A recursive operator that assigns in its base case, or on the way down or up. */
+function assignRecursively(writer: Writer, targets: Targets): string {
+  const [name, depth] = [newName(writer, 'R'), newName(writer)];
+  const again = `${name}(${depth} - 1)`;
+  const step = writer.random.pick([
+    () => again,
+    () => `(${assignments(writer, targets)} \\/ ${again})`,
+    () => `(${optionalAssignments(writer, targets)} /\\ ${again})`,
+    () => `((${again} \\/ ${again}) /\\ ${assignments(writer, targets)})`,
+  ])();
+  const body = `IF ${depth} = 0 THEN ${action(writer, targets)} ELSE ${step}`;
+  return `(LET RECURSIVE ${name}(_) ${name}(${depth}) == ${body} IN ${name}(${writer.random.below(3)}))`;
+}
+
+/** A `\A` that assigns a different variable for each element. */
+function assignForAll(writer: Writer, targets: Targets): string {
+  const name = newName(writer);
+  const instances = targets.remaining.map(
+    (variable, index) => `(${name} = ${index} => ${assignment(shallow(writer), variable, targets)})`,
+  );
+  return `(\\A ${name} \\in 0..${instances.length} : (${[...instances, 'TRUE'].join(' /\\ ')}))`;
+}
 
 /** Assigns one variable, and then the rest, which may read it. */
 function assignInSequence(writer: Writer, targets: Targets): string {
@@ -62,6 +87,10 @@ function assignInSequence(writer: Writer, targets: Targets): string {
 
 /** Assignments that only some paths make, followed by an action that either compares or assigns these variables. */
 function assignOptionally(writer: Writer, targets: Targets): string {
+  return `(${optionalAssignments(writer, targets)} /\\ ${action(writer, targets)})`;
+}
+
+function optionalAssignments(writer: Writer, targets: Targets): string {
   const optional = targets.remaining.map((variable) => {
     const [condition, assigned] = [guard(writer), assignment(shallow(writer), variable, targets)];
     return writer.random.pick([
@@ -70,7 +99,7 @@ function assignOptionally(writer: Writer, targets: Targets): string {
       `(${condition} \\/ ${assigned})`,
     ]);
   });
-  return `(${[...optional, action(writer, targets)].join(' /\\ ')})`;
+  return optional.length === 0 ? 'TRUE' : optional.join(' /\\ ');
 }
 
 function assignments(writer: Writer, targets: Targets): string {
