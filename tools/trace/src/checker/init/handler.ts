@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
-import { synodCommand } from '../../synod-command.js';
+import { synodCommand } from '../../terminal/synod-command.js';
 import { findInstallSource, hasSynod, needsAllowGit, repositoryRoot, toPosixPath } from './repository.js';
 import type { NewFile, Template } from './template.js';
 import { tickets } from './tickets.js';

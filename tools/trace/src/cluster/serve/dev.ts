@@ -7,7 +7,7 @@ import type { formatLogLine, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { synodCommand } from '../../synod-command.js';
+import { synodCommand } from '../../terminal/synod-command.js';
 import { writeClusterConfig } from '../local/nodes.js';
 import { listen } from '../local/ports.js';
 import { type Child, startProcess, stopChildren } from '../local/processes.js';
