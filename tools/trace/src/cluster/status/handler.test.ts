@@ -101,17 +101,10 @@ it('has a short label for each state', () => {
   ]);
 });
 
-it('hides the version column if all members run a development build (0.0.0), but keeps the version in JSON', () => {
-  const showsVersions = (...programs: readonly string[]): boolean => {
-    const health = assessHealth(programs.map((program, i) => member(`a${i + 1}`, { program })));
-    expect(JSON.parse(statusJson(health)).members[0].status.program).toBe(programs[0]);
-    return statusText(health, plain, now).includes('version');
-  };
-  expect([
-    showsVersions('0.0.0', '0.0.0'),
-    showsVersions('0.0.0', '1.2.0'),
-    showsVersions('1.2.0', '1.2.0'),
-  ]).toEqual([false, true, true]);
+it('shows the version of each member, as text and as JSON', () => {
+  const health = assessHealth([member('a1', { program: '0.0.0' }), member('a2', { program: '1.2.0' })]);
+  expect(statusText(health, plain, now)).toMatch(/ version\na1 .* 0\.0\.0\na2 .* 1\.2\.0\n/);
+  expect(JSON.parse(statusJson(health)).members[1].status.program).toBe('1.2.0');
 });
 
 it('is healthy only if every member can serve linearizable reads and there is no other problem', () => {

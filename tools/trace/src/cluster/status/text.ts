@@ -11,8 +11,7 @@ const headers = ['member', 'state', 'applied', 'lag', 'data', 'free', 'version']
 /** Formats a store's health: the leader, a table of the members, and the problems. */
 export function statusText(health: ClusterHealth, paint: Colours, now: Date = new Date()): string {
   const { members, problems, cluster } = health;
-  const columns = shouldShowVersions(members) ? headers.length : headers.length - 1;
-  const rows = members.map((member) => tableRow(member, health).slice(0, columns));
+  const rows = members.map((member) => tableRow(member, health));
   const healthyText =
     members.length === 1 ? 'the member is healthy.' : `all ${members.length} members are healthy.`;
   const summary =
@@ -22,17 +21,9 @@ export function statusText(health: ClusterHealth, paint: Colours, now: Date = ne
   if (cluster === undefined) return summary;
   return [
     `${paint.bold(cluster)}: ${leaderText(health, now)}.`,
-    plainTable(headers.slice(0, columns), rows, paint, process.stdout.columns || 100),
+    plainTable(headers, rows, paint, process.stdout.columns || 100),
     summary,
   ].join('\n\n');
-}
-
-/** Whether to show the version column. Builds from a Git checkout all report version 0.0.0. */
-function shouldShowVersions(members: readonly MemberReport[]): boolean {
-  const versions = new Set(
-    members.flatMap(({ status }) => (status === undefined ? [] : [status.program ?? '0.0.0'])),
-  );
-  return versions.size > 1 || !versions.has('0.0.0');
 }
 
 /** Formats the leader, such as `a2 is the leader (since 10:23:05)`. */
