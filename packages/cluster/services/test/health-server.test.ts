@@ -90,7 +90,9 @@ it('serves health, readiness and metrics', async () => {
   expect(metrics).toContain('synod_failed_requests_total{outcome="unknown",node="a1"} 1\n');
   expect(metrics).toContain('synod_state_own_number{node="a1"} 5\n');
   const docs = join(import.meta.dirname, '../../../../docs');
-  const pages = ['operations.md', 'client-api.md'].map((name) => readFileSync(join(docs, name), 'utf8'));
+  const pages = ['operations.md', 'replicate-a-state-machine.md'].map((name) =>
+    readFileSync(join(docs, name), 'utf8'),
+  );
   const described = new Set(Array.from(pages.join('\n').matchAll(/\bsynod_[a-z_]+/g), ([name]) => name));
   expect(described.size).toBeGreaterThan(20);
   expect([...described].filter((name) => !metrics.includes(`# HELP ${name} `))).toEqual([]);
