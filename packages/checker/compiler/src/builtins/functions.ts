@@ -8,6 +8,7 @@ import {
   internFunction,
   internString,
   internTable,
+  internUpdate,
   positionIn,
   textOf,
   tupleOf,
@@ -122,11 +123,7 @@ export function withItem(
     return new LazyFunction(f.domain, (other) => (other === updated ? value : applyLazy(f, other)));
   }
   const item = concrete(value, span);
-  if (f.items[index] === item) return f;
-  // `Array.prototype.with` is several times slower than copying and assigning.
-  const items = f.items.slice();
-  items[index] = item;
-  return internFunction(f.shape, items);
+  return f.items[index] === item ? f : internUpdate(f, index, item);
 }
 
 /**

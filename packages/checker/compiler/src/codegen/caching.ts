@@ -1,5 +1,7 @@
+import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
+import { subformulas } from '../ir/traverse.js';
 import { maxKeys } from '../values/result-cache.js';
 import type { Body, CodeWriter, Lines } from './writer.js';
 
@@ -133,10 +135,39 @@ export function cachedLoop<Kind extends Loop>(
     w.push(`let ${set};`);
     return `(${set} = ${value}, ${cache.get} ?? ${cache.set(text)})`;
   }
+  w.push(`const ${set} = ${value};`);
+  return lookUpOrCompute(w, cache, inner.out, text);
+}
+
+function lookUpOrCompute(
+  w: CodeWriter,
+  cache: ReturnType<typeof declareCache>,
+  statements: Lines,
+  text: string,
+): string {
   const result = w.fresh('t');
-  w.push(`const ${set} = ${value};`, `let ${result} = ${cache.get};`);
-  w.push(`if (${result} === undefined) {`, ...inner.out, `${result} = ${cache.set(text)};`, '}');
+  w.push(`let ${result} = ${cache.get};`);
+  w.push(`if (${result} === undefined) {`, ...statements, `${result} = ${cache.set(text)};`, '}');
   return result;
+}
+
+/**
+ * Writes `e` in a test such as `x' = e`. An action property or a fairness condition is tested on every step from a state, and
+ * `e` has the same value in all of them, so it is cached if it is expensive. A loop has a cache already.
+ */
+export function comparedValueCode(w: CodeWriter, left: Formula, formula: Formula): string {
+  const isCached =
+    left.op === 'prime' &&
+    left.of.op === 'variable' &&
+    !loops.has(formula.op) &&
+    isExpensive(formula) &&
+    isCacheable(w, formula) &&
+    w.analysis.reads(formula).next.size === 0;
+  const operands = isCached ? operandsOf(w, formula) : undefined;
+  if (operands === undefined || operands.length > maxKeys) return w.value(formula);
+  const inner = w.with({});
+  const text = inner.value(formula);
+  return lookUpOrCompute(w, declareCache(w, operands, 'setUnlessLazy'), inner.out, text);
 }
 
 /** The JavaScript variables that determine a formula's value. Undefined if it depends on anything else. */
@@ -156,4 +187,38 @@ function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefi
     operands.push(variable.name);
   }
   return operands;
+}
+
+/** Whether evaluating a formula takes long enough for a cache to pay off. */
+export function isExpensive(formula: Formula): boolean {
+  return costOf(formula) >= minCachedCost;
+}
+
+/** A cache lookup that misses costs about as much as this many simple operations. */
+const minCachedCost = 12;
+const loops: ReadonlySet<string> = new Set('forall exists filter map choose function enabled'.split(' '));
+const constructors: ReadonlySet<string> = new Set(
+  'set tuple record except product recordSet functionSet'.split(' '),
+);
+const costs = new WeakMap<Formula, number>();
+
+/**
+ * A rough count of the operations needed to evaluate a formula, capped at `minCachedCost`. Loops and recursive calls
+ * always count as that maximum.
+ */
+function costOf(formula: Formula): number {
+  const estimate = (): number => {
+    if (loops.has(formula.op)) return minCachedCost;
+    const parts = [...subformulas(formula), ...(formula.op === 'call' ? [formula.definition.body] : [])];
+    const nodeCost = constructors.has(formula.op)
+      ? 4
+      : formula.op === 'builtin' || formula.op === 'apply'
+        ? 1
+        : 0;
+    return Math.min(
+      minCachedCost,
+      parts.reduce((sum, part) => sum + costOf(part), nodeCost),
+    );
+  };
+  return getOrCompute(costs, formula, estimate, minCachedCost);
 }

@@ -105,8 +105,9 @@ export function writeEnumeration(w: CodeWriter, formula: Formula<'set' | 'tuple'
     const factors = elements.map((element) => w.value(element));
     return cachedByOperands(w, formula, factors, (sets) => w.call('productOf', arrayCode(sets), span));
   }
-  const codes = arrayCode(elements.map((element) => w.concrete(element)));
-  if (op === 'tuple') return w.call('tupleOf', codes);
+  const items = elements.map((element) => w.concrete(element));
+  const codes = arrayCode(items);
+  if (op === 'tuple') return items.length === 2 ? w.call('pairOf', ...items) : w.call('tupleOf', codes);
   return elements.length < 2 ? w.call('sortedSet', codes) : w.call('setOf', codes, span);
 }
 

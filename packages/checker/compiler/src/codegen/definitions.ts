@@ -1,11 +1,9 @@
 import { hashOfKey } from '@synod/tla';
-import { getOrCompute } from '../cache.js';
 import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
-import { subformulas } from '../ir/traverse.js';
 import { readsTlcGet } from '../lower/tlc-get.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { maxKeys } from '../values/result-cache.js';
-import { cachedByParameters, constantBody, evaluatedOnce } from './caching.js';
+import { cachedByParameters, constantBody, evaluatedOnce, isExpensive } from './caching.js';
 import {
   asConcrete,
   type Body,
@@ -228,34 +226,5 @@ function shouldCache({ analysis, memo }: CodeWriter, definition: Definition, key
   if (analysis.isEvaluatedOnce(definition)) return true;
   if (!memo || analysis.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
     return false;
-  return keyCount === 0 || costOf(body) >= minCachedCost;
-}
-
-/** A cache lookup that misses costs about as much as this many simple operations. */
-const minCachedCost = 12;
-const loops: ReadonlySet<string> = new Set('forall exists filter map choose function enabled'.split(' '));
-const constructors: ReadonlySet<string> = new Set(
-  'set tuple record except product recordSet functionSet'.split(' '),
-);
-const costs = new WeakMap<Formula, number>();
-
-/**
- * A rough count of the operations needed to evaluate a formula, capped at `minCachedCost`. Loops and recursive calls
- * always count as that maximum.
- */
-function costOf(formula: Formula): number {
-  const estimate = (): number => {
-    if (loops.has(formula.op)) return minCachedCost;
-    const parts = [...subformulas(formula), ...(formula.op === 'call' ? [formula.definition.body] : [])];
-    const nodeCost = constructors.has(formula.op)
-      ? 4
-      : formula.op === 'builtin' || formula.op === 'apply'
-        ? 1
-        : 0;
-    return Math.min(
-      minCachedCost,
-      parts.reduce((sum, part) => sum + costOf(part), nodeCost),
-    );
-  };
-  return getOrCompute(costs, formula, estimate, minCachedCost);
+  return keyCount === 0 || isExpensive(body);
 }

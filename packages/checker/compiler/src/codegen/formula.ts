@@ -3,7 +3,7 @@ import { builtin, type Formula } from '../ir/formula.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import { expandUnchanged } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
-import { cachedCall, cachedLoop, constantBody } from './caching.js';
+import { cachedCall, cachedLoop, comparedValueCode, constantBody } from './caching.js';
 import {
   isLazyFunction,
   writeApply,
@@ -187,7 +187,7 @@ function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
     case '<=>':
       return `(${w.boolean(first)} === ${w.boolean(second)})`;
     case '=':
-      return w.call('equal', w.value(first), w.value(second), span);
+      return w.call('equal', w.value(first), comparedValueCode(w, first, second), span);
     case '#':
       return `!${w.call('equal', w.value(first), w.value(second), span)}`;
     case '\\in':

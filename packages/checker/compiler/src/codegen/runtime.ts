@@ -26,7 +26,7 @@ import { withContext } from '../values/context.js';
 import { toTla } from '../values/convert.js';
 import { fail } from '../values/errors.js';
 import { show } from '../values/format.js';
-import { internFunction, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
+import { internFunction, pairOf, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
 import { seededByArgument, withSeed } from '../values/random.js';
 import { keyOf, ResultCache } from '../values/result-cache.js';
@@ -81,6 +81,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   interval,
   isIn,
   itemAt,
+  pairOf,
   productOf,
   recordSet,
   removeElement,

@@ -76,7 +76,7 @@ function memoizeDisjunction(
   );
   if (groups === undefined) return unmemoized;
   // A table keyed by the whole state never has a hit, because each state is evaluated once.
-  const limits = groups.map(({ table }) => (table.mask.every((bits) => bits === -1) ? 0 : maxEntries));
+  const limits = groups.map(({ table }) => (memoizer.isKeyedByState(table) ? 0 : maxEntries));
   const memoize = ({ items, table }: Group<Disjunct>, states: Int32Array, at: number): number => {
     const outcome = withTable(() => evaluate(items, memoizer.masked(table, states, at)));
     table.set(states, at, outcome);

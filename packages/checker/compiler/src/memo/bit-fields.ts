@@ -85,10 +85,20 @@ export function estimateBitLayout(
   const bitLayout = new Map<number, BitField>();
   for (const [variable, { size: seen }] of distinctParts) {
     const { size } = values.get(variable)?.shape ?? { size: 1 };
-    const field = size === 1 ? undefined : fieldFor(size, size === 0 ? seen * 1.2 + 4 : seen * 8 + 8);
+    const field = size === 1 ? undefined : estimateField(size, seen);
     if (field !== undefined) bitLayout.set(variable, field);
   }
   return { bitLayout, values };
+}
+
+/**
+ * The field for a variable with `seen` set elements or function values in the sample. An overflow restarts the search, which
+ * costs more than spare bits. If a few walks show many function values, those are combinations of parts, and far more will follow.
+ */
+function estimateField(size: number, seen: number): BitField | undefined {
+  if (size === 0) return fieldFor(size, seen * 1.2 + 4);
+  const modest = seen * 8 + 8;
+  return fieldFor(size, Math.max(modest, seen ** 2 / 4)) ?? fieldFor(size, modest);
 }
 
 /** Whether a value is of the expected kind and, if it is a function, has the same domain as `previous`. */

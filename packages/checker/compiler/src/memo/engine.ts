@@ -39,6 +39,7 @@ export function createSearchEngine(
     memoizer = new Memoizer(layout);
     const instance = instantiate(memoizer);
     const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
+    if (shared === undefined && successors.prefersUnpacked) return withLayout(new Map(), values);
     const restartOnOverflow = <T>(work: () => T): T => {
       try {
         return withTable(work);

@@ -27,9 +27,19 @@ type Listener = Pick<ReadSet, 'parts'> & { readonly table: MemoTable };
 export class Memoizer {
   readonly layout: Omit<StateLayout, 'sharedValues'>;
   readonly #listeners: Listener[] = [];
+  /** For each word of a state, the bits that belong to no field. */
+  readonly #unusedBits: Int32Array;
 
   constructor(layout: Memoizer['layout']) {
     this.layout = layout;
+    this.#unusedBits = new Int32Array(layout.width);
+    for (const { firstWord, count, elements, field } of layout.functions) {
+      this.#unusedBits.fill(-1, firstWord, firstWord + count);
+      for (const argument of elementsOf(elements[0] as ConcreteValue, unknownSpan)) {
+        const [word, bits] = field(argument) as WordMask;
+        this.#unusedBits[word] = (this.#unusedBits[word] as number) & ~bits;
+      }
+    }
   }
 
   /**
@@ -63,6 +73,11 @@ export class Memoizer {
   /** Groups items by read set, with a table for each group. */
   groupByReadSet<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly Group<Item>[] {
     return this.partition(all).map((items) => ({ items, table: this.createTable((items[0] as Item).reads) }));
+  }
+
+  /** Whether a table's key is the whole state, so that no two states share an entry. */
+  isKeyedByState({ mask }: MemoTable): boolean {
+    return mask.every((bits, word) => (bits | (this.#unusedBits[word] as number)) === -1);
   }
 
   createTable(reads: ReadSet): MemoTable {

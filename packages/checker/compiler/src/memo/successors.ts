@@ -76,6 +76,8 @@ export class MemoizedSuccessors {
         items.map(({ guard }) => guard),
         table,
       );
+      // Each state is expanded once, so such a table would never have a hit.
+      table.isDisabled = memoizer.isKeyedByState(table);
       const group = { table, segments: [], filter, start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
@@ -90,6 +92,14 @@ export class MemoizedSuccessors {
       }
       this.#segments.at(-1)?.runs.push(leaf.run);
     }
+  }
+
+  /** Whether the state is bit-packed although all tables are disabled. The unpacked layout is then faster. */
+  get prefersUnpacked(): boolean {
+    return (
+      this.#memoizer.layout.bits.some((bits) => bits < 32) &&
+      this.#groups.every((group) => group.table.isDisabled)
+    );
   }
 
   generate(states: Int32Array, at: number, emit: Emit): void {
@@ -134,13 +144,7 @@ export class MemoizedSuccessors {
     const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
     if (start < 0) this.#end = end;
     table.set(states, at, start);
-    // Once all tables are disabled, the unpacked layout is faster.
-    if (
-      table.isDisabled &&
-      this.#memoizer.layout.bits.some((bits) => bits < 32) &&
-      this.#groups.every((group) => group.table.isDisabled)
-    )
-      throw new LayoutOverflow(() => new Map());
+    if (table.isDisabled && this.prefersUnpacked) throw new LayoutOverflow(() => new Map());
     return start;
   }
 

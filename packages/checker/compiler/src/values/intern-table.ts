@@ -10,6 +10,8 @@ import {
   STRING,
 } from './types.js';
 
+const noPositions = new Int16Array(0);
+
 const noShape: Shape = {
   id: -1,
   kind: 'general',
@@ -17,6 +19,7 @@ const noShape: Shape = {
   domain: [],
   low: 0,
   positions: undefined,
+  positionsById: noPositions,
 };
 
 /** A placeholder for the value of a variable outside the read set of a memoized action. It can be copied, but not inspected. */
@@ -107,9 +110,17 @@ export function valueOf(word: number): ConcreteValue {
   return (word & 1) === 1 ? word >> 1 : (internTable.values[word >> 1] as ConcreteValue);
 }
 
-function mix(hash: number, value: ConcreteValue): number {
-  const product = Math.imul(hash ^ wordOf(value), 0x9e3779b1);
-  return product ^ (product >>> 15);
+/** The hash of a set or function is a sum of these terms, so replacing one item updates it in constant time. */
+function hashTerm(index: number, value: ConcreteValue): number {
+  const product = Math.imul(wordOf(value) ^ Math.imul(index + 1, 0x632be5ab), 0x9e3779b1);
+  return Math.imul(product ^ (product >>> 15), 0x297a2d39) >>> 2;
+}
+
+/** Hashes have 30 bits, so that every JavaScript engine stores them unboxed. */
+const hashMask = 0x3fffffff;
+
+function emptyHash(shape: Shape): number {
+  return Math.imul(shape.id + 2, 0x2c1b3c6d) >>> 2;
 }
 
 export function internString(text: string): InternedValue {
@@ -146,10 +157,8 @@ export function internFunction(shape: Shape, items: readonly ConcreteValue[]): I
 }
 
 function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): InternedValue {
-  let hash = Math.imul(shape.id + 2, 0x2c1b3c6d);
-  for (let i = 0; i < items.length; i++) hash = mix(hash, items[i] as ConcreteValue);
-  // Truncate the hash to 30 bits, so that every JavaScript engine stores it unboxed.
-  hash = Math.imul(hash, 0x297a2d39) >>> 2;
+  let hash = emptyHash(shape);
+  for (let i = 0; i < items.length; i++) hash = (hash + hashTerm(i, items[i] as ConcreteValue)) & hashMask;
   const { slots, values } = internTable;
   const mask = slots.length - 1;
   let slot = firstSlot(hash, slots);
@@ -161,17 +170,51 @@ function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): In
     }
     slot = (slot + 2) & mask;
   }
-  const item = new InternedValue(kind, values.length, 0, uniformCopy(items), shape);
-  values.push(item);
-  slots[slot] = item.id;
-  slots[slot + 1] = hash;
+  return add(new InternedValue(kind, values.length, hash, uniformCopy(items), shape), slot);
+}
+
+/** Interns a function that differs from `f` at one position. It allocates nothing if that function exists already. */
+export function internUpdate(f: InternedValue, index: number, item: ConcreteValue): InternedValue {
+  const { items, shape } = f;
+  const hash = (f.rank - hashTerm(index, items[index] as ConcreteValue) + hashTerm(index, item)) & hashMask;
+  const { slots, values } = internTable;
+  const mask = slots.length - 1;
+  let slot = firstSlot(hash, slots);
+  for (let id = slots[slot] as number; id !== 0; id = slots[slot] as number) {
+    if (slots[slot + 1] === hash) {
+      const existing = values[id] as InternedValue;
+      if (existing.shape === shape && isUpdateOf(existing.items, items, index, item)) return existing;
+    }
+    slot = (slot + 2) & mask;
+  }
+  const copy = uniformCopy(items);
+  copy[index] = item;
+  return add(new InternedValue(FUNCTION, values.length, hash, copy, shape), slot);
+}
+
+function isUpdateOf(
+  updated: readonly ConcreteValue[],
+  items: readonly ConcreteValue[],
+  index: number,
+  item: ConcreteValue,
+): boolean {
+  for (let i = 0; i < items.length; i++) if (updated[i] !== (i === index ? item : items[i])) return false;
+  return true;
+}
+
+/** Stores a new set or function in a free slot. */
+function add(value: InternedValue, slot: number): InternedValue {
+  const { slots, values } = internTable;
+  values.push(value);
+  slots[slot] = value.id;
+  slots[slot + 1] = value.rank;
   internTable.count += 1;
   if (internTable.count * 3 > slots.length) grow();
-  return item;
+  return value;
 }
 
 /** The copy has no spare capacity, and all copies end up with the same V8 elements kind, so code that reads them is monomorphic. */
-function uniformCopy(items: readonly ConcreteValue[]): readonly ConcreteValue[] {
+function uniformCopy(items: readonly ConcreteValue[]): ConcreteValue[] {
   const copy = new Array<ConcreteValue>(items.length);
   for (let i = 0; i < items.length; i++) copy[i] = items[i] as ConcreteValue;
   return copy;
@@ -217,9 +260,21 @@ export function shapeOn({ id, items }: InternedValue): Shape {
     domain: items,
     low: isInterval ? low : 0,
     positions: isInterval ? undefined : positionTable(items),
+    positionsById: positionsById(items),
   };
   internTable.shapes.set(id, shape);
   return shape;
+}
+
+/** Field names and model values are interned first, so their ids are small. Few shapes can have such an id themselves. */
+const maxIndexedId = 2048;
+
+function positionsById(domain: readonly ConcreteValue[]): Int16Array {
+  const ids = domain.map((argument) => (typeof argument === 'object' ? argument.id : maxIndexedId));
+  if (internTable.shapes.size > maxIndexedId || ids.some((id) => id >= maxIndexedId)) return noPositions;
+  const positions = new Int16Array(Math.max(0, ...ids) + 1).fill(-1);
+  for (const [position, id] of ids.entries()) positions[id] = position;
+  return positions;
 }
 
 function positionTable(domain: readonly ConcreteValue[]): readonly number[] {
@@ -243,10 +298,19 @@ function positionSlot(table: readonly number[], word: number): number {
 
 /** The position of an argument in a shape, or -1 outside the domain. */
 export function positionIn(shape: Shape, argument: ConcreteValue): number {
-  const { positions } = shape;
-  if (positions !== undefined) return positions[positionSlot(positions, wordOf(argument)) + 1] as number;
-  const index = typeof argument === 'number' ? argument - shape.low : -1;
-  return index >= 0 && index < shape.size ? index : -1;
+  // The common cases are kept short, because V8 inlines them wherever a function is applied.
+  if (typeof argument === 'object') {
+    const { positionsById: byId } = shape;
+    if (argument.id < byId.length) return byId[argument.id] as number;
+  } else if (typeof argument === 'number' && shape.positions === undefined) {
+    const index = argument - shape.low;
+    return index >= 0 && index < shape.size ? index : -1;
+  }
+  return hashedPosition(shape, argument);
+}
+
+function hashedPosition({ positions }: Shape, argument: ConcreteValue): number {
+  return positions === undefined ? -1 : (positions[positionSlot(positions, wordOf(argument)) + 1] as number);
 }
 
 /** Interns the tuple of these values. */
@@ -254,6 +318,22 @@ export function tupleOf(items: readonly ConcreteValue[]): InternedValue {
   const { length } = items;
   const shape = (internTable.tupleShapes[length] ??= shapeOn(sortedSet(integersFrom(1, length))));
   return internFunction(shape, items);
+}
+
+/** Interns `<<first, second>>`. It allocates nothing if that tuple exists already. */
+export function pairOf(first: ConcreteValue, second: ConcreteValue): InternedValue {
+  const { slots, values, tupleShapes } = internTable;
+  const shape = tupleShapes[2];
+  if (shape !== undefined) {
+    const hash = (emptyHash(shape) + hashTerm(0, first) + hashTerm(1, second)) & hashMask;
+    for (let slot = firstSlot(hash, slots); slots[slot] !== 0; slot = (slot + 2) & (slots.length - 1)) {
+      if (slots[slot + 1] !== hash) continue;
+      const existing = values[slots[slot] as number] as InternedValue;
+      if (existing.shape === shape && existing.items[0] === first && existing.items[1] === second)
+        return existing;
+    }
+  }
+  return tupleOf([first, second]);
 }
 
 export function integersFrom(low: number, count: number): readonly number[] {

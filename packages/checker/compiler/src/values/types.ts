@@ -25,7 +25,10 @@ export class InternedValue {
   declare readonly kind: number;
   /** Its index in the intern table. */
   declare readonly id: number;
-  /** Only for a string or a model value: twice its rank in TLC's order, plus 1 for a typed model value. */
+  /**
+   * For a string or a model value: twice its rank in TLC's order, plus 1 for a typed model value. For a set or a function:
+   * its hash. Sharing the field keeps a value within one cache line.
+   */
   declare readonly rank: number;
   declare readonly items: readonly ConcreteValue[];
   /** For a function, its domain. All functions with that domain share the object. */
@@ -51,6 +54,8 @@ export interface Shape {
   readonly low: number;
   /** Unless the domain is an interval: an open-addressing hash table of pairs, each an encoded argument (`wordOf`) and its position. */
   readonly positions: readonly number[] | undefined;
+  /** A faster index if all arguments have small ids: the position for each id, or -1. Otherwise it is empty. */
+  readonly positionsById: Int16Array;
 }
 
 /** The description of a lazy set. */
