@@ -6,6 +6,7 @@ import { bindInternTable, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
+import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
 import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
@@ -41,8 +42,9 @@ export { loadEngine as load };
 /** The object that the generated code returns. Its property names appear as strings in the code generator. */
 interface GeneratedEngine
   extends Omit<MemoizableProgram, 'leaves'>,
-    Pick<Engine, 'init' | 'actionConstraints' | 'hasEffects'>,
+    Pick<Engine, 'actionConstraints' | 'hasEffects'>,
     Required<Pick<Engine, 'assumptions'>> {
+  readonly init: GeneratedInit;
   readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet, guard: Leaf['guard']) => void) => void;
   readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
   readonly constraints: GeneratedEngine['invariants'];
@@ -113,8 +115,11 @@ function createEngine(
     <Result>(run: (...states: [Int32Array, number, Int32Array, number]) => Result): typeof run =>
     (from, at, to, toAt) =>
       withTable(() => run(from, at, to, toAt));
+  const functions = { ...runtime, toTla, withTable: bindToTable };
   const run = (code: string, codeData: CodeData): unknown =>
-    withTable(() => runCode(code, codeData, { ...runtime, toTla, withTable: bindToTable }, { read, write }));
+    withTable(() => runCode(code, codeData, functions, { read, write }));
+  const initWriting = (other: typeof write): GeneratedInit =>
+    (runCode(source, data, functions, { read, write: other }) as GeneratedEngine).init;
   const code = run(source, data) as GeneratedEngine;
   let leaves: readonly Leaf[] | undefined;
   const parts: MemoizableProgram = {
@@ -137,6 +142,7 @@ function createEngine(
     tier: 'values',
     width,
     successor: out,
+    init: createInit(code.init, data, write, withTable, initWriting),
     next: (states, at, emit) =>
       withTable(() => {
         if (code.hasEffects === true) seedByState(() => read.map((readVariable) => readVariable(states, at)));

@@ -82,7 +82,7 @@ export function filterOf(
   if (set instanceof LazySet) {
     const enumerate = (): readonly ConcreteValue[] => elementsOf(set, span).filter(holds);
     const has = (value: Value, at: Span): boolean => isIn(value, set, at) && holds(value);
-    return derivedSet([set], inheritsInfinity, { name, has, enumerate }, span);
+    return derivedSet([set], inheritsInfinity, { name, has, enumerate, filtered: { set, holds } }, span);
   }
   const elements = elementsOf(set, span);
   const matching: ConcreteValue[] = [];

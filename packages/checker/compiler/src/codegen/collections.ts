@@ -51,6 +51,15 @@ export function writeLoops(
   w.push(...lists.map(() => '}'), '}');
 }
 
+/** A loop of Init, which `loops` (an `InitLoops`) streams. */
+export function writeInitLoop(w: CodeWriter, loops: string, bound: FormulaBound, write: () => void): void {
+  const loop = w.temporary(`${loops}.open(${w.value(bound.set)}, ${w.span(bound.set.span)})`, 'loop');
+  w.block(`while (${loops}.advance(${loop}))`, () => {
+    bindElement(w, bound, `${loop}.element`);
+    write();
+  });
+}
+
 /**
  * The code of a function with one parameter for each bound name or tuple pattern. With `isTuple`, the function takes
  * its arguments as a single tuple.

@@ -3,7 +3,7 @@ import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
 import { splitDisjuncts } from '../plan/split.js';
-import { infiniteSets, writeLoops } from './collections.js';
+import { infiniteSets, writeInitLoop, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
 import { writeProcedureStep } from './procedure.js';
 import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
@@ -14,6 +14,8 @@ export interface PlanContext {
   readonly w: CodeWriter;
   /** Writes the code that handles a completed state. That code may return true to stop the enumeration. */
   readonly onState: (w: CodeWriter, label: PlanLabel | undefined) => void;
+  /** For Init: the variable that holds its `InitLoops`. */
+  readonly loops?: string;
   /** Inside `A \cdot B`: the enclosing context. */
   readonly outer?: PlanContext;
   /**
@@ -37,6 +39,8 @@ export function writePlan(context: PlanContext, plan: Plan): void {
       w.push(`${assigned}${plan.variable} = ${w.concrete(plan.value)};`);
       return writePlan(context, plan.next);
     case 'each':
+      if (context.loops !== undefined)
+        return writeInitLoop(w, context.loops, plan.bound, () => writePlan(context, plan.next));
       return writeLoops(w, [plan.bound], () => writePlan(context, plan.next));
     case 'every':
       return writeEvery(context, plan);

@@ -1,7 +1,8 @@
 import { InputError } from '@synod/tla';
+import { operations } from '../builtins/table.js';
 import { temporalFormulasCode } from '../codegen/temporal.js';
 import type { Engine } from '../engine.js';
-import { isNondeterministic, StaticAnalysis } from '../ir/analysis.js';
+import { contains, isNondeterministic, StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
@@ -39,6 +40,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly isMemoized: boolean;
   /** Whether lazy sets may cache their membership tests. */
   readonly cachesMembership: boolean;
+  /** Whether Init, and the constants that it uses, have no side effects, so that parts of it can be evaluated again. */
+  readonly isInitPure: boolean;
   /** The indices of the variables that hold growing sets: sets that actions extend with `\cup`. */
   readonly sets: readonly number[];
   /** The indices of the variables that invariants use as functions, as in `f[x]`. */
@@ -101,6 +104,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
       texts,
       isMemoized,
       cachesMembership: memo && !hasEffects,
+      isInitPure: !formulasIn(init).some((formula) => contains(formula, hasSideEffect)),
       sets: [...sets],
       functions: applied.map(({ variable }) => variable),
       get operators() {
@@ -112,14 +116,18 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
   };
 }
 
+/** The generic traversal of plans works on any object that contains formulas. */
+function formulasIn(root: object): readonly Formula[] {
+  return [...subformulas(root as Plan), ...subplans(root as Plan).flatMap(formulasIn)];
+}
+
+function hasSideEffect(formula: Formula): boolean {
+  return formula.op === 'builtin' && operations.get(formula.name)?.hasEffects === true;
+}
+
 /** The formulas that the search evaluates. */
 function searchFormulas(lowered: Lowered): readonly Formula[] {
   const { init, next, invariants, constraints, actionConstraints, properties, view } = lowered;
-  // The generic traversal of plans works on any object that contains formulas.
-  const formulasIn = (root: object): readonly Formula[] => [
-    ...subformulas(root as Plan),
-    ...subplans(root as Plan).flatMap(formulasIn),
-  ];
   return [init, next ?? [], invariants, constraints, actionConstraints, properties, view ?? []]
     .flat()
     .flatMap(formulasIn);
@@ -146,10 +154,10 @@ function engineCode(
       `emit(${text});`,
     );
   };
-  const initCode = w.function(['emit'], (inner) => {
+  const initCode = w.function(['emit', 'loops'], (inner) => {
     inner.push(...declarationCode(w.state('x')));
     const out = inner.with({ states: { now: 'x', next: undefined }, out: inner.out });
-    writePlan({ w: out, onState }, init);
+    writePlan({ w: out, onState, loops: 'loops' }, init);
     return undefined;
   });
   const withChecks = (item: Named): string =>
@@ -158,7 +166,7 @@ function engineCode(
     objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...extraFields });
   const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
   return objectCode({
-    init: w.call('withTable', initCode),
+    init: initCode,
     leaves:
       next &&
       w.function(['add'], (inner) => {

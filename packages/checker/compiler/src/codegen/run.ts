@@ -1,8 +1,10 @@
 import { EvaluationError, parseValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
 import { fromTla } from '../values/convert.js';
+import { copierFrom } from '../values/copy.js';
 import type { WithTable } from '../values/intern-table.js';
 import { enterTable, InternTable, internTable } from '../values/intern-table.js';
+import { isLazy, type Value } from '../values/types.js';
 import type { CodeData } from './writer.js';
 
 /** For each intern table, the recursive operators in the programs that use the table. */
@@ -37,6 +39,14 @@ export function runCode(
     ...parts: unknown[]
   ) => unknown;
   return instantiate(functions, spans, values, evaluated, ...Object.values(globals));
+}
+
+/** Copies the evaluated constants of a program to the current intern table, so that they are not evaluated again. */
+export function copyConstants(source: InternTable, data: CodeData): void {
+  const copy = copierFrom(source);
+  const entries = Object.entries(evaluatedConstants.get(source)?.get(data) ?? {}) as [string, Value][];
+  const copies = entries.flatMap(([name, value]) => (isLazy(value) ? [] : [[name, copy(value)]]));
+  evaluatedConstants.set(internTable, new WeakMap([[data, Object.fromEntries(copies) as object]]));
 }
 
 /** Returns a function that runs code with this intern table as the current one. */

@@ -109,8 +109,8 @@ export function insert(set: InternedValue, value: ConcreteValue, span: Span): In
 /** TLC's own limit on sets that it enumerates. */
 export const maxEnumeratedSize = 1_000_000;
 
-/** TLC can iterate over larger sets one element at a time. Here they are materialized, up to this size. */
-const maxIteratedSize = 4_000_000;
+/** TLC can iterate over larger sets one element at a time. Outside the loops of Init they are materialized, up to this size. */
+export const maxIteratedSize = 4_000_000;
 
 /** Fully evaluates (forces) a lazy value, so that it can be stored and compared. */
 export function concrete(value: Value, span: Span): ConcreteValue {

@@ -84,6 +84,8 @@ export interface SetDescription {
   readonly bounds?: { readonly low: number; readonly high: number };
   /** `S`, if the set is `SUBSET S`. */
   readonly powersetOf?: Value;
+  /** For a filter of a lazy set: that set, and the predicate. */
+  readonly filtered?: { readonly set: Value; readonly holds: (element: Value) => boolean };
   /** For a union, its operands. TLC iterates over them in turn, without comparing their elements. */
   readonly parts?: readonly Value[];
 }
