@@ -13,7 +13,13 @@ import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
-import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
+import {
+  type CorpusModel,
+  findModels,
+  incomparableReason,
+  withoutDeadlockCheck,
+  withoutSymmetry,
+} from './models.js';
 import { type Comparison, classify, formatReport } from './report.js';
 
 interface CorpusOptions {
@@ -70,7 +76,8 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     const comparisons: Comparison[] = [];
     const add = async (model: CorpusModel): Promise<Comparison> => {
       const context = { root, scratch, tlc, timeout, signal };
-      const comparison = await compare(model, cache[model.name], context);
+      const first = await compare(model, cache[model.name], context);
+      const comparison = await recheckedWithoutSymmetry(model, first, cache, context);
       if (isLarge(comparison))
         large.push({
           ...comparison,
@@ -78,7 +85,7 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
         });
       comparisons.push(comparison);
       logProgress(`${model.name}: ${comparison.category}`);
-      cache[model.name] = comparison.tlc;
+      cache[model.name] = first.tlc;
       if (file !== undefined) writeFileSync(file, `${JSON.stringify(cache, undefined, 2)}\n`);
       return comparison;
     };
@@ -118,6 +125,25 @@ async function timeOneThread(
   throw new Error(
     `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all threads`,
   );
+}
+
+/**
+ * If the checkers disagree about a property under SYMMETRY, TLC's verdict without the symmetry is the reference for
+ * Synod's verdict with it.
+ */
+async function recheckedWithoutSymmetry(
+  model: CorpusModel,
+  comparison: Comparison,
+  cache: Record<string, CheckerResult>,
+  context: CheckerContext,
+): Promise<Comparison> {
+  const { name, synod, tlc, category } = comparison;
+  const isAboutProperty = category === 'disagrees' && [synod?.verdict, tlc.verdict].includes('property');
+  const unreduced = isAboutProperty ? withoutSymmetry(model, context.scratch) : undefined;
+  if (unreduced === undefined) return comparison;
+  const reference = (cache[unreduced.name] ??= await runTlcOn(unreduced, context));
+  if (reference.verdict === undefined || reference.verdict !== synod?.verdict) return comparison;
+  return { name: `${name} (TLC without symmetry)`, synod, tlc: reference, category: 'agrees' };
 }
 
 async function compare(

@@ -103,11 +103,27 @@ function guessModule(dir: string, cfgName: string): string {
 
 /** Disables a model's deadlock check, because stopping at a deadlock hides the state count and later violations. */
 export function withoutDeadlockCheck(model: CorpusModel, scratch: string): CorpusModel {
-  const text = readFileSync(resolve(model.dir, model.cfg), 'utf8');
-  const original = model.cfg.endsWith('.tla') ? (embeddedCfg.exec(text)?.[1] ?? '') : text;
+  const original = cfgText(model);
   const cfg = join(scratch, 'NoDeadlockCheck.cfg');
   writeFileSync(cfg, `CHECK_DEADLOCK FALSE\n${original.replace(/CHECK_DEADLOCK\s+TRUE/g, '')}`);
   return { ...model, name: `${model.name} (no deadlock check)`, cfg };
+}
+
+const symmetry = /\bSYMMETRY\s+\w+/g;
+
+/** Removes a model's SYMMETRY, under which TLC's liveness check is unsound. Undefined if the model has none. */
+export function withoutSymmetry(model: CorpusModel, scratch: string): CorpusModel | undefined {
+  const original = cfgText(model).replace(comments, '');
+  const text = original.replace(symmetry, '');
+  if (text === original) return undefined;
+  const cfg = join(scratch, 'NoSymmetry.cfg');
+  writeFileSync(cfg, text);
+  return { ...model, name: `${model.name} (no symmetry)`, cfg };
+}
+
+function cfgText({ dir, cfg }: CorpusModel): string {
+  const text = readFileSync(resolve(dir, cfg), 'utf8');
+  return cfg.endsWith('.tla') ? (embeddedCfg.exec(text)?.[1] ?? '') : text;
 }
 
 const comments = /\\\*.*|\(\*[^]*?\*\)/g;
