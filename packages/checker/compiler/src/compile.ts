@@ -28,6 +28,8 @@ export interface CompileOptions {
    * be merged.
    */
   readonly labels?: boolean | undefined;
+  /** Whether a search counts the steps of each action; see `Engine.actionPaths`. It has no effect with `labels`. */
+  readonly countSteps?: boolean | undefined;
   /** @deprecated Has no effect: `Engine.operator` finds every operator. */
   readonly operators?: readonly OperatorRequest[] | undefined;
   /**
@@ -77,6 +79,7 @@ export function compileModel({
   root,
   config,
   labels = false,
+  countSteps,
   asked: queryFormals,
   constantsSymmetry = false,
   memo,
@@ -88,7 +91,7 @@ export function compileModel({
   const lowered =
     queryFormals === undefined ? withSymmetry : specializeForQueries(withSymmetry, queryFormals);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
-  const program = emitProgram(lowered, { labels, memo, operatorNames });
+  const program = emitProgram(lowered, { labels, countSteps, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values: program, packed: undefined };
   const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });

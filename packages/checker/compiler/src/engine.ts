@@ -20,6 +20,11 @@ export interface Engine {
   readonly variables: readonly string[];
   /** The actions that label steps. */
   readonly actions: readonly { readonly name: string; readonly formals: readonly string[] }[];
+  /**
+   * Present if the model was compiled with `countSteps`: each nesting of actions that can take a step, outermost
+   * first. A step of the path with index `i` is emitted with the label `-2 - i`.
+   */
+  readonly actionPaths?: readonly (readonly string[])[];
   readonly width: number;
   /** The buffer in which `init` and `next` put a state before each call of `emit`. */
   readonly successor: Int32Array;
@@ -95,7 +100,7 @@ export interface OperatorRequest {
 
 /**
  * Called for each generated state, which is in `Engine.successor`. `label` is the number of the step's label, or
- * -1 if labels are disabled.
+ * -1 if labels are disabled (but see `Engine.actionPaths`).
  */
 export type Emit = (label: number) => void;
 

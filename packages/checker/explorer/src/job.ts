@@ -59,7 +59,14 @@ function compileJob(request: Request): Job {
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
   const config = { ...enabledConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
-  const model = compileModel({ modules, root, config, constantsSymmetry, memo: options.memoize });
+  const model = compileModel({
+    modules,
+    root,
+    config,
+    constantsSymmetry,
+    countSteps: true,
+    memo: options.memoize,
+  });
   rejectUnavailableStatistics(model.lowered, config);
   const { until } = options;
   if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {

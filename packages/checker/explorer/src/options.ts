@@ -46,6 +46,8 @@ export interface CheckModelOptions {
    * `CHOOSE` over that set does, **the search can miss a violation** and report `holds`.
    */
   readonly symmetry?: boolean | undefined;
+  /** Reports in `coverage` how many steps each action took. */
+  readonly coverage?: boolean | undefined;
   /** Reports in `unfairLoops` which fairness conditions each liveness property depends on. */
   readonly explainFairness?: boolean | undefined;
   /**
@@ -124,6 +126,7 @@ const kinds: OptionKinds<CheckModelOptions> = {
   depthFirst: boolean,
   memoize: boolean,
   symmetry: boolean,
+  coverage: boolean,
   explainFairness: boolean,
   alwaysPossible: 'object',
   until: 'string',

@@ -112,6 +112,18 @@ export interface ResultDetails {
   readonly alwaysPossible: AlwaysPossibleResult | undefined;
   /** With `explainFairness`: one entry for each property that holds only because of fairness. */
   readonly unfairLoops: readonly UnfairLoop[];
+  /** With `coverage`: the steps of each action. */
+  readonly coverage?: readonly ActionCoverage[] | undefined;
+}
+
+/** How often an action of the next-state relation was taken. */
+export interface ActionCoverage {
+  readonly name: string;
+  /**
+   * The generated steps, as in TLC: those to known states and those that a constraint excludes count too. So do the
+   * steps of the actions that this one consists of. The number is approximate if the search ended early.
+   */
+  readonly steps: number;
 }
 
 /** The size of the search. The counts equal those of TLC with one worker. */

@@ -7,6 +7,7 @@ import {
   uncheckedLines,
 } from '@synod/checklist/internal';
 import { formatError, thousands } from '@synod/tla';
+import { actionCoverage, neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
 import { type Job, type Request, symmetryName } from './job.js';
@@ -199,6 +200,7 @@ async function detailsOf(
     symmetry: symmetryName(job),
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, results),
+    ...(job.options.coverage === true && { coverage: actionCoverage(model.engine, search) }),
   };
 }
 
@@ -206,10 +208,15 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
   const { search, liveness, postconditions } = results;
   const noStates = noStatesReason(job, results);
   const restrictions = searchRestrictions(job);
+  const unused = neverEnabled(job.model.engine, search);
+  const subject = unused.length === 1 ? `action ${unused[0]} is` : `actions ${unused.join(', ')} are`;
   return [
     ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
     ...(search.warnings ?? []),
+    ...(unused.length === 0
+      ? []
+      : [`${subject} never enabled${restrictions === undefined ? '' : ` under ${restrictions}`}`]),
     ...(liveness?.isConstrained === true
       ? ['liveness properties were checked only within the constraints']
       : []),

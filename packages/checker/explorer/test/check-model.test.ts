@@ -135,7 +135,10 @@ describe('violated', () => {
     expect(await check(`SPECIFICATION Spec ${section} ${name}`, { until: 'AtTop' })).toMatchObject({
       violation: { kind: 'unreachable' },
       message: `M: AtTop is unreachable under ${section}`,
-      warnings: [`AtTop may be reachable without ${section}`],
+      warnings: [
+        `action Reset is never enabled under ${section}`,
+        `AtTop may be reachable without ${section}`,
+      ],
     });
   });
 

@@ -5,8 +5,8 @@ import type { Engine } from '../engine.js';
 import { contains, isNondeterministic, StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
-import type { Plan, PlanLabel } from '../ir/plan.js';
-import { subformulas, subplans } from '../ir/traverse.js';
+import { actionPath, type Plan, type PlanLabel } from '../ir/plan.js';
+import { labelsIn, subformulas, subplans } from '../ir/traverse.js';
 import { computeReadSet, growingSets } from '../memo/read-set.js';
 import { unknownSpan } from '../values/errors.js';
 import { stringOrder } from '../values/intern-table.js';
@@ -35,7 +35,10 @@ export interface Program {
 
 /** The contents of `Program.data`. */
 export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
-  readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
+  readonly engine: Pick<
+    Engine,
+    'name' | 'variables' | 'actions' | 'actionPaths' | 'uncounted' | 'checkDeadlock'
+  >;
   /** Whether the code includes read sets, which are used to memoize actions, invariants and properties. */
   readonly isMemoized: boolean;
   /** Whether lazy sets may cache their membership tests. */
@@ -56,6 +59,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
 export interface EmitOptions {
   /** Whether steps are labelled with their action and its parameters. */
   readonly labels: boolean;
+  /** Without `labels`: whether steps are labelled with their index in `Engine.actionPaths`. */
+  readonly countSteps?: boolean | undefined;
   /** Whether results are memoized by read set. The default is true. */
   readonly memo?: boolean | undefined;
   /** The operators that can be looked up by name. The default is all of them. */
@@ -68,7 +73,10 @@ export interface EmitOptions {
  *
  * @throws InputError `tla-unsupported` if it uses an unsupported construct
  */
-export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNames }: EmitOptions): Program {
+export function emitProgram(
+  lowered: Lowered,
+  { labels, countSteps = false, memo = true, operatorNames }: EmitOptions,
+): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
   const hasEffects = formulas.some((formula) => lowering.facts.hasEffects(formula));
@@ -90,8 +98,11 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
     lowering.facts = new StaticAnalysis();
     return assemble(writer, [`return ${text};`], { read: variables.length, write: variables.length });
   };
-  const { code, data } = write((w) => engineCode(w, lowered, labels, isMemoized, hasEffects));
-  const engine = { name, variables, actions, uncounted, checkDeadlock };
+  const paths = countSteps && !labels && next !== undefined ? labelsIn(next).map(actionPath) : [];
+  const actionPaths = [...new Map(paths.map((path) => [path.join(), path])).values()];
+  const pathIndices = new Map(actionPaths.map((path, index) => [path.join(), index]));
+  const { code, data } = write((w) => engineCode(w, lowered, labels, pathIndices, isMemoized, hasEffects));
+  const engine = { name, variables, actions, uncounted, checkDeadlock, ...(countSteps && { actionPaths }) };
   const names = variables.map((variable, index) => `x${index} ${variable}`).join(', ');
   const named = [...lowered.operators.values()].filter((item) => operatorNames?.has(item.name) ?? true);
   let operators: Code | undefined;
@@ -138,6 +149,7 @@ function engineCode(
   w: CodeWriter,
   lowered: Lowered,
   labels: boolean,
+  pathIndices: ReadonlyMap<string, number>,
   isMemoized: boolean,
   hasEffects: boolean,
 ): string {
@@ -148,7 +160,8 @@ function engineCode(
       const tuple = [String(actionIndices.get(action)), ...parameters.map((item) => out.concrete(item))];
       return out.call('wordOf', out.call('tupleOf', arrayCode(tuple)));
     };
-    const text = labels && label !== undefined ? labelCode(label) : '-1';
+    const path = (label && pathIndices.get(actionPath(label).join())) ?? -1;
+    const text = labels && label !== undefined ? labelCode(label) : String(-2 - path);
     out.push(
       ...w.variables.map((_, index) => `write${index}(${assignedPrefix(out)}${index});`),
       `emit(${text});`,

@@ -113,6 +113,16 @@ export function enclosingLabels(label: PlanLabel | undefined): readonly PlanLabe
   return label === undefined ? [] : [label, ...enclosingLabels(label.within)];
 }
 
+/**
+ * The names of the nested actions that a step belongs to, outermost first. The next-state relation encloses every
+ * step, so it is named only for a step that belongs to no other action.
+ */
+export function actionPath(label: PlanLabel): readonly string[] {
+  const names = enclosingLabels(label).map(({ action }) => action);
+  const inner = names.filter((name) => name !== names.at(-1));
+  return inner.length === 0 ? [label.action] : inner.toReversed();
+}
+
 /** An action that labels steps, with the names of its parameters. */
 export interface ActionName {
   readonly name: string;

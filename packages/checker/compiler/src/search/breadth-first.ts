@@ -196,6 +196,7 @@ export class BreadthFirstSearch extends StateSearch {
     const result = acceptResult(task);
     if (result === undefined) return this.#expandTo(task.end);
     this.#next = task.end;
+    this.addActionSteps(result.actionSteps ?? []);
     return this.#merge(result);
   }
 

@@ -36,6 +36,8 @@ export interface Simulation {
   readonly states: number;
   /** The number of initial states and successors that were checked, including those that no walk continued from. */
   readonly generated: number;
+  /** The number of successors that were checked, for each of `Engine.actionPaths`. */
+  readonly actionSteps?: readonly number[];
   /** The number of states in the longest walk. */
   readonly depth: number;
   /** Warnings about likely errors that the simulation encountered. */
@@ -111,7 +113,12 @@ class RandomWalks {
   }
 
   get stats(): Omit<Simulation, 'ending'> {
-    return { ...this.#stats, generated: this.#stats.generated + this.#expander.generated };
+    const { generated, actionSteps } = this.#expander;
+    return {
+      ...this.#stats,
+      generated: this.#stats.generated + generated,
+      ...(this.#engine.actionPaths && { actionSteps: Array.from(actionSteps) }),
+    };
   }
 
   /** Extends the current walk by one step, or starts a new one. @returns the outcome, once the simulation is over */

@@ -99,6 +99,7 @@ export abstract class StateSearch implements StateSink {
       depth,
       threads: 1,
       bytes: seen.bytesFor(distinct) + distinct * this.pathBytesPerState,
+      ...(engine.actionPaths && { actionSteps: Array.from(this.#expander.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
@@ -117,6 +118,12 @@ export abstract class StateSearch implements StateSink {
     this.generatedBefore = this.generated;
     this.#isExpanding = false;
     return failure;
+  }
+
+  /** Counts the steps that another thread generated. */
+  protected addActionSteps(counts: readonly number[]): void {
+    const totals = this.#expander.actionSteps;
+    for (let i = 0; i < counts.length; i++) totals[i] = (totals[i] as number) + (counts[i] as number);
   }
 
   /** Expands one row, and then applies the side effects of the model. */

@@ -19,6 +19,8 @@ export interface TaskResult {
   readonly warnings: ReadonlyMap<string, string>;
   /** For an expansion: the number of generated states, including duplicates. */
   readonly generated?: number;
+  /** For an expansion: the number of steps for each of `Engine.actionPaths`. */
+  readonly actionSteps?: readonly number[];
   /** For an expansion: the successors that the worker did not find in the seen set, in the layout of `batchEntry`. */
   readonly entries?: Int32Array;
   /** If the graph is recorded: for each step, its source row and its target row or one of {@link stepTarget}. */

@@ -50,6 +50,7 @@ const expander = createExpander(engine, seen, keys.write, checks, sink);
 function run(task: Task): TaskResult {
   const isExpansion = task.kind === 'expand';
   unseenLength = 0;
+  expander.actionSteps.fill(0);
   steps = isExpansion && search.steps ? new IntList() : undefined;
   const result = runSpeculatively(() => {
     engine.catchUp?.();
@@ -57,7 +58,8 @@ function run(task: Task): TaskResult {
   });
   if (!result.isUsable || !isExpansion) return result;
   const entries = unseen.slice(0, unseenLength);
-  return { ...result, generated: expander.generated, entries, ...(steps && { steps: steps.toArray() }) };
+  const counts = { generated: expander.generated, actionSteps: Array.from(expander.actionSteps) };
+  return { ...result, ...counts, entries, ...(steps && { steps: steps.toArray() }) };
 }
 
 function serve(request: WorkerRequest): void {

@@ -21,6 +21,7 @@ export interface ExploreFlags {
   readonly without?: readonly string[];
   /** Whether to show the cycles that only the fairness conditions exclude. */
   readonly unfair?: boolean;
+  readonly coverage?: boolean;
   readonly until?: string;
   readonly simulate?: boolean;
   readonly seed?: number;
@@ -75,6 +76,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     depthFirst: flags.depthFirst,
     memoize: flags.memo,
     symmetry: flags.symmetry,
+    coverage: flags.coverage,
     explainFairness: flags.unfair,
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
     until: flags.until,

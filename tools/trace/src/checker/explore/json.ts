@@ -34,6 +34,7 @@ export function reportJson(report: Report): string {
     ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),
     checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
     unchecked: conclusion.unchecked.map((check) => ({ ...check, type: check.kind, why: check.reason })),
+    coverage: result.coverage,
     ignored: result.ignored,
     warnings: result.warnings,
     symmetry: result.symmetry ?? null,

@@ -58,8 +58,18 @@ export function summaryText(report: Report): string {
     outcomeLine(report),
     ...rows.map(([label, text]) => `  ${label.padEnd(9)}${text}`),
     ...uncheckedLines(conclusion.unchecked),
+    ...coverageLines(report),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
+}
+
+function coverageLines({ result: { coverage = [] } }: Report): readonly string[] {
+  if (coverage.length === 0) return [];
+  const width = Math.max(...coverage.map(({ steps }) => thousands(steps).length));
+  return [
+    'steps per action:',
+    ...coverage.map(({ name, steps }) => `  ${thousands(steps).padStart(width)}  ${name}`),
+  ];
 }
 
 function orderText({ result }: Report): string {
