@@ -17,6 +17,8 @@ export function actionCoverage(
  * explored, because an action may be enabled only in the others.
  */
 export function neverEnabled(engine: Engine, search: EngineExploration): readonly string[] {
+  // An external engine does not count steps.
+  if (search.actionSteps === undefined) return [];
   if (search.ending.type !== 'complete' || search.left !== undefined || search.distinct === 0) return [];
   const unused = new Set(
     actionCoverage(engine, search).flatMap(({ name, steps }) => (steps === 0 ? [name] : [])),
