@@ -36,8 +36,8 @@ export function install(scope) {
  */
 export function installSolver() {
   if (existsSync(join(root, 'node_modules/z3-solver'))) return {};
-  const manifest = JSON.parse(readFileSync(join(root, 'packages/checker/prover/package.json'), 'utf8'));
-  const version = manifest.peerDependencies['z3-solver'];
+  const manifest = JSON.parse(readFileSync(join(root, 'tools/dev/setup/package.json'), 'utf8'));
+  const version = manifest.devDependencies['z3-solver'];
   const dir = join(root, 'node_modules/.synod', `z3-solver-${version}`);
   // npm writes its hidden lockfile last, so an interrupted installation is repeated.
   if (!existsSync(join(dir, 'node_modules/.package-lock.json'))) {

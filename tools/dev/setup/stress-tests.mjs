@@ -76,6 +76,10 @@ const testCommands = (seed) => {
       `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
     ],
     ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
+    ...['20.19.0', '22', '24', '26'].map((node) => [
+      `package managers, node@${node}`,
+      `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,
+    ]),
     ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
     ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
     ['Node 24', '.ci/run node24'],

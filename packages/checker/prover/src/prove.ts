@@ -17,7 +17,7 @@ import type { ProofResult } from './result.js';
  * ```
  *
  * @param spec - the module, as a path or a `file:` URL that ends in `.tla`
- * @throws `InputError` (from `synod/tla`) if a file or an option is invalid, or with the code `no-solver` if Z3 is not installed
+ * @throws `InputError` (from `synod/tla`) if a file or an option is invalid, or with the code `no-solver` if Z3 is missing or too old
  */
 export async function prove(spec: string | URL, options: ProveOptions = {}): Promise<ProofResult> {
   return (await proveModule(spec, options)).result;

@@ -286,6 +286,62 @@ describe('from the tarball, with npm,', () => {
   });
 });
 
+describe('from the tarball, beside older versions of the optional peer dependencies,', () => {
+  let project = '';
+  const node = (...args: string[]): Promise<RunResult> => runWithEmptyHome(process.execPath, args, project);
+
+  beforeAll(async () => {
+    const peers = ['vitest@3', 'fast-check@3', 'z3-solver@4'];
+    project = await projectWith('older', 'npm', ['install', '--no-audit', '--no-fund', ...peers, tarball]);
+  }, slow.timeout);
+
+  it('synod prove names the version of Z3 that it needs', slow, async () => {
+    const { status, output } = await node(
+      'node_modules/.bin/synod',
+      'prove',
+      'node_modules/synod/specs/Consensus.tla',
+    );
+    expect(output).toMatch(/^synod: the prover needs z3-solver 5 or later, but found 4\.[^\n]*\n$/);
+    expect(status).toBe(2);
+  });
+
+  it('the entry point for fast-check names the version that it needs', slow, async () => {
+    const { status, output } = await node(
+      '--input-type=module',
+      '-e',
+      "import 'synod/conformance/fast-check'",
+    );
+    expect(output).toMatch(/^InputError: .* needs fast-check 4 or later, but found 3\./m);
+    expect(status).toBe(1);
+  });
+
+  it('the matchers work, and one that is not awaited still fails its test', slow, async () => {
+    for (const file of ['Lock.tla', 'Lock.cfg', 'lock-specification.ts']) {
+      const text = readFileSync(join(root, 'packages/checker/conformance/test/lock', file), 'utf8');
+      writeFileSync(join(project, file), text.replaceAll("'@synod/", "'synod/"));
+    }
+    const tests = `
+      import 'synod/conformance/vitest';
+      import { expect, it } from 'vitest';
+      import { Lock } from './lock-specification.js';
+      const stuck = { ...Lock, *Next() {} };
+      it('awaited', async () => {
+        await expect(Lock).toTranscribe('Lock.tla');
+        await expect(expect(stuck).toTranscribe('Lock.tla')).rejects.toThrow(/differs/);
+      });
+      it('forgotten', () => void expect(stuck).toTranscribe('Lock.tla'));`;
+    writeFileSync(join(project, 'lock.test.ts'), tests);
+    const { output } = await node(
+      'node_modules/vitest/vitest.mjs',
+      'run',
+      '--testTimeout=0',
+      '--hookTimeout=0',
+    );
+    expect(output).toMatch(/FAIL +lock.test.ts > forgotten\n.*differs from Lock.tla/);
+    expect(output).toMatch(/Tests +1 failed \| 1 passed/);
+  });
+});
+
 it('npm pack omits old tarballs and Python caches', slow, async () => {
   const clone = join(dir, 'clone');
   const files = ['deploy/synod.service', 'deploy/synod-0.0.0.tgz', 'examples/__pycache__/wire.pyc'];

@@ -11,6 +11,7 @@ const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as
   exports: unknown;
   dependencies: unknown;
   devDependencies?: unknown;
+  peerDependencies: unknown;
   engines: { node: string };
 };
 
@@ -28,6 +29,10 @@ describe('the root package', () => {
       for (const dependency of Object.keys(packages.get(name)?.dependencies ?? {})) built.add(dependency);
     }
     expect([...packages.keys()].filter((name) => !built.has(name))).toEqual([]);
+  });
+
+  it('admits every version of its peer dependencies, so that npm installs it beside any of them', () => {
+    expect(manifest.peerDependencies).toEqual({ 'fast-check': '*', vitest: '*', 'z3-solver': '*' });
   });
 
   it('has no devDependencies, which npm would install for users of a git URL', () => {
@@ -50,4 +55,12 @@ describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file)
     expect(errors).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
     expect(process.exitCode).toBe(2);
   });
+});
+
+it("CI runs the store's tests and fault injection on the Node of the container image", () => {
+  const [, major] = /^FROM node:(\d+)/m.exec(readFileSync(join(root, 'deploy/Containerfile'), 'utf8')) ?? [];
+  expect(Number(major)).toBeGreaterThanOrEqual(22);
+  const ci = readFileSync(join(root, '.ci/run'), 'utf8');
+  expect(ci).toContain(`.ci/under-node ${major} npm test -- --mode all packages/cluster `);
+  expect(ci).toContain(`.ci/under-node ${major} ./synod cluster --services `);
 });

@@ -1,5 +1,14 @@
 // Bridges the differences between fast-check 4 and 5. The types are those of version 4.
+import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
+
+// The peer dependency admits every version, because npm would otherwise refuse to install Synod beside an older one.
+if (!(Number.parseInt(fc.__version, 10) >= 4)) {
+  throw new InputError(
+    'peer-version',
+    `synod/conformance/fast-check needs fast-check 4 or later, but found ${fc.__version}; run "npm install --save-dev fast-check@4"`,
+  );
+}
 
 /** Exports that only version 5 has. */
 interface Version5Exports {

@@ -8,8 +8,9 @@ import type { Thresholds } from '@synod/model-testing/internal';
 import type { Specification } from '@synod/spec';
 import type { Model, Vocabulary } from '@synod/state-space/internal';
 import type { FileReference } from '@synod/state-space/node/internal';
+import { InputError } from '@synod/tla';
 import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
-import { expect } from 'vitest';
+import * as vitest from 'vitest';
 import { toCover } from './to-cover.js';
 import { toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
@@ -48,7 +49,16 @@ declare module 'vitest' {
   interface AsymmetricMatchersContaining extends ConformanceMatchers {}
 }
 
-expect.extend({
+// The peer dependency admits every version, because npm would otherwise refuse to install Synod beside an older one.
+// vitest does not export its version to tests. Without this hook, a missing `await` could hide a failure.
+if (!('onTestFinished' in vitest)) {
+  throw new InputError(
+    'peer-version',
+    'synod/conformance/vitest needs vitest 1.6 or later; run "npm install --save-dev vitest@4"',
+  );
+}
+
+vitest.expect.extend({
   toConformTo,
   toCover,
   toTranscribe(received: Specification, module: FileReference, options?: TranscriptionOptions) {

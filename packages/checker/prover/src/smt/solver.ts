@@ -35,23 +35,28 @@ const maxMemoryMegabytes = 1500;
 /** Z3's resource limit does not cover all of its work, so a query also has a generous limit on CPU time. */
 const maxCpuMs = (rlimitMillions: number): number => 5000 + rlimitMillions * 5000;
 
+/** A proof trusts the solver, so releases that the prover's tests have not run with are refused. */
+const oldestZ3Major = 5;
+
 /**
  * Finds the optional dependency z3-solver from this package, or else from the working directory.
  *
- * @throws InputError `no-solver` if it is not installed
+ * @throws InputError `no-solver` if it is not installed, or is too old
  */
 function findZ3(): string {
+  let problem = 'the Z3 solver is not installed';
   for (const from of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {
-      return pathToFileURL(createRequire(from).resolve('z3-solver')).href;
+      const require = createRequire(from);
+      const { version } = require('z3-solver/package.json') as { readonly version: string };
+      if (Number.parseInt(version, 10) >= oldestZ3Major)
+        return pathToFileURL(require.resolve('z3-solver')).href;
+      problem = `the prover needs z3-solver ${oldestZ3Major} or later, but found ${version}`;
     } catch {
       // Try the next location.
     }
   }
-  throw new InputError(
-    'no-solver',
-    'the Z3 solver is not installed; run "npm install --save-dev z3-solver@5.2.0"',
-  );
+  throw new InputError('no-solver', `${problem}; run "npm install --save-dev z3-solver@5.2.0"`);
 }
 
 /** Runs queries one at a time in a child process, which starts on demand and is replaced if it dies. */
