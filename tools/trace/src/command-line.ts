@@ -53,7 +53,7 @@ export function commandLine(
     'after',
     () =>
       `${listAll ? '' : '\nRun "synod help --all" to list all commands.\n'}
-In a project that has synod installed, run "node_modules/.bin/synod".
+In a project, run "node_modules/.bin/synod".
 In a clone of synod, run "./synod".
 
 Example:
