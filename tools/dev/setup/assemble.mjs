@@ -13,7 +13,8 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { externalDependencies, publishedPackages } from './packages.mjs';
+import { writeApiPages } from './api-pages.mjs';
+import { externalDependencies, publishedPackages, recommendedEntries } from './packages.mjs';
 import { isAssembled, markAssembled } from './stamps.mjs';
 
 /** Writes dist/ from the build output, unless it is up to date. */
@@ -44,6 +45,11 @@ export async function assemble(root) {
     if (existsSync(library)) cpSync(library, join(staged, name, 'library'), { recursive: true });
     writeFileSync(join(staged, name, 'package.json'), innerManifest(manifest));
   }
+  const entries = recommendedEntries(root).map(({ name, dir, types }) => ({
+    name,
+    file: join(staged, basename(dir), types),
+  }));
+  writeApiPages(join(staged, 'api-docs'), entries);
   replace(join(root, 'dist'), staged);
   markAssembled(root);
 }

@@ -23,6 +23,7 @@ export interface EntryPoint {
 
 export declare const recommendedEntryPoints: readonly string[];
 export declare function entryPoints(root: string): EntryPoint[];
+export declare function recommendedEntries(root: string): EntryPoint[];
 export declare function packageDirs(root: string): string[];
 export declare function packageDir(root: string, name: string): string;
 export declare function publishedPackages(root: string): PublishedPackage[];

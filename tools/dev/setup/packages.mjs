@@ -63,6 +63,12 @@ export function entryPoints(root) {
   );
 }
 
+/** The recommended entry points, in the order of `recommendedEntryPoints`. */
+export function recommendedEntries(root) {
+  const all = entryPoints(root);
+  return recommendedEntryPoints.flatMap((name) => all.filter((entry) => entry.name === name));
+}
+
 export const externalDependencies = (dependencies = {}) =>
   Object.fromEntries(Object.entries(dependencies).filter(([name]) => !name.startsWith('@synod/')));
 

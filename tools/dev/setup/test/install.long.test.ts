@@ -391,6 +391,9 @@ describe.each(installMethods.filter(([, name]) => isFullRun || name !== 'yarn'))
         expect(countConforming(output), output).toBe(2);
         expect(status).toBe(0);
         expect(await missingIn(project)).toEqual([]);
+        expect(readFileSync(join(project, 'node_modules/synod/dist/api-docs/explorer.md'), 'utf8')).toContain(
+          'function checkModel(',
+        );
         const size = await run('du', ['-sm', join(project, 'node_modules')]);
         // Z3 or the development tools would exceed this.
         expect(Number.parseInt(size.output, 10)).toBeLessThan(72);

@@ -24,7 +24,13 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'tlc/values.long',
     'tlc/verdicts.long',
   ],
-  chromium: ['docs/sign-up.long', 'page/test/learn.long', 'page/test/page.long', 'page/test/refinement.long'],
+  chromium: [
+    'docs/sign-up.long',
+    'page/test/learn.long',
+    'page/test/page.long',
+    'page/test/refinement.long',
+    'test/site.long',
+  ],
   firefox: ['page/test/page.long'],
   go: ['etcd-raft.long', 'etcdctl-keys.long', 'etcdctl-members.long', 'go-recipes.long'],
   python: [

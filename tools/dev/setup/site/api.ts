@@ -1,0 +1,36 @@
+import { join } from 'node:path';
+import { type Application, type DocumentationEntryPoint, type ProjectReflection, TypeScript } from 'typedoc';
+import { recommendedEntries } from '../packages.mjs';
+
+/** Converts the recommended entry points, under the names that users import and without their deprecated exports. */
+export function convertApi(app: Application, root: string): ProjectReflection {
+  // TypeDoc reads the declarations, because its compiler is older than the one that checks the sources.
+  const files = recommendedEntries(root).map(({ name, dir, types }) => ({
+    name,
+    file: join(root, dir, types),
+  }));
+  const { options } = TypeScript.convertCompilerOptionsFromJson(
+    { target: 'ES2023', module: 'NodeNext', strict: true, types: ['node'] },
+    root,
+  );
+  const program = TypeScript.createProgram({ rootNames: files.map(({ file }) => file), options });
+  const entries = files.map(({ name, file }): DocumentationEntryPoint => {
+    const sourceFile = program.getSourceFile(file);
+    if (sourceFile === undefined) throw new Error(`${file} has not been built`);
+    return { displayName: name, program, sourceFile };
+  });
+  hideDeprecatedExports(program.getTypeChecker());
+  return app.converter.convert(entries);
+}
+
+/**
+ * TypeDoc ignores a `@deprecated` tag on a re-export. Removing the export after the conversion would also remove its
+ * new name, which TypeDoc may have made a reference to the old one.
+ */
+function hideDeprecatedExports(checker: TypeScript.TypeChecker): void {
+  const exportsOf = checker.getExportsOfModule.bind(checker);
+  checker.getExportsOfModule = (module) =>
+    exportsOf(module).filter(
+      (symbol) => !symbol.getJsDocTags(checker).some(({ name }) => name === 'deprecated'),
+    );
+}
