@@ -5,6 +5,7 @@ export const summaries = {
   'Your specifications and programs:': {
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
+    translate: 'translate PlusCal to TLA+ (requires Java)',
     prove: 'prove safety theorems for all values of the constants (requires Z3)',
     validate: 'validate traces against a specification',
     history: 'check client histories for linearizability',
@@ -67,6 +68,7 @@ type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summari
 export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
   explore: async () => (await import('./checker/explore/command.js')).addExplore,
+  translate: async () => (await import('./checker/translate/command.js')).addTranslate,
   prove: async () => (await import('./checker/prove/command.js')).addProve,
   validate: async () => (await import('./checker/validate/command.js')).addValidate,
   history: async () => (await import('./checker/history/command.js')).addHistory,
@@ -116,7 +118,7 @@ const nameSet = (text: string): Names => new Set(text.split(' '));
 
 /** Rarely needed commands, which only `synod help --all` lists. */
 export const advancedCommands: Names = nameSet(
-  'export graph tlc-worker show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
+  'translate export graph tlc-worker show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
 );
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */

@@ -87,9 +87,10 @@ describe('help examples', () => {
     try {
       vi.spyOn(console, 'log').mockReturnValue();
       initCommand('synod', dir);
-      const words = [synod, ...visible].flatMap((command) =>
-        findExamples(renderHelp(command, 80)).flatMap((example) => example.split(' ')),
-      );
+      // `init` writes no PlusCal.
+      const words = [synod, ...visible]
+        .filter((command) => command.name() !== 'translate')
+        .flatMap((command) => findExamples(renderHelp(command, 80)).flatMap((example) => example.split(' ')));
       const named = words.filter((word) => /\.(?:tla|cfg)$/.test(word));
       expect(named.length).toBeGreaterThan(5);
       expect(named.filter((file) => !existsSync(join(dir, file)))).toEqual([]);

@@ -35,6 +35,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['disagreement', ['--no-tlc'], 0, /^Synod found two chosen values after 8 steps:/m],
   ['export', ['--compare', '--or-manifests', 'MCPaxosOne'], 0, /25 states, matches its manifest$/m, noJava],
   ['tlc', ['-help'], 2, /^synod: .*Java/m, noJava],
+  ['translate', ['packages/checker/compiler/test/pluscal/Mail.tla'], 2, /^synod: .*Java/m, noJava],
   ['tlc-worker', ['127.0.0.1', '--bind', '127.0.0.1'], 2, /^synod: .*Java/m, noJava],
   ['graph', ['traces/tlc/MCPaxosOne', '--stats'], 0, /^distinct labelled transitions +81$/m],
   ['types', ['--model', 'MCConsensus'], 0, /^export interface Consensus \{$/m],

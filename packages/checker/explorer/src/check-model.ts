@@ -10,6 +10,8 @@ import { withUnlistedChecks } from './verdict.js';
  * Model-checks a TLA+ specification against its cfg file, as `synod explore` does. It explores all reachable states, and checks
  * assumptions, invariants, deadlock, action properties and refinement, liveness under the specification's fairness, and postconditions.
  *
+ * A PlusCal algorithm whose translation is missing or stale is translated in memory, which needs Java and an installed TLC.
+ *
  * A violation, a timeout or an abort is a result, not an exception. **Test for `verdict === 'holds'`**: an incomplete check has no
  * violation either, but its verdict is `inconclusive`.
  *
@@ -54,7 +56,14 @@ export async function runCheck(
   validateOptions(options, host);
   const deadline = options.timeoutMs === undefined ? undefined : startTime + options.timeoutMs;
   const { cfg, libraries, signal } = options;
-  const source = await loadModel(spec, { cfg, libraries, signal, deadline });
+  const source = await loadModel(spec, {
+    cfg,
+    libraries,
+    signal,
+    deadline,
+    translate: true,
+    onDownload: host.onDownload,
+  });
   const processors = availableParallelism();
   return {
     ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline }, phases)),

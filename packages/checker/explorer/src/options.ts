@@ -110,6 +110,8 @@ export interface Host {
   readonly optionName: (option: OptionName) => string;
   /** Wraps the state search. If the wrapper passes `onSigint`, SIGINT interrupts a running evaluation and calls `onSigint`. */
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
+  /** Allows downloading TLC if a PlusCal algorithm must be translated, and receives the status messages. */
+  readonly onDownload?: (text: string) => void;
 }
 
 /** The shared kind `boolean` accepts null, which would silently select the default here. */

@@ -7,3 +7,4 @@
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
 export { type ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
 export { checkOptions, rejectOptions } from './options.js';
+export { detectEncoding } from './text/encoding.js';

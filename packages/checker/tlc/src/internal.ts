@@ -12,4 +12,4 @@ export type { CheckpointOptions } from './search/checkpoint.js';
 export { runWorker } from './search/distributed.js';
 export type { SearchOutput, SearchProgress } from './search/output.js';
 export { type SearchRequest, searchWithTlc } from './search/search.js';
-export { type TranslatorOutput, translatePlusCal } from './translate.js';
+export { type TranslatorOptions, type TranslatorOutput, translatePlusCal } from './translate.js';

@@ -13,6 +13,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'docs/pages.long',
     'engines-agree.long',
     'explore/tlc-engine.long',
+    'explore/pluscal.long',
     'export/model.long',
     'node/translator.long',
     'paxos/live.long',

@@ -1,4 +1,4 @@
-import { type FileHandle, open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { access, constants, type FileHandle, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 
@@ -27,10 +27,37 @@ export async function writeToStandardOutput(chunks: Iterable<string>): Promise<v
  * @throws InputError if the file cannot be written
  */
 export async function writeToFile(file: string, chunks: Iterable<string>): Promise<void> {
-  try {
+  await withWriteErrors(file, async () => {
     const target = await resolveTarget(file);
-    if (target.isSpecialFile) await writeAll(await open(target.path, 'w'), chunks);
-    else await replaceAtomically(target.path, chunks);
+    if (!target.isSpecialFile)
+      return replaceAtomically(target.path, (handle, signal) => writeAll(handle, chunks, signal));
+    const handle = await open(target.path, 'w');
+    await writeAll(handle, chunks).finally(() => handle.close());
+  });
+}
+
+/**
+ * Replaces the content of a user's file atomically. Its permissions, its owner and the symlinks to it stay.
+ *
+ * @throws InputError if the file cannot be written, or is read-only
+ */
+export async function editFile(file: string, content: Uint8Array): Promise<void> {
+  await withWriteErrors(file, async () => {
+    await access(file, constants.W_OK);
+    const { mode, uid, gid } = await stat(file);
+    await replaceAtomically(await realpath(file), async (handle) => {
+      // Only root may give a file away.
+      await handle.chown(uid, gid).catch(() => undefined);
+      await handle.chmod(mode);
+      await handle.writeFile(content);
+      await handle.sync();
+    });
+  });
+}
+
+async function withWriteErrors(file: string, write: () => Promise<void>): Promise<void> {
+  try {
+    await write();
   } catch (cause) {
     if (!(cause instanceof Error) || !('syscall' in cause)) throw cause;
     throw new InputError('cannot-write', `Cannot write the file: ${cause.message}.`, { file }, { cause });
@@ -50,11 +77,15 @@ async function resolveTarget(
   }
 }
 
-async function replaceAtomically(path: string, chunks: Iterable<string>): Promise<void> {
+async function replaceAtomically(
+  path: string,
+  write: (handle: FileHandle, signal: AbortSignal) => Promise<void>,
+): Promise<void> {
   const temporary = `${path}.${process.pid}.tmp`;
   await untilInterrupted(async (signal) => {
     try {
-      await writeAll(await open(temporary, 'wx'), chunks, signal);
+      const handle = await open(temporary, 'wx');
+      await write(handle, signal).finally(() => handle.close());
       await rename(temporary, path);
     } catch (error) {
       await rm(temporary, { force: true });
@@ -64,13 +95,9 @@ async function replaceAtomically(path: string, chunks: Iterable<string>): Promis
 }
 
 async function writeAll(handle: FileHandle, chunks: Iterable<string>, signal?: AbortSignal): Promise<void> {
-  try {
-    for (const text of batches(chunks)) {
-      signal?.throwIfAborted();
-      await handle.write(text);
-    }
-  } finally {
-    await handle.close();
+  for (const text of batches(chunks)) {
+    signal?.throwIfAborted();
+    await handle.write(text);
   }
 }
 

@@ -2,6 +2,7 @@ import type { Config, Place as TextPlace } from '@synod/tla';
 import { operations } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
 import { catchStackOverflow, errorAt } from '../parse/errors.js';
+import { isUntranslated, untranslatedHint } from '../parse/pluscal.js';
 import {
   type Application,
   boundBy,
@@ -328,7 +329,12 @@ function levelOfName(entity: Entity | undefined, expression: Application, env: L
       return builtinOperator(name, actuals.length);
     case undefined: {
       const rule = path.length === 0 ? languageOperators.get(name) : undefined;
-      if (rule === undefined) throw unknownName(name, span);
+      if (rule === undefined)
+        throw unknownName(
+          name,
+          span,
+          isUntranslated(env.scope.module) ? `: the module's ${untranslatedHint}` : undefined,
+        );
       return builtinOperator(name, rule.operands, rule.maxLevel, rule.minLevel);
     }
   }

@@ -6,7 +6,7 @@ import { labelsIn } from '../ir/traverse.js';
 import { checkLevels } from '../level/check.js';
 import { stringsInTlcOrder } from '../lower/string-order.js';
 import { catchStackOverflow, unsupportedAt } from '../parse/errors.js';
-import { isUntranslated, staleTranslationWarning } from '../parse/pluscal.js';
+import { isUntranslated, translationWarning, untranslatedHint } from '../parse/pluscal.js';
 import { type Definition as DefinitionSyntax, placeOf, startOf } from '../parse/syntax.js';
 import { countMismatchReasons } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
@@ -78,7 +78,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       checkDeadlock: config.checkDeadlock && variables.length > 0,
       ignored: config.periodic === undefined ? [] : [`_PERIODIC ${config.periodic}`],
       warnings: [
-        ...[...modules.values()].flatMap((module) => staleTranslationWarning(module) ?? []),
+        ...[...modules.values()].flatMap((module) => translationWarning(module) ?? []),
         ...scope.context.warnings,
         ...behaviour.warnings,
       ],
@@ -190,7 +190,7 @@ export function definitionNamed(
 ): DefinitionSyntax {
   const entity = names.get(name);
   if (entity?.type !== 'definition') {
-    const hint = isUntranslated(module) ? ': its PlusCal algorithm has not been translated' : '';
+    const hint = isUntranslated(module) ? `: its ${untranslatedHint}` : '';
     const message = `the cfg file refers to ${name}, which module ${module.name} does not define${hint}`;
     throw new InputError('cfg', message, places.get(name));
   }

@@ -16,3 +16,4 @@ export {
   toPath,
 } from './load.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
+export { type ModuleTranslation, translateModule } from './translate-module.js';

@@ -4,11 +4,20 @@ import { fileURLToPath } from 'node:url';
 import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
 import type { parseModule } from '../parse/module.js';
-import { loadModules, type Modules, type ReadModule } from '../resolve/load-modules.js';
+import {
+  cachedParser,
+  loadModulesWith,
+  type Modules,
+  type ParseSource,
+  type ReadModule,
+} from '../resolve/load-modules.js';
+import { loadWithFreshTranslations, withDefaultInitValue } from './fresh-translation.js';
 import { rejectJavaOverrides } from './java-overrides.js';
-import { type TranslatorLimits, withTranslationStatus } from './translator.js';
+import { type TranslateOptions, withTranslationStatus } from './translator.js';
 
-export interface LoadOptions extends TranslatorLimits {
+export interface LoadOptions extends TranslateOptions {
+  /** Replaces missing and stale PlusCal translations in memory. Not for a front end that passes the files to TLC. */
+  readonly translate?: boolean | undefined;
   /** Directories and archives to search for the modules that are not in the root module's directory. */
   readonly libraries?: readonly (string | URL)[] | undefined;
   /** Looks up the root module like any other module, and reports a missing one as `no-module` instead of `no-file`. */
@@ -61,9 +70,14 @@ export async function loadSpecification(
     files.set(name, source?.file);
     return source;
   };
-  const modules = await loadModules(root, read, read, options.parse);
+  const load = (parseSource: ParseSource): Promise<Modules> => loadModulesWith(root, read, read, parseSource);
+  const parse = cachedParser(options.parse);
+  const modules =
+    options.translate === true
+      ? await loadWithFreshTranslations(load, parse, options)
+      : await withTranslationStatus(await load(parse), options);
   await rejectJavaOverrides(files, dirname(file), libraries);
-  return { root, file, texts, modules: await withTranslationStatus(modules, options) };
+  return { root, file, texts, modules };
 }
 
 /**
@@ -78,7 +92,10 @@ export async function loadModel(
   // The module comes first: a misspelled name makes both reads fail, and the module's error is the useful one.
   const specification = await loadSpecification(spec, options);
   const description = 'the cfg file (which specifies Init, Next and the constants)';
-  return { ...specification, ...(await loadConfig(specification.file, options.cfg, description)) };
+  const { file, modules, root } = specification;
+  const { cfg, config } = await loadConfig(file, options.cfg, description);
+  if (options.translate !== true) return { ...specification, cfg, config };
+  return { ...specification, cfg, config: withDefaultInitValue(config, modules, root) };
 }
 
 /**

@@ -19,6 +19,12 @@ export interface Token {
   readonly comments: readonly string[];
 }
 
+/** A 1-based line and column. */
+export type Position = Pick<Token, 'line' | 'column'>;
+
+/** Maps a position in generated text to the position in the user's file that it comes from. */
+export type Locate = (position: Position) => Position;
+
 /** A tokenized file. */
 export interface Source {
   readonly file: string;
@@ -27,6 +33,8 @@ export interface Source {
   readonly code: string;
   /** The tokens of the first module, terminated by `end`. */
   readonly tokens: readonly Token[];
+  /** Set if the text was generated from the file. */
+  readonly locate?: Locate;
 }
 
 /** Line terminators. Like TLC, this accepts CRLF and CR. */

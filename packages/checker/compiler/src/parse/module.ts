@@ -1,7 +1,7 @@
 import { counted, InputError } from '@synod/tla';
 import { catchStackOverflow, errorAt } from './errors.js';
 import { parseExpression } from './expression.js';
-import { documentationOf, lineEnd, type Token, tokenize } from './lexer.js';
+import { documentationOf, type Locate, lineEnd, type Source, type Token, tokenize } from './lexer.js';
 import { parseArgument, parseBound, parseParameter } from './names.js';
 import { type Operator, operators } from './operators.js';
 import { parseProof, parseStatementBody } from './proof.js';
@@ -29,14 +29,31 @@ import { TokenCursor } from './token-cursor.js';
  * each has a file, line and column
  */
 export async function parseModule(text: string, file: string): Promise<Module> {
-  const source = tokenize(text, file);
+  return parseSource(tokenize(text, file));
+}
+
+/** Parses text that was generated from a file. Spans and errors refer to that file. */
+export function parseGeneratedModule(text: string, file: string, locate: Locate): Module {
+  let source: Source;
+  try {
+    source = tokenize(text, file);
+  } catch (cause) {
+    if (!(cause instanceof InputError)) throw cause;
+    const { line = 1, column = 1 } = cause.place;
+    throw new InputError(cause.code, cause.message, { file, ...locate({ line, column }) }, { cause });
+  }
+  return parseSource({ ...source, locate });
+}
+
+function parseSource(source: Source): Module {
+  const { file, locate } = source;
   if (source.tokens.length < 2) {
     const message = 'no module found: a module starts with `---- MODULE Name ----`';
     throw new InputError('tla-syntax', message, { file });
   }
   const cursor = new ModuleParser(source, 0);
   return catchStackOverflow(
-    () => ({ file, line: cursor.peek().line }),
+    () => ({ file, line: (locate?.(cursor.peek()) ?? cursor.peek()).line }),
     () => cursor.module(),
   );
 }

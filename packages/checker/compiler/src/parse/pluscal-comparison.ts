@@ -39,7 +39,7 @@ export async function compareTranslations(module: Module, output: string): Promi
   // The algorithm's checksum also varies between translators, so it counts only together with a difference.
   const hasChanged = actual.pcalChecksum !== undefined && actual.pcalChecksum !== expected.pcalChecksum;
   if (hasChanged || actual.tlaChecksum !== undefined) return staleStatus(module, 'algorithm', difference);
-  const reason = `the PlusCal algorithm in ${module.name} and its translation do not match: ${difference}. If the translation is stale, translate it again. ${keepEditAdvice}`;
+  const reason = `the PlusCal algorithm in ${module.name} and its translation do not match: ${difference}. If the translation is stale, translate it again with "synod translate". ${keepEditAdvice}`;
   return { type: 'stale', reason };
 }
 

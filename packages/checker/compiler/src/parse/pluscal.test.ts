@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseModule } from './module.js';
-import { staleTranslationWarning } from './pluscal.js';
+import { translationWarning } from './pluscal.js';
 
 const cases = new URL('../../test/pluscal/', import.meta.url);
 
@@ -9,7 +9,7 @@ const cases = new URL('../../test/pluscal/', import.meta.url);
 async function warningAfterEdit(file: string, from = '', to = ''): Promise<string | undefined> {
   const text = readFileSync(new URL(file, cases), 'utf8');
   expect(text).toContain(from);
-  return staleTranslationWarning({ ...(await parseModule(text.replace(from, to), file)), name: 'Changed' });
+  return translationWarning({ ...(await parseModule(text.replace(from, to), file)), name: 'Changed' });
 }
 
 const [mail, recursion] = ['Mail.tla', 'Fact.tla'];

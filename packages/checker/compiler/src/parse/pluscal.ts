@@ -1,3 +1,5 @@
+import { InputError } from '@synod/tla';
+import { lineEnd, type Position, tokenize } from './lexer.js';
 import type { Module, TranslationStatus } from './syntax.js';
 
 /** Matches a block in braces, nested up to 30 deep. */
@@ -22,12 +24,27 @@ export interface Translation {
 }
 
 /** A module's PlusCal algorithm. */
-interface Algorithm {
+export interface Algorithm {
+  /** Where `--algorithm` is. */
+  readonly start: Position;
   /** Its text, without comments. */
   readonly code: string;
   /** The module's text, without the earlier mentions of `--algorithm` and `BEGIN TRANSLATION`, which would mislead the translator. */
   readonly translatorInput: string;
   readonly translation: Translation | undefined;
+  /** Whether a new translation has a place in the module, and would replace nothing that a person may have written. */
+  readonly isReplaceable: boolean;
+}
+
+/** What `findAlgorithm` needs, for a text that may not parse. */
+export function sourceOf(text: string, file: string): Pick<Module, 'lines' | 'code'> {
+  const lines = text.split(lineEnd);
+  try {
+    return { lines, code: tokenize(text, file).code.split(lineEnd) };
+  } catch (error) {
+    if (error instanceof InputError) return { lines, code: lines };
+    throw error;
+  }
 }
 
 const mentionPattern = /--(?:fair\s+)?algorithm\b/g;
@@ -57,12 +74,18 @@ export function findAlgorithm({
     `${text.slice(0, start).replaceAll(/--(?=fair|algorithm)/g, '  ')}${text.slice(start)}`
       .split('\n')
       .map((line, index) =>
-        index + 1 < (translation?.beginLine ?? 0)
+        (translation === undefined ? !/^\W*BEGIN/.test(line) : index + 1 < translation.beginLine)
           ? line.replaceAll(/BEGIN(?= +TRANSLATION)/g, 'Begin')
           : line,
       )
       .join('\n');
-  return { code, translatorInput, translation };
+  const before = text.slice(0, start).split('\n');
+  const position = { line: before.length, column: (before.at(-1) ?? '').length + 1 };
+  const isReplaceable =
+    translation === undefined
+      ? isInModule(codeLines, position.line)
+      : isBlank(translation) || isGenerated(translation);
+  return { start: position, code, translatorInput, translation, isReplaceable };
 }
 
 function isInModule(code: readonly string[], line: number): boolean {
@@ -101,7 +124,24 @@ function findTranslation(lines: readonly string[]): Translation | undefined {
 /** Whether a module has a PlusCal algorithm but no translation. */
 export function isUntranslated(module: Pick<Module, 'lines' | 'code'>): boolean {
   const algorithm = findAlgorithm(module);
-  return algorithm !== undefined && algorithm.translation === undefined;
+  return algorithm !== undefined && (algorithm.translation === undefined || isBlank(algorithm.translation));
+}
+
+/** The end of an error message about an undefined name, which the translation may define. */
+export const untranslatedHint = 'PlusCal algorithm has not been translated ("synod translate" does that)';
+
+/** Whether a module defines one of the names that every translation defines. */
+export function definesBehaviour({ units }: Module): boolean {
+  return units.some((unit) => unit.type === 'definition' && /^(?:Init|Next|Spec|vars)$/.test(unit.name));
+}
+
+export function isBlank({ text }: Translation): boolean {
+  return text.trim() === '';
+}
+
+/** Whether a translation's checksum shows that it is as the translator wrote it. */
+export function isGenerated(translation: Translation): boolean {
+  return translation.tlaChecksum !== undefined && !isEdited(translation);
 }
 
 /** Whether a translation no longer has its checksum. As in TLC, one without a checksum may be edited freely. */
@@ -128,11 +168,11 @@ export function statusWithoutTranslator(
   const algorithm = findAlgorithm(module);
   if (algorithm === undefined) return undefined;
   const { code, translation } = algorithm;
-  if (translation === undefined)
+  if (translation === undefined || isBlank(translation))
     return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
   if (isEdited(translation)) return staleStatus(module, 'translation');
   if (translation.tlaChecksum !== undefined && isInconsistent(code, stripComments(translation.text)))
-    return staleStatus(module, 'algorithm');
+    return staleStatus(module, 'algorithm', why);
   return {
     type: 'not-compared',
     reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
@@ -148,17 +188,17 @@ export function staleStatus(
   const detail = evidence === undefined ? '' : `, and ${evidence}`;
   const reason =
     edited === 'algorithm'
-      ? `the PlusCal algorithm in ${name} has changed since it was last translated${detail}. The translation is stale: translate it again`
-      : `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated${detail}. Translate it again. ${keepEditAdvice}`;
+      ? `the PlusCal algorithm in ${name} has changed since it was last translated${detail}. The translation is stale: translate it again with "synod translate"`
+      : `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated${detail}. Translate it again with "synod translate --force". ${keepEditAdvice}`;
   return { type: 'stale', reason };
 }
 
 export const keepEditAdvice = 'To keep a translation that you edited, delete the line with BEGIN TRANSLATION';
 
-/** A warning for the callers of `compileModel`, which have no checklist. */
-export function staleTranslationWarning(module: Module): string | undefined {
+/** Says that a temporary translation is in use, or that the translation is stale: `compileModel` has no checklist. */
+export function translationWarning(module: Module): string | undefined {
   const status = translationStatus(module);
-  return status?.type === 'stale' ? status.reason : undefined;
+  return status?.type === 'stale' || status?.type === 'translated' ? status.reason : undefined;
 }
 
 /** Strips comments from a text that starts inside a comment, and stops where that comment ends. */

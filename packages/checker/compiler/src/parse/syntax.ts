@@ -9,6 +9,16 @@ export interface Span {
   readonly endColumn: number;
   /** The original text, including comments and line breaks. */
   readonly text: string;
+  /**
+   * Set in a module with a temporary PlusCal translation: the range in the text that was parsed. The other fields then
+   * give the origin in the user's file, which is for messages only, because origins are neither unique nor in order.
+   */
+  readonly parsed?: Pick<Span, 'line' | 'column' | 'endLine' | 'endColumn'>;
+}
+
+/** The range of a span in its module's `text`. Use it to compare the positions of spans. */
+export function parsedRange(span: Span): NonNullable<Span['parsed']> {
+  return span.parsed ?? span;
 }
 
 /** The start of a file, for things that have no source location. */
@@ -234,11 +244,14 @@ export interface Module {
 
 /**
  * Whether a PlusCal translation is that of the module's algorithm. It `differs` if the translator's output is different,
- * but that need not be a mistake.
+ * but that need not be a mistake. It is `translated` if that output replaced the one in the file.
  */
 export type TranslationStatus =
   | { readonly type: 'current' }
-  | { readonly type: 'stale' | 'differs' | 'not-compared' | 'undecided'; readonly reason: string };
+  | {
+      readonly type: 'stale' | 'differs' | 'translated' | 'not-compared' | 'undecided';
+      readonly reason: string;
+    };
 
 /** The names that an expression binds in its body. */
 export function boundBy(expression: Expression): readonly string[] {
@@ -298,8 +311,9 @@ export interface SourceLine {
 
 /** The full source lines that a span touches. */
 export function linesOf(module: Module, span: Span): SourceLine[] {
-  return module.lines.slice(span.line - 1, span.endLine).map((text, index) => {
-    const line = span.line + index;
+  const range = parsedRange(span);
+  return module.lines.slice(range.line - 1, range.endLine).map((text, index) => {
+    const line = range.line + index;
     return { line, text, code: (module.code[line - 1] ?? '').trimEnd() };
   });
 }

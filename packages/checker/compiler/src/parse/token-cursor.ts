@@ -68,8 +68,8 @@ export abstract class TokenCursor {
   expect(type: string, opener?: Token): Token {
     if (this.peekType() === type) return this.consume();
     const expected = type === 'name' ? 'a name' : `\`${type}\``;
-    const matchHint = opener === undefined ? '' : ` to match the \`${opener.text}\` on line ${opener.line}`;
-    throw this.unexpected(expected + matchHint);
+    if (opener === undefined) throw this.unexpected(expected);
+    throw this.unexpected(`${expected} to match the \`${opener.text}\` on line ${this.span(opener).line}`);
   }
 
   expressionAfter(type: string, opener?: Token): Expression {
@@ -116,15 +116,26 @@ export abstract class TokenCursor {
 
   /** The span from a token to the last consumed token. */
   span({ line, column, start }: Token): Span {
-    const { file, text, tokens } = this.source;
+    const { file, text, tokens, locate } = this.source;
     const last = tokens[this.position - 1] as Token;
-    return {
+    const span = {
       file,
       line,
       column,
       endLine: last.line,
       endColumn: last.column + last.text.length,
       text: text.slice(start, last.start + last.text.length),
+    };
+    if (locate === undefined) return span;
+    const [from, to] = [locate(span), locate(last)];
+    const end = (to.line - from.line || to.column - from.column) < 0 ? from : to;
+    return {
+      ...span,
+      line: from.line,
+      column: from.column,
+      endLine: end.line,
+      endColumn: end.column + last.text.length,
+      parsed: { line, column, endLine: span.endLine, endColumn: span.endColumn },
     };
   }
 }

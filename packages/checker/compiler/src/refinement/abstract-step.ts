@@ -3,7 +3,7 @@ import { type Conjunct, oneLine, type Verdict } from '../explain/explainers.js';
 import { contains } from '../ir/analysis.js';
 import type { Formula, Local } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
-import type { Span } from '../parse/syntax.js';
+import { parsedRange, type Span } from '../parse/syntax.js';
 import { within } from './levels.js';
 import {
   type Inputs,
@@ -172,9 +172,10 @@ function conditionReader(root: Formula, { lowering }: Queries): (conjunct: Conju
   });
 }
 
-function isInside(inner: Span, outer: Span): boolean {
+function isInside(part: Span, whole: Span): boolean {
+  const [inner, outer] = [parsedRange(part), parsedRange(whole)];
   return (
-    inner.file === outer.file &&
+    part.file === whole.file &&
     (inner.line - outer.line || inner.column - outer.column) >= 0 &&
     (inner.endLine - outer.endLine || inner.endColumn - outer.endColumn) <= 0
   );

@@ -41,6 +41,23 @@ export async function loadModules(
   readStandard: ReadModule = () => Promise.resolve(undefined),
   parse: (text: string, file: string) => Promise<Module> = parseModule,
 ): Promise<Modules> {
+  return loadModulesWith(root, read, readStandard, cachedParser(parse));
+}
+
+/** Parses the source of the module with this name. */
+export type ParseSource = (source: SourceFile, name: string) => Promise<Module>;
+
+export function cachedParser(parse: typeof parseModule = parseModule): ParseSource {
+  return (source, name) => parseCached(source, name, parse);
+}
+
+/** `loadModules` for a parser that does its own caching. */
+export async function loadModulesWith(
+  root: string,
+  read: ReadModule,
+  readStandard: ReadModule,
+  parse: ParseSource,
+): Promise<Modules> {
   const modules = new Map<string, Module>();
   let rootText: SourceFile | undefined;
   const find = async (name: string): Promise<Module | undefined> => {
@@ -49,11 +66,11 @@ export async function loadModules(
     const source = await (isStandard ? readStandard : read)(name);
     const sourceFile = typeof source === 'string' ? { text: source, file: `${name}.tla` } : source;
     if (name === root) rootText = sourceFile;
-    if (sourceFile !== undefined && sourceFile.hasJava !== true) return parseCached(sourceFile, name, parse);
+    if (sourceFile !== undefined && sourceFile.hasJava !== true) return parse(sourceFile, name);
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
     const text = sourceFile ?? (rootText && findInFile(rootText, name));
-    return text === undefined ? undefined : parseCached(text, name, parse);
+    return text === undefined ? undefined : parse(text, name);
   };
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {

@@ -1,15 +1,16 @@
 import { counted, InputError } from '@synod/tla';
 import { errorAt } from '../parse/errors.js';
-import type {
-  Application,
-  Bound,
-  Definition,
-  Expression,
-  Instance,
-  Module,
-  Parameter,
-  Span,
-  Statement,
+import {
+  type Application,
+  type Bound,
+  type Definition,
+  type Expression,
+  type Instance,
+  type Module,
+  type Parameter,
+  parsedRange,
+  type Span,
+  type Statement,
 } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
 import {
@@ -129,7 +130,8 @@ export function sourceName(name: string): string {
 }
 
 /** Whether one span ends before another starts. */
-export function isBefore({ endLine, endColumn }: Span, { line, column }: Span): boolean {
+export function isBefore(first: Span, second: Span): boolean {
+  const [{ endLine, endColumn }, { line, column }] = [parsedRange(first), parsedRange(second)];
   return endLine < line || (endLine === line && endColumn <= column);
 }
 
@@ -253,7 +255,10 @@ export function checkDefinedBeforeUse(
   const declaredAt = since.get(first);
   if (declaredAt === undefined || isBefore(declaredAt, span)) return;
   if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
-  const hint = declaredAt.line <= span.line ? ' inside its own definition' : ` until line ${declaredAt.line}`;
+  const hint =
+    parsedRange(declaredAt).line <= parsedRange(span).line
+      ? ' inside its own definition'
+      : ` until line ${declaredAt.line}`;
   const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
   throw unknownName(
     sourceName(first),

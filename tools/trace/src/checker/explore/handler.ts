@@ -56,6 +56,7 @@ function checkInTerminal(
     { ...options, signal: controller.signal, onProgress },
     {
       optionName: (option) => flagNames[option],
+      onDownload: (text) => console.error(`synod: ${text}`),
       async aroundSearch(search) {
         const removeHandler = await onceSigint(abort);
         try {

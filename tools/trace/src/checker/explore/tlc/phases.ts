@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { bundledModulesForTlc, modulesForTlc } from '@synod/compiler/node/internal';
 import type { Job, PhaseResults, Phases } from '@synod/explorer/internal';
-import { decodeText } from '@synod/tla';
+import { type Config, decodeText } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
 import { terminalProgress } from '../../../terminal/display.js';
@@ -88,7 +88,7 @@ async function search(
     modules: modulesForTlc(source.modules),
     bundled: await bundledModulesForTlc(),
     libraries: flags.library ?? [],
-    cfg: decodeText(readFileSync(cfg), { file: cfg }),
+    cfg: decodeText(readFileSync(cfg), { file: cfg }) + impliedConstants(config),
     invariants: config.invariants,
     // A server can still find a violation of a property that it cannot pass.
     properties: config.properties.filter(
@@ -170,4 +170,10 @@ function propertyResults(
   const isConstrained =
     liveness !== 'none' && job.config.constraints.length + job.config.actionConstraints.length > 0;
   return { held, undecided, unfairLassos: [], isConstrained };
+}
+
+/** The cfg lines for the constants that the loader assigned itself: the `defaultInitValue` of PlusCal. */
+function impliedConstants({ constants, places }: Config): string {
+  const name = 'defaultInitValue';
+  return name in constants && !places.has(name) ? `\nCONSTANT ${name} = ${name}\n` : '';
 }
