@@ -33,10 +33,10 @@ export class Memoizer {
   constructor(layout: Memoizer['layout']) {
     this.layout = layout;
     this.#unusedBits = new Int32Array(layout.width);
-    for (const { firstWord, count, elements, field } of layout.functions) {
-      this.#unusedBits.fill(-1, firstWord, firstWord + count);
-      for (const argument of elementsOf(elements[0] as ConcreteValue, unknownSpan)) {
-        const [word, bits] = field(argument) as WordMask;
+    for (const f of layout.functions) {
+      this.#unusedBits.fill(-1, f.firstWord, f.firstWord + f.count);
+      for (const argument of elementsOf(f.elements[0] as ConcreteValue, unknownSpan)) {
+        const [word, bits] = f.field(argument) as WordMask;
         this.#unusedBits[word] = (this.#unusedBits[word] as number) & ~bits;
       }
     }
