@@ -1,13 +1,14 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { recordTrace } from '@synod/conformance/internal';
-import type { SkippedFile } from './result.js';
+import type { ShardReport, SkippedFile } from './result.js';
 
-/** The verdict on all executions. Without any, it is inconclusive. */
+/** The verdict on all executions. Without any, it is inconclusive, unless other shards have them. */
 export function concludeReports(
   reports: readonly TraceReport[],
   skipped: readonly SkippedFile[],
   strict: boolean,
+  shard?: ShardReport,
 ): Conclusion {
   const checklist = new Checklist();
   // A store's trace has a report per configuration, and a configuration may have no events.
@@ -20,10 +21,16 @@ export function concludeReports(
       else checklist.waive(check, check.waiver, check.reason);
     }
   }
+  const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
+  if (othersCount > 0) {
+    const check = { kind: 'trace', name: `${othersCount} of ${shard?.total} files` } as const;
+    checklist.add(check);
+    checklist.waive(check, 'other-shards');
+  }
   for (const { file, reason } of skipped) {
     const check = { kind: 'trace', name: file } as const;
     checklist.add(check);
-    if (strict || reports.length === 0) checklist.leaveUndecided(check, reason);
+    if (strict || reports.length + othersCount === 0) checklist.leaveUndecided(check, reason);
     else checklist.waive(check, 'not-strict', reason);
   }
   return checklist.conclude();

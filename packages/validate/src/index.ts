@@ -6,5 +6,5 @@
 
 export type { TraceReport } from '@synod/conformance';
 export type { ValidateTracesOptions } from './options.js';
-export type { SkippedFile, ValidateTracesResult } from './result.js';
+export type { Shard, ShardReport, SkippedFile, ValidateTracesResult } from './result.js';
 export { validateTraces } from './validate-traces.js';

@@ -1,5 +1,6 @@
 import { type FileReference, oneOf, pathOf } from '@synod/conformance/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
+import type { Shard } from './result.js';
 
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
@@ -29,6 +30,8 @@ export interface ValidateTracesOptions {
   readonly map?: FileReference | undefined;
   /** Treats all inputs as one run: one trace per process, or a store's trace directories. */
   readonly together?: boolean | undefined;
+  /** Validates only this part of the files. The shards together have every file once, and one without a file conforms. */
+  readonly shard?: Shard | undefined;
   /** Files in the input directories that are neither validated nor reported as skipped. */
   readonly exclude?: readonly FileReference[] | undefined;
   /** Makes the result inconclusive if a file or a part of a trace was skipped, or could not be compared. */
@@ -66,6 +69,7 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   ballots: 'count',
   map: 'path',
   together: 'boolean',
+  shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
   strict: 'boolean',
   invariants: 'boolean',
@@ -78,6 +82,11 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   onProgress: 'function',
   onWarning: 'function',
 };
+
+function isShard(value: unknown): boolean {
+  const { index, count } = Object(value) as Shard;
+  return Number.isSafeInteger(index) && Number.isSafeInteger(count) && index >= 1 && index <= count;
+}
 
 const fileOptions = ['spec', 'cfg', 'graph', 'tlcOutput', 'project', 'map'] as const;
 

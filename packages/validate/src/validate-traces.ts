@@ -1,5 +1,11 @@
 import type { Conclusion } from '@synod/checklist/internal';
-import { type FileReference, pathOf, reportedVerdicts, type TraceReport } from '@synod/conformance/internal';
+import {
+  type FileReference,
+  type Mapping,
+  pathOf,
+  reportedVerdicts,
+  type TraceReport,
+} from '@synod/conformance/internal';
 import { openProject, segmentName } from '@synod/models/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { concludeReports } from './conclude.js';
@@ -9,9 +15,10 @@ import { separateReplicatedLogRuns } from './log-runs.js';
 import { validateObservedFiles } from './observed-runs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import { assertSupportsPartition, logsToStream, validatePartitionedLogs } from './partitioned-logs.js';
-import type { ValidateTracesResult } from './result.js';
+import type { Shard, ValidateTracesResult } from './result.js';
 import { followsDirectories, validateRotatingTraces } from './segments.js';
-import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
+import { asSkipped, assertDivisible, filesOfShard } from './shard.js';
+import { separateNonTraces, skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 import { validateExecutions } from './validate-executions.js';
 
 /**
@@ -30,7 +37,7 @@ export async function validateTraces(
   return { verdict: reportedVerdicts[conclusion.verdict], ...found, unchecked: conclusion.unchecked };
 }
 
-type Findings = Pick<ValidateTracesResult, 'executions' | 'skippedFiles'>;
+type Findings = Pick<ValidateTracesResult, 'executions' | 'skippedFiles' | 'shard'>;
 
 /** The reports of a validation, and the conclusion that follows from them. */
 export interface ConcludedTraces extends Findings {
@@ -54,7 +61,7 @@ export async function concludeTraces(
   });
   return {
     ...found,
-    conclusion: concludeReports(found.executions, found.skippedFiles, options.strict === true),
+    conclusion: concludeReports(found.executions, found.skippedFiles, options.strict === true, found.shard),
   };
 }
 
@@ -63,15 +70,14 @@ function isPath(path: unknown): boolean {
 }
 
 async function validatePaths(paths: readonly string[], context: ValidationContext): Promise<Findings> {
-  const { options, search, progress, host } = context;
+  const { options } = context;
+  if (options.shard !== undefined) assertDivisible(paths, options);
   if (followsDirectories(paths, options))
     return { executions: await validateRotatingTraces(paths, context), skippedFiles: [] };
   const { map, graph, spec, cfg, tlcOutput, exclude = [] } = options;
   const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, ...exclude.map(pathOf)]);
-  const { ambiguousFiles } = inputs;
   const files = inputs.files.filter((file) => segmentName(file) === undefined);
-  const hasSegments = files.length < inputs.files.length;
-  if (hasSegments && options.follow === true)
+  if (files.length < inputs.files.length && options.follow === true)
     rejectOptions('to follow the traces of "synod serve", pass their directory with --together');
   assertValidOptions(files, options);
   const mapping = map === undefined ? undefined : await loadMapping(map);
@@ -80,6 +86,41 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
     const { followFile } = await import('./follow.js');
     return { executions: [await followFile(files[0] as string, mapping, context)], skippedFiles: [] };
   }
+  return options.shard === undefined
+    ? validateFiles(paths, inputs, mapping, context)
+    : validateShard(options.shard, paths, inputs, mapping, context);
+}
+
+async function validateShard(
+  { index, count }: Shard,
+  paths: readonly string[],
+  inputs: TraceFiles,
+  mapping: Mapping | undefined,
+  context: ValidationContext,
+): Promise<Findings> {
+  const files = filesOfShard(inputs.files, { index, count });
+  const shard = { index, count, selected: files.length, total: inputs.files.length };
+  if (files.length === 0) return { executions: [], skippedFiles: skippedByName(inputs), shard };
+  const found = await validateFiles(paths, { ...inputs, files }, mapping, context);
+  const readOptions = { mapping, ambiguousFiles: inputs.ambiguousFiles, expired: context.search.expired };
+  const isUnread = found.executions.every(
+    ({ verdict, events }) => verdict === 'could not tell' && events === 0,
+  );
+  const skipped = isUnread ? await asSkipped(files, inputs.files, readOptions) : undefined;
+  if (skipped === undefined) return { ...found, shard };
+  return { executions: [], skippedFiles: [...skippedByName(inputs), ...skipped], shard };
+}
+
+async function validateFiles(
+  paths: readonly string[],
+  inputs: TraceFiles,
+  mapping: Mapping | undefined,
+  context: ValidationContext,
+): Promise<Findings> {
+  const { options, search, progress, host } = context;
+  const { ambiguousFiles } = inputs;
+  const files = inputs.files.filter((file) => segmentName(file) === undefined);
+  const hasSegments = files.length < inputs.files.length;
   host.beforeReading?.(files);
   const { expired } = search;
   const observed = await validateObservedFiles(files, mapping, ambiguousFiles, context);

@@ -29,6 +29,7 @@ export const waivers = {
   simulation: 'random walks are not exhaustive',
   exit: 'TLCSet("exit", TRUE) left states unexplored',
   'no-states': 'the model has no states',
+  'other-shards': 'left to the other shards',
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",

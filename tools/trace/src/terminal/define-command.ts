@@ -85,6 +85,7 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   minutes: parseMinutes,
   percent: parsePercentOption,
   port: parsePort,
+  'i/n': parseShard,
   actions: parseList,
   constants: parseList,
   path: (path, previous = []) => [...(previous as readonly string[]), path],
@@ -98,7 +99,7 @@ function createOption(flags: string, description: string): Option {
   )
     .makeOptionMandatory(description.endsWith(' (required)'))
     .hideHelp(description.endsWith(' (hidden)'));
-  const parser = parsers[/<([a-z]+)>/.exec(flags)?.[1] ?? ''];
+  const parser = parsers[/<([a-z/]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
   // The help shows only the new name.
   return formerName === undefined ? option : Object.assign(option, { flags });
@@ -128,6 +129,12 @@ function parseList(text: string): readonly string[] {
 function parseInteger(text: string): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a non-negative integer.');
+}
+
+function parseShard(text: string): { readonly index: number; readonly count: number } {
+  const [, index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.map(Number) ?? [];
+  if (index >= 1 && index <= count) return { index, count };
+  throw new InvalidArgumentError('Expected I/N with I from 1 to N, such as 2/4.');
 }
 
 function parseSeconds(text: string): number {

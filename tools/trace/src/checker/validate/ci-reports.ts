@@ -120,6 +120,7 @@ export function reportsJunit(
   reports: readonly TraceReport[],
   skipped: readonly SkippedFile[] = [],
   strict = false,
+  shardLine?: string,
 ): string {
   const cases: JunitCase[] = reports.map((report) => {
     const printable = escapeInvisible(report);
@@ -148,5 +149,7 @@ export function reportsJunit(
       seconds: 0,
       ...(strict ? { error: skippedText } : { output: skippedText }),
     });
+  // Some CI servers reject a report without a test case, which an empty shard would have.
+  if (shardLine !== undefined) cases.push({ name: shardLine, seconds: 0 });
   return junitXml('validate', cases);
 }

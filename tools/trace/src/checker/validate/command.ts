@@ -1,3 +1,4 @@
+import type { Shard } from '@synod/validate';
 import {
   addSpecification,
   type CommandDefinition,
@@ -27,6 +28,7 @@ export interface ValidateOptions {
   readonly map?: string;
   /** Treat all files as parts of a single execution. */
   readonly together?: boolean;
+  readonly shard?: Shard;
   readonly follow?: boolean;
   /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
@@ -52,6 +54,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the enabling conditions of ReplicatedLog.tla over a sliding window of slots (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the inputs as one run: one trace per process, or a store's trace directory
+--shard <i/n>        validate only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
 --invariants         exit with 1 if a trace violates an invariant or a safety property of the cfg file, and with 2 if that is inconclusive (default: only warn about invariants)

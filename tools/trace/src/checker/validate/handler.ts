@@ -56,7 +56,7 @@ function libraryOptions(
   signal: AbortSignal | undefined,
 ): ValidateTracesOptions {
   const { engine, ballots, map, together, follow, maxFrontier, timeout } = options;
-  const { strict, invariants, suggestHidden, shrink } = options;
+  const { strict, invariants, suggestHidden, shrink, shard } = options;
   return {
     ...selectionOf(options),
     engine,
@@ -69,6 +69,7 @@ function libraryOptions(
     invariants,
     suggestHidden,
     shrink,
+    shard,
     signal,
     exclude: [options.junit, options.html].filter((file) => file !== undefined),
     timeoutMs: timeout === undefined ? undefined : timeout * 1000,

@@ -15,6 +15,7 @@ import { InputError, thousands } from '@synod/tla';
 import { type ConcludedTraces, uncheckedOf } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
+import { shardText } from '../../terminal/shard.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
@@ -34,6 +35,7 @@ export async function printReports(
   const { executions: reports, skippedFiles: skipped } = result;
   const strict = options.strict === true;
   const skippedText = skippedFilesText(skipped);
+  const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {
     for (const line of warningLines(report)) console.error(`synod: warning: ${line}`);
     const reason = reasonLine(report);
@@ -55,6 +57,10 @@ export async function printReports(
     console.log(
       [reportText(reports, colours), ...(skippedText === undefined ? [] : [skippedText])].join('\n\n'),
     );
+  if (shardLine !== undefined && options.json !== true)
+    console.log(
+      [...(reports.length === 0 && skippedText !== undefined ? [skippedText] : []), shardLine].join('\n'),
+    );
   if (process.env['GITHUB_ACTIONS'] === 'true') {
     const { annotations, skippedFileAnnotations } = await import('./ci-reports.js');
     for (const line of [...annotations(reports), ...skippedFileAnnotations(skipped, strict)])
@@ -62,7 +68,7 @@ export async function printReports(
   }
   if (options.junit !== undefined) {
     const { reportsJunit } = await import('./ci-reports.js');
-    await writeReportFile(options.junit, reportsJunit(reports, skipped, strict));
+    await writeReportFile(options.junit, reportsJunit(reports, skipped, strict, shardLine));
   }
   if (options.html !== undefined) {
     const { toValidatedTrace, pageText } = await import('@synod/page');
@@ -72,14 +78,15 @@ export async function printReports(
     );
     const { withOriginalLogLines } = await import('../page/logged-lines.js');
     const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
-    const problems = skippedText === undefined ? [] : [skippedText];
+    const problems = [skippedText, shardLine].filter((line) => line !== undefined);
     await writeReportFile(options.html, pageText({ judged: pageResults, problems }));
   }
 }
 
 /** Formats the reports as JSON. TLA+ values are in canonical text form. */
-export function reportsJson({ conclusion, executions, skippedFiles }: ConcludedTraces): string {
+export function reportsJson({ conclusion, executions, skippedFiles, shard }: ConcludedTraces): string {
   return conclusionJson(conclusion, {
+    shard,
     executions,
     ...(skippedFiles.length === 0 ? {} : { leftOut: skippedFiles }),
   });

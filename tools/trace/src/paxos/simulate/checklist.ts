@@ -15,7 +15,7 @@ export async function planChecklist({ project, model }: SimulationPlan): Promise
  */
 export function concludeRuns(
   checklist: Checklist,
-  { seeds, outcome }: TimedOutcome<{ readonly runs: number }>,
+  { seeds, shard, outcome }: TimedOutcome<{ readonly runs: number }>,
 ): Conclusion {
   const check = { kind: 'trace', name: 'the simulated runs' } as const;
   const [completed, requested] = [outcome.tally.runs, seeds.to - seeds.from + 1];
@@ -23,6 +23,14 @@ export function concludeRuns(
   if (outcome.failedSeed !== undefined) checklist.fail(check);
   else if (completed === requested) checklist.pass(check, completed);
   else checklist.leaveUndecided(check, `only ${thousands(completed)} of ${thousands(requested)} completed`);
+  if (shard !== undefined && shard.count > 1) {
+    const others = {
+      kind: 'trace',
+      name: `${shard.total - shard.selected} of ${shard.total} seeds`,
+    } as const;
+    checklist.add(others);
+    checklist.waive(others, 'other-shards');
+  }
   return checklist.conclude();
 }
 

@@ -6,6 +6,7 @@ import type { SimulateOptions } from './options.js';
 const help = `
 Run deterministic simulations of a Paxos cluster with random faults, and check each run against the specification. A failing run is shrunk and saved. Exit codes: 0 all runs conform, 1 a run fails, 2 inconclusive or error.
 --seeds <range>         a seed, or a range A..B; each seed is one reproducible run
+--shard <i/n>           run only the i-th of n parts of the seeds, such as 2/4, in one job of a CI matrix
 --faults <names>        faults to inject: comma-separated names, all or none
 --log                   simulate a replicated log instead of single-decree Paxos
 --nodes <n>             number of nodes (default: 3)

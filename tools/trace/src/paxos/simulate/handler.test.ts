@@ -34,6 +34,20 @@ const losesPromises: LogProtocol = {
 };
 
 describe('synod simulate --log', () => {
+  it('runs only the seeds of a shard, and says so', async () => {
+    const options = { seeds: '11..15', shard: { index: 2, count: 3 } };
+    expect(await runSimulate(options)).toEqual([
+      0,
+      expect.stringContaining('shard 2/3 has 2 of 5 seeds: 12..13'),
+    ]);
+    expect(JSON.parse((await runSimulate({ ...options, json: true }))[1])).toMatchObject({
+      seeds: { from: 12, to: 13 },
+      shard: { index: 2, count: 3, selected: 2, total: 5 },
+      tally: { runs: 2 },
+      unchecked: [{ waiver: 'other-shards' }],
+    });
+  });
+
   it('prints statistics and writes traces', async () => {
     const [exitCode, text] = await runSimulate({ record: dir, nodes: 5 });
     expect(exitCode).toBe(0);

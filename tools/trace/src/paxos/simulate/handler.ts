@@ -8,7 +8,13 @@ import { emptyTally, explainRun, openCoverageSuite, openRunContext, shrinkFailur
 import { concludeRuns, planChecklist } from './checklist.js';
 import { openRunChecker } from './conformance.js';
 import { simulateLogCommand } from './log/handler.js';
-import { parseSeeds, readPlan, type SimulateOptions, type SimulationPlan } from './options.js';
+import {
+  readPlan,
+  rejectOptions,
+  type SimulateOptions,
+  type SimulationPlan,
+  selectSeeds,
+} from './options.js';
 import { printReplay } from './replay-report.js';
 import { outcomeLines, printOutcome } from './report.js';
 import {
@@ -30,15 +36,18 @@ export async function simulateCommand(
   options: SimulateOptions,
   protocol?: Protocol,
 ): Promise<Conclusion> {
+  if (options.shard !== undefined && options.replay !== undefined)
+    rejectOptions('--shard cannot divide the one run that --replay checks');
   if (options.log === true) return simulateLogCommand(options);
   if (options.replay !== undefined) return replayCommand(openProject, options, options.replay, protocol);
-  const seeds = parseSeeds(options.seeds);
+  const selected = selectSeeds(options);
+  const { seeds } = selected;
   const plan = await readPlan(await openProject(), options);
   const checklist = await planChecklist(plan);
   const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool> =>
     workers === 1 ? singleThreadPool(await openRunContext(plan, protocol)) : threadPool(plan, workers);
-  const simulated = await simulateSeeds(seeds, workers, openPool, emptyTally);
+  const simulated = await simulateSeeds(selected, workers, openPool, emptyTally);
   const { outcome } = simulated;
   const failure =
     outcome.failedSeed === undefined

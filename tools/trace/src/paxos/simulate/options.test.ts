@@ -1,6 +1,6 @@
 import { openProject, type Project } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { parseSeeds, readPlan, type SimulateOptions } from './options.js';
+import { parseSeeds, readPlan, type SimulateOptions, selectSeeds } from './options.js';
 import { savingsCommand } from './savings.js';
 
 const defaults: SimulateOptions = { seeds: '1', faults: 'all', color: false };
@@ -64,4 +64,24 @@ describe('the simulation plan', () => {
   ])('rejects %j', async (options, message) => {
     await expect(readPlan(project, { ...defaults, ...options })).rejects.toThrow(message);
   });
+});
+
+it.each([
+  [1, 1000, 7],
+  [5, 7, 3],
+  [0, Number.MAX_SAFE_INTEGER, 13],
+])('divides the seeds %i..%i into %i shards without a gap or an overlap', (from, to, count) => {
+  let next = from;
+  for (let index = 1; index <= count; index++) {
+    const { seeds } = selectSeeds({ seeds: `${from}..${to}`, shard: { index, count } });
+    expect([seeds.from, seeds.to >= seeds.from]).toEqual([next, true]);
+    next = seeds.to + 1;
+  }
+  expect(next).toBe(to + 1);
+});
+
+it('refuses more shards than seeds, and a coverage threshold for a shard', () => {
+  const shard = { index: 1, count: 3 };
+  expect(() => selectSeeds({ seeds: '1..2', shard })).toThrow('too few seeds');
+  expect(() => selectSeeds({ seeds: '1..9', shard, minStates: 50 })).toThrow('--min-states');
 });

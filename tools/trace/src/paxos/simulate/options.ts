@@ -4,9 +4,11 @@ import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/
 import { makeFolder } from '@synod/runtime';
 import { type FaultName, faultNames } from '@synod/simulator';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
+import type { Shard, ShardReport } from '@synod/validate';
 
 export interface SimulateOptions {
   readonly seeds: string;
+  readonly shard?: Shard;
   readonly faults: string;
   readonly log?: boolean;
   readonly nodes?: number;
@@ -89,6 +91,27 @@ export function parseSeeds(text: string): Seeds {
   }
   if (from > to) rejectOptions(`--seeds ${text} is an empty range: the first seed must not exceed the last`);
   return { from, to };
+}
+
+/** The seeds to run: all of them, or one shard's consecutive part. */
+export interface SelectedSeeds {
+  readonly seeds: Seeds;
+  readonly shard?: ShardReport;
+}
+
+/** @throws InputError if the seeds are invalid, or cannot be divided */
+export function selectSeeds(options: Pick<SimulateOptions, 'seeds' | 'shard' | 'minStates'>): SelectedSeeds {
+  const seeds = parseSeeds(options.seeds);
+  if (options.shard === undefined) return { seeds };
+  const { index, count } = options.shard;
+  const total = seeds.to - seeds.from + 1;
+  if (options.minStates !== undefined)
+    rejectOptions('--min-states cannot be used with --shard: coverage depends on all seeds together');
+  if (count > total) rejectOptions(`--shard: --seeds ${options.seeds} has too few seeds for ${count} shards`);
+  // The product can exceed 2^53.
+  const offset = (part: number): number => Number((BigInt(total) * BigInt(part)) / BigInt(count));
+  const [from, to] = [seeds.from + offset(index - 1), seeds.from + (offset(index) - 1)];
+  return { seeds: { from, to }, shard: { index, count, selected: to - from + 1, total } };
 }
 
 export function parseFaults(text: string): readonly FaultName[] {

@@ -7,8 +7,9 @@ import { counted, thousands } from '@synod/tla';
 import { percentText } from '../../checker/coverage/summary.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
+import { shardText } from '../../terminal/shard.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
-import type { Seeds, SimulateOptions, SimulationPlan } from './options.js';
+import type { Seeds, SelectedSeeds, SimulateOptions, SimulationPlan } from './options.js';
 import { shrunkText, verdictName, violationLines } from './replay-report.js';
 import type { TimedOutcome } from './seeds.js';
 
@@ -35,6 +36,7 @@ function plainText(result: SimulationResult, file: string | undefined, colours: 
     tallyText(plan, outcome.tally),
     ...(coverage === undefined ? [] : [coverageText(coverage)]),
     timeText(result),
+    ...shardLines(result),
     ...(failure === undefined || file === undefined
       ? verdictLines(result, colours)
       : [
@@ -54,6 +56,10 @@ export function timeText({
   const rate = thousands(Math.round(tally.runs / Math.max(seconds, 0.001)));
   const threads = `${workers} ${workers === 1 ? 'thread' : 'threads'}`;
   return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs/s`;
+}
+
+export function shardLines({ seeds, shard }: SelectedSeeds): readonly string[] {
+  return shard === undefined ? [] : [`${shardText(shard, 'seeds')}: ${seeds.from}..${seeds.to}`];
 }
 
 function verdictLines(
@@ -89,6 +95,7 @@ function jsonText(result: SimulationResult, file: string | undefined): string {
   return conclusionJson(conclusion, {
     verdict: verdictName(conclusion, outcome.stopped),
     seeds,
+    shard: result.shard,
     cluster,
     faults,
     observe,

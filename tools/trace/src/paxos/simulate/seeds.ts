@@ -4,7 +4,7 @@ import { jobPool } from '@synod/tla/node';
 import { terminalProgress } from '../../terminal/display.js';
 import { addTallies, type BatchResult, type RunContext, runBatch, type Tally } from './batch.js';
 import type { LogPlan } from './log/batch.js';
-import type { Seeds, SimulateOptions, SimulationPlan } from './options.js';
+import type { Seeds, SelectedSeeds, SimulateOptions, SimulationPlan } from './options.js';
 import type { SimulateJob } from './worker.js';
 
 /** The number of seeds sent to a worker at a time. */
@@ -128,8 +128,7 @@ export function workerCount({ workers }: Pick<SimulateOptions, 'workers'>, runs:
 }
 
 /** The combined result of all seeds, with the elapsed time and the number of workers used. */
-export interface TimedOutcome<T = Tally> {
-  readonly seeds: Seeds;
+export interface TimedOutcome<T = Tally> extends SelectedSeeds {
   readonly outcome: Outcome<T>;
   readonly seconds: number;
   readonly workers: number;
@@ -137,11 +136,12 @@ export interface TimedOutcome<T = Tally> {
 
 /** Runs all seeds and shows progress. Ctrl-C stops early with partial results. */
 export async function simulateSeeds<T extends { readonly runs: number }>(
-  seeds: Seeds,
+  selected: SelectedSeeds,
   workers: number,
   openPool: () => Promise<RunPool<T>>,
   emptyTally: T,
 ): Promise<TimedOutcome<T>> {
+  const { seeds } = selected;
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;
   const total = seeds.to - seeds.from + 1;
@@ -152,7 +152,7 @@ export async function simulateSeeds<T extends { readonly runs: number }>(
     const pool = await openPool();
     return runSeeds(seeds, pool, { stopped, onRuns }, emptyTally).finally(pool.end);
   }).finally(() => progress.done());
-  return { seeds, outcome, seconds: seconds(), workers };
+  return { ...selected, outcome, seconds: seconds(), workers };
 }
 
 /** Runs a callback that can poll for Ctrl-C. A second Ctrl-C terminates the process. */

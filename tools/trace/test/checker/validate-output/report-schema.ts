@@ -223,6 +223,7 @@ export const reportsSchema = z.strictObject({
   exitCode: z.literal([0, 1, 2]),
   verdict,
   unchecked,
+  shard: z.strictObject({ index: z.int(), count: z.int(), selected: z.int(), total: z.int() }).optional(),
   executions: z.array(execution),
   leftOut: z.array(z.strictObject({ file: z.string(), reason: z.string() })).optional(),
 });

@@ -8,9 +8,9 @@ import {
   clusterFrom,
   createRecordDir,
   parseFaults,
-  parseSeeds,
   rejectOptions,
   type SimulateOptions,
+  selectSeeds,
 } from '../options.js';
 import { localPool, type RunPool, simulateSeeds, threadPool, workerCount } from '../seeds.js';
 import { checkLogRun, emptyLogTally, type LogPlan, type LogTally, runLogBatch } from './batch.js';
@@ -39,7 +39,8 @@ export async function simulateLogCommand(
     const schedule = readLogScheduleFile(options.replay);
     return printLogReplay(schedule, replayLog(schedule, { protocol }), options);
   }
-  const seeds = parseSeeds(options.seeds);
+  const selected = selectSeeds(options);
+  const { seeds } = selected;
   const plan: LogPlan = {
     isReplicatedLog: true,
     cluster: clusterFrom(options.nodes ?? 3, 'all'),
@@ -49,7 +50,7 @@ export async function simulateLogCommand(
   const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool<LogTally>> =>
     workers === 1 ? localPool((batch) => runLogBatch(plan, batch, protocol)) : threadPool(plan, workers);
-  const simulated = await simulateSeeds(seeds, workers, openPool, emptyLogTally);
+  const simulated = await simulateSeeds(selected, workers, openPool, emptyLogTally);
   const { failedSeed } = simulated.outcome;
   const failure =
     failedSeed === undefined ? undefined : shrinkAndSave(plan, failedSeed, options.save, protocol);

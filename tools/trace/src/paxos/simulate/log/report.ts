@@ -6,7 +6,7 @@ import { type Colours, wrapToTerminal } from '../../../terminal/display.js';
 import type { ShrunkRun } from '../batch.js';
 import type { SimulateOptions } from '../options.js';
 import { printReplay, shrunkText, verdictName, violationLines } from '../replay-report.js';
-import { faultCountsText, faultNamesText, stoppedText, tableText, timeText } from '../report.js';
+import { faultCountsText, faultNamesText, shardLines, stoppedText, tableText, timeText } from '../report.js';
 import type { TimedOutcome } from '../seeds.js';
 import { checkLogRun, type LogPlan, type LogTally, rejectedStepLines } from './batch.js';
 
@@ -36,6 +36,7 @@ function plainText(result: LogSimulationResult, colours: Colours): string {
   return [
     tallyText(plan, outcome.tally),
     timeText(result),
+    ...shardLines(result),
     failure === undefined ? verdict : `\n${failureText(failure, plan, colours)}`,
   ].join('\n');
 }
@@ -118,6 +119,7 @@ export function printLogReplay(
 
 function jsonText({
   seeds,
+  shard,
   plan,
   outcome,
   seconds,
@@ -130,6 +132,7 @@ function jsonText({
     verdict: verdictName(conclusion, outcome.stopped),
     spec: 'ReplicatedLog',
     seeds,
+    shard,
     cluster,
     faults,
     tally: outcome.tally,
