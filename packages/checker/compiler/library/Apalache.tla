@@ -13,6 +13,9 @@ Expand(S) == S
 
 ConstCardinality(e) == e
 
+\* An arbitrary value of bounded size. Only a symbolic checker can evaluate it.
+Gen(size) == CHOOSE v \in {} : TRUE
+
 Guess(S) == CHOOSE x \in S : TRUE
 
 MkSeq(n, F(_)) == [i \in 1..n |-> F(i)]

@@ -37,11 +37,7 @@ export async function runPhases(job: Job): Promise<PhaseResults> {
   const postconditions =
     (job.config.postconditions ?? []).length === 0
       ? []
-      : (await import('./postcondition.js')).checkPostconditions(
-          job,
-          outcome.type === 'complete' ? search : undefined,
-          durationMs,
-        );
+      : (await import('./postcondition.js')).checkPostconditions(job, search, outcome, durationMs);
   return { search, outcome, liveness, alwaysPossible, postconditions, durationMs };
 }
 

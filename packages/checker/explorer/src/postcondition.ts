@@ -1,7 +1,9 @@
 import { type Conjunct, type Evaluator, evaluator, type FinishedRun } from '@synod/compiler';
-import { type EngineExploration, withTimeLimit } from '@synod/compiler/explore';
-import { EvaluationError, formatError, InputError } from '@synod/tla';
+import { type Ending, type EngineExploration, withTimeLimit } from '@synod/compiler/explore';
+import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
+import { type Behaviour, counterexampleValue } from './counterexample-value.js';
 import type { Job } from './job.js';
+import type { LivenessViolation } from './liveness/check.js';
 
 /** The result of one POSTCONDITION. */
 export interface PostconditionResult {
@@ -14,19 +16,22 @@ export interface PostconditionResult {
 }
 
 /**
- * Evaluates the postconditions in order until one is false, as TLC does.
- *
- * @param search undefined if the search did not complete
+ * Evaluates the postconditions in order until one is false, as TLC does: after a complete search, and after a violation,
+ * whose counterexample they can then print or save. Their values decide nothing in that case, because the run stopped early.
  */
 export function checkPostconditions(
   job: Job,
-  search: EngineExploration | undefined,
+  search: EngineExploration,
+  outcome: Ending | LivenessViolation,
   durationMs: number,
 ): readonly PostconditionResult[] {
   const { postconditions: names = [] } = job.config;
-  if (search === undefined) return names.map((name) => inconclusive(name, 'not all states were explored'));
+  const behaviour = behaviourOf(outcome);
+  if (behaviour === undefined) return names.map((name) => inconclusive(name, 'not all states were explored'));
   const { distinct, generated, uncounted, depth, registers } = search;
+  let value: TlaValue | undefined;
   const run = {
+    counterexample: () => (value ??= counterexampleValue(job, behaviour)),
     distinct,
     generated: uncounted === undefined ? generated : undefined,
     depth,
@@ -37,7 +42,21 @@ export function checkPostconditions(
   };
   const results: PostconditionResult[] = [];
   withTimeLimit({ deadline: job.deadline })(() => evaluateAll(job, names, run, results));
-  return names.map((name, index) => results[index] ?? inconclusive(name, 'timed out'));
+  const all = names.map((name, index) => results[index] ?? inconclusive(name, 'timed out'));
+  if (outcome.type === 'complete') return all;
+  return all.map(({ name, verdict, reason = `it is ${verdict === 'holds' ? 'TRUE' : 'FALSE'}` }) =>
+    inconclusive(
+      name,
+      `the run stopped at a counterexample, for which ${verdict === 'inconclusive' ? `it was not evaluated: ${reason}` : reason}`,
+    ),
+  );
+}
+
+/** The counterexample, which is empty after a complete search. Undefined if the run ended for another reason. */
+function behaviourOf(outcome: Ending | LivenessViolation): Behaviour | undefined {
+  if (outcome.type === 'complete') return { type: 'finite', path: [] };
+  if (outcome.type === 'liveness') return { type: 'lasso', path: outcome.path, loopStart: outcome.loopStart };
+  return 'path' in outcome && outcome.path.length > 0 ? { type: 'finite', path: outcome.path } : undefined;
 }
 
 /** Appends to `results`, so that a timeout keeps those that are already decided. */

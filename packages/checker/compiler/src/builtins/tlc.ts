@@ -1,10 +1,10 @@
-import { EvaluationError, key, type Place } from '@synod/tla';
+import { EvaluationError, key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { effectful, effectfulPredicate, type Operations, predicate, pure } from '../builtins/operation.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { currentRegisters, evaluationContext, warn } from '../values/context.js';
 import { fromTla, toTla } from '../values/convert.js';
-import { fail, requireString } from '../values/errors.js';
+import { fail, requireString, unknownSpan } from '../values/errors.js';
 import { formatValue, show } from '../values/format.js';
 import {
   internFunction,
@@ -104,6 +104,23 @@ export const tlcOperations: Operations = {
   TLCSet: effectfulPredicate.binary((name, value, span) => {
     currentRegisters().set(key(toTla(name, span)), toTla(value, span));
     return true;
+  }),
+  CounterExample: effectful.nullary(() => {
+    const { counterexample } = evaluationContext;
+    if (counterexample === undefined)
+      return fail(unknownSpan, '`CounterExample` has a value only in a POSTCONDITION');
+    return fromTla(counterexample());
+  }),
+  // The states of a `CounterExample`, in order.
+  ToTrace: pure.unary((graph, span) => {
+    const nodes: unknown = (toTla(graph, span) as { readonly state?: unknown }).state;
+    const pairs = nodes instanceof TlaSet ? [...nodes] : [undefined];
+    const states = new Map(pairs.filter((pair) => Array.isArray(pair)) as [TlaValue, TlaValue][]);
+    const trace = pairs.map(
+      (_, index) =>
+        states.get(index + 1) ?? fail(span, `ToTrace expects a CounterExample, got ${show(graph)}`),
+    );
+    return fromTla(trace, span);
   }),
   TLCEval: pure.unary(concrete),
   TLCModelValue: pure.unary((name, span) => internModelValue(requireString('TLCModelValue', name, span))),

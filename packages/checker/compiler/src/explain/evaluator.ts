@@ -65,6 +65,8 @@ export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth
   readonly seconds: number;
   /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
+  /** Computes the value of `TLCExt!CounterExample`. */
+  readonly counterexample?: (() => TlaValue) | undefined;
   /** Receives the output of `Print` and `PrintT`. */
   readonly print: (text: string) => void;
 }
@@ -364,7 +366,8 @@ function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => 
   const stats = { distinct, ...generatedField, ...diameter, queue: 0, duration: Math.floor(seconds) };
   const tlcGet = run && tlcGetValues(stats, 0, true);
   const registers = new Map(run?.registers);
-  return (work) => withContext({ print: run?.print, tlcGet, registers }, work);
+  return (work) =>
+    withContext({ print: run?.print, tlcGet, registers, counterexample: run?.counterexample }, work);
 }
 
 /** A placeholder for `x` or `x'` in a missing state. It can be passed around, but throws when it is inspected. */

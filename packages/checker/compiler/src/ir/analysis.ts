@@ -175,7 +175,7 @@ export class StaticAnalysis {
       case 'builtin':
         if (operations.get(formula.name)?.hasEffects === true) dependencies.add('effects');
         if (formula.name === 'Assert') dependencies.add('asserts');
-        return formula.name.startsWith('TLCGet') ? dependencies.add('tlcGet') : dependencies;
+        return /^(?:TLCGet|CounterExample$)/.test(formula.name) ? dependencies.add('tlcGet') : dependencies;
       default:
         return dependencies;
     }

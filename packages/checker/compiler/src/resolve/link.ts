@@ -166,8 +166,10 @@ function entityFor(scope: Scope, definition: Definition): Entity {
   const { name: module } = scope.module;
   const standard = standardOperators.get(name);
   if (standard?.module === module && standard.arity === parameters.length) return standard;
-  if (isUnsupportedOperator(module, name))
-    return { type: 'unsupported', construct: `\`${name}\` of ${module}` };
+  if (isUnsupportedOperator(module, name)) {
+    const reason = module === 'Apalache' ? ', whose values only a symbolic checker can cover,' : '';
+    return { type: 'unsupported', construct: `\`${name}\` of ${module}${reason}` };
+  }
   if (definition.hasInstances === true) addInstancesInLets(scope, definition);
   return liftDefinition(definition, scope);
 }

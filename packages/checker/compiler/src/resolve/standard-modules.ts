@@ -23,16 +23,17 @@ const nativeOperators: Readonly<Record<string, string>> = {
   Randomization: 'RandomSubset/2',
   SequencesExt: 'SetToSeq/1',
   SVG: 'NodeOfRingNetwork/5',
-  TLCExt: 'TLCGetOrDefault/2 TLCModelValue/1',
+  TLCExt: 'TLCGetOrDefault/2 TLCModelValue/1 CounterExample/0 ToTrace/1',
 };
 
 /** Operators whose TLA+ definition is only a placeholder, and that have no native implementation here. */
 const unsupportedOperators: Readonly<Record<string, string>> = {
+  Apalache: 'Gen',
   GraphViz: 'DotDiGraph',
   IOUtils: 'IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate IOSerialize IODeserialize',
   Statistics: 'ChiSquare',
   SVG: 'NodesOfDirectedMultiGraph',
-  TLCExt: 'AssertError Trace CounterExample ToTrace TLCDefer TLCFP TLCEvalDefinition',
+  TLCExt: 'AssertError Trace TLCDefer TLCFP TLCEvalDefinition',
 };
 
 /** A natively implemented operator. */
