@@ -23,7 +23,7 @@ export function concludeReports(
   }
   const othersCount = shard === undefined ? 0 : shard.total - shard.selected;
   if (othersCount > 0) {
-    const check = { kind: 'trace', name: `${othersCount} of ${shard?.total} files` } as const;
+    const check = { kind: 'trace', name: 'the other files' } as const;
     checklist.add(check);
     checklist.waive(check, 'other-shards');
   }

@@ -26,7 +26,7 @@ export function concludeRuns(
   if (shard !== undefined && shard.count > 1) {
     const others = {
       kind: 'trace',
-      name: `${shard.total - shard.selected} of ${shard.total} seeds`,
+      name: 'the other seeds',
     } as const;
     checklist.add(others);
     checklist.waive(others, 'other-shards');
