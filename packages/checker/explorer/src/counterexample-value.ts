@@ -2,7 +2,7 @@
 import { compileModel, type PathState } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import { set, type TlaValue } from '@synod/tla';
-import { findAction } from './counterexample.js';
+import { findAction } from './find-action.js';
 import type { Job } from './job.js';
 import { toState } from './state.js';
 

@@ -2,16 +2,15 @@
 import {
   type Conjunct,
   compileModel,
-  type Engine,
   type Evaluator,
   evaluator,
   type PathState,
   type Property,
 } from '@synod/compiler';
 import { innermostConjuncts } from '@synod/compiler/internal';
-import type { Label } from '@synod/spec';
 import { EvaluationError, formatError, InputError, key, TlaFunction, type TlaValue } from '@synod/tla';
 import { type BestEffort, bestEffort } from './best-effort.js';
+import { findAction } from './find-action.js';
 import type { Job } from './job.js';
 import type { LivenessViolation } from './liveness/check.js';
 import { type PhaseResults, violatedPostcondition } from './phases.js';
@@ -88,25 +87,6 @@ function labelSteps(
         actions.push(findAction(engine, path[index] as PathState, values)?.key);
     });
   return path.map((values, index) => ({ action: actions[index], state: toState(model, values) }));
-}
-
-/** The first action that leads from one state to another. Evaluation errors in later actions are ignored. */
-export function findAction(engine: Engine, from: PathState, to: PathState): Label | undefined {
-  if (!engine.encode(to)) return undefined;
-  const target = engine.successor.slice();
-  if (!engine.encode(from)) return undefined;
-  let label: Label | undefined;
-  try {
-    engine.next(engine.successor.slice(), 0, (labelId) => {
-      if (label !== undefined || labelId < 0) return;
-      if (engine.successor.every((word, index) => word === target[index])) label = engine.label(labelId);
-    });
-  } catch (error) {
-    // An action that reads `TLCGet("level")` cannot be evaluated after the search, so its step stays unlabeled.
-    const isUnsupported = error instanceof InputError && error.code === 'tla-unsupported';
-    if (!(isUnsupported || error instanceof EvaluationError || error instanceof RangeError)) throw error;
-  }
-  return label;
 }
 
 /** Evaluates ALIAS on each state and its successor. The last state is its own successor. */

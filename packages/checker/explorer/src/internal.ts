@@ -5,7 +5,8 @@
  */
 
 export { type CheckRun, runCheck } from './check-model.js';
-export { findAction, toFalseConditions } from './counterexample.js';
+export { toFalseConditions } from './counterexample.js';
+export { findAction } from './find-action.js';
 export type { Job } from './job.js';
 export type { Host, OptionName } from './options.js';
 export { type PhaseResults, type Phases, runPhases } from './phases.js';
