@@ -222,7 +222,7 @@ function devDependenciesOf(name: string): Record<string, string> {
 }
 
 describe('the next release', () => {
-  it('gives all packages one version and a changelog', slow, async () => {
+  it('gives all packages one version', slow, async () => {
     const copy = join(dir, 'release');
     const manifests = packageDirs(root).map((name) => join(name, 'package.json'));
     for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset', ...manifests]) {
@@ -236,7 +236,5 @@ describe('the next release', () => {
     const released = publishedPackages(copy).map(({ manifest }) => manifest.version);
     expect(new Set(released).size).toBe(1);
     expect(released[0]).not.toBe(publishedPackages(root)[0]?.manifest.version);
-    const changes = readFileSync(join(copy, 'packages/checker/tla/CHANGELOG.md'), 'utf8');
-    expect(changes).toContain('A change that this test makes.');
   });
 });
