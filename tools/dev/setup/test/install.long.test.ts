@@ -27,7 +27,8 @@ const home = join(dir, 'home');
 const slow = { timeout: 900_000 };
 /** `pnpm trials` sets `SYNOD_INSTALL=all`, which also tests yarn and `nodenext` module resolution. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
-const { packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+const { version, packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  version: string;
   packageManager: string;
   exports: Record<string, unknown>;
 };
@@ -142,6 +143,13 @@ describe('from the tarball, with npm,', () => {
     symlinkSync(join(root, 'node_modules/z3-solver'), join(project, 'node_modules/z3-solver'), 'dir');
     const { status, output } = await synod(...args);
     expect(status, output).toBe(0);
+  });
+
+  it('prints its version, and has the changelog of that version and the API reference', slow, async () => {
+    const read = (file: string): string => readFileSync(join(project, 'node_modules/synod', file), 'utf8');
+    expect(await synod('--version')).toEqual({ status: 0, output: `${version}\n` });
+    expect(read('CHANGELOG.md')).toContain(`\n## ${version}\n`);
+    expect(read('dist/api-docs/README.md')).toContain('](explorer.md)');
   });
 
   it('has the exports, commands and options of every release', slow, async () => {

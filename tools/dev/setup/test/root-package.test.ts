@@ -21,6 +21,11 @@ describe('the root package', () => {
     expect({ version, exports, dependencies }).toEqual(rootManifest(root));
   });
 
+  it('has a released version, with a section in the changelog', () => {
+    expect(manifest.version).toMatch(/^[1-9]\d*\.\d+\.\d+$/);
+    expect(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')).toContain(`\n## ${manifest.version}\n`);
+  });
+
   it('contains only packages that the CLI depends on, because installation from a git URL builds no others', () => {
     const packages = new Map(publishedPackages(root).map((pkg) => [pkg.manifest.name, pkg.manifest]));
     const built = new Set(['@synod/trace']);
