@@ -35,4 +35,15 @@ Next == Down(2) \/ Set(0)`);
       message: expect.stringContaining(message),
     });
   });
+
+  it.each(['ENABLED Try(n - 1)', 'Can(n - 1)'])('is rejected if it tests %s about itself', async (test) => {
+    const units = String.raw`RECURSIVE Try(_)
+Can(n) == ENABLED Try(n)
+Try(n) == x' = n /\ y' = y /\ (n > 0 => ${test})
+Next == Try(2)`;
+    await expect(compiledUnits(units)).rejects.toMatchObject({
+      code: 'tla-unsupported',
+      message: expect.stringContaining('`Try`, a recursive action that calls itself inside ENABLED'),
+    });
+  });
 });

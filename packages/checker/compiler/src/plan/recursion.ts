@@ -42,7 +42,7 @@ export function planRecursiveCall(
   const variants = procedures.filter((procedure) => procedure.entry === entry);
   const existing = variants.find((procedure) => procedure.fixed === fixed);
   if (existing !== undefined) return callOf(existing);
-  rejectUnsupported(formula, variants.length);
+  rejectUnsupported(formula, variants.length, planner.inEnabled);
 
   const locals = definition.parameters.map(({ name }) => newLocal(lowering, name));
   const actuals = definition.parameters.map(
@@ -70,7 +70,16 @@ export function planRecursiveCall(
   };
 }
 
-function rejectUnsupported({ definition: { name, body }, span }: Formula<'call'>, variants: number): void {
+function rejectUnsupported(
+  { definition, span }: Formula<'call'>,
+  variants: number,
+  inEnabled: boolean,
+): void {
+  const { name, body } = definition;
+  const isSelfCall = (part: Formula): boolean => part.op === 'call' && part.definition === definition;
+  // Each ENABLED has a plan of its own, which would contain the next one.
+  if (inEnabled && contains(body, (part) => part.op === 'enabled' && contains(part, isSelfCall)))
+    throw unsupportedAt(`\`${name}\`, a recursive action that calls itself inside ENABLED,`, span);
   // All evaluations of one `\cdot` share their intermediate state.
   if (contains(body, ({ op }) => op === 'compose'))
     throw unsupportedAt(`\`\\cdot\` in the recursive operator \`${name}\``, span);
