@@ -20,7 +20,7 @@ import {
   withoutDeadlockCheck,
   withoutSymmetry,
 } from './models.js';
-import { type Comparison, classify, formatReport } from './report.js';
+import { type Comparison, classify, formatReport, recheckedWithoutSymmetry } from './report.js';
 
 interface CorpusOptions {
   readonly only?: readonly string[];
@@ -77,7 +77,10 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     const add = async (model: CorpusModel): Promise<Comparison> => {
       const context = { root, scratch, tlc, timeout, signal };
       const first = await compare(model, cache[model.name], context);
-      const comparison = await recheckedWithoutSymmetry(model, first, cache, context);
+      const comparison = await recheckedWithoutSymmetry(first, async () => {
+        const unreduced = withoutSymmetry(model, scratch);
+        return unreduced && (cache[unreduced.name] ??= await runTlcOn(unreduced, context));
+      });
       if (isLarge(comparison))
         large.push({
           ...comparison,
@@ -125,25 +128,6 @@ async function timeOneThread(
   throw new Error(
     `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all threads`,
   );
-}
-
-/**
- * If the checkers disagree about a property under SYMMETRY, TLC's verdict without the symmetry is the reference for
- * Synod's verdict with it.
- */
-async function recheckedWithoutSymmetry(
-  model: CorpusModel,
-  comparison: Comparison,
-  cache: Record<string, CheckerResult>,
-  context: CheckerContext,
-): Promise<Comparison> {
-  const { name, synod, tlc, category } = comparison;
-  const isAboutProperty = category === 'disagrees' && [synod?.verdict, tlc.verdict].includes('property');
-  const unreduced = isAboutProperty ? withoutSymmetry(model, context.scratch) : undefined;
-  if (unreduced === undefined) return comparison;
-  const reference = (cache[unreduced.name] ??= await runTlcOn(unreduced, context));
-  if (reference.verdict === undefined || reference.verdict !== synod?.verdict) return comparison;
-  return { name: `${name} (TLC without symmetry)`, synod, tlc: reference, category: 'agrees' };
 }
 
 async function compare(

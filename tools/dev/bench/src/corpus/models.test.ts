@@ -3,7 +3,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseConfig } from '@synod/tla';
 import { expect, it, onTestFinished } from 'vitest';
-import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
+import {
+  type CorpusModel,
+  findModels,
+  incomparableReason,
+  withoutDeadlockCheck,
+  withoutSymmetry,
+} from './models.js';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const dir = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
@@ -54,6 +60,18 @@ it('turns off the deadlock check of an embedded cfg', () => {
   const [model] = findModels(folderWith({ 'Both.tla': moduleWithCfg }), new Map()) as [CorpusModel];
   const { cfg } = withoutDeadlockCheck(model, folderWith({}));
   expect(parseConfig(readFileSync(cfg, 'utf8'))).toMatchObject({ init: 'Init', checkDeadlock: false });
+});
+
+it('removes only the SYMMETRY of a cfg file, and ignores one in a comment', () => {
+  const dir = folderWith({
+    'M.tla': '',
+    'MOff.cfg': 'SPECIFICATION Spec \\* SYMMETRY Perms\n(* SYMMETRY Perms *)',
+    'MOn.cfg': 'SPECIFICATION Spec\nSYMMETRY\n  \\* of the servers\n  Perms\nPROPERTY Live',
+  });
+  const [off, on] = findModels(dir, new Map()).map((model) => withoutSymmetry(model, folderWith({})));
+  expect(off).toBeUndefined();
+  const config = parseConfig(readFileSync(on?.cfg ?? '', 'utf8'));
+  expect([config.symmetry, config.specification, config.properties]).toEqual([undefined, 'Spec', ['Live']]);
 });
 
 it('finds random operators and Java overrides in imported modules, but not in comments', () => {

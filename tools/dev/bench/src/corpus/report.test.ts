@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckerResult } from './checkers.js';
-import { type Comparison, classify, formatReport } from './report.js';
+import { type Comparison, classify, formatReport, recheckedWithoutSymmetry } from './report.js';
 
 const holds: CheckerResult = { seconds: 4, verdict: 'holds', distinct: 5, generated: 9, depth: 3 };
 const error: CheckerResult = { seconds: 1, verdict: 'error', reason: 'division by zero' };
@@ -42,6 +42,38 @@ describe('classify', () => {
     expect(classify(holds, holds, 'random').category).toBe('agrees');
     expect(classify({ ...holds, distinct: 6 }, holds, 'random').category).toBe('not comparable');
     expect(classify(timeout, holds, 'random').category).toBe('disagrees');
+  });
+});
+
+describe('a model with SYMMETRY', () => {
+  const property = violation('property');
+  const recheck = (
+    synod: CheckerResult,
+    tlc: CheckerResult,
+    unreduced?: CheckerResult,
+  ): Promise<Comparison> =>
+    recheckedWithoutSymmetry({ name: 'M', synod, tlc, ...classify(synod, tlc) }, async () => unreduced);
+
+  it.each([
+    ['a false alarm', holds, property, { ...holds, distinct: 20 }],
+    ['a missed violation', property, holds, property],
+  ])('agrees if TLC corrects %s without the symmetry', async (_, synod, tlc, unreduced) => {
+    expect(await recheck(synod, tlc, unreduced)).toEqual({
+      name: 'M (TLC without symmetry)',
+      synod,
+      tlc: unreduced,
+      category: 'agrees',
+    });
+  });
+
+  it.each([
+    ['TLC confirms its verdict', holds, property, property],
+    ['neither checker has a verdict without it', timeout, property, timeout],
+    ['it has no symmetry to remove', holds, property, undefined],
+    ['the difference is in an invariant', holds, violation('invariant', 'I'), holds],
+    ['the difference is in the counts', { ...holds, distinct: 6 }, holds, holds],
+  ])('still disagrees if %s', async (_, synod, tlc, unreduced) => {
+    expect(await recheck(synod, tlc, unreduced)).toMatchObject({ name: 'M', tlc, category: 'disagrees' });
   });
 });
 

@@ -37,6 +37,23 @@ export function classify(
   return { category: 'disagrees', reason: difference };
 }
 
+/**
+ * If the checkers disagree about a property under SYMMETRY, TLC's verdict without the symmetry is the reference for
+ * Synod's verdict with it.
+ *
+ * @param runUnreduced runs TLC without the symmetry; it returns undefined if the model has none
+ */
+export async function recheckedWithoutSymmetry(
+  comparison: Comparison,
+  runUnreduced: () => Promise<CheckerResult | undefined>,
+): Promise<Comparison> {
+  const { name, synod, tlc, category } = comparison;
+  if (category !== 'disagrees' || ![synod?.verdict, tlc.verdict].includes('property')) return comparison;
+  const reference = await runUnreduced();
+  if (reference?.verdict === undefined || reference.verdict !== synod?.verdict) return comparison;
+  return { name: `${name} (TLC without symmetry)`, synod, tlc: reference, category: 'agrees' };
+}
+
 function findDifference(synod: CheckerResult, tlc: CheckerResult): string | undefined {
   // TLC reports a violated `PROPERTY []P` as an invariant.
   const isSameViolation = tlc.violated !== undefined && synod.violated === tlc.violated;
