@@ -2,9 +2,11 @@
 import { compileModel, type PathState } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import { set, type TlaValue } from '@synod/tla';
+import { withAliases } from './alias.js';
 import { findAction } from './find-action.js';
 import type { Job } from './job.js';
 import { toState } from './state.js';
+import type { TraceStep } from './trace.js';
 
 /** A finite behaviour, or a lasso, which stutters in its last state if it has no `loopStart`. */
 export type Behaviour =
@@ -14,7 +16,10 @@ export type Behaviour =
 /** A graph: `state` is the set of pairs `<<position, state>>`, and `action` the set of triples `<<from, action, to>>`. */
 export function counterexampleValue(job: Job, behaviour: Behaviour): TlaValue {
   const { path } = behaviour;
-  const nodes = path.map((values, index): TlaValue => [index + 1, toState(job.model, values)]);
+  const states = path.map((values): TraceStep => ({ action: undefined, state: toState(job.model, values) }));
+  // TLC applies ALIAS to this value only if the behaviour is finite.
+  const shown = behaviour.type === 'finite' ? withAliases(job, states) : states;
+  const nodes = shown.map(({ state, alias }, index): TlaValue => [index + 1, alias?.state ?? state]);
   const steps = path.slice(1).map((_, index): readonly [from: number, to: number] => [index, index + 1]);
   const last = path.length - 1;
   if (behaviour.type === 'lasso') steps.push([last, behaviour.loopStart ?? last]);

@@ -8,14 +8,15 @@ import {
   type Property,
 } from '@synod/compiler';
 import { innermostConjuncts } from '@synod/compiler/internal';
-import { EvaluationError, formatError, InputError, key, TlaFunction, type TlaValue } from '@synod/tla';
+import { key } from '@synod/tla';
+import { withAliases } from './alias.js';
 import { type BestEffort, bestEffort } from './best-effort.js';
 import { findAction } from './find-action.js';
 import type { Job } from './job.js';
 import type { LivenessViolation } from './liveness/check.js';
 import { type PhaseResults, violatedPostcondition } from './phases.js';
 import { toState } from './state.js';
-import type { Alias, FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
+import type { FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
 import { findUnmatchedLine } from './unmatched-line.js';
 
 /** A longer list of false conditions would obscure the relevant one. */
@@ -30,7 +31,7 @@ export function explainOutcome(job: Job, results: PhaseResults): Trace {
   const attempt = bestEffort(job.deadline);
   const trace =
     outcome.type === 'liveness' ? lassoTrace(job, outcome, attempt) : finiteTrace(job, results, attempt);
-  return { ...trace, steps: attempt(() => withAliases(job, trace.steps)) ?? trace.steps };
+  return { ...trace, steps: attempt(() => withAliases(job, trace.steps, trace.loop?.start)) ?? trace.steps };
 }
 
 function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trace {
@@ -87,41 +88,6 @@ function labelSteps(
         actions.push(findAction(engine, path[index] as PathState, values)?.key);
     });
   return path.map((values, index) => ({ action: actions[index], state: toState(model, values) }));
-}
-
-/** Evaluates ALIAS on each state and its successor. The last state is its own successor. */
-function withAliases(
-  { source: { modules, root, config } }: Job,
-  steps: readonly TraceStep[],
-): readonly TraceStep[] {
-  const { alias } = config;
-  if (alias === undefined) return steps;
-  const spec = evaluator(modules, root, config.constants, config);
-  return steps.map((step, index) => ({
-    ...step,
-    alias: evaluateAlias(spec, alias, step.state, (steps[index + 1] ?? step).state),
-  }));
-}
-
-function evaluateAlias(spec: Evaluator, alias: string, state: State, next: State): Alias {
-  try {
-    return { state: recordFields(spec.evaluate(alias, state, [], next)) ?? state };
-  } catch (error) {
-    if (error instanceof EvaluationError || error instanceof InputError)
-      return { state, error: formatError(error) };
-    throw error;
-  }
-}
-
-function recordFields(value: TlaValue): State | undefined {
-  if (value instanceof TlaFunction) {
-    const names = value.domain.filter((name): name is string => typeof name === 'string');
-    if (names.length < value.domain.length) return undefined;
-    return Object.fromEntries(names.map((name, index) => [name, value.valueAt(index)]));
-  }
-  const isRecord =
-    typeof value === 'object' && !Array.isArray(value) && Object.getPrototypeOf(value) === Object.prototype;
-  return isRecord ? (value as State) : undefined;
 }
 
 /** The conditions that are false at the end of a path. */

@@ -24,6 +24,7 @@ Down(i) == <<S(2, 1), [name |-> "Back", location |-> At(6, 9, 23)], S(i, 0)>>
 Values == LET trace == ToTrace(CounterExample) IN [i \in DOMAIN trace |-> trace[i].n]
 Show == PrintT(<<CounterExample = ${graph}, Values = ${trace}>>)
 Empty == CounterExample.state = {}
+Step == [n |-> 10 * n + n']
 ====`;
 
 it.each([
@@ -42,6 +43,18 @@ it.each([
   expect(result).toMatchObject(
     violated === undefined ? { verdict: 'holds' } : { violation: { name: violated } },
   );
+});
+
+it.each([
+  ['Spec INVARIANT Zero', '<<1, 11>>', [1, 11]],
+  ['Fair PROPERTY Settles', '<<0, 1>>', [1, 10]],
+])('applies ALIAS as TLC does for %s', async (cfg, values, shown) => {
+  const T = module('CounterExample', values);
+  const printed: string[] = [];
+  const file = writeModel('T', { T }, `SPECIFICATION ${cfg} ALIAS Step POSTCONDITION Show`);
+  const { counterexample } = await checkModel(file, { onPrint: (line) => void printed.push(line) });
+  expect(counterexample?.steps.map(({ alias }) => alias?.state['n'])).toEqual(shown);
+  expect(printed).toEqual(['<<TRUE, TRUE>>']);
 });
 
 it('keeps the violation and its explanation if the postcondition is then false', async () => {
