@@ -7,7 +7,7 @@ permissions:
   contents: read
 
 env:
-  SYNOD: "" # <- the source to install synod from: a git URL, a tarball or a package name
+  SYNOD: "" # <- the source to install synod from: a git URL or a tarball
 
 jobs:
   synod:

@@ -51,7 +51,7 @@ permissions:
   contents: read
 
 env:
-  SYNOD: ${JSON.stringify(source)} # <- the source to install synod from: a git URL, a tarball or a package name
+  SYNOD: ${JSON.stringify(source)} # <- the source to install synod from: a git URL or a tarball
 ${env}
 jobs:
   synod:
