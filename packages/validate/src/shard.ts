@@ -1,13 +1,14 @@
 // Divides trace files among the jobs of a CI matrix.
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
-import { basename, resolve, sep } from 'node:path';
+import { basename, sep } from 'node:path';
 import { segmentName } from '@synod/models/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { eachExecution, type ReadOptions } from './executions.js';
 import type { Settings } from './options.js';
 import type { Shard, SkippedFile } from './result.js';
+import type { TraceFiles } from './trace-files.js';
 
 /**
  * Rejects what cannot be divided, and missing files. Every shard does so, even one that would not read the file.
@@ -34,29 +35,19 @@ export function assertDivisible(files: readonly string[], options: Settings): vo
 }
 
 /**
- * The files of one shard, in their order. A file's shard follows from a hash of its name, and not from its position, so
- * a stray file on one machine cannot move the others into a gap between shards. Files of one name are dealt in turn.
+ * The files of one shard, in their order. A file's shard follows from its own name alone, so a file that only some
+ * machines have cannot move another into a gap between shards.
  */
-export function filesOfShard(files: readonly string[], { index, count }: Shard): readonly string[] {
-  const paths = [...new Set(files.map((file) => resolve(file)))];
-  const turns = new Map<string, number>();
-  const selected = new Set<string>();
-  for (const path of inPortableOrder(paths)) {
+export function filesOfShard(
+  { files, namesInDirectory }: Pick<TraceFiles, 'files' | 'namesInDirectory'>,
+  { index, count }: Shard,
+): readonly string[] {
+  return files.filter((file) => {
     // The segments of a store's trace are one run, wherever they are.
-    const name = segmentName(path) === undefined ? basename(path).normalize() : '';
-    const turn = turns.get(name) ?? createHash('sha256').update(name).digest().readUInt32BE();
-    turns.set(name, name === '' ? turn : turn + 1);
-    if (turn % count === index - 1) selected.add(path);
-  }
-  return files.filter((file) => selected.has(resolve(file)));
-}
-
-/** Sorts absolute paths in an order that depends neither on the locale nor on the platform. */
-function inPortableOrder(paths: readonly string[]): readonly string[] {
-  return paths
-    .map((path) => ({ path, key: path.normalize().replaceAll(sep, '/') }))
-    .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-    .map(({ path }) => path);
+    const name = segmentName(file) === undefined ? (namesInDirectory.get(file) ?? basename(file)) : '';
+    const portableName = name.normalize().replaceAll(sep, '/');
+    return createHash('sha256').update(portableName).digest().readUInt32BE() % count === index - 1;
+  });
 }
 
 /**

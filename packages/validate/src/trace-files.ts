@@ -1,5 +1,5 @@
 import { type Dirent, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { describeFileError, InputError } from '@synod/tla';
 import type { ReadResult } from './executions.js';
 import type { SkippedFile } from './result.js';
@@ -10,6 +10,8 @@ export interface TraceFiles {
   readonly files: readonly string[];
   /** The `files` that were found in a directory and have an ambiguous extension. They might not be traces. */
   readonly ambiguousFiles: ReadonlySet<string>;
+  /** The path of each file that was found in a directory, relative to the first argument that holds it. */
+  readonly namesInDirectory: ReadonlyMap<string, string>;
   /** Files that were found in a directory and have neither a trace extension nor an ambiguous one. */
   readonly skipped: readonly string[];
 }
@@ -41,6 +43,7 @@ export function traceFiles(
 ): TraceFiles {
   const files: string[] = [];
   const ambiguousFiles = new Set<string>();
+  const namesInDirectory = new Map<string, string>();
   const skipped: string[] = [];
   const excluded = optionFiles.flatMap((file) => (file === undefined ? [] : (realPath(file) ?? [])));
   for (const name of paths) {
@@ -54,6 +57,7 @@ export function traceFiles(
       const isFile = tryStat(file)?.isFile() ?? true;
       const isTrace = isFile && (traceExtension.test(file) || ambiguousExtension.test(file));
       (isTrace ? files : skipped).push(file);
+      if (!namesInDirectory.has(file)) namesInDirectory.set(file, relative(name, file));
       if (isTrace && !traceExtension.test(file)) ambiguousFiles.add(file);
     }
     if (files.length > before) continue;
@@ -61,7 +65,7 @@ export function traceFiles(
       'No traces found in this directory. Trace file names end in .ndjson, .jsonl, .json, .log or .txt, optionally followed by .gz.';
     throw new InputError('no-traces', message, { file: name });
   }
-  return { files, ambiguousFiles, skipped };
+  return { files, ambiguousFiles, namesInDirectory, skipped };
 }
 
 /** Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths take precedence. */

@@ -98,7 +98,7 @@ async function validateShard(
   mapping: Mapping | undefined,
   context: ValidationContext,
 ): Promise<Findings> {
-  const files = filesOfShard(inputs.files, { index, count });
+  const files = filesOfShard(inputs, { index, count });
   const shard = { index, count, selected: files.length, total: inputs.files.length };
   if (files.length === 0) return { executions: [], skippedFiles: skippedByName(inputs), shard };
   const found = await validateFiles(paths, { ...inputs, files }, mapping, context);

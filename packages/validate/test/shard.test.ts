@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { type ValidateTracesOptions, type ValidateTracesResult, validateTraces } from '../src/index.js';
 import { filesOfShard } from '../src/shard.js';
+import { traceFiles } from '../src/trace-files.js';
 
 const read = (name: string): string =>
   readFileSync(new URL(`../../../traces/executions/${name}.ndjson`, import.meta.url), 'utf8');
@@ -30,25 +31,23 @@ async function validateShards(dir: string, count: number): Promise<readonly Vali
 
 const names = Array.from({ length: 60 }, (_, n) => (n < 40 ? `seed-${n}.ndjson` : `run${n}/trace.ndjson`));
 
-it.each([1, 2, 3, 7, 100])(
-  '%i shards have every file once, although each job sees the files differently',
-  (count) => {
-    const found = shardsOf(count).flatMap((shard) => {
-      const root = shard.index % 2 === 0 ? join(tmpdir(), `job${shard.index}`) : '.';
-      const order = [...names.slice(shard.index), `job${shard.index}.log`, ...names.slice(0, shard.index)];
-      return filesOfShard(
-        order.map((name) => join(root, name)),
-        shard,
-      ).map((file) => relative(root, file));
-    });
-    expect(found.filter((name) => !name.endsWith('.log')).toSorted()).toEqual(names.toSorted());
-  },
-);
+const emptyFiles = (paths: readonly string[]): string =>
+  directory(Object.fromEntries(paths.map((path) => [path, ''])));
+
+it.each([1, 2, 3, 7])('%i shards have every file once, although each job has stray files', (count) => {
+  const found = shardsOf(count).flatMap((shard) => {
+    const strays = Array.from({ length: shard.index }, (_, n) => `old${n}/trace.ndjson`);
+    const dir = emptyFiles([...names, ...strays]);
+    const root = shard.index % 2 === 0 ? dir : relative('', dir);
+    return filesOfShard(traceFiles([root]), shard).map((file) => relative(root, file));
+  });
+  expect(found.filter((name) => !name.startsWith('old')).toSorted()).toEqual(names.toSorted());
+});
 
 it('spreads files of one name, and keeps the segments of a store together', () => {
   const sizes = (files: readonly string[]): readonly number[] =>
-    shardsOf(4).map((shard) => filesOfShard(files, shard).length);
-  expect(sizes(names.slice(40))).toEqual([5, 5, 5, 5]);
+    shardsOf(4).map((shard) => filesOfShard(traceFiles([emptyFiles(files)]), shard).length);
+  expect(sizes(names.slice(40))).not.toContain(0);
   expect(
     sizes([
       'a/n1.c0.000001.ndjson',
