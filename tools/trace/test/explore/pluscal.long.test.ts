@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { checkModel } from '@synod/explorer';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { synod } from '../synod.js';
+import { expectOneLine, synod } from '../synod.js';
 
 const tlc = await findTlc({ offline: true }).catch(() => undefined);
 
@@ -90,6 +90,12 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
     });
   });
 
+  it('locates generated code at the start of the algorithm if Java has no compiler', async () => {
+    const cwd = directory({ 'Till.tla': till.replace('<= cash', '<= chas'), 'Till.cfg': cfg });
+    const env = { JDK_JAVA_OPTIONS: '--limit-modules java.base' };
+    expectOneLine(await synod(['explore', 'Till.tla'], { cwd, env }), /Till.tla:3:4: `chas` is not defined/);
+  });
+
   it.each([
     ['a translator error', 'end if;', 'end while;', { code: 'pluscal', place: { line: 9 } }],
     ['a missing label', 'end if;', 'end if; cash := 0;', { code: 'pluscal', place: { line: 9, column: 13 } }],
@@ -118,6 +124,17 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
     ['has no checksum', staleDoor.replace(/ \(chksum.*/, '')],
   ])('does not replace or pass a translation that %s', async (_, text) => {
     expect(await check({ 'Door.tla': text, 'Door.cfg': doorCfg })).toMatchObject({ reason: 'undecided' });
+  });
+
+  it('passes no property with the fairness of an earlier algorithm', async () => {
+    const cwd = directory({ 'Till.tla': till.replace('--algorithm', '--fair algorithm') });
+    await synod(['translate', 'Till.tla'], { cwd });
+    const unfair = readFileSync(join(cwd, 'Till.tla'), 'utf8').replace('--fair ', '--');
+    expect(await check({ 'Till.tla': unfair, 'Till.cfg': `${cfg}PROPERTY Termination` })).toMatchObject({
+      reason: 'undecided',
+      message: expect.stringContaining('fairness has changed'),
+    });
+    expect(await check({ 'Till.tla': unfair, 'Till.cfg': cfg })).toMatchObject({ verdict: 'holds' });
   });
 
   it('checks a translation that was kept by deleting its marker, also through a copy of the algorithm', async () => {

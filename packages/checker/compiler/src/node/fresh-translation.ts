@@ -117,6 +117,19 @@ function extendedBy(root: string, modules: Modules): readonly Module[] {
 }
 
 /**
+ * Withdraws the waiver of a translation whose fairness is not the algorithm's, if the cfg file has a property. Otherwise
+ * `Termination` would still pass after `fair` is deleted.
+ */
+export function withExactFairness(modules: Modules, { properties }: Config): Modules {
+  if (properties.length === 0) return modules;
+  const result = new Map(modules);
+  for (const [name, module] of modules)
+    if (module.translation?.type === 'differs')
+      result.set(name, { ...module, translation: { ...module.translation, type: 'stale' } });
+  return result;
+}
+
+/**
  * Makes `defaultInitValue` a model value, unless the cfg file assigns it. A translation declares it for variables
  * without an initial value, and the translator would add that line to the cfg file if it were allowed to write there.
  */

@@ -11,7 +11,7 @@ import {
   type ParseSource,
   type ReadModule,
 } from '../resolve/load-modules.js';
-import { loadWithFreshTranslations, withDefaultInitValue } from './fresh-translation.js';
+import { loadWithFreshTranslations, withDefaultInitValue, withExactFairness } from './fresh-translation.js';
 import { rejectJavaOverrides } from './java-overrides.js';
 import { type TranslateOptions, withTranslationStatus } from './translator.js';
 
@@ -95,7 +95,12 @@ export async function loadModel(
   const { file, modules, root } = specification;
   const { cfg, config } = await loadConfig(file, options.cfg, description);
   if (options.translate !== true) return { ...specification, cfg, config };
-  return { ...specification, cfg, config: withDefaultInitValue(config, modules, root) };
+  return {
+    ...specification,
+    modules: withExactFairness(modules, config),
+    cfg,
+    config: withDefaultInitValue(config, modules, root),
+  };
 }
 
 /**

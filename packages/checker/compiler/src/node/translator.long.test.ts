@@ -56,6 +56,7 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
     ['an earlier mention of the end marker', 'passed', mentionEnd],
     ['swapped names after a mention of the end marker', 'undecided', swapNames, mentionEnd],
     ['a syntax error in the algorithm', 'undecided', ['await box', 'await await; ) box']],
+    ['a syntax error without checksums', 'undecided', ['await box', 'await await; ) box'], dropChecksums],
     ['an edited translation', 'undecided', editTranslation],
     [
       'a conjunct that moved into ELSE',

@@ -47,10 +47,14 @@ export async function compareTranslations(module: Module, output: string): Promi
 export function statusOfRejected(module: Module, error: string): TranslationStatus {
   const algorithm = findAlgorithm(module);
   const reason = `the translator rejects the algorithm (${error})`;
-  // All translators that write checksums accept the same syntax, except that later ones also accept Unicode.
-  if (algorithm?.translation?.tlaChecksum !== undefined && /^\p{ASCII}*$/u.test(algorithm.code))
-    return staleStatus(module, 'algorithm', reason);
-  return statusWithoutTranslator(module, reason) as TranslationStatus;
+  // Later translators also accept Unicode.
+  if (algorithm === undefined || !/^\p{ASCII}*$/u.test(algorithm.code))
+    return statusWithoutTranslator(module, reason) as TranslationStatus;
+  if (algorithm.translation?.tlaChecksum !== undefined) return staleStatus(module, 'algorithm', reason);
+  return {
+    type: 'stale',
+    reason: `${reason}, so the translation in ${module.name} may be stale. ${keepEditAdvice}`,
+  };
 }
 
 function translationOf(module: Module): Translation {
