@@ -6,11 +6,13 @@ export const launcherSource: string = String.raw`
 import java.io.*;
 import java.lang.reflect.*;
 import java.net.*;
-import java.rmi.server.RMISocketFactory;
+import java.rmi.Remote;
+import java.rmi.server.*;
 import java.util.Arrays;
 import tlc2.TLCGlobals;
 import tlc2.tool.TLCState;
 import tlc2.tool.distributed.*;
+import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
 
 public class Launcher {
   public static void main(String[] args) {
@@ -54,6 +56,9 @@ public class Launcher {
   static class Server extends TLCServer {
     Server(TLCApp app) throws Exception {
       super(app);
+      // Workers call the set of fingerprints, which TLC's development builds no longer export.
+      Remote fingerprints = (Remote) field(NonDistributedFPSetManager.class, "fpSet").get(getFPSetManager());
+      if (!(fingerprints instanceof UnicastRemoteObject)) UnicastRemoteObject.exportObject(fingerprints, 0);
     }
 
     void run() throws Exception {
