@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Specification } from '@synod/spec';
+import { findTlc } from '@synod/tlc';
 import { describe, expect, it, vi } from 'vitest';
 import { toCover } from '../../../packages/checker/conformance/src/vitest/to-cover.js';
 import { toConformTo } from '../../../packages/checker/conformance/src/vitest/trace-matchers.js';
@@ -11,6 +12,8 @@ import { checkTranscription } from '../../../packages/checker/tlc-comparison/src
 import { findCounterexample } from '../../page/src/worker/find-counterexample.js';
 import { runAction } from './docs/workflow.js';
 import { main, root, synod, withFolder } from './synod.js';
+
+const hasTlc = (await findTlc({ offline: true }).catch(() => undefined)) !== undefined;
 
 const dialModule = String.raw`---- MODULE Dial ----
 EXTENDS Naturals, TLC
@@ -217,6 +220,8 @@ const frontEnds = {
       return { pass: verdict === 'conforms', message: () => '' };
     }),
   prove: (dir, fault) => command(dir, fault, ['prove', 'Dial.tla'], ['--timeout', '0.000001']),
+  tlc: (dir, fault) =>
+    command(dir, fault, ['explore', 'Dial.tla', '--engine', 'tlc'], ['--timeout', '0.000001']),
 } satisfies Record<string, (dir: string, fault: Fault) => Promise<Cell>>;
 
 // One letter per front end, in the order above:
@@ -225,28 +230,33 @@ const frontEnds = {
 //   P  passes: it applies the entry as TLC does, or there is no fault
 //   -  does not apply: the front end has no such option, or reads no files
 const table: readonly [string, string, Fault, RegExp][] = [
-  ['P P P P P P P P P P P P', 'no fault', {}, /./],
-  ['F F F F F F F F F F F W', 'a false ASSUME', { start: 2 }, /Sane/],
-  ['F W F F W W W W W F F W', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
-  ['F W F F W W W W W F F W', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
-  ['F W F F W W W W W F F W', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
-  ['F W W W W W W W W F F W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
-  ['P F F F F W F F W P P P', 'a step beyond a CONSTRAINT', { cfg: 'CONSTRAINT Small' }, /CONSTRAINT Small/],
+  ['P P P P P P P P P P P P P', 'no fault', {}, /./],
+  ['F F F F F F F F F F F W F', 'a false ASSUME', { start: 2 }, /Sane/],
+  ['F W F F W W W W W F F W F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
+  ['F W F F W W W W W F F W F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
+  ['F W F F W W W W W F F W F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
+  ['F W W W W W W W W F F W F', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
   [
-    'P F F F F W F F W P P P',
+    'P F F F F W F F W P P P P',
+    'a step beyond a CONSTRAINT',
+    { cfg: 'CONSTRAINT Small' },
+    /CONSTRAINT Small/,
+  ],
+  [
+    'P F F F F W F F W P P P P',
     'a step beyond an ACTION_CONSTRAINT',
     { cfg: 'ACTION_CONSTRAINT Gentle' },
     /ACTION_CONSTRAINT Gentle/,
   ],
-  ['F W W W W W W W W F W W', 'a deadlock', { wraps: false }, /deadlock/i],
-  ['F W W W W W W W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
-  ['P W W W F F W F F P F W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['P W W W F F W F F P F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
-  ['F F F F F F F F F - F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
-  ['F F F - F W F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
-  ['F F F - F F F F F - F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
+  ['F W W W W W W W W F W W F', 'a deadlock', { wraps: false }, /deadlock/i],
+  ['F W W W W W W W W F W W F', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
+  ['P W W W F F W F F P F W P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P W W W F F W F F P F W P', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
+  ['F F F F F F F F F - F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
+  ['F F F - F W F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  ['F F F - F F F F F - F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
   [
-    'W F F F F F F F F F F F',
+    'W F F F F F F F F F F F W',
     'nothing to check',
     { isEmpty: true },
     /no (?:initial state|states|events|transitions|safety theorem)|nothing was examined/,
@@ -257,8 +267,9 @@ describe.each(table)('%s: %s', (letters, _, fault, cause) => {
   const cells = Object.entries(frontEnds).map(
     ([name, run], i) => [name, letters.split(' ')[i], run] as const,
   );
-  it.each(cells.filter(([, letter]) => letter !== '-'))('%s: %s', (__, letter, run) =>
+  it.for(cells.filter(([, letter]) => letter !== '-'))('%s: %s', ([name, letter, run], { skip }) =>
     withFolder(async (dir) => {
+      skip(name === 'tlc' && !hasTlc);
       writeFiles(dir, fault);
       const { passed, text } = await run(dir, fault);
       expect(passed, text).toBe(letter !== 'F');

@@ -5,6 +5,6 @@
  */
 
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
-export { type ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
+export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
 export { checkOptions, rejectOptions } from './options.js';
 export { detectEncoding } from './text/encoding.js';

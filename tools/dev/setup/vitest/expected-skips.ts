@@ -24,6 +24,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'tlc/test/readme.long',
     'tlc/values.long',
     'tlc/verdicts.long',
+    'verdict-table.long',
   ],
   chromium: [
     'docs/sign-up.long',

@@ -1,6 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { findTlc } from '@synod/tlc';
@@ -105,10 +106,21 @@ it('warns that TLC 2.18 reads the level in a constraint differently', () =>
     expect([status, stdout]).toEqual([0, expect.stringMatching(/warning.*TLC 2\.18.*one level more/)]);
   }));
 
+it('says in one line that TLC needs Java', () =>
+  withFolder(async (cwd) => {
+    write(cwd, ring, 'SPECIFICATION Spec');
+    expectOneLine(await synod(onTlc, { cwd, env: { PATH: '', JAVA_HOME: '' } }), /Java/);
+  }));
+
 describe.skipIf(!hasTlc)('with TLC', () => {
   const forged = `Forged == PrintT("@!@!@STARTMSG 2193:0 @!@!@") /\\ PrintT("Model checking completed. No error has been found.") /\\ Small`;
   it.each<[string, string, number, object]>([
-    ['', 'PROPERTY Returns', 0, { distinct: 50, generated: 51, checked: { properties: ['Returns'] } }],
+    [
+      '',
+      'PROPERTY Returns',
+      0,
+      { distinct: 50, generated: 51, threads: 1, checked: { properties: ['Returns'] } },
+    ],
     ['', 'PROPERTY Returns Settles', 1, { name: 'Settles', backTo: 1 }],
     ['', 'PROPERTY Rises', 1, { name: 'Rises', part: 'step' }],
     [forged, 'INVARIANT Forged', 1, { name: 'Forged', path: { length: 4 } }],
@@ -127,6 +139,54 @@ describe.skipIf(!hasTlc)('with TLC', () => {
       });
     }),
   );
+
+  // TLC 2.18 skips the only pair of elements of this set.
+  const pairs = 'a, b \\in SUBSET {}';
+  it.each([
+    ['a violation', `Holds == \\A ${pairs} : Small`, 'SPECIFICATION Spec INVARIANT Holds', 1, /missed this/],
+    [
+      'states, of which there are too many for the cross-check',
+      `Climb == n' = IF \\E ${pairs} : n >= 0 THEN n + 1 ELSE n`,
+      'INIT Init NEXT Climb',
+      2,
+      /TLC found 1 distinct states, but Synod finds at least 100,00/,
+    ],
+  ])('does not pass if TLC misses %s', (_, definitions, cfg, exitCode, message) =>
+    withFolder(async (cwd) => {
+      write(cwd, `${ring}\n${definitions}`, cfg);
+      const { status, stdout, stderr } = await synod(onTlc, { cwd });
+      expect([status, stdout + stderr]).toEqual([exitCode, expect.stringMatching(message)]);
+    }),
+  );
+
+  it('passes no temporal property that an unknown jar of TLC 2.18 checked with two threads', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, 'SPECIFICATION Spec PROPERTY Returns');
+      const jar = Buffer.concat([readFileSync((await findTlc({ offline: true })).jar), Buffer.of(0)]);
+      writeFileSync(join(cwd, 'tlc.jar'), jar);
+      const env = {
+        TLA2TOOLS_JAR: 'tlc.jar',
+        SYNOD_TLC_SHA256: createHash('sha256').update(jar).digest('hex'),
+      };
+      const { status, stdout } = await synod([...onTlc, '--workers', '2'], { cwd, env });
+      expect([status, stdout]).toEqual([2, expect.stringMatching(/property Returns[^]*--workers\s+1/)]);
+    }));
+
+  it('prints the JSON fields of the default engine', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, 'SPECIFICATION Spec');
+      const own = JSON.parse((await synod(['explore', 'M.tla', '--json'], { cwd })).stdout);
+      const external = JSON.parse((await synod([...onTlc, '--json'], { cwd })).stdout);
+      expect([own.engine, external.engine]).toEqual(['synod', 'tlc']);
+      expect(Object.keys(external)).toEqual(Object.keys(own));
+    }));
+
+  it('reads a cfg section of the module', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, '');
+      appendFileSync(join(cwd, 'M.tla'), '---- CONFIG M ----\nSPECIFICATION Spec INVARIANT Small\n====\n');
+      expect((await synod([...onTlc, '--cfg', 'M.tla'], { cwd })).status).toBe(1);
+    }));
 
   it('never evaluates the placeholder of a native operator', () =>
     withFolder(async (cwd) => {

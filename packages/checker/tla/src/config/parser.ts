@@ -109,7 +109,7 @@ interface Draft extends ConstantsDraft {
  * occur only once
  */
 export function parseConfig(text: string, file?: string): Config {
-  const cursor = new ConfigCursor(file?.endsWith('.tla') ? embeddedConfig(text, file) : text, file);
+  const cursor = new ConfigCursor(configText(text, file), file);
   const draft: Draft = {
     entries: new Map(),
     warnings: [],
@@ -145,6 +145,11 @@ export function parseConfig(text: string, file?: string): Config {
     texts: distinctWords(cursor.tokens),
     ...(warnings.length > 0 && { warnings }),
   };
+}
+
+/** The part of a file that `parseConfig` reads. */
+export function configText(text: string, file: string | undefined): string {
+  return file?.endsWith('.tla') ? embeddedConfig(text, file) : text;
 }
 
 /** Extracts the cfg section of a module file. Line numbers are preserved for error messages. */

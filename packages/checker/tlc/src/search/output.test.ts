@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SearchReader } from './output.js';
+import { type SearchOutput, SearchReader } from './output.js';
 
 const frame = (code: number, text: string, severity = 0): string =>
   `@!@!@STARTMSG ${code}:${severity} @!@!@\n${text}\n@!@!@ENDMSG ${code} @!@!@`;
@@ -15,7 +15,7 @@ const complete = [success, counts, finished];
 const lost = frame(7006, 'TLC worker connection lost rmi://a:1/0 (now)');
 const removed = frame(7002, 'TLC worker rmi://a:1/0 disconnected (now)');
 
-function failureOf(messages: readonly string[], exitCode = 0): string | undefined {
+function read(messages: readonly string[], exitCode = 0): SearchOutput {
   const ignore = (): void => {};
   const listener = {
     onProgress: ignore,
@@ -26,8 +26,19 @@ function failureOf(messages: readonly string[], exitCode = 0): string | undefine
   };
   const reader = new SearchReader(listener);
   for (const line of messages.join('\n').split('\n')) reader.line(line);
-  return reader.finish(exitCode).failure;
+  return reader.finish(exitCode);
 }
+
+const failureOf = (messages: readonly string[], exitCode = 0): string | undefined =>
+  read(messages, exitCode).failure;
+
+it.each([
+  ['3.1E-9', []],
+  ['.042', [expect.stringContaining('probability of 0.042')]],
+])('reports a collision probability of %s only if it matters', (value, warnings) => {
+  const estimate = frame(2193, `${successText}\n  calculated (optimistic):  val = ${value}`);
+  expect(read([estimate, counts, finished])).toMatchObject({ failure: undefined, warnings });
+});
 
 it('accepts a complete search, even after a failed call to a worker', () => {
   expect(failureOf(complete)).toBeUndefined();

@@ -58,6 +58,8 @@ const codes = {
 
 const outOfMemoryCodes: readonly (number | undefined)[] = [1001, 1002, 1003];
 const maxWarnings = 10;
+/** The least probability of a fingerprint collision that is worth a warning. */
+const notableCollisionProbability = 0.001;
 
 /** Collects the output of TLC with `-tool`. */
 export class SearchReader {
@@ -123,6 +125,7 @@ export class SearchReader {
     if (isWarning === true && this.#warnings.size < maxWarnings && !/dead worker|cache statistic/.test(text))
       this.#warnings.add(`TLC: ${text.replaceAll(/\s+/g, ' ')}`);
     if (code === codes.progress) this.#readProgress(text);
+    else if (code === codes.success) this.#readCollisionEstimate(text);
     else if (code === codes.hasLiveness) this.#liveness = 'partial';
     else if (code === codes.checkingLiveness && text.includes('for the complete state space'))
       this.#liveness = 'complete';
@@ -141,6 +144,14 @@ export class SearchReader {
     const [depth = 0, generated = 0, distinct = 0, queued = 0] = match.slice(1).map(Number);
     this.#progress = { depth, generated, distinct, queued };
     this.#listener.onProgress(this.#progress);
+  }
+
+  #readCollisionEstimate(text: string): void {
+    const [, estimate = '0'] = /\(optimistic\):\s+val = (\S+)/.exec(text) ?? [];
+    if (Number(estimate) >= notableCollisionProbability)
+      this.#warnings.add(
+        `TLC estimates a probability of ${Number(estimate)} that it missed a state, because two states had the same fingerprint`,
+      );
   }
 
   #readServerMessage(code: number | undefined, text: string): void {

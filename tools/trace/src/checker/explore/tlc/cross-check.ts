@@ -1,0 +1,58 @@
+// TLC's releases have defects that hide violations, such as a wrong value of ENABLED or of EXCEPT. Most of them show in the
+// first states of a model, so Synod searches those itself before it lets a run pass.
+import { usedBuiltins } from '@synod/compiler/internal';
+import { needsJavaOverride } from '@synod/compiler/node/internal';
+import { type Job, type PhaseResults, runPhases } from '@synod/explorer/internal';
+import { formatError, thousands } from '@synod/tla';
+import { failed } from './failure.js';
+import { needsOneThread } from './limits.js';
+
+const maxStates = 100_000;
+const maxDurationMs = 60_000;
+/** The time that it gets even if `--timeout` has nearly passed. */
+const minDurationMs = 10_000;
+
+/**
+ * @param passed the results of a run in which TLC found that every check holds
+ * @returns those results, unless Synod's search contradicts them
+ */
+export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseResults> {
+  // These operators may write files or run commands, which must not happen twice.
+  if (usedBuiltins(job.model.lowered).some(({ name }) => needsJavaOverride(name))) return passed;
+  const now = performance.now();
+  const remainingMs = (job.deadline ?? Number.POSITIVE_INFINITY) - now;
+  const own = await runPhases({
+    ...job,
+    deadline: now + Math.max(minDurationMs, Math.min(maxDurationMs, remainingMs)),
+    options: { signal: job.options.signal, workers: 1, maxStates },
+  });
+  const { outcome, search } = own;
+  if (outcome.type === 'error' && outcome.assertion === undefined)
+    return warned(passed, `TLC accepts what Synod cannot evaluate: ${formatError(outcome.error)}`);
+  if ('path' in outcome)
+    return warned(own, `${passed.search.externalEngine} missed this violation, which Synod's search found`);
+  const endedWith = (ending: PhaseResults['search']['ending']): PhaseResults => ({
+    ...passed,
+    search: { ...passed.search, ending },
+    outcome: ending,
+  });
+  if (job.options.signal?.aborted === true) return endedWith({ type: 'cancelled' });
+  const { distinct } = passed.search;
+  if (search.distinct <= distinct || !hasExactCount(job)) return passed;
+  const difference = `TLC found ${thousands(distinct)} distinct states, but Synod finds at least ${thousands(search.distinct)}`;
+  if (outcome.type === 'complete')
+    return warned(own, `${difference}, so this is the result of Synod's search`);
+  return endedWith(failed(difference));
+}
+
+function warned(results: PhaseResults, warning: string): PhaseResults {
+  const { search } = results;
+  return { ...results, search: { ...search, warnings: [...(search.warnings ?? []), warning] } };
+}
+
+/** Whether the number of distinct states is independent of the order of the search, and of chance. */
+function hasExactCount(job: Job): boolean {
+  const { view, symmetry } = job.config;
+  const isRandom = usedBuiltins(job.model.lowered).some(({ name }) => /^(?:Random|JavaTime)/.test(name));
+  return view === undefined && symmetry === undefined && !isRandom && !needsOneThread(job);
+}
