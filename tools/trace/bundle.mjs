@@ -16,6 +16,7 @@ const entries = {
   main: 'tools/trace/dist/main.js',
   run: 'tools/trace/dist/run.js',
   'command-thread': 'tools/trace/dist/command-thread.js',
+  'supervised-process': 'tools/trace/dist/supervised-process.js',
   'check-worker': 'tools/trace/dist/paxos/check/worker.js',
   'simulate-worker': 'tools/trace/dist/paxos/simulate/worker.js',
   'learn-worker': 'tools/trace/dist/paxos/learn/worker.js',

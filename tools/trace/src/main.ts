@@ -14,9 +14,13 @@ if (process.pid === 1) {
   }
 }
 
-// Memory-intensive commands run in a worker thread, except under a debugger. Choose the thread before loading anything
-// else, so that no module is loaded twice.
-if (memoryIntensiveCommands.has(findCommandName(process.argv.slice(2))) && inspectorUrl() === undefined) {
+// Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
+// before loading anything else, so that no module is loaded twice.
+const command = inspectorUrl() === undefined ? findCommandName(process.argv.slice(2)) : undefined;
+if (command === 'explore') {
+  const { supervise } = await import('./supervise.js');
+  process.exitCode = await supervise();
+} else if (memoryIntensiveCommands.has(command)) {
   const { runInThread } = await import('./run-in-thread.js');
   process.exitCode = await runInThread();
 } else {

@@ -1,10 +1,12 @@
 import { SHARE_ENV, Worker } from 'node:worker_threads';
+import { notifySupervisor } from './terminal/supervisor.js';
 
 /** The `workerData` of the command thread. */
 export interface ThreadData {
   readonly argv: readonly string[];
   /** Shared counter of the `add-listener` and `remove-listener` messages that the main thread has handled. */
   readonly ackCount: Int32Array;
+  readonly isSupervised: boolean;
 }
 
 /** A message from the command thread: add or remove a signal listener, or report that a JSON result was printed. */
@@ -18,7 +20,11 @@ export type ThreadMessage =
  */
 export function runInThread(): Promise<number> {
   const ackCount = new Int32Array(new SharedArrayBuffer(4));
-  const workerData: ThreadData = { argv: process.argv, ackCount };
+  const workerData: ThreadData = {
+    argv: process.argv,
+    ackCount,
+    isSupervised: notifySupervisor !== undefined,
+  };
   // The worker gets the same heap limit as the main thread, because Node computes both in the same way.
   const thread = new Worker(new URL('./command-thread.js', import.meta.url), {
     workerData,
@@ -58,6 +64,8 @@ export function runInThread(): Promise<number> {
       if (exitCode === unsettledAwaitExitCode) return;
       if (failure === undefined) return resolve(exitCode);
       const { error } = failure;
+      // A supervisor reports the failure, together with the results so far.
+      if (workerData.isSupervised) return reject(error);
       import('./terminal/report-failure.js').then(
         ({ reportFailure }) => resolve(reportFailure(error, hasPrintedJson)),
         reject,

@@ -17,5 +17,6 @@ export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
 export { checkAssumptions } from './search/failure.js';
+export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
-import type { Phases } from './phases.js';
+import type { Phases, StopCause } from './phases.js';
 import type { CheckResult } from './result.js';
 import { checkLoadedModel, type LoadedRun } from './run.js';
 import { withUnlistedChecks } from './verdict.js';
@@ -51,6 +51,7 @@ export async function runCheck(
   options: CheckModelOptions,
   host: Host,
   phases?: Phases,
+  onSnapshot?: (snapshot: (cause: StopCause) => Promise<CheckRun>, canSkip: boolean) => Promise<void>,
 ): Promise<CheckRun> {
   const startTime = performance.now();
   validateOptions(options, host);
@@ -65,8 +66,11 @@ export async function runCheck(
     onDownload: host.onDownload,
   });
   const processors = availableParallelism();
-  return {
-    ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline }, phases)),
-    source,
-  };
+  const run = await checkLoadedModel(
+    { source, options, host, processors, startTime, deadline },
+    phases,
+    onSnapshot &&
+      ((snapshot, canSkip) => onSnapshot(async (cause) => ({ ...(await snapshot(cause)), source }), canSkip)),
+  );
+  return { ...run, source };
 }

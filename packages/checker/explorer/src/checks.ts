@@ -7,7 +7,7 @@ import {
   waivers,
 } from '@synod/checklist/internal';
 import { checklistFor, isPureLiveness } from '@synod/compiler/internal';
-import { enabledConfig, type Job, type Request } from './job.js';
+import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
 import { noStatesReason, type PhaseResults } from './phases.js';
 import { explorePolicy } from './policy.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
@@ -140,6 +140,7 @@ function skipped({ kind }: ListedCheck, request: Request): Incomplete | undefine
 }
 
 function outcomeOf({ kind, name }: ListedCheck, job: Job, results: PhaseResults): Outcome {
+  if (isAlreadyViolated(job, kind, name)) return violated;
   const { ending } = results.search;
   const isNamed = (item: { readonly name: string }): boolean => item.name === name;
   switch (kind) {

@@ -7,6 +7,7 @@ import {
 } from '@synod/compiler/explore';
 import { type Config, InputError } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
+import type { Check, Violation } from './result.js';
 
 /** A loaded model and the settings for checking it. */
 export interface Request {
@@ -18,6 +19,8 @@ export interface Request {
   /** `startTime` and `deadline` are `performance.now()` timestamps. */
   readonly startTime: number;
   readonly deadline: number | undefined;
+  /** The violations that earlier searches of this run found. Their checks are not run again. */
+  readonly violated?: readonly Violation[];
 }
 
 /** A request whose model has been compiled. */
@@ -40,6 +43,27 @@ export function enabledConfig({ source: { config }, options: { check = {}, until
   };
 }
 
+/** Whether an earlier search of this run found a violation of the check. */
+export function isAlreadyViolated({ violated = [] }: Request, kind: string, name: string): boolean {
+  return violated.some(
+    (violation) =>
+      (violation.kind === 'liveness' ? 'property' : violation.kind) === kind &&
+      (violation.name ?? 'deadlock') === name,
+  );
+}
+
+/** The checks that this search runs. */
+function remainingConfig(request: Request): Config {
+  const config = enabledConfig(request);
+  const isOpen = (kind: Check['kind'], name: string): boolean => !isAlreadyViolated(request, kind, name);
+  return {
+    ...config,
+    invariants: config.invariants.filter((name) => isOpen('invariant', name)),
+    properties: config.properties.filter((name) => isOpen('property', name)),
+    checkDeadlock: config.checkDeadlock && isOpen('deadlock', 'deadlock'),
+  };
+}
+
 /** The name of the symmetry that reduces the state space, if any. */
 export function symmetryName({ source, options }: Request): string | undefined {
   return source.config.symmetry ?? (options.symmetry === true ? 'symmetric constants' : undefined);
@@ -57,7 +81,7 @@ function compileJob(request: Request): Job {
   const { source, options, host } = request;
   const { modules, root } = source;
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
-  const config = { ...enabledConfig(request), checkDeadlock: source.config.checkDeadlock };
+  const config = { ...remainingConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
   const model = compileModel({
     modules,
@@ -76,5 +100,5 @@ function compileJob(request: Request): Job {
   // The compiler turns the deadlock check off for a module without variables.
   const { checkDeadlock } = model.engine;
   const compiled = { ...request, source: { ...source, config: { ...source.config, checkDeadlock } } };
-  return { ...compiled, config: enabledConfig(compiled), model };
+  return { ...compiled, config: remainingConfig(compiled), model };
 }

@@ -17,13 +17,14 @@ export interface CheckModelOptions {
   /** Stops the search when the number of distinct states exceeds this limit. Default: no limit. */
   readonly maxStates?: number | undefined;
   /**
-   * Stops the check after this time, even in the middle of an evaluation. Explaining a violation may take up to one more second.
-   * Default: no limit.
+   * Stops the check after this time, even in the middle of an evaluation. Looking for a liveness violation in the states found
+   * so far may take a tenth longer (at least a second), and explaining a violation one more second. Default: no limit.
    */
   readonly timeoutMs?: number | undefined;
   /**
    * Stops the search. The promise then resolves to an `inconclusive` result; it does not reject. The search yields to the event loop about
    * every 40 ms. Compilation, a single evaluation and the checks that follow the search do not yield, so only `timeoutMs` interrupts them.
+   * The states found so far are checked for a liveness violation, for up to three seconds.
    */
   readonly signal?: AbortSignal | undefined;
   /**
@@ -46,6 +47,11 @@ export interface CheckModelOptions {
    * `CHOOSE` over that set does, **the search can miss a violation** and report `holds`.
    */
   readonly symmetry?: boolean | undefined;
+  /**
+   * Reports in `violations` every violated invariant and property, and a deadlock, each with its own counterexample. After
+   * each one, the search starts again without that check. A failed `Assert` or an evaluation error still ends the run.
+   */
+  readonly continueAfterViolation?: boolean | undefined;
   /** Reports in `coverage` how many steps each action took. */
   readonly coverage?: boolean | undefined;
   /** Reports in `unfairLoops` which fairness conditions each liveness property depends on. */
@@ -96,6 +102,7 @@ export interface Progress {
 export type OptionName =
   | 'alwaysPossible'
   | 'check'
+  | 'continueAfterViolation'
   | 'depthFirst'
   | 'maxStates'
   | 'simulate'
@@ -129,6 +136,7 @@ const kinds: OptionKinds<CheckModelOptions> = {
   memoize: boolean,
   symmetry: boolean,
   coverage: boolean,
+  continueAfterViolation: boolean,
   explainFairness: boolean,
   alwaysPossible: 'object',
   until: 'string',
@@ -174,5 +182,7 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
     if (simulate !== undefined) rejectOptions(`${option} cannot be combined with ${simulation}`);
     if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${optionName('workers')}`);
   }
+  if (options.continueAfterViolation === true && until !== undefined)
+    rejectOptions(`${optionName('continueAfterViolation')} cannot be combined with ${optionName('until')}`);
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
 }

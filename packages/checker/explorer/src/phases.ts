@@ -3,7 +3,7 @@ import type { Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';
 import type { PostconditionResult } from './postcondition.js';
 import type { AlwaysPossibleResult } from './result.js';
-import { hasTemporalProperties, type Search, searchStates } from './search.js';
+import { hasTemporalProperties, notStarted, type Search, searchStates } from './search.js';
 
 /** The raw results of all phases of a check. */
 export interface PhaseResults {
@@ -18,20 +18,28 @@ export interface PhaseResults {
 }
 
 /** Gathers the evidence for a verdict. Another engine, such as TLC, replaces {@link runPhases}. */
-export type Phases = (job: Job) => Promise<PhaseResults>;
+export type Phases = (
+  job: Job,
+  onProgress?: (search: Search, canSkip: boolean) => Promise<void>,
+) => Promise<PhaseResults>;
 
-/** Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short. */
-export async function runPhases(job: Job): Promise<PhaseResults> {
+/**
+ * Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short.
+ *
+ * @param onProgress receives the search so far: before it starts, while it runs (`canSkip`), and before a later phase. It must not reject.
+ */
+export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): Promise<PhaseResults> {
+  await onProgress?.(notStarted, false);
   const goal = job.options.alwaysPossible;
   // Prepare this check first, so that an invalid goal name is rejected before a long search.
   const checkGoal = goal && (await import('./always-possible.js')).prepareAlwaysPossible(job, goal);
-  const search = await searchStates(job);
+  const search = await searchStates(job, (soFar) => void onProgress?.(soFar, true));
+  const hasLaterPhase =
+    goal !== undefined || hasTemporalProperties(job.model) || (job.config.postconditions ?? []).length > 0;
+  if (hasLaterPhase && ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type))
+    await onProgress?.(search, false);
   const alwaysPossible = checkGoal?.(search.ending);
-  const liveness =
-    search.liveness ??
-    (hasTemporalProperties(job.model)
-      ? (await import('./liveness/check.js')).checkTemporalProperties(job, search)
-      : undefined);
+  const liveness = search.liveness ?? (await checkLiveness(job, search));
   const outcome = liveness?.violation ?? search.ending;
   const durationMs = performance.now() - job.startTime;
   const postconditions =
@@ -39,6 +47,36 @@ export async function runPhases(job: Job): Promise<PhaseResults> {
       ? []
       : (await import('./postcondition.js')).checkPostconditions(job, search, outcome, durationMs);
   return { search, outcome, liveness, alwaysPossible, postconditions, durationMs };
+}
+
+async function checkLiveness(job: Job, search: Search): Promise<LivenessResult | undefined> {
+  if (!hasTemporalProperties(job.model)) return undefined;
+  const violated =
+    search.partialGraph && (await import('./liveness/stopped-search.js')).checkStoppedSearch(job, search);
+  return violated ?? (await import('./liveness/check.js')).checkTemporalProperties(job, search);
+}
+
+/** What can end a run without notice. */
+export type StopCause = 'memory' | 'interrupt';
+
+/** The results of a run that ends with this search, before any later phase has decided something. */
+export function stoppedResults(job: Job, search: Search, cause: StopCause): PhaseResults {
+  const outcome = { type: cause === 'memory' ? 'memory' : 'cancelled' } as const;
+  const isComplete = search.ending.type === 'complete';
+  const reason = isComplete
+    ? { memory: 'out of memory', interrupt: 'interrupted' }[cause]
+    : 'not all states were explored';
+  const open = { verdict: 'inconclusive', reason } as const;
+  const goal = job.options.alwaysPossible;
+  const undecided = job.model.unchecked.map(({ name }) => ({ name, reason }));
+  return {
+    search,
+    outcome,
+    liveness: { violation: undefined, held: [], undecided, unfairLassos: [], isConstrained: false },
+    alwaysPossible: goal && { name: goal.name, without: goal.without ?? [], deadEnds: 0, ...open },
+    postconditions: (job.config.postconditions ?? []).map((name) => ({ name, ...open })),
+    durationMs: performance.now() - job.startTime,
+  };
 }
 
 /** The reason why the search had no state to check. Undefined if it had one, or needed none because it only checks assumptions. */

@@ -14,7 +14,7 @@ export interface HoldsResult extends ResultDetails {
   readonly reason?: undefined;
 }
 
-/** A check failed. The search stops at the first violation. */
+/** A check failed. The search stops at the first violation, unless `continueAfterViolation` is set. */
 export interface ViolatedResult extends ResultDetails {
   readonly verdict: 'violated';
   readonly violation: Violation;
@@ -114,6 +114,16 @@ export interface ResultDetails {
   readonly unfairLoops: readonly UnfairLoop[];
   /** With `coverage`: the steps of each action. */
   readonly coverage?: readonly ActionCoverage[] | undefined;
+  /** With `continueAfterViolation` and the verdict `violated`: each violated check in the order found, starting with `violation`. */
+  readonly violations?: readonly FoundViolation[] | undefined;
+}
+
+/** A violated check, with its counterexample. */
+export interface FoundViolation {
+  readonly violation: Violation;
+  readonly counterexample: Trace;
+  /** A one-line summary. Its wording may change. */
+  readonly message: string;
 }
 
 /** How often an action of the next-state relation was taken. */

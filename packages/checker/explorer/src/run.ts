@@ -1,9 +1,11 @@
 // Checks a model that is already loaded. The web UI runs this too, so nothing that it imports may need Node.
 import type { Conclusion } from '@synod/checklist/internal';
 import { listChecks } from './checks.js';
-import { compile, type Request } from './job.js';
-import { type PhaseResults, type Phases, runPhases } from './phases.js';
-import type { CheckResult } from './result.js';
+import { canContinue, withViolations } from './continue.js';
+import { compile, type Job, type Request } from './job.js';
+import { type PhaseResults, type Phases, runPhases, type StopCause, stoppedResults } from './phases.js';
+import type { CheckResult, FoundViolation } from './result.js';
+import type { Search } from './search.js';
 import { compileTimeoutResult, toResult } from './verdict.js';
 
 /** The result of a check, with the additional details that the command line and the web UI show. */
@@ -22,13 +24,49 @@ export function strictVerdict({ conclusion, result }: LoadedRun): Conclusion['ve
   return conclusion.verdict === 'passed' && result.verdict !== 'holds' ? 'inconclusive' : conclusion.verdict;
 }
 
-/** @throws InputError if the model is invalid or unsupported, or an option names a definition that it lacks */
-export async function checkLoadedModel(request: Request, phases: Phases = runPhases): Promise<LoadedRun> {
-  const job = compile(request);
-  if (job === undefined) return { ...compileTimeoutResult(request), search: undefined };
+/** Concludes a run from the evidence so far, as if it had just been stopped. */
+export type Snapshot = (cause: StopCause) => Promise<LoadedRun>;
+
+/**
+ * @param onSnapshot lets a caller keep a result for the case that this process dies. It must not reject.
+ * @throws InputError if the model is invalid or unsupported, or an option names a definition that it lacks
+ */
+export async function checkLoadedModel(
+  request: Request,
+  phases: Phases = runPhases,
+  onSnapshot?: (snapshot: Snapshot, canSkip: boolean) => Promise<void>,
+): Promise<LoadedRun> {
+  let run: LoadedRun | undefined;
+  do {
+    const earlier = run?.result.violations ?? [];
+    const job = compile({ ...request, violated: earlier.map(({ violation }) => violation) });
+    if (job === undefined) return run ?? { ...compileTimeoutResult(request), search: undefined };
+    const snapshotOf =
+      (search: Search): Snapshot =>
+      (cause) => {
+        const options = cause === 'interrupt' ? { ...job.options, signal: AbortSignal.abort() } : job.options;
+        return conclude({ ...job, options }, stoppedResults(job, search, cause), earlier);
+      };
+    const results = await phases(
+      job,
+      onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
+    );
+    run = await conclude(job, results, earlier);
+    if (!canContinue(job, results)) break;
+  } while (request.options.continueAfterViolation === true);
+  return run;
+}
+
+async function conclude(
+  job: Job,
+  results: PhaseResults,
+  earlier: readonly FoundViolation[],
+): Promise<LoadedRun> {
   const { assumptions = [], variables } = job.model.engine;
-  const checklist = listChecks(job, assumptions);
-  const results = await phases(job);
-  const search = { ...results.search, outcome: results.outcome, hasVariables: variables.length > 0 };
-  return { ...(await toResult(checklist, job, results)), search };
+  const { conclusion, result } = await toResult(listChecks(job, assumptions), job, results);
+  return {
+    conclusion,
+    result: job.options.continueAfterViolation === true ? withViolations(result, earlier) : result,
+    search: { ...results.search, outcome: results.outcome, hasVariables: variables.length > 0 },
+  };
 }

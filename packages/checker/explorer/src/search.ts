@@ -26,17 +26,31 @@ type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInte
 
 const maxWorkers = 64;
 
-/** Explores the states of the model, or simulates it, and checks assumptions, safety properties and deadlock. */
-export function searchStates(job: Job): Promise<Search> {
+/** A search that is stopped before it has generated a state. */
+export const notStarted: Search = {
+  ending: { type: 'cancelled' },
+  distinct: 0,
+  generated: 0,
+  depth: 0,
+  threads: 1,
+  bytes: 0,
+};
+
+/**
+ * Explores the states of the model, or simulates it, and checks assumptions, safety properties and deadlock.
+ *
+ * @param onProgress receives what the search would return if it were cancelled at that moment
+ */
+export function searchStates(job: Job, onProgress: (search: Search) => void): Promise<Search> {
   const { deadline, options, host } = job;
   const { signal, simulate } = options;
   return host.aroundSearch((onInterrupt) => {
     const stop = { deadline, onInterrupt, ...(signal === undefined ? {} : { signal }) };
-    return simulate === undefined ? explore(job, stop) : runSimulation(job, stop);
+    return simulate === undefined ? explore(job, stop, onProgress) : runSimulation(job, stop, onProgress);
   });
 }
 
-async function explore(job: Job, stop: StopConditions): Promise<Search> {
+async function explore(job: Job, stop: StopConditions, onSearch: (search: Search) => void): Promise<Search> {
   const { model, options } = job;
   const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
   const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
@@ -54,7 +68,10 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
     steps: recordsGraph,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
-    onProgress: ({ distinct, depth, queue }) => onProgress?.({ states: distinct, depth, queued: queue }),
+    onProgress: ({ queue, ...counts }) => {
+      onProgress?.({ states: counts.distinct, depth: counts.depth, queued: queue });
+      onSearch({ ...notStarted, ...counts });
+    },
   });
   // `judged` lists the temporal properties that the search has already decided.
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
@@ -84,7 +101,11 @@ async function unreducedGraph(
   return unexplored === undefined ? graph : undefined;
 }
 
-async function runSimulation(job: Job, stop: StopConditions): Promise<Search> {
+async function runSimulation(
+  job: Job,
+  stop: StopConditions,
+  onSearch: (search: Search) => void,
+): Promise<Search> {
   const { model, host, options } = job;
   const { simulate, onProgress, onPrint } = options;
   requireSimulatable(job);
@@ -97,7 +118,10 @@ async function runSimulation(job: Job, stop: StopConditions): Promise<Search> {
     ...(onPrint === undefined ? {} : { onPrint }),
     check: engineChecks(job),
     onWalks: checker?.onWalks,
-    onProgress: (progress) => onProgress?.({ states: progress.states, walks: progress.walks }),
+    onProgress: ({ states: distinct, walks, generated = 0, depth = 0 }) => {
+      onProgress?.({ states: distinct, walks });
+      onSearch({ ...notStarted, distinct, walks, generated, depth });
+    },
   });
   return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
 }

@@ -25,6 +25,7 @@ AtZero == x = 0
 Negative == x < 0
 Increases == [][x' > x]_x
 Returns == []<>AtZero
+Starts == <>AtZero
 Settles == <>[]AtTop
 FourStates == TLCGet("distinct") = 4
 FiveStates == TLCGet("distinct") = 5
@@ -119,7 +120,7 @@ describe('violated', () => {
 
   it.each([
     ['ASSUME Wrong == 1 > 2', 'M: assumption Wrong is violated'],
-    ['ASSUME 1 > 2', 'M: the assumption on line 27 is violated'],
+    ['ASSUME 1 > 2', 'M: the assumption on line 28 is violated'],
   ])('describes %s, and does not report alwaysPossible as passed', async (assumption, message) => {
     const spec = writeCounterModel('SPECIFICATION Spec', assumption);
     const result = await checkModel(spec, { alwaysPossible: { name: 'AtZero' } });
@@ -186,9 +187,9 @@ describe('inconclusive', () => {
     ['max-states', infinite, { maxStates: 10 }, partial],
     [
       'max-states',
-      `${infinite} PROPERTY Returns POSTCONDITION FourStates`,
+      `${infinite} PROPERTY Starts POSTCONDITION FourStates`,
       { maxStates: 10 },
-      [...partial, 'Returns undecided', 'FourStates undecided'],
+      [...partial, 'Starts undecided', 'FourStates undecided'],
     ],
     ['aborted', infinite, { signal: AbortSignal.abort() }, partial],
     ['timeout', infinite, { timeoutMs: 0.001 }, ['TypeOK undecided', 'deadlock undecided']],
@@ -338,6 +339,6 @@ describe('invalid input', () => {
 
   it('locates an error in the module', async () => {
     const file = writeCounterModel('SPECIFICATION Spec', 'Bad == Undefined');
-    expect(await rejection(checkModel(file))).toMatchObject({ place: { file, line: 27, column: 8 } });
+    expect(await rejection(checkModel(file))).toMatchObject({ place: { file, line: 28, column: 8 } });
   });
 });

@@ -50,6 +50,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'cluster/misbehaving-etcd-clients.long',
     'config/configuration',
     'explore/command.long',
+    'explore/long-run.long',
     'lock/handler.long',
     'lock/processes',
     'measure/process.long',

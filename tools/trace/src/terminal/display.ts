@@ -48,26 +48,3 @@ export function colours(enabled: boolean): Colours {
   if (!enabled || !process.stdout.isTTY || NO_COLOR || TERM === 'dumb') return pc.createColors(false);
   return pc.createColors(true);
 }
-
-/** Shows a status on standard error, as a single line that is overwritten. */
-export interface Progress {
-  (status: string): void;
-  /** Clears the line. */
-  done(): void;
-}
-
-/** Updates are throttled because terminals are slow. */
-const minUpdateIntervalMs = 100;
-
-/** Creates a progress line. It does nothing if the stream is a file or a pipe. */
-export function terminalProgress(stream: NodeJS.WriteStream = process.stderr): Progress {
-  if (!stream.isTTY) return Object.assign(() => {}, { done: () => {} });
-  let lastUpdate = 0;
-  const show = (status: string): void => {
-    const now = performance.now();
-    if (now - lastUpdate < minUpdateIntervalMs) return;
-    lastUpdate = now;
-    stream.write(`\r\x1b[K${status.slice(0, Math.max(20, stream.columns - 1))}`);
-  };
-  return Object.assign(show, { done: () => void stream.write('\r\x1b[K') });
-}

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { createTestCluster, type TestCluster } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { faultTestHost } from '../../src/cluster/local/fault-injection.js';
-import { terminalProgress } from '../../src/terminal/display.js';
+import { terminalProgress } from '../../src/terminal/progress.js';
 import { run } from './nodes.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));

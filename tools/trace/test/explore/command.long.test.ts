@@ -5,6 +5,7 @@ import { openProject } from '@synod/models/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { exploreCommand } from '../../src/checker/explore/handler.js';
 import { main, root, synod } from '../synod.js';
+import { explore as exploreInProcess } from './in-process.js';
 import { lift, liftFile } from './lift.js';
 
 /** Masks the parts of the output that depend on the machine. */
@@ -186,6 +187,27 @@ not checked: deadlock: not all states were explored
     // Exit code 1 would mean a violation.
     expect(status).toBe(2);
     expect(stderr).toMatch(/^synod: cannot write to standard output: ENOSPC.*\n$/);
+  });
+
+  it('--continue prints every counterexample, and lists them in JSON', async () => {
+    const definitions = "Init == x = 0\nNext == x' = (x + 1) % 5\nNotTwo == x # 2\nNotFour == x # 4";
+    const run = (json: boolean) =>
+      exploreInProcess(definitions, 'INIT Init NEXT Next INVARIANTS NotTwo NotFour', {
+        continue: true,
+        json,
+      });
+    const { status, stdout } = await run(false);
+    expect(status).toBe(1);
+    expect(stdout).toMatch(
+      /^invariant NotTwo is violated[^]*\ninvariant NotFour is violated[^]*\nM: 2 violations found\n {2}states {3}5 distinct/,
+    );
+    expect(JSON.parse((await run(true)).stdout)).toMatchObject({
+      name: 'NotTwo',
+      violations: [
+        { outcome: 'invariant', name: 'NotTwo', path: { length: 3 } },
+        { outcome: 'invariant', name: 'NotFour', path: { length: 5 } },
+      ],
+    });
   });
 
   it('prints the partial result when it is interrupted', async () => {

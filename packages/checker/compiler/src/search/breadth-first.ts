@@ -5,7 +5,7 @@ import type { SearchFailure } from './failure.js';
 import { batchEntry, failureAt } from './insert.js';
 import { ParentLinks } from './parent-links.js';
 import { Scheduler } from './scheduler.js';
-import { GraphRecorder } from './state-graph.js';
+import { type ExploredGraph, GraphRecorder } from './state-graph.js';
 import { hasSharedKeys, reductionsOf } from './state-keys.js';
 import { type SearchEnd, StateSearch } from './state-search.js';
 import { acceptResult, stepTarget, type TaskResult } from './tasks.js';
@@ -54,11 +54,14 @@ export class BreadthFirstSearch extends StateSearch {
   }
 
   override result(end: SearchEnd): EngineExploration {
-    return {
-      ...super.result(end),
-      threads: 1 + (this.pool?.size ?? 0),
-      ...(end === 'complete' && this.#recorder && { graph: this.#recorder.graph(this.engine, this.seen) }),
-    };
+    const result = { ...super.result(end), threads: 1 + (this.pool?.size ?? 0) };
+    const recorder = this.#recorder;
+    if (recorder === undefined) return result;
+    const graph = (): ExploredGraph => recorder.graph(this.engine, this.seen);
+    if (end === 'complete') return { ...result, graph: graph() };
+    return 'path' in result.ending || this.tlcRuntime !== undefined
+      ? result
+      : { ...result, partialGraph: graph };
   }
 
   step(): SearchEnd | undefined {

@@ -86,7 +86,7 @@ export async function runTimeSliced<Result>(
   options: StopConditions,
   inContext: InContext,
   step: () => Result | undefined,
-  beforeSlice: () => void,
+  afterSlice: () => void,
 ): Promise<Result | 'cancelled'> {
   const work = (): Result | undefined => {
     const end = performance.now() + sliceMs;
@@ -95,11 +95,11 @@ export async function runTimeSliced<Result>(
     return result;
   };
   for (;;) {
-    beforeSlice();
     if (options.signal?.aborted === true) return 'cancelled';
     const outcome = inContext(() => withTimeLimit(options)(work));
     if (outcome === undefined) return 'cancelled';
     if (outcome.value !== undefined) return outcome.value;
+    afterSlice();
     await new Promise((resolve) => {
       (nodeProcess === undefined ? setTimeout : setImmediate)(resolve);
     });

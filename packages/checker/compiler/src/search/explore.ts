@@ -1,4 +1,4 @@
-import { InputError } from '@synod/tla';
+import { InputError, isOutOfMemory } from '@synod/tla';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { BreadthFirstSearch } from './breadth-first.js';
@@ -6,6 +6,7 @@ import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
+import { outOfMemory, type SearchEnd } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
 
@@ -72,6 +73,14 @@ function withoutStates(ending: Ending): EngineExploration {
 /** Above this many states, memoization saves more time than it takes to set up. */
 const smallModelStates = 300;
 
+/** A task takes about a millisecond, unless one evaluation is slow. */
+const drainAfterCancelMs = 200;
+
+/** Whether the search found something wrong with the model, and so returns no graph. */
+function isFailure(end: SearchEnd): boolean {
+  return typeof end !== 'string' && end.reason.type !== 'limit' && end.reason.type !== 'memory';
+}
+
 async function search(
   engine: Engine,
   options: EngineExploreOptions,
@@ -84,21 +93,32 @@ async function search(
     tlcRuntime,
   );
   const parallel = run instanceof BreadthFirstSearch ? run : undefined;
-  const beforeSlice = (): void => {
-    const { seen, generated, depth, queue } = run;
-    if (depth > 0) options.onProgress?.({ distinct: seen.rows, generated, depth, queue });
+  const requireWorkers = (): void => {
     if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
+  };
+  const afterSlice = (): void => {
+    const { seen, generated, depth, queue } = run;
+    const resources = { threads: 1 + (parallel?.pool?.size ?? 0), bytes: run.bytesFor(seen.rows) };
+    if (depth > 0) options.onProgress?.({ distinct: seen.rows, generated, depth, queue, ...resources });
+    requireWorkers();
   };
   try {
     parallel?.startWorkersIfDue();
     let hasStarted = parallel?.pool === undefined;
     void parallel?.pool?.started.then(() => (hasStarted = true));
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
-    const end = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
+    requireWorkers();
+    const end = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
+    if (options.steps !== true || isFailure(end)) return run.result(end);
     // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated
     // mid-task could leave the engine locked.
-    const needsDrain = end === 'complete' && options.steps === true;
-    return run.result(needsDrain && (await parallel?.pool?.drain(options)) === false ? 'cancelled' : end);
+    const isDrained = await parallel?.pool?.drain(
+      end === 'cancelled' ? { deadline: performance.now() + drainAfterCancelMs } : options,
+    );
+    return run.result(end === 'complete' && isDrained === false ? 'cancelled' : end);
+  } catch (error) {
+    if (isOutOfMemory(error)) return run.result(outOfMemory);
+    throw error;
   } finally {
     await parallel?.pool?.terminate();
   }

@@ -23,7 +23,11 @@ export interface SimulationOptions
   /** Receives the graph of each batch of finished walks, for checking temporal properties. Returning false ends the simulation. */
   readonly onWalks?: ((graph: ExploredGraph) => boolean) | undefined;
   /** Called several times per second. */
-  readonly onProgress?: ((progress: Pick<Simulation, 'walks' | 'states'>) => void) | undefined;
+  readonly onProgress?:
+    | ((
+        progress: Pick<Simulation, 'walks' | 'states'> & Partial<Pick<Simulation, 'generated' | 'depth'>>,
+      ) => void)
+    | undefined;
 }
 
 /** The result of a simulation. It does not cover states that no walk visited. */
@@ -55,10 +59,10 @@ export async function simulateEngine(engine: Engine, options: SimulationOptions 
   const context = { print: options.onPrint, registers: new Map(), random: seededGenerator(options.seed) };
   return collectWarnings(context, async (inContext) => {
     const run = new RandomWalks(engine, options);
-    const beforeSlice = (): void => {
+    const afterSlice = (): void => {
       if (run.stats.generated > 0) options.onProgress?.(run.stats);
     };
-    const ending = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
+    const ending = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
     return { ending: ending === 'cancelled' ? { type: ending } : ending, ...run.stats };
   });
 }

@@ -1,15 +1,17 @@
 import type { Engine } from '../engine.js';
-import { nodeProcess } from '../platform.js';
 import { type Checks, selectChecks } from './checks.js';
 import { createExpander, type Expander } from './expand.js';
 import { outcomeOf, type SearchFailure } from './failure.js';
 import type { StateSink } from './insert.js';
+import { heapMonitor, machineMemory } from './memory.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, PathState } from './types.js';
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
+
+export const outOfMemory: SearchFailure = { reason: { type: 'memory' }, row: -1, generated: 0 };
 
 /** Finds up to `count` of the states with the highest score. */
 type HighestScoring = NonNullable<EngineExploration['highest']>;
@@ -31,7 +33,8 @@ export abstract class StateSearch implements StateSink {
   /** The number of states generated before the current batch. */
   protected generatedBefore = 0;
   readonly #expander: Expander;
-  readonly #maxBytes: number | undefined;
+  readonly #maxBytes: number;
+  readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
   constructor(model: Engine, options: EngineExploreOptions, tlcRuntime: TlcRuntime) {
@@ -43,7 +46,7 @@ export abstract class StateSearch implements StateSink {
     this.seen = new SeenSet(keys.layout);
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
     this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
-    this.#maxBytes = options.memory;
+    this.#maxBytes = options.memory ?? machineMemory() / 2;
     this.#expander = createExpander(this.engine, this.seen, keys.write, this.checks, this);
   }
 
@@ -68,11 +71,17 @@ export abstract class StateSearch implements StateSink {
 
   reserve(count: number): SearchFailure | undefined {
     const { seen } = this;
+    if (this.#isHeapFull()) return outOfMemory;
     while (seen.rows + count > seen.capacity) {
-      if (!hasMemory(seen, this.#maxBytes)) return { reason: { type: 'memory' }, row: -1, generated: 0 };
+      if (seen.bytesAfterGrowing > this.#maxBytes) return outOfMemory;
       seen.grow();
     }
     return undefined;
+  }
+
+  /** The memory that this many states occupy. */
+  bytesFor(states: number): number {
+    return this.seen.bytesFor(states) + states * this.pathBytesPerState;
   }
 
   /** The result of the search so far. */
@@ -98,7 +107,7 @@ export abstract class StateSearch implements StateSink {
       generated,
       depth,
       threads: 1,
-      bytes: seen.bytesFor(distinct) + distinct * this.pathBytesPerState,
+      bytes: this.bytesFor(distinct),
       ...(engine.actionPaths && { actionSteps: Array.from(this.#expander.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
       ...tlcRuntime?.resultFields,
@@ -157,25 +166,4 @@ export abstract class StateSearch implements StateSink {
     }
     return best;
   }
-}
-
-/** Whether there is enough memory for the seen set to grow, and enough heap for the engine's interned values. */
-function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = nodeProcess
-    ?.getBuiltinModule('node:v8')
-    .getHeapStatistics() ?? { used_heap_size: 0, heap_size_limit: 1 };
-  return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
-}
-
-/**
- * The host's memory in bytes, or the container's memory limit if that is lower. If there is no limit, Node reports 0 or
- * a huge number.
- */
-function machineMemory(): number {
-  // Browsers do not report their memory.
-  if (nodeProcess === undefined) return 2 ** 31;
-  return Math.min(
-    nodeProcess.getBuiltinModule('node:os').totalmem(),
-    nodeProcess.constrainedMemory() || Number.POSITIVE_INFINITY,
-  );
 }

@@ -50,6 +50,12 @@ export interface EngineExploration {
   readonly registers?: ReadonlyMap<string, TlaValue>;
   /** The state graph, if `steps` was set and the search is complete. */
   readonly graph?: ExploredGraph;
+  /**
+   * Builds the graph found so far, if `steps` was set, the model has no side effects, and a limit or the signal ended
+   * the search. Its states and steps are the model's, but its engine may have been interrupted in an evaluation, so
+   * confirm with another engine whatever it evaluates.
+   */
+  readonly partialGraph?: () => ExploredGraph;
 }
 
 /** The outcome of a search. Only `complete` means that the checked properties hold. */
@@ -57,7 +63,7 @@ export type Ending =
   | { readonly type: 'complete' }
   /** There are more states than {@link EngineExploreOptions.limit}. */
   | { readonly type: 'limit' }
-  /** The states need more than {@link EngineExploreOptions.memory}. */
+  /** The states need more than {@link EngineExploreOptions.memory}, or their values more than the heap holds. */
   | { readonly type: 'memory' }
   | { readonly type: 'cancelled' }
   /** An ASSUME is FALSE, so nothing was explored. */
@@ -124,6 +130,9 @@ export interface ExplorationProgress {
   readonly depth: number;
   /** The size of the frontier: states that have not been expanded yet. */
   readonly queue: number;
+  /** As in {@link EngineExploration}. */
+  readonly threads?: number;
+  readonly bytes?: number;
 }
 
 export interface ThreadOptions {

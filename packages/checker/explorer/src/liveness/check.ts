@@ -8,7 +8,7 @@ import {
   withTimeLimit,
 } from '@synod/compiler/explore';
 import { evaluateOnLasso, type GraphAtoms, type Lasso, temporalChecker } from '@synod/liveness';
-import { EvaluationError, formatError, InputError } from '@synod/tla';
+import { EvaluationError, formatError, InputError, isOutOfMemory } from '@synod/tla';
 import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
@@ -90,6 +90,7 @@ export function checkTemporalProperties(
     return known ?? undecided('timed out');
   } catch (error) {
     if (isModelError(error)) return undecided(formatError(error));
+    if (isOutOfMemory(error)) return undecided('out of memory');
     throw error;
   }
 }
@@ -150,9 +151,6 @@ export interface PartialGraphChecker {
 export function partialGraphChecker(): PartialGraphChecker {
   let violatedResult: LivenessResult | undefined;
   let atomCache: AtomCache | undefined;
-  const onResult = (result: LivenessResult): void => {
-    if (result.violation !== undefined) violatedResult = result;
-  };
   return {
     get atomCache() {
       return atomCache;
@@ -160,7 +158,9 @@ export function partialGraphChecker(): PartialGraphChecker {
     onPartialGraph(graph) {
       atomCache ??= new AtomCache();
       try {
-        checkGraph(graph, { atomCache, onResult });
+        findViolation(graph, atomCache, (result) => {
+          violatedResult = result;
+        });
       } catch (error) {
         // The check of the complete graph reports the error.
         if (!isModelError(error)) throw error;
@@ -169,6 +169,18 @@ export function partialGraphChecker(): PartialGraphChecker {
     },
     violation: () => violatedResult,
   };
+}
+
+/** @param onViolation is called as soon as a violation is known, and again once it is explained */
+export function findViolation(
+  graph: ExploredGraph,
+  atomCache: AtomCache | undefined,
+  onViolation: (result: LivenessResult) => void,
+): void {
+  const onResult = (result: LivenessResult): void => {
+    if (result.violation !== undefined) onViolation(result);
+  };
+  checkGraph(graph, { atomCache, onResult });
 }
 
 function isModelError(error: unknown): error is EvaluationError | InputError {

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 
 /** A command to run to completion. */
@@ -79,7 +79,8 @@ export async function run(request: RunCommand, { signal, timeout }: Limits): Pro
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
   let peakBytes: number | undefined;
   const poll = setInterval(() => {
-    peakBytes = highWaterMark(child.pid) ?? peakBytes;
+    const bytes = highWaterMark(child.pid);
+    if (bytes !== undefined) peakBytes = Math.max(bytes, peakBytes ?? 0);
   }, pollIntervalMs);
   try {
     const exitCode = await new Promise<number>((resolve, reject) => {
@@ -95,11 +96,17 @@ export async function run(request: RunCommand, { signal, timeout }: Limits): Pro
   }
 }
 
-/** The peak RSS of a process so far, in bytes. Available only on Linux. */
+/** The sum of the peak RSS so far of a process and its descendants, in bytes. Available only on Linux. */
 function highWaterMark(pid: number | undefined): number | undefined {
   try {
     const [, kilobytes] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
-    return kilobytes === undefined ? undefined : Number(kilobytes) * 1024;
+    if (kilobytes === undefined) return undefined;
+    const file = `/proc/${pid}/task/${pid}/children`;
+    const children = (existsSync(file) && readFileSync(file, 'utf8').match(/\d+/g)) || [];
+    return children.reduce(
+      (sum, child) => sum + (highWaterMark(Number(child)) ?? 0),
+      Number(kilobytes) * 1024,
+    );
   } catch {
     return undefined;
   }

@@ -33,7 +33,8 @@ import {
   traceFiles,
 } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
-import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
+import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';

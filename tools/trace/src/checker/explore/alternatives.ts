@@ -24,6 +24,7 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');
   return [
+    ...(reason === 'memory' && flags.engine !== 'tlc' ? [withLargerHeap(explore)] : []),
     { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
     {
       command: `${explore} --until NAME`,
@@ -43,6 +44,16 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
       does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
     },
   ];
+}
+
+function withLargerHeap(explore: string): Alternative {
+  const megabytes = Math.round(
+    process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit / 2 ** 20,
+  );
+  return {
+    command: `NODE_OPTIONS=--max-old-space-size=${2 * megabytes} ${explore}`,
+    does: `doubles the heap of ${megabytes} MB, if the machine has the memory`,
+  };
 }
 
 function distributedRun(explore: string, config: Config): readonly Alternative[] {

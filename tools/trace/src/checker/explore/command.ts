@@ -17,6 +17,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE
 --without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes
 --unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle
+--continue                after a violation, search again without that check; reports each violated invariant and property, and a deadlock
 --coverage                print the number of steps that each action took
 --until <name>            instead of checking, find the shortest path to a state in which this definition is TRUE; exit with 0 if there is one, 1 if not
 --limit <n>               stop after this many distinct states

@@ -22,6 +22,7 @@ export interface ExploreFlags {
   /** Whether to show the cycles that only the fairness conditions exclude. */
   readonly unfair?: boolean;
   readonly coverage?: boolean;
+  readonly continue?: boolean;
   readonly until?: string;
   readonly simulate?: boolean;
   readonly seed?: number;
@@ -47,6 +48,7 @@ export interface ExploreFlags {
 export const flagNames: Readonly<Record<OptionName, string>> = {
   alwaysPossible: '--always-possible',
   check: '--check',
+  continueAfterViolation: '--continue',
   depthFirst: '--depth-first',
   maxStates: '--limit',
   simulate: '--simulate',
@@ -77,6 +79,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     memoize: flags.memo,
     symmetry: flags.symmetry,
     coverage: flags.coverage,
+    continueAfterViolation: flags.continue,
     explainFairness: flags.unfair,
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
     until: flags.until,

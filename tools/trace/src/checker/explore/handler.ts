@@ -2,14 +2,17 @@ import type { Conclusion } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, type Phases, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
-import { formatError, thousands } from '@synod/tla';
+import { thousands } from '@synod/tla';
 import { exitCodeOf } from '../../terminal/conclusion.js';
-import { terminalProgress, wrapToTerminal } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
+import { notifySupervisor } from '../../terminal/supervisor.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
-import { countMismatch, mainTrace, type Report, toReport } from './report.js';
+import { outputOf } from './output.js';
+import { type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
 import { onceSigint, prestartSigintWatcher } from './sigint.js';
-import { outcomeLine, summaryText } from './summary.js';
+import { snapshotSender } from './snapshots.js';
+import { summaryText } from './summary.js';
 import { selectEngine } from './tlc/select.js';
 
 /** Runs `synod explore MODEL|FILE.tla`. */
@@ -24,7 +27,7 @@ export async function exploreCommand(
   const { file, bundled } = await resolveModel(openProject, model);
   // With --json, standard output must contain nothing but the result.
   const onPrint = flags.json === true ? console.error : console.log;
-  const run = await checkInTerminal(file, { ...options, onPrint }, phases);
+  const run = await checkInTerminal(file, flags, { ...options, onPrint }, phases);
   const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
   await print(report);
   if (
@@ -41,15 +44,23 @@ export async function exploreCommand(
 /** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */
 function checkInTerminal(
   file: string,
+  flags: ExploreFlags,
   options: CheckModelOptions,
   phases: Phases | undefined,
 ): Promise<CheckRun> {
   const controller = new AbortController();
-  const abort = (): void => controller.abort();
+  const abort = (): void => {
+    notifySupervisor?.({ type: 'stopping' });
+    controller.abort();
+  };
   const progress = terminalProgress();
-  const onProgress: CheckModelOptions['onProgress'] = ({ states, depth, queued }) => {
-    if (queued !== undefined)
-      progress(`depth ${depth}: ${thousands(states)} distinct states, ${thousands(queued)} queued`);
+  const onProgress: CheckModelOptions['onProgress'] = ({ states, depth, queued, walks = 0 }) => {
+    const status =
+      queued === undefined
+        ? `${thousands(walks)} walks, ${thousands(states)} states`
+        : `depth ${depth}: ${thousands(states)} distinct states, ${thousands(queued)} queued`;
+    if (notifySupervisor === undefined || process.stderr.isTTY) progress(status);
+    else notifySupervisor({ type: 'progress', status });
   };
   return runCheck(
     file,
@@ -68,20 +79,15 @@ function checkInTerminal(
       },
     },
     phases,
+    notifySupervisor && snapshotSender(flags, notifySupervisor),
   );
 }
 
-/** Prints the report. Formatters are imported lazily, so a passing check loads only the summary formatter. */
 async function print(report: Report): Promise<void> {
   const { result, flags } = report;
-  const trace = mainTrace(result);
-  if (flags.json === true) {
-    console.log((await import('./json.js')).reportJson(report));
-  } else if (trace === undefined && result.alwaysPossible === undefined && result.unfairLoops.length === 0) {
-    console.log(wrapToTerminal(summaryText(report)));
-  } else {
-    console.log((await import('./trace-text.js')).withTraces(report, wrapToTerminal(summaryText(report))));
-  }
+  const { stdout, stderr } = await outputOf(report);
+  notifySupervisor?.({ type: 'printing' });
+  console.log(stdout);
   if (flags.html !== undefined) {
     const { writeExplorationReport } = await import('../page/exploration.js');
     writeExplorationReport(flags.html, report, summaryText(report));
@@ -91,8 +97,5 @@ async function print(report: Report): Promise<void> {
     if (flags.json === true) console.error(`synod: ${message}`);
     else console.log(message);
   }
-  if (result.verdict === 'inconclusive' && result.error !== undefined)
-    console.error(`synod: ${formatError(result.error)}`);
-  else if (exitCodeOf(report.conclusion) === 2)
-    console.error(`synod: ${countMismatch(report) ?? outcomeLine(report)}`);
+  if (stderr !== '') console.error(stderr);
 }

@@ -1,9 +1,9 @@
-import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
+import type { AlwaysPossibleResult, Loop, Trace, TraceStep, UnfairLoop } from '@synod/explorer';
 import { formatError } from '@synod/tla';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { alternatives } from './alternatives.js';
-import { decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
+import { decidedChecks, mainTrace, namesBySection, perViolation, type Report } from './report.js';
 import { outcomeLine } from './summary.js';
 
 /**
@@ -17,7 +17,6 @@ export function reportJson(report: Report): string {
   const { stats, unfairLoops, alwaysPossible } = result;
   const { until, seed = 0 } = flags;
   const { walks } = stats;
-  const trace = mainTrace(result);
   const checked = walks === undefined ? decidedChecks(conclusion) : [];
   const isQuery = until !== undefined || search.outcome.type === 'walked';
   return conclusionJson(conclusion, {
@@ -46,13 +45,30 @@ export function reportJson(report: Report): string {
     seconds: stats.durationMs / 1000,
     memory: { states: stats.stateBytes, process: peakBytes },
     instead: alternatives(report),
+    ...traceJson(mainTrace(result)),
+    violations: flags.continue === true ? violationsJson(report) : undefined,
+    unfair: unfairLoops.length === 0 ? undefined : unfairLoops.map(unfairLoopJson),
+    alwaysPossible: alwaysPossible && alwaysPossibleJson(alwaysPossible),
+  });
+}
+
+/** Each violation has the fields that describe the first one at the top level. */
+function violationsJson(report: Report): readonly object[] {
+  if (report.result.verdict !== 'violated') return [];
+  return perViolation(report).map((single) => ({
+    outcome: outcomeName(single),
+    ...causeJson(single),
+    ...traceJson(mainTrace(single.result)),
+  }));
+}
+
+function traceJson(trace: Trace | undefined): object {
+  return {
     path: pathJson(trace?.steps),
     false: trace?.falseConditions ?? [],
     unmatched: trace?.unmatched,
     ...loopJson(trace?.loop),
-    unfair: unfairLoops.length === 0 ? undefined : unfairLoops.map(unfairLoopJson),
-    alwaysPossible: alwaysPossible && alwaysPossibleJson(alwaysPossible),
-  });
+  };
 }
 
 function outcomeName({ result: { violation }, search, flags }: Report): string {

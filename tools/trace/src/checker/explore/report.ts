@@ -76,6 +76,13 @@ export function mainTrace(result: CheckResult): Trace | undefined {
   return kind === 'dead-end' || kind === 'unreachable' ? undefined : result.counterexample;
 }
 
+/** With `--continue`, one report for each violation. Otherwise the report itself. */
+export function perViolation(report: Report): readonly Report[] {
+  const { result } = report;
+  if (result.verdict !== 'violated' || result.violations === undefined) return [report];
+  return result.violations.map((found) => ({ ...report, result: { ...result, ...found } }));
+}
+
 /** The checks that passed or failed. */
 export function decidedChecks({ passed, violated }: Conclusion): readonly Check[] {
   return [...passed, ...violated];

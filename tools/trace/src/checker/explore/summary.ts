@@ -38,6 +38,7 @@ export function summaryText(report: Report): string {
             ...result.unchecked.filter(({ status }) => status === 'partial'),
           ]),
         ],
+    ...partlyChecked(report).map((text) => ['partly', text] as const),
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
     [
@@ -61,6 +62,15 @@ export function summaryText(report: Report): string {
     ...coverageLines(report),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
+}
+
+/** The checks that were evaluated until a limit or a signal stopped the search. */
+function partlyChecked({ result, search }: Report): readonly string[] {
+  const isStopped = ['limit', 'memory', 'cancelled'].includes(search.outcome.type);
+  const checks = result.unchecked.filter(({ status }) => status === 'partial');
+  if (!isStopped || result.stats.walks !== undefined || result.stats.states === 0 || checks.length === 0)
+    return [];
+  return [`${checkedText(checks)} (no violation so far)`];
 }
 
 function coverageLines({ result: { coverage = [] } }: Report): readonly string[] {
@@ -90,6 +100,8 @@ function outcomeText(report: Report): string {
   if (conclusion.violated.some(({ kind }) => kind === 'reachability'))
     return `${until} is FALSE in every reachable state`;
   if (result.verdict === 'violated') {
+    const { length: count } = result.violations ?? [];
+    if (count > 1) return `${count} violations found`;
     const { kind, name } = result.violation;
     return kind === 'dead-end' ? `${name} can become unreachable` : 'violation found';
   }

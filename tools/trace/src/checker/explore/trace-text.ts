@@ -9,15 +9,17 @@ import type {
 } from '@synod/explorer';
 import { thousands } from '@synod/tla';
 import { type Colours, colours } from '../../terminal/display.js';
-import { mainTrace, type Report } from './report.js';
+import { mainTrace, perViolation, type Report } from './report.js';
 
-/** Puts the counterexample before the summary, and the results of `--unfair` and `--always-possible` after it. */
+/** Puts the counterexamples before the summary, and the results of `--unfair` and `--always-possible` after it. */
 export function withTraces(report: Report, summary: string): string {
   const style = colours(report.flags.color);
   const { unfairLoops, alwaysPossible } = report.result;
-  const trace = mainTrace(report.result);
   const sections = [
-    ...(trace === undefined ? [] : [[style.bold(headline(report)), ...traceLines(trace, style)]]),
+    ...perViolation(report).flatMap((single) => {
+      const trace = mainTrace(single.result);
+      return trace === undefined ? [] : [[style.bold(headline(single)), ...traceLines(trace, style)]];
+    }),
     [summary],
     ...unfairLoops.map((loop) => unfairLoopLines(loop, style)),
     ...(alwaysPossible === undefined ? [] : [alwaysPossibleLines(alwaysPossible, style)]),

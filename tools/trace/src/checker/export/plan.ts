@@ -12,7 +12,7 @@ import { labelKey, type TransitionSystem } from '@synod/spec';
 import { key, product } from '@synod/tla';
 import type { Manifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel } from '@synod/tlc';
-import { terminalProgress } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 
 /**
  * Plans the export of a bundled model's state graph with TLC. If its specification has no transcription (TypeScript

@@ -9,7 +9,8 @@ import {
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
-import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
+import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, openFromOptions } from '../open/specification.js';
 import type { GenerateCommandOptions } from './options.js';

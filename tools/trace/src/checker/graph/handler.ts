@@ -14,8 +14,9 @@ import {
   standardInput,
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
 import { successJson } from '../../terminal/json-result.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { findState } from './find-state.js';
 import { statisticsText } from './text.js';

@@ -3,7 +3,8 @@ import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/int
 import type { Project } from '@synod/models/internal';
 import type { ProveOptions } from '@synod/prover';
 import { proveModule, theoremCheck } from '@synod/prover/internal';
-import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
+import { colours, wrapToTerminal } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
 import { bundledModules, type UnprovedTheorem } from './bundled.js';
 import { openSmtDirectory, type SmtWriter } from './emit-smt.js';

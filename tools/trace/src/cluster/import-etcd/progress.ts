@@ -1,6 +1,6 @@
 import type { EtcdImportProgress } from '@synod/services';
 import { counted, thousands } from '@synod/tla';
-import { terminalProgress } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 
 /** In a file or a pipe, a phase prints its first and last line, and otherwise one line per interval. */
 const lineIntervalMs = 5000;

@@ -1,8 +1,9 @@
 import { inspectLogs } from '@synod/log';
 import { inspectLedger } from '@synod/runtime';
 import { InputError } from '@synod/tla';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
 import { resultJson, successJson } from '../../terminal/json-result.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';

@@ -14,7 +14,8 @@ import {
   runSingleDecreeTest,
   runSoakTest,
 } from '@synod/trials';
-import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
+import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { plainTable } from '../../terminal/table.js';
 import { changeMembers, waitUntilJoined } from '../member/change.js';
 import type { ClusterCommandOptions } from './handler.js';

@@ -1,7 +1,8 @@
 import type { LogStatus, MemberChange } from '@synod/log';
 import { thousands } from '@synod/tla';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-result.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 import { stateText } from '../status/text.js';

@@ -6,8 +6,9 @@ import { counted, InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
-import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
+import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { junitXml } from '../../terminal/junit-xml.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
   type CheckEvent,

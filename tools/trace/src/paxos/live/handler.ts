@@ -9,7 +9,8 @@ import {
 import { thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { bundledChecklist } from '../../checker/open/bundled-checklist.js';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { liveJson, liveText } from './report.js';
 import { concludeRows, type LiveResult, type LiveRow, livePolicy } from './result.js';
 import { tlcVerdict } from './tlc.js';

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
-import { terminalProgress } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { addTallies, type BatchResult, type RunContext, runBatch, type Tally } from './batch.js';
 import type { LogPlan } from './log/batch.js';
 import type { Seeds, SelectedSeeds, SimulateOptions, SimulationPlan } from './options.js';

@@ -10,7 +10,8 @@ import {
 import { folderOf, type Project, readAlgorithms } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { type ResolvedModel, resolveModel } from '../../checker/explore/resolve-model.js';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import { colours } from '../../terminal/display.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { reportJson } from './json.js';
 import type { Report, Variant } from './report.js';
 import { reportText } from './text.js';

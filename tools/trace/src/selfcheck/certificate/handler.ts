@@ -23,7 +23,8 @@ import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
 import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import { certifyWithTlc } from '../../checker/open/tlc-export.js';
-import { type Progress, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
+import { wrapToTerminal } from '../../terminal/display.js';
+import { type Progress, terminalProgress } from '../../terminal/progress.js';
 
 export interface CertificateOptions {
   readonly tlc?: boolean;

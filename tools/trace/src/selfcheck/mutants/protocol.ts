@@ -8,8 +8,9 @@ import type {
   UndetectableBug,
 } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
-import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
+import { type Colours, colours } from '../../terminal/display.js';
 import { printResult, resultJson } from '../../terminal/json-result.js';
+import { terminalProgress } from '../../terminal/progress.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 

@@ -4,7 +4,7 @@ import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { openProject, validateLogs } from '@synod/models/internal';
 import { separateReplicatedLogRuns, traceFiles } from '@synod/validate/internal';
 import { beforeAll, expect, it } from 'vitest';
-import { terminalProgress } from '../../../src/terminal/display.js';
+import { terminalProgress } from '../../../src/terminal/progress.js';
 import { root } from '../../synod.js';
 import { createFixture } from './fixtures.js';
 

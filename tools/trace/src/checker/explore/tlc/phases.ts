@@ -6,7 +6,7 @@ import { type Config, decodeText } from '@synod/tla';
 import { configText } from '@synod/tla/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
-import { terminalProgress } from '../../../terminal/display.js';
+import { terminalProgress } from '../../../terminal/progress.js';
 import { shellQuote } from '../../../terminal/shell-quote.js';
 import type { ExploreFlags } from '../flags.js';
 import { crossCheck } from './cross-check.js';

@@ -1,0 +1,48 @@
+import { nodeProcess } from '../platform.js';
+
+/**
+ * The host's memory in bytes, or the container's memory limit if that is lower. If there is no limit, Node reports 0 or
+ * a huge number.
+ */
+export function machineMemory(): number {
+  // Browsers do not report their memory.
+  if (nodeProcess === undefined) return 2 ** 31;
+  return Math.min(
+    nodeProcess.getBuiltinModule('node:os').totalmem(),
+    nodeProcess.constrainedMemory() || Number.POSITIVE_INFINITY,
+  );
+}
+
+/** Reading the heap's size takes a few microseconds. */
+const pollIntervalMs = 2;
+/** V8 gives up well before the heap is full, once collections stop freeing memory. */
+const usableFraction = 0.9;
+/** V8's reported limit includes the young generation, where interned values do not stay. */
+const youngGenerationBytes = 48 * 2 ** 20;
+
+/**
+ * Watches the heap, which interned values fill however few states there are. V8 cannot recover from a full heap, so a
+ * search must stop before.
+ *
+ * @returns a function that is cheap enough to call for each batch of states
+ */
+export function heapMonitor(): () => boolean {
+  if (nodeProcess === undefined) return () => false;
+  const v8 = nodeProcess.getBuiltinModule('node:v8');
+  const flags = [nodeProcess.env['NODE_OPTIONS'], ...nodeProcess.execArgv].join(' ');
+  const megabytes = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
+  const limit = Math.min(
+    v8.getHeapStatistics().heap_size_limit - youngGenerationBytes,
+    Number(megabytes ?? Number.POSITIVE_INFINITY) * 2 ** 20,
+  );
+  // A minor collection must have room to promote a third of the young generation.
+  const threshold = Math.max(limit * usableFraction - youngGenerationBytes / 3, limit / 2);
+  let nextPoll = 0;
+  return () => {
+    const now = performance.now();
+    if (now < nextPoll) return false;
+    nextPoll = now + pollIntervalMs;
+    const oldSpaces = v8.getHeapSpaceStatistics().filter(({ space_name: name }) => !name.startsWith('new_'));
+    return oldSpaces.reduce((sum, space) => sum + space.space_used_size, 0) > threshold;
+  };
+}

@@ -1,0 +1,42 @@
+// Continues after a violation by searching again without the violated check. Each counterexample is thus the one that a
+// run with only that check would find, with any number of threads, and the search itself needs no second mode.
+import type { Job } from './job.js';
+import type { PhaseResults } from './phases.js';
+import type { CheckResult, FoundViolation } from './result.js';
+
+/** Whether the run ended at a check that the next search can leave out. An `Assert` is part of the specification. */
+export function canContinue({ options, deadline }: Job, { outcome }: PhaseResults): boolean {
+  const isStopped =
+    options.signal?.aborted === true || performance.now() >= (deadline ?? Number.POSITIVE_INFINITY);
+  return !isStopped && ['invariant', 'property', 'liveness', 'deadlock'].includes(outcome.type);
+}
+
+/** Combines the result of the last search with the violations that the earlier ones found. */
+export function withViolations(last: CheckResult, earlier: readonly FoundViolation[]): CheckResult {
+  const { violation, counterexample, message } = last;
+  const violations = violation === undefined ? earlier : [...earlier, { violation, counterexample, message }];
+  const [first] = violations;
+  if (first === undefined) return last;
+  const { model, stats, passed, unchecked, ignored, symmetry, alwaysPossible, unfairLoops, coverage } = last;
+  const withoutModel = (text: string): string => text.slice(`${model}: `.length);
+  const wasStopped = ['error', 'aborted', 'timeout', 'max-states', 'memory'].includes(last.reason ?? '');
+  return {
+    verdict: 'violated',
+    ...first,
+    message: `${model}: ${violations.map((found) => withoutModel(found.message)).join('; ')}`,
+    violations,
+    model,
+    stats,
+    passed,
+    unchecked,
+    warnings: [
+      ...last.warnings,
+      ...(wasStopped ? [`there may be more violations: ${withoutModel(message)}`] : []),
+    ],
+    ignored,
+    symmetry,
+    alwaysPossible,
+    unfairLoops,
+    ...(coverage && { coverage }),
+  };
+}

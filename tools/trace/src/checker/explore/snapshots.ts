@@ -1,0 +1,35 @@
+import type { CheckRun, runCheck } from '@synod/explorer/internal';
+import type { FinalOutput, SupervisorMessage } from '../../terminal/supervisor.js';
+import type { ExploreFlags } from './flags.js';
+import { outputOf } from './output.js';
+import { toReport } from './report.js';
+
+type OnSnapshot = NonNullable<Parameters<typeof runCheck>[4]>;
+
+/** Formatting takes a fraction of a millisecond, unless `--continue` has found long counterexamples. */
+const maxShareOfTime = 0.01;
+/** The first snapshots are slow only because their code is new. */
+const freeMs = 20;
+
+const staleCounts = 'the run ended abruptly, so this is the last progress that it reported';
+
+/** Keeps the supervisor supplied with the output for the case that this process dies. */
+export function snapshotSender(flags: ExploreFlags, send: (message: SupervisorMessage) => void): OnSnapshot {
+  const format = (run: CheckRun): Promise<FinalOutput> => {
+    const unwritten = [flags.html, flags.saveTrace].flatMap((file) =>
+      file === undefined ? [] : [`${file} was not written`],
+    );
+    const warnings = [...run.result.warnings, staleCounts, ...unwritten];
+    return outputOf(toReport({ ...run, result: { ...run.result, warnings } }, flags, undefined));
+  };
+  const start = performance.now();
+  let spentMs = 0;
+  return async (snapshot, canSkip) => {
+    const now = performance.now();
+    if (canSkip && spentMs > freeMs + (now - start) * maxShareOfTime) return;
+    const memory = await format(await snapshot('memory'));
+    const interrupt = await format(await snapshot('interrupt'));
+    send({ type: 'snapshot', memory, interrupt });
+    if (canSkip) spentMs += performance.now() - now;
+  };
+}

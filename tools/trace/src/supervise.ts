@@ -1,0 +1,138 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import type { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { hasJsonFlag, resultJson } from './terminal/json-result.js';
+import { clearStatusLine, logProgress } from './terminal/progress.js';
+import { type FinalOutput, type SupervisorMessage, supervisedFd } from './terminal/supervisor.js';
+
+/** A terminal sends Ctrl-C to both processes, and a second SIGINT would kill the child. This gives it time to say that it has one. */
+const forwardDelayMs = 250;
+/** GitHub Actions waits 7.5 s after its first signal, and `docker stop` 10 s. */
+const stopTimeoutMs = 5000;
+
+/** What V8 and Node print when an allocation fails or exceeds a built-in maximum. */
+const outOfMemoryPattern = /out.of.memory|allocation failed|invalid (?:size|array length)|bad_alloc/i;
+
+/** What the supervisor knows of its child. */
+interface ChildState {
+  status: string;
+  snapshot?: Extract<SupervisorMessage, { type: 'snapshot' }>;
+  hasSignal: boolean;
+  isPrinting: boolean;
+  exitCode?: number;
+  /** What the runtime wrote to the child's own standard error. */
+  crashLog: string;
+}
+
+/**
+ * Runs the command in a child process, so that there is a result however it ends. A worker thread is not enough: one
+ * large allocation makes V8 abort the whole process, and the kernel may kill it. The command sends the output that it
+ * would print if it were stopped, and the supervisor prints the last one if the child dies. The supervisor also logs
+ * progress, which the command cannot do during a long evaluation.
+ */
+export async function supervise(
+  entry: string = fileURLToPath(new URL('./supervised-process.js', import.meta.url)),
+): Promise<number> {
+  const args = [...process.execArgv, entry, String(process.pid), ...process.argv.slice(1)];
+  const child = spawn(process.execPath, args, { stdio: ['inherit', 'inherit', 'pipe', 2, 'pipe'] });
+  const state: ChildState = {
+    status: 'no states yet',
+    hasSignal: false,
+    isPrinting: false,
+    crashLog: '',
+  };
+  const stopper = signalHandler(child, state);
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => (state.crashLog += text));
+  onLines(child.stdio[supervisedFd.messages] as Readable, (line) => {
+    const message = JSON.parse(line) as SupervisorMessage;
+    if (message.type === 'progress') state.status = message.status;
+    else if (message.type === 'snapshot') state.snapshot = message;
+    else if (message.type === 'printing') state.isPrinting = true;
+    else if (message.type === 'exit') state.exitCode = message.exitCode;
+    else state.hasSignal = true;
+  });
+  const log = logProgress();
+  const timer = setInterval(() => process.stderr.isTTY || log(state.status), 1000);
+  try {
+    const signal = await new Promise<NodeJS.Signals | null>((resolve, reject) => {
+      child.once('error', reject).once('close', (_, killedBy) => resolve(killedBy));
+    });
+    if (state.exitCode === undefined) return await reportDeath(state, signal, stopper.wasStopped());
+    if (state.crashLog !== '') process.stderr.write(state.crashLog);
+    return state.exitCode;
+  } catch (error) {
+    return (await import('./terminal/report-failure.js')).reportFailure(error, state.isPrinting);
+  } finally {
+    clearInterval(timer);
+    stopper.remove();
+  }
+}
+
+/** A last line without a newline was cut off by the child's death, and is dropped. */
+function onLines(stream: Readable, onLine: (line: string) => void): void {
+  let rest = '';
+  stream.setEncoding('utf8').on('data', (text: string) => {
+    const lines = text.split('\n');
+    lines[0] = rest + (lines[0] ?? '');
+    rest = lines.pop() ?? '';
+    for (const line of lines) onLine(line);
+  });
+}
+
+/** The first signal asks the child for its result. A second one, or the timeout, terminates it. */
+function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): boolean; remove(): void } {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+  let wasStopped = false;
+  // Unlike SIGKILL, SIGHUP lets the child end a TLC that it started.
+  const terminate = (): void => void child.kill(process.platform === 'win32' ? 'SIGKILL' : 'SIGHUP');
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (wasStopped || signal === 'SIGHUP') terminate();
+    wasStopped = true;
+    setTimeout(() => state.hasSignal || child.kill('SIGINT'), forwardDelayMs).unref();
+    setTimeout(terminate, stopTimeoutMs).unref();
+  };
+  for (const signal of signals) process.on(signal, onSignal);
+  return {
+    wasStopped: () => wasStopped,
+    remove: () => {
+      for (const signal of signals) process.off(signal, onSignal);
+    },
+  };
+}
+
+async function reportDeath(
+  { snapshot, isPrinting, crashLog }: ChildState,
+  signal: NodeJS.Signals | null,
+  wasStopped: boolean,
+): Promise<number> {
+  clearStatusLine();
+  // A reader that has closed its pipe does not change the exit code.
+  process.stdout.on('error', () => undefined);
+  const usable = isPrinting ? undefined : snapshot;
+  if (wasStopped || signal === 'SIGINT' || signal === 'SIGHUP')
+    return print(usable?.interrupt ?? interruptedOutput(isPrinting));
+  if (signal === 'SIGKILL')
+    console.error('synod: the search was killed with SIGKILL, as the system does when it runs out of memory');
+  const isOutOfMemory = signal === 'SIGKILL' || outOfMemoryPattern.test(crashLog);
+  if (isOutOfMemory && usable !== undefined) return print(usable.memory);
+  const { reportFailure } = await import('./terminal/report-failure.js');
+  return reportFailure(
+    isOutOfMemory
+      ? { code: 'ERR_WORKER_OUT_OF_MEMORY' }
+      : new Error(`the command ended without a result${signal === null ? '' : ` (${signal})`}\n${crashLog}`),
+    isPrinting,
+  );
+}
+
+function interruptedOutput(isPrinting: boolean): FinalOutput {
+  const exitCode = 130;
+  const error = isPrinting ? 'interrupted while printing the result' : 'interrupted; nothing was checked';
+  const needsJson = !isPrinting && hasJsonFlag(process.argv.slice(2));
+  return { stdout: needsJson ? resultJson(exitCode, { error }) : '', stderr: `synod: ${error}`, exitCode };
+}
+
+function print({ stdout, stderr, exitCode }: FinalOutput): number {
+  if (stdout !== '') console.log(stdout);
+  if (stderr !== '') console.error(stderr);
+  return exitCode;
+}

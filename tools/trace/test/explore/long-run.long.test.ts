@@ -1,0 +1,179 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { supervise } from '../../src/supervise.js';
+import { main, spawnSynod } from '../synod.js';
+
+function write(files: Record<string, string>): string {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-long-run-'));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(dir, name), content);
+  return dir;
+}
+
+function model(definitions: string, cfg: string): string {
+  const module = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC\nVARIABLE x\n${definitions}\n====\n`;
+  return join(write({ 'M.tla': module, 'M.cfg': `INIT Init NEXT Next ${cfg}` }), 'M.tla');
+}
+
+describe('running out of memory', () => {
+  const withHeap = (megabytes: number, ...args: string[]) => {
+    const run = spawnSynod(['explore', ...args, '--json'], {
+      env: { NODE_OPTIONS: `--max-old-space-size=${megabytes}` },
+    });
+    return { ...run, result: JSON.parse(run.stdout) };
+  };
+  const onlyTheReason = expect.stringMatching(
+    /^(?:synod: progress .*\n)*synod: M: inconclusive: out of memory\n$/,
+  );
+  const tripling = "Init == x = <<0>>\nNext == x' = x \\o x \\o x\nLong == Len(x) > 0\nShort == Len(x) < 9";
+
+  it.each(['1', '2'])('reports the counts when many small values fill the heap (%s threads)', (workers) => {
+    const file = model(
+      "Init == x = <<>>\nNext == \\E v \\in 1..4 : x' = Append(x, v)\nInv == Len(x) < 99",
+      'INVARIANT Inv',
+    );
+    const { status, stderr, result } = withHeap(64, file, '--workers', workers);
+    expect({ status, stderr }).toEqual({ status: 2, stderr: onlyTheReason });
+    expect(result).toMatchObject({ outcome: 'memory', exitCode: 2 });
+    expect(result.distinct).toBeGreaterThan(10_000);
+    expect(result.depth).toBeGreaterThan(6);
+    expect(result.unchecked).toContainEqual(expect.objectContaining({ name: 'Inv' }));
+    expect(result.instead[0].command).toMatch(/^NODE_OPTIONS=--max-old-space-size=\d+ synod explore /);
+  });
+
+  it('reports the counts when one value makes V8 abort', () => {
+    const { status, stderr, result } = withHeap(500, model(tripling, 'INVARIANT Long'));
+    expect({ status, stderr }).toEqual({ status: 2, stderr: onlyTheReason });
+    expect(result).toMatchObject({ outcome: 'memory', checked: { invariants: [] } });
+    expect(result.distinct).toBeGreaterThan(0);
+  });
+
+  it('keeps the violation that --continue has found', () => {
+    const { status, result } = withHeap(100, model(tripling, 'INVARIANTS Long Short'), '--continue');
+    expect(status).toBe(1);
+    expect(result.violations).toMatchObject([{ name: 'Short', path: { length: 3 } }]);
+    expect(result.warnings).toContain('there may be more violations: the search ran out of memory');
+  });
+
+  it('keeps the checks that were decided before a later phase', () => {
+    const definitions = `Init == x = 0\nNext == x' = 1 - x\nInv == x < 2
+      RECURSIVE Grow(_)\nGrow(s) == IF s = <<>> THEN TRUE ELSE Grow(s \\o s \\o s)\nPost == Grow(<<TLCGet("distinct")>>)`;
+    const { status, result } = withHeap(100, model(definitions, 'INVARIANT Inv POSTCONDITION Post'));
+    expect(status).toBe(2);
+    expect(result).toMatchObject({ distinct: 2, checked: { invariants: ['Inv'], postconditions: [] } });
+    expect(result.unchecked).toMatchObject([{ name: 'Post', why: 'out of memory' }]);
+  });
+});
+
+describe.runIf(process.platform === 'linux')('a signal', () => {
+  const endless = `Init == x = 0\nNext == x' = x + 1 /\\ (x = 9 => PrintT("begun"))`;
+  const forever = `PrintT("begun") /\\ \\A a, b, c \\in 1..100000 : a + b + c > least`;
+
+  /** Resolves once the specification has printed its line. */
+  async function start(file: string) {
+    const command = spawn(process.execPath, [main, 'explore', file, '--json'], { detached: true });
+    const pid = command.pid as number;
+    const stdout = text(command.stdout);
+    const closed = once(command, 'close');
+    await once(command.stderr, 'data');
+    const search = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'));
+    onTestFinished(() => void (existsSync(`/proc/${search}`) && process.kill(search, 'SIGKILL')));
+    const end = async () => ({ status: (await closed)[0], ...JSON.parse((await stdout) || '{}') });
+    return { pids: { command: pid, group: -pid, search }, end };
+  }
+
+  it.each([
+    ['SIGINT', 'command'],
+    ['SIGINT', 'group'],
+    ['SIGTERM', 'command'],
+    ['SIGTERM', 'group'],
+    ['SIGTERM', 'search'],
+  ] as const)('%s to the %s ends the search with its counts', async (signal, target) => {
+    const { pids, end } = await start(model(endless, ''));
+    process.kill(pids[target], signal);
+    expect(await end()).toMatchObject({
+      status: 130,
+      exitCode: 130,
+      outcome: 'cancelled',
+      distinct: expect.any(Number),
+    });
+  });
+
+  it('interrupts a phase after the search, and keeps what the search decided', async () => {
+    const definitions = `Init == x = 0\nNext == x' = 1 - x\nInv == x < 2\nPost == LET least == TLCGet("distinct") IN ${forever}`;
+    const { pids, end } = await start(model(definitions, 'INVARIANT Inv POSTCONDITION Post'));
+    process.kill(pids.command, 'SIGTERM');
+    expect(await end()).toMatchObject({
+      status: 130,
+      distinct: 2,
+      checked: { invariants: ['Inv'], postconditions: [] },
+      unchecked: [{ name: 'Post', why: 'interrupted' }],
+    });
+  });
+
+  it('that kills the search still leaves a result', async () => {
+    const { pids, end } = await start(model(endless, ''));
+    process.kill(pids.search, 'SIGKILL');
+    expect(await end()).toMatchObject({ status: 2, outcome: 'memory' });
+  });
+
+  it('that crashes the search is an internal error, never a verdict', async () => {
+    const { pids, end } = await start(model(endless, ''));
+    process.kill(pids.search, 'SIGUSR2');
+    expect(await end()).toMatchObject({ status: 2, error: expect.stringContaining('internal error') });
+  });
+
+  it('that kills the command ends the search too, even in an endless evaluation', async () => {
+    const { pids, end } = await start(
+      model(`Init == x = 0\nNext == LET least == x IN x' = x /\\ ${forever}`, ''),
+    );
+    process.kill(pids.command, 'SIGKILL');
+    // The search shares the command's output, which closes only when both have ended.
+    expect(await end()).toEqual({ status: null });
+  });
+});
+
+describe('the supervisor', () => {
+  const send = (message: object) => `fs.writeSync(4, ${JSON.stringify(`${JSON.stringify(message)}\n`)});`;
+  const script = (code: string) =>
+    join(write({ 'child.cjs': `const fs = require('fs');\n${code}` }), 'child.cjs');
+  const captureStderr = () => {
+    const spy = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
+    onTestFinished(() => spy.mockRestore());
+    return () => spy.mock.calls.map(([chunk]) => String(chunk));
+  };
+
+  it('logs the last status every minute, although the command is silent', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const lines = captureStderr();
+    const done = join(write({}), 'done');
+    const ended = supervise(
+      script(`${send({ type: 'progress', status: 'depth 7' })}
+        const timer = setInterval(() => {
+          if (!fs.existsSync(${JSON.stringify(done)})) return;
+          clearInterval(timer);
+          ${send({ type: 'exit', exitCode: 1 })}
+        }, 5);`),
+    );
+    while (!lines().at(-1)?.endsWith(' s: depth 7\n')) {
+      const { length } = lines();
+      vi.advanceTimersByTime(60_000);
+      expect(lines().length).toBeGreaterThan(length);
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+    writeFileSync(done, '');
+    expect(await ended).toBe(1);
+  });
+
+  it.each([0, 1])('does not take exit code %i without a result for a verdict', async (code) => {
+    const error = vi.spyOn(console, 'error').mockImplementation(() => {});
+    onTestFinished(() => error.mockRestore());
+    expect(await supervise(script(`process.exit(${code})`))).toBe(2);
+  });
+});
