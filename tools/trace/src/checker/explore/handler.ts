@@ -54,13 +54,18 @@ function checkInTerminal(
     controller.abort();
   };
   const progress = terminalProgress();
+  let nextStatusAt = 0;
   const onProgress: CheckModelOptions['onProgress'] = ({ states, depth, queued, walks = 0 }) => {
     const status =
       queued === undefined
         ? `${thousands(walks)} walks, ${thousands(states)} states`
         : `depth ${depth}: ${thousands(states)} distinct states, ${thousands(queued)} queued`;
     if (notifySupervisor === undefined || process.stderr.isTTY) progress(status);
-    else notifySupervisor({ type: 'progress', status });
+    else if (performance.now() >= nextStatusAt) {
+      // Waking the supervisor after every time slice would cost 1% of the search.
+      nextStatusAt = performance.now() + 1000;
+      notifySupervisor({ type: 'progress', status });
+    }
   };
   return runCheck(
     file,

@@ -6,10 +6,9 @@ import { toReport } from './report.js';
 
 type OnSnapshot = NonNullable<Parameters<typeof runCheck>[4]>;
 
-/** Formatting takes a fraction of a millisecond, unless `--continue` has found long counterexamples. */
-const maxShareOfTime = 0.01;
-/** The first snapshots are slow only because their code is new. */
-const freeMs = 20;
+/** A snapshot takes about a millisecond. The interval is a share of the time so far, because a short run can die too. */
+const intervalShare = 0.25;
+const maxIntervalMs = 1000;
 
 const staleCounts = 'the run ended abruptly, so this is the last progress that it reported';
 
@@ -23,13 +22,13 @@ export function snapshotSender(flags: ExploreFlags, send: (message: SupervisorMe
     return outputOf(toReport({ ...run, result: { ...run.result, warnings } }, flags, undefined));
   };
   const start = performance.now();
-  let spentMs = 0;
+  let nextAt = start;
   return async (snapshot, canSkip) => {
     const now = performance.now();
-    if (canSkip && spentMs > freeMs + (now - start) * maxShareOfTime) return;
+    if (canSkip && now < nextAt) return;
     const memory = await format(await snapshot('memory'));
     const interrupt = await format(await snapshot('interrupt'));
     send({ type: 'snapshot', memory, interrupt });
-    if (canSkip) spentMs += performance.now() - now;
+    if (canSkip) nextAt = performance.now() + Math.min((now - start) * intervalShare, maxIntervalMs);
   };
 }
