@@ -219,16 +219,21 @@ describe.skipIf(!hasTlc)('with TLC', () => {
     withFolder(async (cwd) => {
       const endless = `Init == n = 0
 Next == n' = n + 1 /\\ \\A i \\in 1..999 : i > -n
+Spec == Init /\\ [][Next]_n /\\ WF_n(Next)
+Ends == <>(n < 0)
 Natural == n >= 0`;
-      const cfg = 'INIT Init NEXT Next INVARIANT Natural';
+      const cfg = 'SPECIFICATION Spec INVARIANT Natural PROPERTY Ends';
       write(cwd, endless, cfg);
       const args = [...onTlc, '--checkpoint', 'saved'];
       const first = start(cwd, [...args, '--checkpoint-every', '0.001']);
-      await first.until('stderr', /checkpoint written/);
+      await first.until('stderr', /leaves Ends unchecked.*checkpoint written/s);
       expectOneLine(await synod([...args, '--recover'], { cwd }), /is using this directory/);
       first.child.kill('SIGINT');
       expect((await first.exit)[0]).toBe(130);
-      expectOneLine(await synod(args, { cwd }), /continue with --recover/);
+      expect(await synod(args, { cwd })).toMatchObject({
+        status: 2,
+        stderr: expect.stringContaining('continue with --recover'),
+      });
       expectOneLine(await synod([...args, '--recover', '--check', 'none'], { cwd }), /--check/);
       write(cwd, `${endless} /\\ n # 1`, cfg);
       expectOneLine(await synod([...args, '--recover'], { cwd }), /differs in: M\.tla/);
@@ -237,6 +242,7 @@ Natural == n >= 0`;
       await second.until('stderr', /Recovery completed\. [1-9]\d* states examined\. 1 states on queue/);
       second.child.kill('SIGINT');
       expect((await second.exit)[0]).toBe(130);
+      expect(second.output.stdout).toMatch(/property Ends: after a recovery/);
     }));
 
   it('finds every state although one of two workers is killed, and passes no property', () =>

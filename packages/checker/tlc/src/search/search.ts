@@ -26,6 +26,8 @@ export interface SearchRequest extends Checks {
   readonly libraries: readonly string[];
   /** The text of the cfg file. Its checks are replaced with those of the request. */
   readonly cfg: string;
+  /** Properties that were requested, but that TLC does not get. A recovery may omit more than the run before it. */
+  readonly omittedProperties: readonly string[];
   readonly checkDeadlock: boolean;
   /** A recovery uses the number that its checkpoint was made with. */
   readonly threads: number;
@@ -46,9 +48,13 @@ export async function searchWithTlc(
 ): Promise<SearchOutput & { readonly threads: number }> {
   const { tlc, root, modules, bundled, checkDeadlock, checkpoint, server } = request;
   const files = new Map([...modules, [`${root}.cfg`, withChecks(request.cfg, request)]]);
+  const requested = {
+    ...request,
+    properties: [...request.properties, ...request.omittedProperties].toSorted(),
+  };
   const inputs = {
     ...Object.fromEntries([...modules].map(([name, text]) => [name, sha256(text)])),
-    'the cfg file or --check': sha256(`${files.get(`${root}.cfg`)}${checkDeadlock}`),
+    'the cfg file or --check': sha256(`${withChecks(request.cfg, requested)}${checkDeadlock}`),
     'the root module': root,
     'the bundled modules': sha256([...bundled.values()].join('')),
     'the version of TLC': tlc.sha256,

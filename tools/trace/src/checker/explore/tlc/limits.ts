@@ -37,14 +37,18 @@ export function requireSupported(
     );
 }
 
+/** TLC does not save the tableau nodes of the states in its queue, so it ignores the behaviours that go through them. */
+export const lostByRecovery = 'after a recovery, TLC can miss a violation of a temporal property';
+
 /** The reason why TLC cannot decide a property, if there is one. */
 export function propertyLimit(
   { config }: Job,
-  { distributed }: ExploreFlags,
+  { distributed, recover }: ExploreFlags,
   isTemporal: boolean,
 ): string | undefined {
   if (distributed !== undefined)
     return 'distributed TLC ignores liveness, and checks an action property only on steps to new states';
+  if (isTemporal && recover === true) return lostByRecovery;
   const reduction = config.view === undefined ? config.symmetry && 'SYMMETRY' : 'VIEW';
   return isTemporal && reduction !== undefined
     ? `TLC's check of temporal properties is unsound with ${reduction}`

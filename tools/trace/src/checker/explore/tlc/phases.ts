@@ -11,7 +11,13 @@ import { shellQuote } from '../../../terminal/shell-quote.js';
 import type { ExploreFlags } from '../flags.js';
 import { crossCheck } from './cross-check.js';
 import { failed } from './failure.js';
-import { hasLivenessRace, needsOneThread, propertyLimit, requireSupported } from './limits.js';
+import {
+  hasLivenessRace,
+  lostByRecovery,
+  needsOneThread,
+  propertyLimit,
+  requireSupported,
+} from './limits.js';
 import { checkAssumptions, replay } from './replay.js';
 
 type Output = Awaited<ReturnType<typeof searchWithTlc>>;
@@ -87,6 +93,7 @@ async function search(
     Math.ceil((flags.checkpointEvery ?? defaultCheckpointMinutes) * 60_000),
   );
   if (server !== undefined) announce(job, server);
+  else if (flags.checkpoint !== undefined && flags.recover !== true) announceCheckpoint(job);
   // A server can still find a violation of a property that it cannot pass.
   const properties = config.properties.filter(
     (name) => server !== undefined || propertyLimit(job, flags, isTemporal(job, name)) === undefined,
@@ -100,6 +107,7 @@ async function search(
     cfg: configText(decodeText(readFileSync(cfg), { file: cfg }), cfg) + impliedConstants(config),
     invariants: config.invariants,
     properties,
+    omittedProperties: config.properties.filter((name) => !properties.includes(name)),
     checkDeadlock: config.checkDeadlock,
     threads: threadCount(job, flags, tlc, properties),
     checkpoint:
@@ -134,6 +142,12 @@ function announce({ config: { properties } }: Job, server: Address): void {
       `distributed TLC cannot show that a property holds, so ${properties.join(', ')} will stay unchecked`,
     );
   printStatus(`on each machine, run: synod tlc-worker ${shellQuote(address)} --bind ITS_OWN_IP`);
+}
+
+function announceCheckpoint(job: Job): void {
+  const temporal = job.config.properties.filter((name) => isTemporal(job, name));
+  if (temporal.length > 0)
+    printStatus(`${lostByRecovery}, so --recover leaves ${temporal.join(', ')} unchecked`);
 }
 
 function isTemporal({ model }: Job, property: string): boolean {
