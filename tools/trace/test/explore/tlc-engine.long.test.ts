@@ -228,8 +228,9 @@ Natural == n >= 0`;
       const first = start(cwd, [...args, '--checkpoint-every', '0.001']);
       await first.until('stderr', /leaves Ends unchecked.*checkpoint written/s);
       expectOneLine(await synod([...args, '--recover'], { cwd }), /is using this directory/);
-      first.child.kill('SIGINT');
-      expect((await first.exit)[0]).toBe(130);
+      // If TLC outlived the command, it would keep the directory locked.
+      first.child.kill('SIGKILL');
+      await first.exit;
       expect(await synod(args, { cwd })).toMatchObject({
         status: 2,
         stderr: expect.stringContaining('continue with --recover'),

@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { untilInterrupted } from '@synod/signals/internal';
 import type { Tlc } from '../find.js';
 import { sha256 } from '../model-sources.js';
 import { runTlcWithSignal } from '../run.js';
@@ -43,9 +44,16 @@ export interface SearchRequest extends Checks {
 }
 
 /** @throws InputError if the checkpoint directory or the server's address cannot be used */
-export async function searchWithTlc(
-  request: SearchRequest,
-): Promise<SearchOutput & { readonly threads: number }> {
+export function searchWithTlc(request: SearchRequest): Promise<SearchOutput & { readonly threads: number }> {
+  // SIGHUP ends the process without a result. TLC would outlive it, and fill the disk.
+  return untilInterrupted(
+    (hangUp) => searchInScratch({ ...request, signal: AbortSignal.any([request.signal, hangUp]) }),
+    undefined,
+    ['SIGHUP'],
+  );
+}
+
+async function searchInScratch(request: SearchRequest): ReturnType<typeof searchWithTlc> {
   const { tlc, root, modules, bundled, checkDeadlock, checkpoint, server } = request;
   const files = new Map([...modules, [`${root}.cfg`, withChecks(request.cfg, request)]]);
   const requested = {
