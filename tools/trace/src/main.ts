@@ -17,7 +17,11 @@ if (process.pid === 1) {
 // Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
 // before loading anything else, so that no module is loaded twice.
 const command = inspectorUrl() === undefined ? findCommandName(process.argv.slice(2)) : undefined;
-if (command === 'explore') {
+// A child process has other descriptors, so it would open the wrong file for a name such as /dev/fd/3.
+const namesDescriptor = process.argv.some((argument) =>
+  /(?:^|=)\/(?:dev\/stderr$|(?:dev|proc\/self)\/fd\/)/.test(argument),
+);
+if (command === 'explore' && !namesDescriptor) {
   const { supervise } = await import('./supervise.js');
   process.exitCode = await supervise();
 } else if (memoryIntensiveCommands.has(command)) {

@@ -28,7 +28,7 @@ const maxFalseConditions = 4;
  */
 export function explainOutcome(job: Job, results: PhaseResults): Trace {
   const { outcome } = results;
-  const attempt = bestEffort(job.deadline);
+  const attempt: BestEffort = job.isSnapshot === true ? () => undefined : bestEffort(job.deadline);
   const trace =
     outcome.type === 'liveness' ? lassoTrace(job, outcome, attempt) : finiteTrace(job, results, attempt);
   return { ...trace, steps: attempt(() => withAliases(job, trace.steps, trace.loop?.start)) ?? trace.steps };

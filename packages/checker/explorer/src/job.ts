@@ -21,6 +21,8 @@ export interface Request {
   readonly deadline: number | undefined;
   /** The violations that earlier searches of this run found. Their checks are not run again. */
   readonly violated?: readonly Violation[];
+  /** A snapshot evaluates nothing, so its traces have only states. */
+  readonly isSnapshot?: boolean;
 }
 
 /** A request whose model has been compiled. */

@@ -36,10 +36,11 @@ export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): P
   const search = await searchStates(job, (soFar) => void onProgress?.(soFar, true));
   const hasLaterPhase =
     goal !== undefined || hasTemporalProperties(job.model) || (job.config.postconditions ?? []).length > 0;
-  if (hasLaterPhase && ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type))
-    await onProgress?.(search, false);
+  const hasNoFinding = ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type);
+  if (violationIn(search) !== undefined || (hasLaterPhase && hasNoFinding)) await onProgress?.(search, false);
   const alwaysPossible = checkGoal?.(search.ending);
   const liveness = search.liveness ?? (await checkLiveness(job, search));
+  if (liveness?.violation !== undefined) await onProgress?.({ ...search, liveness }, false);
   const outcome = liveness?.violation ?? search.ending;
   const durationMs = performance.now() - job.startTime;
   const postconditions =
@@ -56,12 +57,21 @@ async function checkLiveness(job: Job, search: Search): Promise<LivenessResult |
   return violated ?? (await import('./liveness/check.js')).checkTemporalProperties(job, search);
 }
 
+/** The counterexample that the search has found. It must outlive the phases that follow, and its own explanation. */
+function violationIn({ ending, liveness }: Search): PhaseResults['outcome'] | undefined {
+  const isViolated =
+    ending.type === 'error'
+      ? ending.assertion !== undefined
+      : ['invariant', 'property', 'deadlock'].includes(ending.type);
+  return liveness?.violation ?? (isViolated ? ending : undefined);
+}
+
 /** What can end a run without notice. */
 export type StopCause = 'memory' | 'interrupt';
 
 /** The results of a run that ends with this search, before any later phase has decided something. */
 export function stoppedResults(job: Job, search: Search, cause: StopCause): PhaseResults {
-  const outcome = { type: cause === 'memory' ? 'memory' : 'cancelled' } as const;
+  const outcome = violationIn(search) ?? ({ type: cause === 'memory' ? 'memory' : 'cancelled' } as const);
   const isComplete = search.ending.type === 'complete';
   const reason = isComplete
     ? { memory: 'out of memory', interrupt: 'interrupted' }[cause]

@@ -45,7 +45,7 @@ export async function checkLoadedModel(
       (search: Search): Snapshot =>
       (cause) => {
         const options = cause === 'interrupt' ? { ...job.options, signal: AbortSignal.abort() } : job.options;
-        return conclude({ ...job, options }, stoppedResults(job, search, cause), earlier);
+        return conclude({ ...job, options, isSnapshot: true }, stoppedResults(job, search, cause), earlier);
       };
     const results = await phases(
       job,

@@ -36,6 +36,8 @@ export function logProgress(stream?: NodeJS.WriteStream): (status: string) => vo
     const now = performance.now();
     if (now - last < logIntervalMs) return;
     last = now;
+    // An unhandled EPIPE would end the run with exit code 1, which means a violation.
+    if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => undefined);
     (stream ?? process.stderr).write(
       `synod: progress after ${Math.round((now - start) / 1000)} s: ${status}\n`,
     );

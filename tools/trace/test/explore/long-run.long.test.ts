@@ -116,6 +116,17 @@ describe.runIf(process.platform === 'linux')('a signal', () => {
     });
   });
 
+  it.each([
+    ['INVARIANT Inv POSTCONDITION Post', 'Inv'],
+    ['PROPERTY Live POSTCONDITION Post', 'Live'],
+  ])('keeps a violation that was found before it (%s)', async (cfg, name) => {
+    const definitions = `Init == x = 0\nNext == x' = 1 - x\nInv == x < 1\nLive == <>(x = 2)
+Post == LET least == TLCGet("distinct") IN ${forever}`;
+    const { pids, end } = await start(model(definitions, cfg));
+    process.kill(pids.command, 'SIGTERM');
+    expect(await end()).toMatchObject({ status: 1, name, checked: { postconditions: [] } });
+  });
+
   it('that kills the search still leaves a result', async () => {
     const { pids, end } = await start(model(endless, ''));
     process.kill(pids.search, 'SIGKILL');
@@ -136,6 +147,13 @@ describe.runIf(process.platform === 'linux')('a signal', () => {
     // The search shares the command's output, which closes only when both have ended.
     expect(await end()).toEqual({ status: null });
   });
+});
+
+it.runIf(process.platform === 'linux')('reads a file that is named by its descriptor', async () => {
+  const file = model("Init == x = 0\nNext == x' = 1 - x", '');
+  const script = '"$0" "$1" explore "$2" --config /dev/fd/3 3<"$3"';
+  const args = ['-c', script, process.execPath, main, file, file.replace(/tla$/, 'cfg')];
+  expect(await once(spawn('sh', args, { stdio: 'ignore' }), 'close')).toEqual([0, null]);
 });
 
 describe('the supervisor', () => {
