@@ -176,6 +176,8 @@ export class BreadthFirstSearch extends StateSearch {
     const { seen } = this;
     if (seen.rows < this.#nextGraphSize || this.#recorder === undefined || this.tlcRuntime !== undefined)
       return undefined;
+    // The initial states alone have no steps yet.
+    if (this.depth === 0) return undefined;
     this.#nextGraphSize = seen.rows * graphSizeGrowth;
     const failure = this.#deferred?.finish();
     if (failure !== undefined) return failure;
