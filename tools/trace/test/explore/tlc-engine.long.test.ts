@@ -181,9 +181,11 @@ describe.skipIf(!hasTlc)('with TLC', () => {
       expect(Object.keys(external)).toEqual(Object.keys(own));
     }));
 
-  it('reads a cfg section of the module', () =>
+  const proofs =
+    'USE FS_Subset\nTHEOREM IsFiniteSet({})\n<1>1 TRUE OBVIOUS\n<1> QED BY FS_EmptySet\nLEMMA TRUE';
+  it('reads a cfg section of the module, and proofs that cite a bundled library', () =>
     withFolder(async (cwd) => {
-      write(cwd, ring, '');
+      write(cwd, `${ring}\n${proofs}`, '', ', FiniteSetTheorems');
       appendFileSync(join(cwd, 'M.tla'), '---- CONFIG M ----\nSPECIFICATION Spec INVARIANT Small\n====\n');
       expect((await synod([...onTlc, '--cfg', 'M.tla'], { cwd })).status).toBe(1);
     }));

@@ -3,7 +3,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseModule } from '../parse/module.js';
+import { parseModule, withoutProofs } from '../parse/module.js';
 import type { Module } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { isUnsupportedOperator, standardModules, standardOperators } from '../resolve/standard-modules.js';
@@ -53,7 +53,17 @@ function withoutPlaceholders({ name: module, units, lines, text = lines.join('\n
 /** The user's modules, by file name. They may include copies of community modules. */
 export function modulesForTlc(modules: Modules): ReadonlyMap<string, string> {
   const own = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
-  return new Map(own.map((module) => [`${module.name}.tla`, withoutPlaceholders(module)]));
+  // The bundled libraries of theorems have only their definitions, and TLC rejects a proof that cites a missing theorem.
+  // Otherwise proofs stay, because their names take part in TLC's order of strings.
+  const lacksTheorems = [...modules.values()].some(
+    ({ name, isBuiltIn }) => isBuiltIn === true && /(?:Theorems|Induction)$/.test(name),
+  );
+  return new Map(
+    own.map((module) => {
+      const text = withoutPlaceholders(module);
+      return [`${module.name}.tla`, lacksTheorems ? withoutProofs(text, module.file) : text];
+    }),
+  );
 }
 
 /** TLC's parser resolves the names in proofs, which Synod skips. These are the provers that TLAPS names. */

@@ -57,6 +57,7 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
     ['swapped names after a mention of the end marker', 'undecided', swapNames, mentionEnd],
     ['a syntax error in the algorithm', 'undecided', ['await box', 'await await; ) box']],
     ['a syntax error without checksums', 'undecided', ['await box', 'await await; ) box'], dropChecksums],
+    ['swapped names without the end marker', 'undecided', swapNames, [/.*END TRANSLATION.*/, '']],
     ['an edited translation', 'undecided', editTranslation],
     [
       'a conjunct that moved into ELSE',

@@ -27,6 +27,8 @@ export type Locate = (position: Position) => Position;
 
 /** A tokenized file. */
 export interface Source {
+  /** Receives the offsets of each proof, USE and HIDE that the parser skips. */
+  readonly onProof?: (start: number, end: number) => void;
   readonly file: string;
   readonly text: string;
   /** The text with spaces in place of comments and of everything outside the first module. */

@@ -45,6 +45,16 @@ export function parseGeneratedModule(text: string, file: string, locate: Locate)
   return parseSource({ ...source, locate });
 }
 
+/** The text of a valid module, with spaces in place of its proofs. */
+export function withoutProofs(text: string, file: string): string {
+  let result = '';
+  const onProof = (start: number, end: number): void => {
+    result += text.slice(result.length, start) + text.slice(start, end).replaceAll(/[^\r\n]/g, ' ');
+  };
+  parseSource({ ...tokenize(text, file), onProof });
+  return result + text.slice(result.length);
+}
+
 function parseSource(source: Source): Module {
   const { file, locate } = source;
   if (source.tokens.length < 2) {
@@ -144,6 +154,9 @@ function parseUnit(
 function skipProof(cursor: TokenCursor): undefined {
   const parser = new ModuleParser(cursor.source, cursor.position);
   parseProof(parser);
+  if (parser.position === cursor.position) return;
+  const last = parser.peek(-1);
+  cursor.source.onProof?.(cursor.peek().start, last.start + last.text.length);
   cursor.position = parser.position;
 }
 

@@ -168,6 +168,10 @@ export function statusWithoutTranslator(
   const algorithm = findAlgorithm(module);
   if (algorithm === undefined) return undefined;
   const { code, translation } = algorithm;
+  if (translation === undefined && module.lines.some((line) => /^\W*BEGIN\s+TRANSLATION/.test(line))) {
+    const reason = `the PlusCal translation in ${module.name} has no line with END TRANSLATION, so it may be stale. ${keepEditAdvice}`;
+    return { type: 'stale', reason };
+  }
   if (translation === undefined || isBlank(translation))
     return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
   if (isEdited(translation)) return staleStatus(module, 'translation');
