@@ -58,6 +58,8 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
     ['a syntax error in the algorithm', 'undecided', ['await box', 'await await; ) box']],
     ['a syntax error without checksums', 'undecided', ['await box', 'await await; ) box'], dropChecksums],
     ['swapped names without the end marker', 'undecided', swapNames, [/.*END TRANSLATION.*/, '']],
+    ['a broken header', 'undecided', ['--algorithm', '-- algorithm']],
+    ['a deleted algorithm', 'no-translator', [/\(\*--algorithm[^]*?\*\)/, '']],
     ['an edited translation', 'undecided', editTranslation],
     [
       'a conjunct that moved into ELSE',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseModule } from './module.js';
-import { translationWarning } from './pluscal.js';
+import { translationStatus, translationWarning } from './pluscal.js';
 
 const cases = new URL('../../test/pluscal/', import.meta.url);
 
@@ -39,5 +39,51 @@ describe('a PlusCal translation', () => {
     expect(await warningAfterEdit(mail, 'UNCHANGED << box, read, m >>', 'UNCHANGED << box, m >>')).toContain(
       'translation of the PlusCal algorithm in Changed was edited',
     );
+  });
+});
+
+describe('a translation without a recognised algorithm', () => {
+  const checksums = String.raw` (chksum(pcal) = "1a" /\ chksum(tla) = "2b")`;
+  const end = '\\* END TRANSLATION';
+  const status = async (comment: string, marker = '', last = end, after = '') => {
+    const text = `---- MODULE M ----\n${comment}\n\\* BEGIN TRANSLATION${marker}\nVARIABLE x\n${last}\n====\n${after}`;
+    return translationStatus(await parseModule(text, 'M.tla'));
+  };
+  const stale = { type: 'stale', reason: expect.stringContaining('does not start with "--algorithm Name"') };
+  const bodies = [
+    'variable x = 0; begin A: x := 1; end algorithm',
+    'process p = 1 begin A: skip; end process; end algoritm',
+    '{ variable x \\in {0, 1}; { (* first *) A: \\* step\n x := 1 } }',
+    '{ fair process (p \\in 1..2) { A:+ while (TRUE) { skip } } }',
+    '{ { print 1 } }',
+  ];
+
+  it.each(['-- algorithm M', '--algoritm M', '--fair  + algorithm M', '-algorithm M', '—Algorithm M', ''])(
+    'is stale if the header is "%s"',
+    async (header) => {
+      for (const body of bodies) {
+        expect(await status(`(* ${header} ${body} *)`)).toEqual(stale);
+        expect(await status(`(*** ${header}\n${body} ***)`, checksums)).toEqual(stale);
+        expect(await status(`(* ${header} ${body} *)`, '', '')).toEqual(stale);
+        expect(await status('', '', end, `${header} ${body}`)).toEqual(stale);
+      }
+    },
+  );
+
+  it.each([
+    '',
+    '(* The algorithm was deleted. Its only step was A: { x := x + 1 }. *)',
+    '(* All processes begin with the variables x, y in {0, 1}, and in the end process 1 decides. *)',
+  ])('is accepted, with a notice if it has a checksum, after "%s"', async (comment) => {
+    expect(await status(comment)).toBeUndefined();
+    expect(await status(comment, checksums)).toEqual({
+      type: 'not-compared',
+      reason: expect.stringContaining('no algorithm was found'),
+    });
+  });
+
+  it('is ignored if it follows the module', async () => {
+    const text = `---- MODULE M ----\n====\n${readFileSync(new URL(mail, cases), 'utf8')}`;
+    expect(translationStatus(await parseModule(text, 'M.tla'))).toBeUndefined();
   });
 });

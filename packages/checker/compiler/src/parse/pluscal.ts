@@ -47,6 +47,8 @@ export function sourceOf(text: string, file: string): Pick<Module, 'lines' | 'co
   }
 }
 
+const beginPattern = /^\W*BEGIN\s+TRANSLATION/;
+
 const mentionPattern = /--(?:fair\s+)?algorithm\b/g;
 
 /** Matches the start of an algorithm, but not prose that mentions `--algorithm`. */
@@ -166,9 +168,9 @@ export function statusWithoutTranslator(
   why: string = 'the translator is not available here',
 ): TranslationStatus | undefined {
   const algorithm = findAlgorithm(module);
-  if (algorithm === undefined) return undefined;
+  if (algorithm === undefined) return statusWithoutAlgorithm(module);
   const { code, translation } = algorithm;
-  if (translation === undefined && module.lines.some((line) => /^\W*BEGIN\s+TRANSLATION/.test(line))) {
+  if (translation === undefined && module.lines.some((line) => beginPattern.test(line))) {
     const reason = `the PlusCal translation in ${module.name} has no line with END TRANSLATION, so it may be stale. ${keepEditAdvice}`;
     return { type: 'stale', reason };
   }
@@ -181,6 +183,47 @@ export function statusWithoutTranslator(
     type: 'not-compared',
     reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
   };
+}
+
+/** A module may keep a translation whose algorithm was deleted, but an edit of the header must not look like that. */
+function statusWithoutAlgorithm({
+  name,
+  lines,
+  code,
+}: Pick<Module, 'name' | 'lines' | 'code'>): TranslationStatus | undefined {
+  const translation = findTranslation(lines);
+  const beginLine = translation?.beginLine ?? lines.findIndex((line) => beginPattern.test(line)) + 1;
+  if (beginLine === 0 || code.slice(beginLine, translation?.endLine).join('').trim() === '') return undefined;
+  const text = lines.join('\n');
+  // An algorithm outside the module needs no comment around it.
+  const starts = [0, ...Array.from(text.matchAll(/\(\*/g), ({ index }) => index + 2)];
+  if (starts.some((start) => hasAlgorithmBody(stripComments(text.slice(start))))) {
+    const reason = `the PlusCal algorithm in ${name} does not start with "--algorithm Name" or "--fair algorithm Name", so its translation may be stale. Correct that header. ${keepEditAdvice}`;
+    return { type: 'stale', reason };
+  }
+  if (translation?.pcalChecksum === undefined) return undefined;
+  const reason = `${name} has a PlusCal translation, but no algorithm was found to compare it with. If that is intended, delete the line with BEGIN TRANSLATION`;
+  return { type: 'not-compared', reason };
+}
+
+/** Matches the end of a body in P syntax, but not prose such as "in the end process 1 decides". */
+const bodyEndPattern = /\bend\s+(?:algorithm|process)[ \t]*(?:;|\**$)/m;
+
+/** Matches what can precede the first statement of a body in C syntax. */
+const declarationPattern =
+  /\bvariables?\s+\w+\s*(?:[=;,]|\\in\b|∈)|\bprocess\s*\(\s*\w+\s*(?:=|\\in\b|∈)|\{\s*(?:(?=\{)|(?:define|macro|procedure)\b)/;
+
+/** Matches the start of a block of statements in C syntax. */
+const statementsPattern =
+  /\{\s*(?:\w+\s*:[+-]?\s*)?(?:(?:while|if|with)\s*\(|(?:assert|await|call|either|goto|print|skip|when)\b|\w[^;{}\n]*:=)/;
+
+/** Whether a text has the structure of a whole algorithm. A quoted statement is not enough. */
+function hasAlgorithmBody(text: string): boolean {
+  const follows = (first: RegExp, second: RegExp): boolean => {
+    const start = text.search(first);
+    return start >= 0 && second.test(text.slice(start));
+  };
+  return follows(/\bbegin\b/, bodyEndPattern) || follows(declarationPattern, statementsPattern);
 }
 
 /** The status of a module whose algorithm or translation was edited after translating. */
