@@ -7,6 +7,8 @@ import { type FinalOutput, type SupervisorMessage, supervisedFd } from './termin
 
 /** A terminal sends Ctrl-C to both processes, and a second SIGINT would kill the child. This gives it time to say that it has one. */
 const forwardDelayMs = 250;
+/** `timeout` and `npm run` deliver one signal twice. A quicker second Ctrl-C still works: the terminal sends it to the child too. */
+const duplicateWindowMs = 500;
 /** GitHub Actions waits 7.5 s after its first signal, and `docker stop` 10 s. */
 const stopTimeoutMs = 5000;
 
@@ -79,21 +81,26 @@ function onLines(stream: Readable, onLine: (line: string) => void): void {
   });
 }
 
-/** The first signal asks the child for its result. A second one, or the timeout, terminates it. */
+/** The first signal asks the child for its result. A later SIGINT, a SIGHUP or the timeout terminates it. */
 function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): boolean; remove(): void } {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  let wasStopped = false;
+  let stoppedAt: number | undefined;
   // Unlike SIGKILL, SIGHUP lets the child end a TLC that it started.
   const terminate = (): void => void child.kill(process.platform === 'win32' ? 'SIGKILL' : 'SIGHUP');
   const onSignal = (signal: NodeJS.Signals): void => {
-    if (wasStopped || signal === 'SIGHUP') terminate();
-    wasStopped = true;
-    setTimeout(() => state.hasSignal || child.kill('SIGINT'), forwardDelayMs).unref();
+    const isFirst = stoppedAt === undefined;
+    const now = performance.now();
+    stoppedAt ??= now;
+    if (signal === 'SIGHUP' || (signal === 'SIGINT' && now - stoppedAt >= duplicateWindowMs)) terminate();
+    if (!isFirst) return;
+    // The child acts on SIGTERM only once, so it does not matter whether it already has one.
+    if (signal === 'SIGTERM') child.kill(signal);
+    else setTimeout(() => state.hasSignal || child.kill('SIGINT'), forwardDelayMs).unref();
     setTimeout(terminate, stopTimeoutMs).unref();
   };
   for (const signal of signals) process.on(signal, onSignal);
   return {
-    wasStopped: () => wasStopped,
+    wasStopped: () => stoppedAt !== undefined,
     remove: () => {
       for (const signal of signals) process.off(signal, onSignal);
     },

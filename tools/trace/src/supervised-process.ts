@@ -4,8 +4,8 @@ import { connectToSupervisor, notifySupervisor } from './terminal/supervisor.js'
 
 const supervisorPid = Number(process.argv.splice(1, 2)[1]);
 connectToSupervisor();
-// Only SIGINT can interrupt an evaluation.
-process.on('SIGTERM', () => process.kill(process.pid, 'SIGINT'));
+// Only SIGINT can interrupt an evaluation. A second one would end the process, and one SIGTERM may arrive several times.
+process.on('SIGTERM', () => undefined).once('SIGTERM', () => process.kill(process.pid, 'SIGINT'));
 // A supervisor that is killed with SIGKILL cannot end this process.
 setInterval(() => {
   if (process.ppid !== supervisorPid) process.kill(process.pid, 'SIGHUP');

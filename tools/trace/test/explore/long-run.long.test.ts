@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -104,6 +104,19 @@ describe.runIf(process.platform === 'linux')('a signal', () => {
     });
   });
 
+  it('to the command and then to its group, as from timeout, lets the search print its own result', async () => {
+    const { pids, end } = await start(model(endless, ''));
+    // The search must not finish between the two signals.
+    process.kill(pids.search, 'SIGSTOP');
+    for (const target of [pids.command, pids.group]) {
+      process.kill(target, 'SIGTERM');
+      // Signals that are pending together would merge.
+      while (/^ShdPnd:.*[1-9a-f]/m.test(readFileSync(`/proc/${pids.command}/status`, 'utf8')));
+    }
+    process.kill(pids.search, 'SIGCONT');
+    expect(await end()).toMatchObject({ status: 130, outcome: 'cancelled', warnings: [] });
+  });
+
   it('interrupts a phase after the search, and keeps what the search decided', async () => {
     const definitions = `Init == x = 0\nNext == x' = 1 - x\nInv == x < 2\nPost == LET least == TLCGet("distinct") IN ${forever}`;
     const { pids, end } = await start(model(definitions, 'INVARIANT Inv POSTCONDITION Post'));
@@ -187,6 +200,29 @@ describe('the supervisor', () => {
     }
     writeFileSync(done, '');
     expect(await ended).toBe(1);
+  });
+
+  it.each<[NodeJS.Signals, NodeJS.Signals, number, NodeJS.Signals[]]>([
+    ['SIGTERM', 'SIGTERM', 0, ['SIGTERM']],
+    ['SIGTERM', 'SIGTERM', 2000, ['SIGTERM']],
+    ['SIGINT', 'SIGINT', 0, ['SIGINT']],
+    ['SIGINT', 'SIGINT', 600, ['SIGINT', 'SIGHUP']],
+    ['SIGTERM', 'SIGINT', 600, ['SIGTERM', 'SIGHUP']],
+  ])('given %s, and %s after %i ms, sends %j', async (first, second, delayMs, expected) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] });
+    const kill = vi.spyOn(ChildProcess.prototype, 'kill').mockReturnValue(true);
+    onTestFinished(() => {
+      vi.useRealTimers();
+      kill.mockRestore();
+    });
+    const ended = supervise(script(send({ type: 'exit', exitCode: 130 })));
+    const deliver = (signal: NodeJS.Signals) => process.listeners(signal).at(-1)?.(signal);
+    deliver(first);
+    vi.advanceTimersByTime(delayMs);
+    deliver(second);
+    vi.advanceTimersByTime(1000);
+    expect(kill.mock.calls.flat()).toEqual(expected);
+    expect(await ended).toBe(130);
   });
 
   it.each([0, 1])('does not take exit code %i without a result for a verdict', async (code) => {
