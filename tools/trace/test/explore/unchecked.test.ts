@@ -51,3 +51,12 @@ it('names the assumptions that follow a false one', async () => {
   const { status, stdout } = await explore(`${definitions}\n${assumptions}`, 'INIT Init NEXT Next');
   expect([status, stdout]).toEqual([1, expect.stringContaining('not checked: assumption C:')]);
 });
+
+it.each<[Partial<ExploreFlags>, string]>([
+  [{}, '  violated invariants Top\n  time'],
+  [{ continue: true }, '  violated invariants Top\n  checked  invariants Low; deadlock\n'],
+  [{ simulate: true }, '  violated invariants Top\n  sampled  invariants Low; deadlock\n'],
+])('the summary lists a violated check apart from the others (%j)', async (flags, rows) => {
+  const cfg = 'INIT Init NEXT Next INVARIANTS Low Top';
+  expect((await explore(definitions, cfg, flags)).stdout).toContain(rows);
+});

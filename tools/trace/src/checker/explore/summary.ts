@@ -2,7 +2,7 @@ import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/inte
 import { otherWarnings } from '@synod/explorer/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
-import { countMismatch, decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
+import { countMismatch, mainTrace, namesBySection, type Report } from './report.js';
 import { TlcFailure } from './tlc/failure.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
@@ -29,15 +29,7 @@ export function summaryText(report: Report): string {
       : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
     ...(flags.depthFirst === true ? [['order', orderText(report)] as const] : []),
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
-    walks === undefined
-      ? ['checked', checkedText(decidedChecks(conclusion))]
-      : [
-          'sampled',
-          checkedText([
-            ...conclusion.violated,
-            ...result.unchecked.filter(({ status }) => status === 'partial'),
-          ]),
-        ],
+    ...checkRows(report),
     ...partlyChecked(report).map((text) => ['partly', text] as const),
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
@@ -64,13 +56,23 @@ export function summaryText(report: Report): string {
   ].join('\n');
 }
 
+/** The checks that failed, and those that passed or, in a simulation, did not fail. */
+function checkRows({ conclusion, result }: Report): readonly (readonly [string, string])[] {
+  const violated = checkedText(conclusion.violated);
+  const [label, others] =
+    result.stats.walks === undefined
+      ? ['checked', checkedText(conclusion.passed)]
+      : ['sampled', checkedText(result.unchecked.filter(({ status }) => status === 'partial'))];
+  if (violated === '') return [[label, others || 'nothing']];
+  return [['violated', violated], ...(others === '' ? [] : [[label, others] as const])];
+}
+
 /** The checks that were evaluated until a limit or a signal stopped the search. */
 function partlyChecked({ result, search }: Report): readonly string[] {
   const isStopped = ['limit', 'memory', 'cancelled'].includes(search.outcome.type);
-  const checks = result.unchecked.filter(({ status }) => status === 'partial');
-  if (!isStopped || result.stats.walks !== undefined || result.stats.states === 0 || checks.length === 0)
-    return [];
-  return [`${checkedText(checks)} (no violation so far)`];
+  const checks = checkedText(result.unchecked.filter(({ status }) => status === 'partial'));
+  if (!isStopped || result.stats.walks !== undefined || result.stats.states === 0 || checks === '') return [];
+  return [`${checks} (no violation so far)`];
 }
 
 function coverageLines({ result: { coverage = [] } }: Report): readonly string[] {
@@ -146,7 +148,7 @@ function undecidedText({ conclusion }: Report): string {
 
 function checkedText(checks: readonly Check[]): string {
   const deadlock = checks.some(({ kind }) => kind === 'deadlock') ? ['deadlock'] : [];
-  return [...sectionTexts(checks), ...deadlock].join('; ') || 'nothing';
+  return [...sectionTexts(checks), ...deadlock].join('; ');
 }
 
 /** Lists the names of the checks, grouped by cfg file section. */
