@@ -1,15 +1,19 @@
 // Continues after a violation by searching again without the violated check. Each counterexample is thus the one that a
 // run with only that check would find, with any number of threads, and the search itself needs no second mode.
-import type { Job } from './job.js';
 import type { PhaseResults } from './phases.js';
 import type { CheckResult, FoundViolation } from './result.js';
 
 /** Whether the run ended at a check that the next search can leave out. An `Assert` is part of the specification. */
-export function canContinue({ options, deadline }: Job, { outcome }: PhaseResults): boolean {
-  const isStopped =
-    options.signal?.aborted === true || performance.now() >= (deadline ?? Number.POSITIVE_INFINITY);
-  return !isStopped && ['invariant', 'property', 'liveness', 'deadlock'].includes(outcome.type);
+export function canContinue({ type }: PhaseResults['outcome']): boolean {
+  return ['invariant', 'property', 'liveness', 'deadlock'].includes(type);
 }
+
+/** The result of a run that was stopped before it could start its next search. */
+export function stoppedBetweenSearches(result: CheckResult, cause: string): CheckResult {
+  return { ...result, warnings: [...result.warnings, moreViolationsWarning(cause)] };
+}
+
+const moreViolationsWarning = (cause: string): string => `there may be more violations: ${cause}`;
 
 /** Combines the result of the last search with the violations that the earlier ones found. */
 export function withViolations(last: CheckResult, earlier: readonly FoundViolation[]): CheckResult {
@@ -29,10 +33,7 @@ export function withViolations(last: CheckResult, earlier: readonly FoundViolati
     stats,
     passed,
     unchecked,
-    warnings: [
-      ...last.warnings,
-      ...(wasStopped ? [`there may be more violations: ${withoutModel(message)}`] : []),
-    ],
+    warnings: [...last.warnings, ...(wasStopped ? [moreViolationsWarning(withoutModel(message))] : [])],
     ignored,
     symmetry,
     alwaysPossible,

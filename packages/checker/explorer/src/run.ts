@@ -1,12 +1,12 @@
 // Checks a model that is already loaded. The web UI runs this too, so nothing that it imports may need Node.
 import type { Conclusion } from '@synod/checklist/internal';
 import { listChecks } from './checks.js';
-import { canContinue, withViolations } from './continue.js';
+import { canContinue, stoppedBetweenSearches, withViolations } from './continue.js';
 import { compile, type Job, type Request } from './job.js';
 import { type PhaseResults, type Phases, runPhases, type StopCause, stoppedResults } from './phases.js';
 import type { CheckResult, FoundViolation } from './result.js';
 import type { Search } from './search.js';
-import { compileTimeoutResult, toResult } from './verdict.js';
+import { compileTimeoutResult, stopMessages, toResult } from './verdict.js';
 
 /** The result of a check, with the additional details that the command line and the web UI show. */
 export interface LoadedRun {
@@ -36,25 +36,51 @@ export async function checkLoadedModel(
   phases: Phases = runPhases,
   onSnapshot?: (snapshot: Snapshot, canSkip: boolean) => Promise<void>,
 ): Promise<LoadedRun> {
-  let run: LoadedRun | undefined;
-  do {
-    const earlier = run?.result.violations ?? [];
-    const job = compile({ ...request, violated: earlier.map(({ violation }) => violation) });
-    if (job === undefined) return run ?? { ...compileTimeoutResult(request), search: undefined };
-    const snapshotOf =
-      (search: Search): Snapshot =>
-      (cause) => {
-        const options = cause === 'interrupt' ? { ...job.options, signal: AbortSignal.abort() } : job.options;
-        return conclude({ ...job, options, isSnapshot: true }, stoppedResults(job, search, cause), earlier);
-      };
-    const results = await phases(
-      job,
-      onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
-    );
-    run = await conclude(job, results, earlier);
-    if (!canContinue(job, results)) break;
-  } while (request.options.continueAfterViolation === true);
+  let run = await searchOnce(request, [], phases, onSnapshot);
+  if (run === undefined) return { ...compileTimeoutResult(request), search: undefined };
+  while (needsNextSearch(request, run)) {
+    if (request.options.signal?.aborted === true) return stopped(run, 'aborted');
+    const next = await searchOnce(request, run.result.violations ?? [], phases, onSnapshot);
+    if (next === undefined) return stopped(run, 'timeout');
+    run = next;
+  }
   return run;
+}
+
+function needsNextSearch({ options }: Request, { search }: LoadedRun): boolean {
+  return options.continueAfterViolation === true && search !== undefined && canContinue(search.outcome);
+}
+
+function stopped(run: LoadedRun, reason: keyof typeof stopMessages): LoadedRun {
+  return { ...run, result: stoppedBetweenSearches(run.result, stopMessages[reason]) };
+}
+
+/**
+ * The result refers to neither the compiled model nor the state graph, so that their memory is free for the next search.
+ *
+ * @returns undefined if the deadline passed before the model was compiled
+ */
+async function searchOnce(
+  request: Request,
+  earlier: readonly FoundViolation[],
+  phases: Phases,
+  onSnapshot: Parameters<typeof checkLoadedModel>[2],
+): Promise<LoadedRun | undefined> {
+  const job = compile({ ...request, violated: earlier.map(({ violation }) => violation) });
+  if (job === undefined) return undefined;
+  const snapshotOf =
+    (search: Search): Snapshot =>
+    async (cause) => {
+      const options = cause === 'interrupt' ? { ...job.options, signal: AbortSignal.abort() } : job.options;
+      const results = stoppedResults(job, search, cause);
+      const run = await conclude({ ...job, options, isSnapshot: true }, results, earlier);
+      return needsNextSearch(job, run) ? stopped(run, cause === 'memory' ? 'memory' : 'aborted') : run;
+    };
+  const results = await phases(
+    job,
+    onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
+  );
+  return conclude(job, results, earlier);
 }
 
 async function conclude(
@@ -64,9 +90,17 @@ async function conclude(
 ): Promise<LoadedRun> {
   const { assumptions = [], variables } = job.model.engine;
   const { conclusion, result } = await toResult(listChecks(job, assumptions), job, results);
+  const { generated, left, uncounted, externalEngine } = results.search;
   return {
     conclusion,
     result: job.options.continueAfterViolation === true ? withViolations(result, earlier) : result,
-    search: { ...results.search, outcome: results.outcome, hasVariables: variables.length > 0 },
+    search: {
+      generated,
+      ...(left !== undefined && { left }),
+      ...(uncounted && { uncounted }),
+      ...(externalEngine !== undefined && { externalEngine }),
+      outcome: results.outcome,
+      hasVariables: variables.length > 0,
+    },
   };
 }

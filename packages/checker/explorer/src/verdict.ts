@@ -287,6 +287,12 @@ function violationMessage(job: Job, violation: Violation): string {
   }
 }
 
+export const stopMessages = {
+  aborted: 'the search was aborted',
+  timeout: 'the search timed out',
+  memory: 'the search ran out of memory',
+} as const;
+
 function inconclusiveMessage(
   reason: StopReason,
   { unchecked }: Conclusion,
@@ -298,10 +304,8 @@ function inconclusiveMessage(
       .map((check) => `${describeCheck(check)} (${check.reason})`)
       .join(', ');
   return {
-    aborted: 'the search was aborted',
-    timeout: 'the search timed out',
+    ...stopMessages,
     'max-states': 'the model has more states than maxStates',
-    memory: 'the search ran out of memory',
     undecided: `could not decide ${list('undecided')}`,
     'no-initial-state': `${noStates}, so nothing was checked`,
     simulated: 'random simulation found no violation, but it is not exhaustive',

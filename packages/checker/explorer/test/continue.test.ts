@@ -1,5 +1,9 @@
-import { expect, it } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CheckModelOptions, checkModel } from '../src/index.js';
+import { type Host, type Phases, runCheck, runPhases } from '../src/internal.js';
 import { writeModel } from './write-model.js';
 
 const module = `---- MODULE M ----
@@ -74,4 +78,68 @@ it('ends at a failed assertion', async () => {
 
 it('cannot be combined with a search for a goal', async () => {
   await expect(check('NEXT Next', { until: 'Small' })).rejects.toThrow('cannot be combined with until');
+});
+
+describe('between two searches', () => {
+  const host: Host = { optionName: (option) => option, aroundSearch: (search) => search() };
+  const run = (
+    phases: Phases,
+    options: CheckModelOptions = {},
+    onSnapshot?: Parameters<typeof runCheck>[4],
+  ) => {
+    const file = writeModel(
+      'M',
+      { M: module },
+      'INIT Init NEXT Next PROPERTIES Ends Starts CHECK_DEADLOCK FALSE',
+    );
+    return runCheck(file, { continueAfterViolation: true, ...options }, host, phases, onSnapshot);
+  };
+  const afterSearch =
+    (stop: () => void): Phases =>
+    (job) =>
+      runPhases(job).finally(stop);
+
+  it('an abort says that there may be more violations', async () => {
+    const controller = new AbortController();
+    const { result } = await run(
+      afterSearch(() => controller.abort()),
+      { signal: controller.signal },
+    );
+    expect(result.warnings).toEqual(['there may be more violations: the search was aborted']);
+  });
+
+  it('so does the deadline', async () => {
+    onTestFinished(() => void vi.restoreAllMocks());
+    const { result } = await run(
+      afterSearch(() => vi.spyOn(performance, 'now').mockReturnValue(1e12)),
+      { timeoutMs: 1e9 },
+    );
+    expect(result.warnings).toEqual(['there may be more violations: the search timed out']);
+  });
+
+  it('so does every snapshot with a violation', async () => {
+    const warnings = new Set<string | undefined>();
+    await run(runPhases, {}, async (snapshot) => {
+      const { result } = await snapshot('memory');
+      if (result.verdict === 'violated') warnings.add(result.warnings.at(-1));
+    });
+    expect([...warnings]).toEqual(['there may be more violations: the search ran out of memory']);
+  });
+
+  it('the graph of the first is released', async () => {
+    setFlagsFromString('--expose-gc');
+    const collectGarbage = runInNewContext('gc') as () => void;
+    const graphs: WeakRef<object>[] = [];
+    const areKept: boolean[] = [];
+    await run(async (job) => {
+      // A weak reference keeps its target until the current task ends.
+      await setImmediate();
+      collectGarbage();
+      areKept.push(...graphs.map((graph) => graph.deref() !== undefined));
+      const results = await runPhases(job);
+      graphs.push(new WeakRef(results.search.graph as object));
+      return results;
+    });
+    expect(areKept).toEqual([false]);
+  });
 });
