@@ -8,7 +8,7 @@ import { isatty, ReadStream, WriteStream } from 'node:tty';
 import { parentPort, workerData } from 'node:worker_threads';
 import { run } from './run.js';
 import type { ThreadData, ThreadMessage } from './run-in-thread.js';
-import { connectToSupervisor, supervisedFd } from './terminal/supervisor.js';
+import { connectToSupervisor, supervisedFds } from './terminal/supervisor.js';
 
 const { argv, ackCount, isSupervised } = workerData as ThreadData;
 const post = (message: ThreadMessage): void => parentPort?.postMessage(message);
@@ -88,7 +88,7 @@ function forwardSignals(): void {
 process.argv = [...argv];
 replaceStream('stdin', () => openInput(0));
 replaceStream('stdout', () => openOutput(1));
-replaceStream('stderr', () => openOutput(isSupervised ? supervisedFd.stderr : 2));
+replaceStream('stderr', () => openOutput(isSupervised ? supervisedFds().stderr : 2));
 if (isSupervised) connectToSupervisor();
 forwardSignals();
 await run(() => post({ type: 'printed' }));

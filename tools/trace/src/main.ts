@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { url as inspectorUrl } from 'node:inspector';
 import { findCommandName, memoryIntensiveCommands } from './command-table.js';
+import { namedFds } from './terminal/supervisor.js';
 
 /** The numbers of the terminating signals. */
 const signals = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
@@ -17,11 +18,8 @@ if (process.pid === 1) {
 // Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
 // before loading anything else, so that no module is loaded twice.
 const command = inspectorUrl() === undefined ? findCommandName(process.argv.slice(2)) : undefined;
-// A child process has other descriptors, so it would open the wrong file for a name such as /dev/fd/3.
-const namesDescriptor = process.argv.some((argument) =>
-  /(?:^|=)\/(?:dev\/stderr$|(?:dev|proc\/self)\/fd\/)/.test(argument),
-);
-if (command === 'explore' && !namesDescriptor) {
+// A supervised process has another standard error, so it would open the wrong file for /dev/stderr.
+if (command === 'explore' && !namedFds().includes(2)) {
   const { supervise } = await import('./supervise.js');
   process.exitCode = await supervise();
 } else if (memoryIntensiveCommands.has(command)) {

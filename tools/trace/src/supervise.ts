@@ -1,9 +1,10 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type IOType, spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { hasJsonFlag, resultJson } from './terminal/json-result.js';
 import { clearStatusLine, logProgress } from './terminal/progress.js';
-import { type FinalOutput, type SupervisorMessage, supervisedFd } from './terminal/supervisor.js';
+import { type FinalOutput, namedFds, type SupervisorMessage, supervisedFds } from './terminal/supervisor.js';
 
 /** A terminal sends Ctrl-C to both processes, and a second SIGINT would kill the child. This gives it time to say that it has one. */
 const forwardDelayMs = 250;
@@ -36,7 +37,7 @@ export async function supervise(
   entry: string = fileURLToPath(new URL('./supervised-process.js', import.meta.url)),
 ): Promise<number> {
   const args = [...process.execArgv, entry, String(process.pid), ...process.argv.slice(1)];
-  const child = spawn(process.execPath, args, { stdio: ['inherit', 'inherit', 'pipe', 2, 'pipe'] });
+  const child = spawn(process.execPath, args, { stdio: childStdio() });
   const state: ChildState = {
     status: 'no states yet',
     hasSignal: false,
@@ -45,7 +46,7 @@ export async function supervise(
   };
   const stopper = signalHandler(child, state);
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (state.crashLog += text));
-  onLines(child.stdio[supervisedFd.messages] as Readable, (line) => {
+  onLines(child.stdio[supervisedFds().messages] as Readable, (line) => {
     const message = JSON.parse(line) as SupervisorMessage;
     if (message.type === 'progress') state.status = message.status;
     else if (message.type === 'snapshot') state.snapshot = message;
@@ -68,6 +69,16 @@ export async function supervise(
     clearInterval(timer);
     stopper.remove();
   }
+}
+
+/** A descriptor that an argument names keeps its number, so that the name means the same file in the child. */
+function childStdio(): (IOType | number)[] {
+  const { stderr, messages } = supervisedFds();
+  const stdio: (IOType | number | undefined)[] = ['inherit', 'inherit', 'pipe'];
+  for (const fd of namedFds()) if (fd > 2 && existsSync(`/dev/fd/${fd}`)) stdio[fd] = fd;
+  stdio[stderr] = 2;
+  stdio[messages] = 'pipe';
+  return Array.from(stdio, (entry) => entry ?? 'ignore');
 }
 
 /** A last line without a newline was cut off by the child's death, and is dropped. */

@@ -1,8 +1,22 @@
 // How a command in a child process talks to its supervisor (see ../supervise.ts).
 import { writeFileSync } from 'node:fs';
 
-/** The descriptors that a supervised process gets. Its own standard error is reserved for V8's last words. */
-export const supervisedFd = { stderr: 3, messages: 4 } as const;
+/** The descriptors that the arguments name, as `/dev/fd/3` and a shell's `<(…)` do. */
+export function namedFds(): readonly number[] {
+  return process.argv.flatMap((argument) => {
+    const [, fd] = /(?:^|=)\/(?:dev|proc\/self)\/fd\/(\d+)/.exec(argument) ?? [];
+    if (fd !== undefined) return [Number(fd)];
+    return /(?:^|=)\/dev\/stderr$/.test(argument) ? [2] : [];
+  });
+}
+
+/** The descriptors that a supervised process gets besides those. Its own standard error is reserved for V8's last words. */
+export function supervisedFds(): { readonly stderr: number; readonly messages: number } {
+  const named = namedFds();
+  let fd = 3;
+  while (named.includes(fd) || named.includes(fd + 1)) fd++;
+  return { stderr: fd, messages: fd + 1 };
+}
 
 /** Everything that a command prints at its end. */
 export interface FinalOutput {
@@ -27,9 +41,10 @@ export let notifySupervisor: ((message: SupervisorMessage) => void) | undefined;
 
 /** Writes are synchronous, because the process may be aborted at any moment. */
 export function connectToSupervisor(): void {
+  const { messages } = supervisedFds();
   notifySupervisor = (message) => {
     try {
-      writeFileSync(supervisedFd.messages, `${JSON.stringify(message)}\n`);
+      writeFileSync(messages, `${JSON.stringify(message)}\n`);
     } catch {
       // The supervisor is gone. The main thread notices that too, and ends the process.
     }

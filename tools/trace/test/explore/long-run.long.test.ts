@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from 'node:child_process';
+import { ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -162,12 +162,16 @@ Post == LET least == TLCGet("distinct") IN ${forever}`;
   });
 });
 
-it.runIf(process.platform === 'linux')('reads a file that is named by its descriptor', async () => {
-  const file = model("Init == x = 0\nNext == x' = 1 - x", '');
-  const script = '"$0" "$1" explore "$2" --config /dev/fd/3 3<"$3"';
-  const args = ['-c', script, process.execPath, main, file, file.replace(/tla$/, 'cfg')];
-  expect(await once(spawn('sh', args, { stdio: 'ignore' }), 'close')).toEqual([0, null]);
-});
+it.runIf(process.platform === 'linux').each(['/dev/fd/3 3<"$3"', '/proc/self/fd/4 4<"$3"', '<(cat "$3")'])(
+  'reads the cfg file from %s, and is still supervised',
+  (source) => {
+    const file = model("Init == x = <<0>>\nNext == x' = x \\o x \\o x", '');
+    const script = `"$0" --max-old-space-size=100 "$1" explore "$2" --json --config ${source}`;
+    const args = ['-c', script, process.execPath, main, file, file.replace(/tla$/, 'cfg')];
+    const { stdout } = spawnSync('bash', args, { encoding: 'utf8' });
+    expect(JSON.parse(stdout)).toMatchObject({ exitCode: 2, outcome: 'memory' });
+  },
+);
 
 describe('the supervisor', () => {
   const send = (message: object) => `fs.writeSync(4, ${JSON.stringify(`${JSON.stringify(message)}\n`)});`;
