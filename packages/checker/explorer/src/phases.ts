@@ -34,6 +34,10 @@ export async function runPhases(job: Job, onProgress?: Parameters<Phases>[1]): P
   // Prepare this check first, so that an invalid goal name is rejected before a long search.
   const checkGoal = goal && (await import('./always-possible.js')).prepareAlwaysPossible(job, goal);
   const search = await searchStates(job, (soFar) => void onProgress?.(soFar, true));
+  // With VIEW, SYMMETRY or `depthFirst`, a second search builds the graph for liveness, and the signal stops that too.
+  const lacksGraph = hasTemporalProperties(job.model) && search.graph === undefined;
+  if (search.ending.type === 'complete' && lacksGraph && job.options.signal?.aborted === true)
+    return stoppedResults(job, search, 'interrupt');
   const hasLaterPhase =
     goal !== undefined || hasTemporalProperties(job.model) || (job.config.postconditions ?? []).length > 0;
   const hasNoFinding = ['complete', 'limit', 'memory', 'cancelled'].includes(search.ending.type);

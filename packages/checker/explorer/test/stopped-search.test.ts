@@ -54,3 +54,22 @@ describe.each([
     });
   });
 });
+
+it('reports a signal that stops the second search under SYMMETRY as the cause', async () => {
+  const symmetric = `---- MODULE M ----
+EXTENDS TLC
+CONSTANT P
+VARIABLE done
+Spec == done = {} /\\ [][\\E p \\in P : done' = done \\cup {p}]_done
+Ends == <>(done = P)
+Announce == done = P => PrintT("the last state")
+Same == Permutations(P)
+====`;
+  const cfg = 'SPECIFICATION Spec CONSTANT P = {a, b} SYMMETRY Same INVARIANT Announce PROPERTY Ends';
+  const controller = new AbortController();
+  const options = { signal: controller.signal, onPrint: () => controller.abort() };
+  expect(await checkModel(writeModel('M', { M: symmetric }, cfg), options)).toMatchObject({
+    verdict: 'inconclusive',
+    reason: 'aborted',
+  });
+});
