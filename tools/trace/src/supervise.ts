@@ -1,5 +1,6 @@
 import { type ChildProcess, type IOType, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { hasJsonFlag, resultJson } from './terminal/json-result.js';
@@ -20,6 +21,7 @@ const outOfMemoryPattern = /out.of.memory|allocation failed|invalid (?:size|arra
 interface ChildState {
   status: string;
   snapshot?: Extract<SupervisorMessage, { type: 'snapshot' }>;
+  tlc?: Extract<SupervisorMessage, { type: 'tlc' }>['running'];
   hasSignal: boolean;
   isPrinting: boolean;
   exitCode?: number;
@@ -50,6 +52,7 @@ export async function supervise(
     const message = JSON.parse(line) as SupervisorMessage;
     if (message.type === 'progress') state.status = message.status;
     else if (message.type === 'snapshot') state.snapshot = message;
+    else if (message.type === 'tlc') state.tlc = message.running;
     else if (message.type === 'printing') state.isPrinting = true;
     else if (message.type === 'exit') state.exitCode = message.exitCode;
     else state.hasSignal = true;
@@ -60,6 +63,7 @@ export async function supervise(
     const signal = await new Promise<NodeJS.Signals | null>((resolve, reject) => {
       child.once('error', reject).once('close', (_, killedBy) => resolve(killedBy));
     });
+    if (state.tlc !== undefined) await removeTlc(state.tlc);
     if (state.exitCode === undefined) return await reportDeath(state, signal, stopper.wasStopped());
     if (state.crashLog !== '') process.stderr.write(state.crashLog);
     return state.exitCode;
@@ -116,6 +120,16 @@ function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): 
       for (const signal of signals) process.off(signal, onSignal);
     },
   };
+}
+
+async function removeTlc({ pid, scratch }: NonNullable<ChildState['tlc']>): Promise<void> {
+  try {
+    process.kill(pid, 'SIGKILL');
+  } catch {
+    // It got the same signal as the child.
+  }
+  // The result matters more than a directory that cannot be removed.
+  await rm(scratch, { recursive: true, force: true, maxRetries: 3 }).catch(() => undefined);
 }
 
 async function reportDeath(

@@ -11,7 +11,13 @@ import type { Check, Violation } from './result.js';
 
 /** A loaded model and the settings for checking it. */
 export interface Request {
-  readonly source: { readonly root: string; readonly modules: Modules; readonly config: Config };
+  readonly source: {
+    readonly root: string;
+    readonly modules: Modules;
+    readonly config: Config;
+    /** Present if the model was loaded from files. */
+    readonly cfgText?: string;
+  };
   readonly options: CheckModelOptions;
   readonly host: Host;
   /** The most threads to use, unless the `workers` option is set. */

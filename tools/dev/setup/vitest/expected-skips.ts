@@ -51,6 +51,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'config/configuration',
     'explore/command.long',
     'explore/long-run.long',
+    'explore/tlc-engine.long',
     'lock/handler.long',
     'lock/processes',
     'measure/process.long',

@@ -1,7 +1,8 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { findTlc } from '@synod/tlc';
@@ -216,6 +217,45 @@ describe.skipIf(!hasTlc)('with TLC', () => {
         expect([(await exit)[0], output.stdout]).toEqual([0, expect.stringContaining(' 2 distinct')]);
       }
     }));
+
+  it('ends when TLC runs out of memory', () =>
+    withFolder(async (cwd) => {
+      write(cwd, "Init == n = <<0>>\nNext == n' = n \\o n \\o n", 'INIT Init NEXT Next', ', Sequences');
+      const { stdout } = await synod([...onTlc, '--json'], { cwd, env: { JDK_JAVA_OPTIONS: '-Xmx32m' } });
+      expect(JSON.parse(stdout)).toMatchObject({ exitCode: 2, outcome: 'memory' });
+    }));
+
+  it.runIf(process.platform === 'linux')('gives TLC a cfg file that comes from a pipe', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, 'SPECIFICATION Spec INVARIANT Small');
+      const args = ['-c', '"$@" --json --cfg <(cat M.cfg)', 'bash', process.execPath, main, ...onTlc];
+      const { stdout } = spawnSync('bash', args, { cwd, encoding: 'utf8' });
+      expect(JSON.parse(stdout)).toMatchObject({ exitCode: 1, name: 'Small' });
+    }),
+  );
+
+  it.runIf(process.platform === 'linux')('ends TLC and removes its states if the search process dies', () =>
+    withFolder(async (cwd) => {
+      const childrenOf = (pid: string | number | undefined): string[] =>
+        readdirSync(`/proc/${pid}/task`).flatMap(
+          (task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').match(/\d+/g) ?? [],
+        );
+      write(cwd, "Init == n = 1\nNext == n' \\in {2 * n, 2 * n + 1}", 'INIT Init NEXT Next');
+      const run = start(cwd, [...onTlc, '--checkpoint', 'saved', '--checkpoint-every', '0.001']);
+      await run.until('stderr', /checkpoint written/);
+      const [search] = childrenOf(run.child.pid);
+      const [java] = childrenOf(search);
+      const commandLine = (): Promise<string> => readFile(`/proc/${java}/cmdline`, 'utf8').catch(() => '');
+      onTestFinished(
+        async () => void ((await commandLine()) !== '' && process.kill(Number(java), 'SIGKILL')),
+      );
+      expect(await commandLine()).toContain('tlc2.TLC');
+      process.kill(Number(search), 'SIGKILL');
+      expect((await run.exit)[0]).toBe(2);
+      expect(readdirSync(cwd).filter((name) => /^synod-\w+$/.test(name))).toEqual([]);
+      await expect.poll(commandLine, { timeout: 30_000 }).toBe('');
+    }),
+  );
 
   it('recovers from a checkpoint of the same files and checks, and from no other', () =>
     withFolder(async (cwd) => {

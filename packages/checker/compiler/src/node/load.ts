@@ -41,6 +41,8 @@ export interface LoadedSpecification {
 export interface LoadedModel extends LoadedSpecification {
   /** The path of the cfg file. */
   readonly cfg: string;
+  /** Its text, because a pipe cannot be read again. */
+  readonly cfgText: string;
   readonly config: Config;
 }
 
@@ -93,12 +95,13 @@ export async function loadModel(
   const specification = await loadSpecification(spec, options);
   const description = 'the cfg file (which specifies Init, Next and the constants)';
   const { file, modules, root } = specification;
-  const { cfg, config } = await loadConfig(file, options.cfg, description);
-  if (options.translate !== true) return { ...specification, cfg, config };
+  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description);
+  if (options.translate !== true) return { ...specification, cfg, cfgText, config };
   return {
     ...specification,
     modules: withExactFairness(modules, config),
     cfg,
+    cfgText,
     config: withDefaultInitValue(config, modules, root),
   };
 }
@@ -112,9 +115,10 @@ export async function loadConfig(
   module: string,
   location: string | URL | undefined,
   description: string,
-): Promise<Pick<LoadedModel, 'cfg' | 'config'>> {
+): Promise<Pick<LoadedModel, 'cfg' | 'cfgText' | 'config'>> {
   const cfg = location === undefined ? module.replace(/\.tla$/, '.cfg') : toPath(location);
-  return { cfg, config: parseConfig(await readInput(cfg, description), cfg) };
+  const cfgText = await readInput(cfg, description);
+  return { cfg, cfgText, config: parseConfig(cfgText, cfg) };
 }
 
 function modulePath(spec: string | URL): string {

@@ -93,6 +93,7 @@ export class SearchReader {
       failure: this.#failure(exitCode),
       hasError: this.#hasError,
       isOutOfMemory:
+        this.#lastUnframed.startsWith('Terminating due to java.lang.OutOfMemoryError') ||
         outOfMemoryCodes.some((code) => this.#seen.has(code)) ||
         errors.some((text) => text.includes('java.lang.OutOfMemoryError')),
       states: trace.flatMap((text) => /\n(.*)/s.exec(text)?.[1] ?? []),

@@ -41,6 +41,8 @@ export interface SearchRequest extends Checks {
   readonly onStatus: (text: string) => void;
   /** Receives the output of `Print`, after TLC has exited. */
   readonly onPrint: ((text: string) => void) | undefined;
+  /** Receives what must be removed if this process dies: once TLC has started, and undefined once it has exited. */
+  readonly onProcess?: (running: { readonly pid: number; readonly scratch: string } | undefined) => void;
 }
 
 /** @throws InputError if the checkpoint directory or the server's address cannot be used */
@@ -101,22 +103,21 @@ async function run(
   });
   const common = {
     tlc,
-    java: [stackOption, `-Dtlc2.TLCGlobals.chkpt=${checkpoint?.intervalMs ?? 0}`],
+    // TLC can hang after it runs out of memory, because its main thread dies while the others wait.
+    java: [
+      stackOption,
+      '-XX:+ExitOnOutOfMemoryError',
+      `-Dtlc2.TLCGlobals.chkpt=${checkpoint?.intervalMs ?? 0}`,
+    ],
     stdio: 'pipe',
     onLine: reader.line,
-    onSpawn: (pid: number) => directory?.setOwner(pid),
+    onSpawn(pid: number) {
+      request.onProcess?.({ pid, scratch });
+      directory?.setOwner(pid);
+    },
     signal: AbortSignal.any([request.signal, controller.signal]),
   } as const;
-  const options = [
-    // TLC picks a fingerprint function at random, even when it recovers fingerprints that another one computed.
-    '-fp',
-    '0',
-    '-tool',
-    '-metadir',
-    directory?.metadir ?? join(scratch, 'states'),
-    ...(request.checkDeadlock ? [] : ['-deadlock']),
-    ...(directory !== undefined && checkpoint?.recover === true ? ['-recover', directory.runDir] : []),
-  ];
+  const options = tlcOptions(request, scratch, directory);
   // What the specification prints goes to a file, so that it cannot pass for a message of TLC.
   const [model, bundled, printed] = [
     join(scratch, 'model'),
@@ -141,8 +142,27 @@ async function run(
         { ...common, libraries: [bundled], arguments: [...options, root], cwd: model },
         server,
         printed,
-      ));
+      )
+  ).finally(() => request.onProcess?.(undefined));
   if (onPrint !== undefined && existsSync(printed))
     for await (const line of createInterface({ input: createReadStream(printed) })) onPrint(line);
   return reader.finish(exitCode);
+}
+
+/** The options that a local search and a server share. */
+function tlcOptions(
+  { checkDeadlock, checkpoint }: SearchRequest,
+  scratch: string,
+  directory: CheckpointDirectory | undefined,
+): readonly string[] {
+  return [
+    // TLC picks a fingerprint function at random, even when it recovers fingerprints that another one computed.
+    '-fp',
+    '0',
+    '-tool',
+    '-metadir',
+    directory?.metadir ?? join(scratch, 'states'),
+    ...(checkDeadlock ? [] : ['-deadlock']),
+    ...(directory !== undefined && checkpoint?.recover === true ? ['-recover', directory.runDir] : []),
+  ];
 }

@@ -1,13 +1,13 @@
 // Runs the search on TLC, and turns its output into the evidence from which `explore` derives every verdict.
-import { readFileSync } from 'node:fs';
 import { bundledModulesForTlc, modulesForTlc } from '@synod/compiler/node/internal';
 import type { Job, PhaseResults, Phases } from '@synod/explorer/internal';
-import { type Config, decodeText } from '@synod/tla';
+import type { Config } from '@synod/tla';
 import { configText } from '@synod/tla/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
 import { terminalProgress } from '../../../terminal/progress.js';
 import { shellQuote } from '../../../terminal/shell-quote.js';
+import { notifySupervisor } from '../../../terminal/supervisor.js';
 import type { ExploreFlags } from '../flags.js';
 import { crossCheck } from './cross-check.js';
 import { failed } from './failure.js';
@@ -104,7 +104,7 @@ async function search(
     modules: modulesForTlc(source.modules),
     bundled: await bundledModulesForTlc(),
     libraries: flags.library ?? [],
-    cfg: configText(decodeText(readFileSync(cfg), { file: cfg }), cfg) + impliedConstants(config),
+    cfg: configText(source.cfgText as string, cfg) + impliedConstants(config),
     invariants: config.invariants,
     properties,
     omittedProperties: config.properties.filter((name) => !properties.includes(name)),
@@ -119,6 +119,7 @@ async function search(
     onProgress: ({ distinct, depth, queued }) => options.onProgress?.({ states: distinct, depth, queued }),
     onStatus: printStatus,
     onPrint: options.onPrint,
+    onProcess: (running) => notifySupervisor?.({ type: 'tlc', running }),
   });
   return { output, wasStopped: signal.aborted };
 }
