@@ -21,3 +21,11 @@ it('lists the smallest speedup first, and ends with the geometric means', () => 
     ['Geometric mean of 2 models', '', '', '', '6.0', '2.0', ''],
   ]);
 });
+
+it('adds the means of the models that are long enough for a second thread', () => {
+  const rows = largeModelRows([
+    { name: 'Short', synod: result(2), tlc: result(36), oneThreadSeconds: 2 },
+    { name: 'Long', synod: result(10), tlc: result(20), oneThreadSeconds: 15 },
+  ]);
+  expect(rows.at(-1)).toEqual(['Of the 1 that take one thread over 10 s', '', '', '', '2.0', '1.5', '']);
+});

@@ -4,7 +4,7 @@ import type { CheckerResult } from './checkers.js';
 import type { Comparison } from './report.js';
 
 /** In shorter runs, startup time dominates for both checkers. */
-const minTlcSeconds = 10;
+const minSeconds = 10;
 
 /** A model on which TLC runs long enough for a meaningful speed comparison. */
 export interface LargeModel extends Pick<Comparison, 'name' | 'tlc'> {
@@ -15,7 +15,7 @@ export interface LargeModel extends Pick<Comparison, 'name' | 'tlc'> {
 
 /** Only models on which the checkers agree are timed, so that both have done the same work. */
 export function isLarge(comparison: Comparison): comparison is Comparison & Pick<LargeModel, 'synod'> {
-  return comparison.category === 'agrees' && comparison.tlc.seconds > minTlcSeconds;
+  return comparison.category === 'agrees' && comparison.tlc.seconds > minSeconds;
 }
 
 export const largeModelHeadings: Cells = [
@@ -28,12 +28,16 @@ export const largeModelHeadings: Cells = [
   'Peak RSS',
 ];
 
-/** A row for each model, with the smallest speedup first, and a row of geometric means. */
+/** A row for each model, with the smallest speedup first, and rows of geometric means. */
 export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] {
   const overTlc = ({ synod, tlc }: LargeModel): number => tlc.seconds / synod.seconds;
   const overOneThread = ({ synod, oneThreadSeconds }: LargeModel): number => oneThreadSeconds / synod.seconds;
-  const mean = (ratio: typeof overTlc): string =>
-    Math.exp(models.reduce((sum, model) => sum + Math.log(ratio(model)), 0) / models.length).toFixed(1);
+  const meanRow = (title: string, of: readonly LargeModel[]): Cells => {
+    const mean = (ratio: typeof overTlc): string =>
+      Math.exp(of.reduce((sum, model) => sum + Math.log(ratio(model)), 0) / of.length).toFixed(1);
+    return [title, '', '', '', mean(overTlc), mean(overOneThread), ''];
+  };
+  const long = models.filter(({ oneThreadSeconds }) => oneThreadSeconds > minSeconds);
   const rows = models
     .toSorted((a, b) => overTlc(a) - overTlc(b))
     .map((model) => [
@@ -47,6 +51,9 @@ export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] 
     ]);
   return [
     ...rows,
-    [`Geometric mean of ${models.length} models`, '', '', '', mean(overTlc), mean(overOneThread), ''],
+    meanRow(`Geometric mean of ${models.length} models`, models),
+    ...(long.length === 0
+      ? []
+      : [meanRow(`Of the ${long.length} that take one thread over ${minSeconds} s`, long)]),
   ];
 }

@@ -10,7 +10,7 @@ export interface PaxosSize {
 }
 
 /** The properties to check during exploration. */
-export type PropertySet = 'none' | 'Inv and Voting' | 'Inv, Voting and Consensus';
+type PropertySet = 'none' | 'Inv and Voting' | 'Inv, Voting and Consensus';
 
 /** A model in its own directory, with the modules that it needs. */
 export interface ModelFiles {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
-import { type ModelFiles, type PaxosSize, type PropertySet, writePaxosModel } from '../inputs/paxos-model.js';
+import { type ModelFiles, type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
@@ -27,6 +27,7 @@ export async function createBenchmarks(
     check: () => Promise.resolve(checkBenchmarks(bench)),
     read: () => exportReadingBenchmarks(bench),
     validate: () => validateBenchmarks(bench),
+    prove: () => Promise.resolve([proveBenchmark(bench)]),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     partition: () => partitionBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
@@ -207,78 +208,99 @@ async function millionEventBenchmarks(
   ];
 }
 
+/** Benchmarks proving the bundled theorems, with their recorded solver strategies. */
+function proveBenchmark({ root }: BenchContext): Benchmark {
+  return {
+    id: 'prove',
+    group: 'prove',
+    task: 'synod prove of the bundled specifications',
+    subject: { name: 'synod', command: synodCommand(root, ['prove'], ['proved']), maxRuns: 1 },
+  };
+}
+
 /**
  * Benchmarks model checking, without and with invariants and refinement properties.
  *
  * @param withLarge whether to include 4 ballots, which takes TLC minutes
  */
 async function exploreBenchmarks(bench: BenchContext, withLarge: boolean): Promise<readonly Benchmark[]> {
-  const files = (size: PaxosSize, properties: PropertySet): Promise<ModelFiles> =>
-    writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, properties);
-  const [unchecked, checked] = [
-    await files(threeBallots, 'none'),
-    await files(threeBallots, 'Inv and Voting'),
-  ];
-  const exploration = (model: ModelFiles, counts: StateCounts): Benchmark['subject'] =>
-    exploreVariant(bench, model, counts);
-  const states = { unit: 'states', count: threeBallots.distinct } as const;
+  const specs = join(bench.root, 'specs');
+  const unchecked = await writePaxosModel(specs, bench.scratch, threeBallots, 'none');
+  const checked = await writePaxosModel(specs, bench.scratch, threeBallots, 'Inv and Voting');
+  const common = { group: 'explore', amount: { unit: 'states', count: threeBallots.distinct } } as const;
+  const withChecks = {
+    ...common,
+    task: '3 ballots, Inv and refinement of Voting',
+    subject: exploreVariant(bench, checked, threeBallots),
+  };
   const benchmarks: Benchmark[] = [
     {
+      ...common,
       id: 'small-unchecked',
-      group: 'explore',
       task: '3 ballots, no properties',
-      subject: exploration(unchecked, threeBallots),
+      subject: exploreVariant(bench, unchecked, threeBallots),
       baseline: tlcVariant(bench, unchecked, threeBallots),
-      amount: states,
       goal: { type: 'speedup', min: 15 },
     },
     {
+      ...withChecks,
       id: 'small-checked',
-      group: 'explore',
-      task: '3 ballots, Inv and refinement of Voting',
-      subject: exploration(checked, threeBallots),
       baseline: tlcVariant(bench, checked, threeBallots, 1),
-      amount: states,
       goal: { type: 'speedup', min: 40 },
     },
     {
+      ...withChecks,
+      id: 'small-check-cost',
+      baseline: { ...exploreVariant(bench, unchecked, threeBallots), name: 'no properties' },
+      goal: checkCostGoal,
+    },
+    {
+      ...common,
       id: 'small-transcription',
-      group: 'explore',
       task: '3 ballots, no properties, TypeScript transcription',
       subject: transcriptionVariant(bench, 'MCPaxosSmall', threeBallots),
       baseline: tlcVariant(bench, unchecked, threeBallots),
-      amount: states,
       goal: { type: 'speedup', min: 1 },
     },
   ];
-  return withLarge ? [...benchmarks, ...(await largeBenchmarks(bench, files, exploration))] : benchmarks;
+  return withLarge ? [...benchmarks, ...(await largeBenchmarks(bench))] : benchmarks;
 }
 
-async function largeBenchmarks(
-  bench: BenchContext,
-  files: (size: PaxosSize, properties: PropertySet) => Promise<ModelFiles>,
-  exploration: (model: ModelFiles, counts: StateCounts) => Benchmark['subject'],
-): Promise<readonly Benchmark[]> {
-  const unchecked = await files(fourBallots, 'none');
-  const checked = await files(fourBallots, 'Inv, Voting and Consensus');
-  const amount = { unit: 'states', count: fourBallots.distinct } as const;
+const checkCostGoal: Goal = { type: 'slowdown', max: 1.5 };
+
+async function largeBenchmarks(bench: BenchContext): Promise<readonly Benchmark[]> {
+  const specs = join(bench.root, 'specs');
+  const unchecked = await writePaxosModel(specs, bench.scratch, fourBallots, 'none');
+  const checked = await writePaxosModel(specs, bench.scratch, fourBallots, 'Inv, Voting and Consensus');
+  const common = { group: 'explore', amount: { unit: 'states', count: fourBallots.distinct } } as const;
+  const bare = {
+    ...common,
+    task: '4 ballots, no properties',
+    subject: exploreVariant(bench, unchecked, fourBallots),
+  };
+  const withChecks = {
+    ...common,
+    task: '4 ballots, Inv and both refinements',
+    subject: exploreVariant(bench, checked, fourBallots),
+  };
+  const againstOneThread = (model: ModelFiles): Pick<Benchmark, 'baseline' | 'goal'> => ({
+    baseline: { ...exploreVariant(bench, model, fourBallots, '--workers', '1'), name: 'one thread' },
+    goal: { type: 'speedup', min: 1.4 },
+  });
   return [
     {
+      ...bare,
       id: 'large-unchecked',
-      group: 'explore',
-      task: '4 ballots, no properties',
-      subject: exploration(unchecked, fourBallots),
       baseline: tlcVariant(bench, unchecked, fourBallots, 1),
-      amount,
       goal: { type: 'speedup', min: 30, maxPeakBytes: 3e9 },
     },
+    { ...bare, id: 'large-unchecked-threads', ...againstOneThread(unchecked) },
     {
+      ...withChecks,
       id: 'large-checked',
-      group: 'explore',
-      task: '4 ballots, Inv and both refinements',
-      subject: { ...exploration(checked, fourBallots), maxRuns: 1 },
-      amount,
-      goal: { type: 'duration', maxSeconds: 90 },
+      baseline: { ...bare.subject, name: 'no properties' },
+      goal: checkCostGoal,
     },
+    { ...withChecks, id: 'large-checked-threads', ...againstOneThread(checked) },
   ];
 }

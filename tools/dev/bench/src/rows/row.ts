@@ -26,7 +26,16 @@ export interface Benchmark {
   readonly goal?: Goal;
 }
 
-export const groups = ['explore', 'check', 'read', 'validate', 'partition', 'raft', 'growth'] as const;
+export const groups = [
+  'explore',
+  'check',
+  'read',
+  'validate',
+  'prove',
+  'partition',
+  'raft',
+  'growth',
+] as const;
 
 export type Group = (typeof groups)[number];
 

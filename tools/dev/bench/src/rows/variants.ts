@@ -46,13 +46,14 @@ export function exploreVariant(
   { root }: BenchContext,
   { dir, module }: ModelFiles,
   { distinct, generated }: StateCounts,
+  ...options: readonly string[]
 ): Variant {
   const file = join(dir, `${module}.tla`);
   return {
     name: 'synod',
     command: synodCommand(
       root,
-      ['explore', file, '--json'],
+      ['explore', file, '--json', ...options],
       [`"distinct": ?${distinct},`, `"generated": ?${generated},`],
     ),
   };
