@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { InputError } from '@synod/tla';
 import type { TlcOrigin } from '@synod/tla/node';
@@ -42,17 +42,13 @@ export interface FindTlcOptions {
  */
 export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   const environment = options.environment ?? process.env;
-  const java = await findJava(environment);
-  const explicitJar = environment['TLA2TOOLS_JAR'];
-  if (explicitJar) return { java, ...(await verifyExplicitJar(resolve(explicitJar), environment)) };
+  // Every check of a PlusCal module waits for these two, so they run concurrently. An error about Java comes first.
+  const [javaSearch, jarSearch] = [findJava(environment), findInstalledJar(environment)];
+  await Promise.allSettled([javaSearch, jarSearch]);
+  const [java, installed] = [await javaSearch, await jarSearch];
+  if (installed !== undefined) return { java, ...installed };
 
   const cache = resolve(cacheDirectory(environment));
-  for (const release of releases) {
-    const jar = join(cache, release.file);
-    if (!(await isFile(jar))) continue;
-    await verify(jar, release.sha256, 'delete the file to download it again');
-    return { java, jar, sha256: release.sha256, origin: release.origin };
-  }
   const failures = ['TLA2TOOLS_JAR is not set', `no jar is cached in ${cache}`];
   const sources =
     options.offline === true
@@ -65,6 +61,18 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   }
   const advice = 'download tla2tools.jar from TLA+ v1.7.4 and set TLA2TOOLS_JAR to its path';
   throw new InputError('no-tlc', `TLC was not found: ${failures.join(', ')}; ${advice}`);
+}
+
+async function findInstalledJar(environment: Environment): Promise<Omit<Tlc, 'java'> | undefined> {
+  const explicitJar = environment['TLA2TOOLS_JAR'];
+  if (explicitJar) return verifyExplicitJar(resolve(explicitJar), environment);
+  for (const { file, sha256, origin } of releases) {
+    const jar = resolve(cacheDirectory(environment), file);
+    if (!(await isFile(jar))) continue;
+    await verify(jar, sha256, 'delete the file to download it again');
+    return { jar, sha256, origin };
+  }
+  return undefined;
 }
 
 /** Downloads the jar, or returns the reason why that failed. Throws if the hash does not match. */
@@ -123,7 +131,7 @@ async function verify(jar: string, expected: string, advice: string): Promise<vo
 
 async function sha256OfFile(file: string): Promise<string> {
   const hash = createHash('sha256');
-  await pipeline(createReadStream(file), hash);
+  await pipeline(createReadStream(file, { highWaterMark: 1 << 20 }), hash);
   return hash.digest('hex');
 }
 
