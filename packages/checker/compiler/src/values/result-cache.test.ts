@@ -80,6 +80,6 @@ it('grows to hold a working set, unless its results are lazy', () => {
 it('disables itself temporarily after a long run of misses', () => {
   const cache = new ResultCache(1);
   hitRate(cache, 50_000, (i) => i);
-  expect(hitRate(cache, 100_000, () => 1)).toBe(0);
-  expect(hitRate(cache, 2_000_000, () => 1)).toBeGreaterThan(0.4);
+  expect(hitRate(cache, 50_000, () => 1)).toBe(0);
+  expect(hitRate(cache, 200_000, () => 1)).toBeGreaterThan(0.4);
 });

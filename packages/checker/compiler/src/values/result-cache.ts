@@ -28,7 +28,7 @@ const maxSlots = 1 << 12;
 /** A lazy result can retain any amount of memory, so few of them are kept. */
 const maxSlotsWithLazyResults = 256;
 /** A cache that was disabled for its low hit rate is enabled again after this many misses. */
-const missesWhileDisabled = 1 << 20;
+const missesWhileDisabled = 1 << 17;
 
 const noKeys = new Int32Array(0);
 
