@@ -117,7 +117,8 @@ function memoizePredicate(
     return () => false;
   const groups = memoizer
     .groupByReadSet(checks)
-    .map((group): CheckGroup => ({ ...group, byParts: undefined }));
+    // Spreading a group would give each copy its own V8 map, and make the loop below megamorphic.
+    .map(({ items, table }): CheckGroup => ({ items, table, byParts: undefined }));
   const evaluate = (group: CheckGroup, states: Int32Array, at: number): number => {
     const { items, table } = group;
     if (table.size === maxUnsplitEntries && items.some(({ parts }) => parts !== undefined)) {

@@ -1,6 +1,7 @@
 import { ensureCapacity } from '@synod/spec';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
+import { compileFactory, unroll } from '../unroll.js';
 import { maskedWord } from '../values/intern-table.js';
 import { createGuardFilters, type Guard, type GuardFilter, type GuardTable } from './guards.js';
 import type { Memoizer, ReadSet } from './memoizer.js';
@@ -49,7 +50,7 @@ export class MemoizedSuccessors {
   readonly #groups: readonly Group[];
   readonly #guardTables: readonly GuardTable[];
   readonly #segments: Segment[] = [];
-  readonly #apply: Apply;
+  readonly #replay: Replay;
   /**
    * The memoized successor lists. Each starts with one offset per segment, followed by its end offset. An entry has
    * a label, a multiplicity, and for each word a mask of the bits to keep and the bits to set.
@@ -63,7 +64,7 @@ export class MemoizedSuccessors {
 
   constructor(memoizer: Memoizer, leaves: readonly Leaf[]) {
     this.#memoizer = memoizer;
-    this.#apply = compileApply(memoizer.layout.out);
+    this.#replay = compileReplay(memoizer.layout.out, this);
     this.#entrySize = 2 + 2 * memoizer.layout.width;
     this.#mask = new Int32Array(memoizer.layout.width);
     const groupOf = new Map<Leaf, Group>();
@@ -115,18 +116,7 @@ export class MemoizedSuccessors {
       if (group.start === notMemoized) {
         this.multiplicity = 1;
         for (const run of runs) run(states, at, emit);
-      } else this.#replay(group.start + index, states, at, emit);
-    }
-  }
-
-  /** Emits the memoized successors of a segment. @param segment where `#lists` stores the segment's start offset */
-  #replay(segment: number, states: Int32Array, at: number, emit: Emit): void {
-    const lists = this.#lists;
-    const end = lists[segment + 1] as number;
-    for (let entry = lists[segment] as number; entry < end; entry += this.#entrySize) {
-      this.#apply(lists, entry + 2, states, at);
-      this.multiplicity = lists[entry + 1] as number;
-      emit(lists[entry] as number);
+      } else this.#replay(this.#lists, group.start + index, states, at, emit);
     }
   }
 
@@ -196,19 +186,17 @@ function unchangedBits(word: number, bits: number, mask: number): number {
   return unchanged;
 }
 
-/** Writes a successor by applying a memoized entry to a state. */
-type Apply = (lists: Int32Array, from: number, states: Int32Array, at: number) => void;
+/** Emits the memoized successors of a segment. @param segment where `lists` stores the segment's start offset */
+type Replay = (lists: Int32Array, segment: number, states: Int32Array, at: number, emit: Emit) => void;
 
-/** Generates an `Apply` with the loop over the words unrolled, which halves its running time. */
-function compileApply(out: Int32Array): Apply {
-  const lines = Array.from(
-    out,
-    (_, i) => `out[${i}] = (states[at + ${i}] & lists[from + ${2 * i}]) | lists[from + ${2 * i + 1}];`,
-  );
-  // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- It contains no text from a specification.
-  const instantiate = new Function(
-    'out',
-    `return (lists, from, states, at) => {\n${lines.join('\n')}\n}`,
-  ) as (target: Int32Array) => Apply;
-  return instantiate(out);
+/** The multiplicity is also passed as a second argument of `emit`, which is the faster way for a search to get it. */
+function compileReplay(out: Int32Array, successors: Pick<MemoizedSuccessors, 'multiplicity'>): Replay {
+  const { length: width } = out;
+  const code = `return function replay(lists, segment, states, at, emit) {
+    for (let entry = lists[segment], end = lists[segment + 1]; entry < end; entry += ${2 + 2 * width}) {
+      ${unroll(width, (i) => `out[${i}] = (states[at + ${i}] & lists[entry + ${2 * i + 2}]) | lists[entry + ${2 * i + 3}];`)}
+      emit(lists[entry], successors.multiplicity = lists[entry + 1]);
+    }
+  };`;
+  return compileFactory(['out', 'successors'], code)(out, successors) as Replay;
 }

@@ -1,8 +1,9 @@
-import type { Emit, Engine } from '../engine.js';
+import type { Engine } from '../engine.js';
+import { compileFactory, unroll } from '../unroll.js';
 import type { Checks } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
 import { batchEntry, createInserter, type StateSink } from './insert.js';
-import { hashOf, type Rows } from './seen-set.js';
+import { compileHash, type Rows } from './seen-set.js';
 import type { WriteKey } from './state-keys.js';
 
 /** States are looked up in batches, so that their CPU cache misses overlap. */
@@ -38,6 +39,8 @@ export function createExpander(
   const { stateAt, stride, keyWidth } = seen.layout;
   const insert = createInserter(seen, checks, sink);
   const entries = new Int32Array(batchSize * (batchEntry.row + stride));
+  const copySuccessor = compileCopy(successor, width, entries);
+  const hashKey = compileHash(keyWidth);
   const multiplicity = multiplicityOf(engine);
   const actionSteps = new Float64Array(engine.actionPaths?.length ?? 0);
   let batchEnd = 0;
@@ -52,25 +55,19 @@ export function createExpander(
     batchEnd = 0;
     return failure;
   };
-  const emit: Emit = (label) => {
-    // One call may stand for several identical successors (`multiplicity`). If the search stops at this state, only the
-    // first of them counts as generated.
+  // Memoized successors pass their multiplicity, which saves calling the engine's getter.
+  const emit = (label: number, count: number = multiplicity() ?? 1): void => {
+    // One call may stand for several identical successors. If the search stops at this state, only the first of them counts
+    // as generated.
     const first = generated + 1;
-    const count = multiplicity() ?? 1;
     generated += count;
     if (label < -1) actionSteps[-2 - label] = (actionSteps[-2 - label] as number) + count;
     if (batchEnd === entries.length && flush() !== undefined) throw stopGenerating;
     const row = batchEnd + batchEntry.row;
-    let isChanged = parent < 0 || viewMayReadLevel;
-    for (let i = 0; i < width; i++) {
-      const word = successor[i] as number;
-      if (word !== parentStates[parentOffset + i]) isChanged = true;
-      entries[row + stateAt + i] = word;
-    }
     // A stuttering step leads to a state that has been seen.
-    if (!isChanged) return;
+    if (!copySuccessor(row + stateAt, parentStates, parentOffset) && parent >= 0 && !viewMayReadLevel) return;
     writeKey?.(entries, row + stateAt, entries, row);
-    entries[batchEnd + batchEntry.hash] = hashOf(entries, row, keyWidth);
+    entries[batchEnd + batchEntry.hash] = hashKey(entries, row);
     entries[batchEnd + batchEntry.parent] = parent;
     entries[batchEnd + batchEntry.generated] = first;
     batchEnd = row + stride;
@@ -109,4 +106,14 @@ function multiplicityOf(engine: Engine): () => number | undefined {
   return (
     Object.getOwnPropertyDescriptor(engine, 'multiplicity')?.get?.bind(engine) ?? (() => engine.multiplicity)
   );
+}
+
+/** Copies the successor into the batch. @returns whether it differs from the given state */
+type CopySuccessor = (to: number, states: Int32Array, at: number) => boolean;
+
+function compileCopy(successor: Int32Array, width: number, entries: Int32Array): CopySuccessor {
+  const code = `return function copySuccessor(to, states, at) {
+    return (${unroll(width, (i) => `((entries[to + ${i}] = successor[${i}]) ^ states[at + ${i}]) | `, '')}0) !== 0;
+  };`;
+  return compileFactory(['successor', 'entries'], code)(successor, entries) as CopySuccessor;
 }

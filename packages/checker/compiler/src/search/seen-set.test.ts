@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { random } from '../../../tla/fuzz/random.js';
 import { ParentLinks } from './parent-links.js';
-import { hashOf, SeenSet } from './seen-set.js';
+import { compileHash, hashOf, SeenSet } from './seen-set.js';
 
 const layout = { keyWidth: 2, stateAt: 0, stride: 2 };
 
@@ -15,6 +16,17 @@ function find(seen: SeenSet, state: readonly number[]): number {
 }
 
 describe('the seen set', () => {
+  // States are inserted with the unrolled hash, and moved with the other when the set grows.
+  it.each([0, 1, 2, 5, 300])('has the same hash unrolled, for keys of %i words', (width) => {
+    const rng = random(62, width);
+    const words = Int32Array.from(
+      { length: width + 50 },
+      () => (rng.below(1 << 16) << 16) | rng.below(1 << 16),
+    );
+    const hashKey = compileHash(width);
+    for (let at = 0; at < 50; at++) expect(hashKey(words, at)).toBe(hashOf(words, at, width));
+  });
+
   it('keeps the index of each state when it grows', () => {
     const seen = new SeenSet(layout);
     const before = seen.capacity;

@@ -1,4 +1,5 @@
 import { SharedMemory } from '../platform.js';
+import { compileFactory, hashCode } from '../unroll.js';
 
 /**
  * The seen set: the states that a search has found, numbered from 0 in the order in which a single-threaded search finds
@@ -175,4 +176,13 @@ export function hashOf(words: Int32Array, at: number, width: number): number {
   }
   const mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   return mixed ^ (mixed >>> 13);
+}
+
+/** {@link hashOf}, unrolled for one width. */
+export function compileHash(width: number): (words: Int32Array, at: number) => number {
+  const code = `return function hashKey(words, at) {
+    ${hashCode(width, (i) => `words[at + ${i}]`)}
+    return hash;
+  };`;
+  return compileFactory([], code)() as ReturnType<typeof compileHash>;
 }
