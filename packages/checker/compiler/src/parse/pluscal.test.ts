@@ -87,3 +87,31 @@ describe('a translation without a recognised algorithm', () => {
     expect(translationStatus(await parseModule(text, 'M.tla'))).toBeUndefined();
   });
 });
+
+describe('the first line of a translation', () => {
+  const status = async (marker: string) => {
+    const algorithm = '(* --algorithm M { variable x = 0; { A: x := 1 } } *)';
+    const text = `---- MODULE M ----\n${algorithm}\n${marker}\nVARIABLE x\n\\* END TRANSLATION\n====`;
+    return translationStatus(await parseModule(text, 'M.tla'));
+  };
+
+  it.each([
+    'BEGIN TRANSLATON',
+    'Begin Translation',
+    'BEGIN_TRANSLATION',
+    'BEIGN TRANSLATION (chksum(pcal) = "1a")',
+    'TRANSLATION (chksum(pcal) = "1a")',
+  ])('makes it stale if it is misspelt as "%s"', async (marker) => {
+    expect(await status(`\\* ${marker}`)).toEqual({
+      type: 'stale',
+      reason: expect.stringContaining('does not start with "BEGIN TRANSLATION"'),
+    });
+  });
+
+  it.each(['', '\\* The edited translation', '\\* Begin translation of the second version, edited'])(
+    'opts out of the comparison if it is replaced by "%s"',
+    async (marker) => {
+      expect((await status(marker))?.type).toBe('not-compared');
+    },
+  );
+});

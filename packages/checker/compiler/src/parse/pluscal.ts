@@ -174,6 +174,10 @@ export function statusWithoutTranslator(
     const reason = `the PlusCal translation in ${module.name} has no line with END TRANSLATION, so it may be stale. ${keepEditAdvice}`;
     return { type: 'stale', reason };
   }
+  if (translation === undefined && hasDamagedBeginMarker(module.lines)) {
+    const reason = `the PlusCal translation in ${module.name} does not start with "BEGIN TRANSLATION", so it may be stale. Correct that line, or delete it to keep a translation that you edited`;
+    return { type: 'stale', reason };
+  }
   if (translation === undefined || isBlank(translation))
     return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
   if (isEdited(translation)) return staleStatus(module, 'translation');
@@ -183,6 +187,15 @@ export function statusWithoutTranslator(
     type: 'not-compared',
     reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
   };
+}
+
+/** Matches a comment that holds only a misspelt `BEGIN TRANSLATION`, or two words at most before the marker's checksums. */
+const damagedBeginPattern = /^\W*(?:BEG\w*\W*TRA\w*\W*$|(?:\w+\W+){0,2}ch(?:ec)?ksum\(p(?:lus)?cal\))/i;
+
+/** Deleting the marker opts out of the comparison, but a typo in it must not. */
+function hasDamagedBeginMarker(lines: readonly string[]): boolean {
+  const end = lines.findIndex((line) => /^\W*END\s+TRANSLATION/.test(line));
+  return lines.some((line, index) => index < end && damagedBeginPattern.test(line));
 }
 
 /** A module may keep a translation whose algorithm was deleted, but an edit of the header must not look like that. */
