@@ -30,3 +30,17 @@ it.each([1, 2, 3, 4, 5, 8, 40])(
     expect(table.size).toBeGreaterThan(5 * width);
   },
 );
+
+it('keeps its entries while its key grows from one word to a hundred', () => {
+  const width = 100;
+  const table = new MemoTable(width);
+  const stateWith = (word: number, value: number): Int32Array =>
+    Int32Array.from({ length: width + 1 }, (_, i) => (i === word + 1 ? value : 0) | 0xff00);
+  for (let word = 0; word < width; word++) {
+    table.widen(word, 0x3);
+    expect(table.get(stateWith(word, 1), 1)).toBe(0);
+    table.set(stateWith(word, 1), 1, word + 1);
+    for (let old = 0; old <= word; old++) expect(table.get(stateWith(old, 1), 1)).toBe(old + 1);
+    expect(table.get(stateWith(word, 2), 1)).toBe(0);
+  }
+});

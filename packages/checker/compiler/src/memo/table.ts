@@ -1,9 +1,13 @@
+import { hashOf } from '../search/seen-set.js';
 import { compileFactory, type Factory, hashCode, unroll } from '../unroll.js';
 
 /** A table is never disabled before it has this many entries. */
 const minEntriesToDisable = 20_000;
 
 const initialSlots = 32;
+
+/** Wider keys use a loop. A mask grows one word at a time, and each width's unrolled code starts in V8's interpreter. */
+const maxUnrolledWords = 32;
 
 /** A memoization hash table. A key is a bit-packed state (32-bit words) ANDed with `mask`; a value is a non-zero result. */
 export class MemoTable {
@@ -104,8 +108,25 @@ type Probe = (states: Int32Array, at: number) => number;
 /** Linear probing for keys that consist of these words of a state, each ANDed with its mask. */
 function createProbe(slots: Int32Array, words: readonly number[], masks: readonly number[]): Probe {
   const { length: width } = words;
+  if (width > maxUnrolledWords) return createLoopProbe(slots, Int32Array.from(words), Int32Array.from(masks));
   const factory = (probeFactories[width] ??= compileFactory(['slots', 'words', 'masks'], probeCode(width)));
   return factory(slots, words, masks) as Probe;
+}
+
+function createLoopProbe(slots: Int32Array, words: Int32Array, masks: Int32Array): Probe {
+  const { length: width } = words;
+  const last = slots.length / (width + 1) - 1;
+  const key = new Int32Array(width);
+  return (states, at) => {
+    for (let i = 0; i < width; i++)
+      key[i] = (states[at + (words[i] as number)] as number) & (masks[i] as number);
+    for (let slot = hashOf(key, 0, width) & last; ; slot = (slot + 1) & last) {
+      const offset = slot * (width + 1);
+      let i = 0;
+      while (i < width && slots[offset + 1 + i] === key[i]) i++;
+      if (i === width || slots[offset] === 0) return offset;
+    }
+  };
 }
 
 /** By key width. All tables of one width share V8's optimized code. */
