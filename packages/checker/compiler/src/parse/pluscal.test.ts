@@ -66,6 +66,7 @@ describe('a translation without a recognised algorithm', () => {
         expect(await status(`(*** ${header}\n${body} ***)`, checksums)).toEqual(stale);
         expect(await status(`(* ${header} ${body} *)`, '', '')).toEqual(stale);
         expect(await status('', '', end, `${header} ${body}`)).toEqual(stale);
+        expect(await status(`${header}\n${body}`.replaceAll(/^/gm, '\\* '))).toEqual(stale);
       }
     },
   );
@@ -73,6 +74,7 @@ describe('a translation without a recognised algorithm', () => {
   it.each([
     '',
     '(* The algorithm was deleted. Its only step was A: { x := x + 1 }. *)',
+    'Pairs == {{1}, {2}}\nOdd == {call \\in Pairs : 1 \\in call}',
     '(* All processes begin with the variables x, y in {0, 1}, and in the end process 1 decides. *)',
   ])('is accepted, with a notice if it has a checksum, after "%s"', async (comment) => {
     expect(await status(comment)).toBeUndefined();
@@ -99,6 +101,8 @@ describe('the first line of a translation', () => {
     'BEGIN TRANSLATON',
     'Begin Translation',
     'BEGIN_TRANSLATION',
+    'BEIGN TRANSLATION',
+    'EGIN TRANSLATION',
     'BEIGN TRANSLATION (chksum(pcal) = "1a")',
     'TRANSLATION (chksum(pcal) = "1a")',
   ])('makes it stale if it is misspelt as "%s"', async (marker) => {

@@ -190,7 +190,8 @@ export function statusWithoutTranslator(
 }
 
 /** Matches a comment that holds only a misspelt `BEGIN TRANSLATION`, or two words at most before the marker's checksums. */
-const damagedBeginPattern = /^\W*(?:BEG\w*\W*TRA\w*\W*$|(?:\w+\W+){0,2}ch(?:ec)?ksum\(p(?:lus)?cal\))/i;
+const damagedBeginPattern =
+  /^\W*(?:(?:BEG\w*|[BEGIN]{4,6})\W*TRA\w*\W*$|(?:\w+\W+){0,2}ch(?:ec)?ksum\(p(?:lus)?cal\))/i;
 
 /** Deleting the marker opts out of the comparison, but a typo in it must not. */
 function hasDamagedBeginMarker(lines: readonly string[]): boolean {
@@ -207,16 +208,22 @@ function statusWithoutAlgorithm({
   const translation = findTranslation(lines);
   const beginLine = translation?.beginLine ?? lines.findIndex((line) => beginPattern.test(line)) + 1;
   if (beginLine === 0 || code.slice(beginLine, translation?.endLine).join('').trim() === '') return undefined;
-  const text = lines.join('\n');
-  // An algorithm outside the module needs no comment around it.
-  const starts = [0, ...Array.from(text.matchAll(/\(\*/g), ({ index }) => index + 2)];
-  if (starts.some((start) => hasAlgorithmBody(stripComments(text.slice(start))))) {
+  if (commentTexts(lines).some(hasAlgorithmBody)) {
     const reason = `the PlusCal algorithm in ${name} does not start with "--algorithm Name" or "--fair algorithm Name", so its translation may be stale. Correct that header. ${keepEditAdvice}`;
     return { type: 'stale', reason };
   }
   if (translation?.pcalChecksum === undefined) return undefined;
   const reason = `${name} has a PlusCal translation, but no algorithm was found to compare it with. If that is intended, delete the line with BEGIN TRANSLATION`;
   return { type: 'not-compared', reason };
+}
+
+/** Each block comment, all line comments together, and the text outside the module. */
+function commentTexts(lines: readonly string[]): readonly string[] {
+  const text = lines.join('\n');
+  const blocks = Array.from(text.matchAll(/\(\*/g), ({ index }) => text.slice(index + 2));
+  const lineComments = lines.flatMap((line) => /^\s*\\\*(.*)/.exec(line)?.[1] ?? []).join('\n');
+  const outside = text.replace(/-{4,}\s*MODULE\b[^]*?^\s*={4,}/m, '');
+  return [...blocks, lineComments, outside].map(stripComments);
 }
 
 /** Matches the end of a body in P syntax, but not prose such as "in the end process 1 decides". */
