@@ -1,5 +1,5 @@
-// A search spends much of its time in loops over the few words of a state or a key. Unrolled, they take about half as long,
-// but the number of words is known only at run time.
+// A search spends much of its time in loops over the few words of a state or a key. They are faster unrolled, but the
+// number of words is known only at run time.
 
 /** The code for each index below `count`, joined by `separator`. */
 export function unroll(count: number, code: (index: number) => string, separator: string = '\n'): string {
@@ -16,7 +16,7 @@ export function compileFactory(parameters: readonly string[], code: string): Fac
 }
 
 /** Statements that declare `hash`, a hash of these words in which every input bit affects every output bit. */
-export function hashCode(count: number, word: (index: number) => string): string {
+export function unrolledHash(count: number, word: (index: number) => string): string {
   return `let hash = 0;
     ${unroll(count, (i) => `hash = Math.imul(((hash << 15) | (hash >>> 17)) ^ ${word(i)}, 0x9e3779b1 | 0);`)}
     hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b | 0);

@@ -1,5 +1,5 @@
 import { hashOf } from '../search/seen-set.js';
-import { compileFactory, type Factory, hashCode, unroll } from '../unroll.js';
+import { compileFactory, type Factory, unroll, unrolledHash } from '../unroll.js';
 
 /** A table is never disabled before it has this many entries. */
 const minEntriesToDisable = 20_000;
@@ -139,7 +139,7 @@ function probeCode(width: number): string {
     ${unroll(width, (i) => `const word${i} = words[${i}] | 0, mask${i} = masks[${i}] | 0;`)}
     return function probe(states, at) {
       ${unroll(width, (i) => `const key${i} = states[at + word${i}] & mask${i};`)}
-      ${hashCode(width, (i) => `key${i}`)}
+      ${unrolledHash(width, (i) => `key${i}`)}
       for (let slot = hash & last; ; slot = (slot + 1) & last) {
         const offset = slot * ${width + 1};
         if (${isMatch} || slots[offset] === 0) return offset;

@@ -1,5 +1,5 @@
 import { SharedMemory } from '../platform.js';
-import { compileFactory, hashCode } from '../unroll.js';
+import { compileFactory, unrolledHash } from '../unroll.js';
 
 /**
  * The seen set: the states that a search has found, numbered from 0 in the order in which a single-threaded search finds
@@ -181,7 +181,7 @@ export function hashOf(words: Int32Array, at: number, width: number): number {
 /** {@link hashOf}, unrolled for one width. */
 export function compileHash(width: number): (words: Int32Array, at: number) => number {
   const code = `return function hashKey(words, at) {
-    ${hashCode(width, (i) => `words[at + ${i}]`)}
+    ${unrolledHash(width, (i) => `words[at + ${i}]`)}
     return hash;
   };`;
   return compileFactory([], code)() as ReturnType<typeof compileHash>;

@@ -27,5 +27,13 @@ it('adds the means of the models that are long enough for a second thread', () =
     { name: 'Short', synod: result(2), tlc: result(36), oneThreadSeconds: 2 },
     { name: 'Long', synod: result(10), tlc: result(20), oneThreadSeconds: 15 },
   ]);
-  expect(rows.at(-1)).toEqual(['Of the 1 that take one thread over 10 s', '', '', '', '2.0', '1.5', '']);
+  expect(rows.at(-1)).toEqual([
+    'Geometric mean of the 1 over 10 s with one thread',
+    '',
+    '',
+    '',
+    '2.0',
+    '1.5',
+    '',
+  ]);
 });

@@ -54,6 +54,6 @@ export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] 
     meanRow(`Geometric mean of ${models.length} models`, models),
     ...(long.length === 0
       ? []
-      : [meanRow(`Of the ${long.length} that take one thread over ${minSeconds} s`, long)]),
+      : [meanRow(`Geometric mean of the ${long.length} over ${minSeconds} s with one thread`, long)]),
   ];
 }
