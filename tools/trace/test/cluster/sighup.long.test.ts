@@ -81,7 +81,7 @@ it('serve switches every endpoint to a new CA on SIGHUP, and keeps it when the f
 
   install('a1', 'a1', newCa);
   await hangUp(a1, /certificates-read/);
-  // The files are unusable from here on, so only the signal can have loaded the new ones.
+  // The files are unusable from here on, so the etcd port cannot load them when its next client connects.
   const pem = readFileSync(tls.ca, 'utf8');
   writeFileSync(tls.ca, pem + pem.slice(0, 100));
   await hangUp(a1, /certificates-kept.*ends in the middle of a certificate/);
@@ -97,6 +97,26 @@ it('serve switches every endpoint to a new CA on SIGHUP, and keeps it when the f
   expect(await etcdStatus(etcd, newCa.files('client'))).toBe(200);
   const oldClient = { ...oldCa.files('client'), ca: newCa.files('client').ca };
   expect(await etcdStatus(etcd, oldClient)).toBe(403);
+}, 120_000);
+
+it('the etcd port keeps the certificates that a connection to the native port has loaded', async () => {
+  const [port, http, etcd] = await freePorts(3);
+  const tls = install('alone', 'a1', oldCa);
+  const members = { a1: `127.0.0.1:${port}` };
+  const config = writeConfig('alone', {
+    cluster: 'shop',
+    members,
+    data: 'alone-data',
+    tls,
+    http: `127.0.0.1:${http}`,
+  });
+  await launch('serve', '--config', config, '--id', 'a1', '--etcd', `127.0.0.1:${etcd}`);
+  install('alone', 'a1', newCa);
+  const store = await connectStore([members.a1], { tls: newCa.files('client') });
+  await store.put('greeting', 'hello');
+  await store.close();
+  writeFileSync(tls.key, '');
+  expect(await etcdStatus(etcd, newCa.files('client'))).toBe(200);
 }, 120_000);
 
 it('node reloads its certificates on SIGHUP', async () => {

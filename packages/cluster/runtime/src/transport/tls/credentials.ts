@@ -85,12 +85,12 @@ export function credentials(
   }
   let loadedVersion = fileVersionOf(files);
   let reportedVersion: string | undefined;
-  let loaded = readCredentials(files, member);
+  const shared = loadShared(files, member);
   const reload = (): LogLine => {
     loadedVersion = fileVersionOf(files);
     try {
       for (const file of [files.ca, files.cert]) rejectTruncated(file);
-      loaded = readCredentials(files, member);
+      shared.lastValid = readCredentials(files, member);
       return { level: 'info', event: 'certificates-read', fields: { file: files.cert } };
     } catch (error) {
       const { message, cause } = error as Error;
@@ -102,11 +102,11 @@ export function credentials(
   };
   const current = (): Credentials => {
     const version = fileVersionOf(files);
-    if (version === loadedVersion) return loaded;
+    if (version === loadedVersion) return shared.lastValid;
     const outcome = reload();
     if (outcome.level === 'info' || reportedVersion !== version) log(outcome);
     reportedVersion = version;
-    return loaded;
+    return shared.lastValid;
   };
   if (member === undefined) return current;
   for (const other of memberCredentials) if (other.deref() === undefined) memberCredentials.delete(other);
@@ -114,6 +114,26 @@ export function credentials(
   // A member is also a client of its peers, and must not depend on the files being valid when it first needs that.
   clientCache.set(files, current);
   return current;
+}
+
+interface SharedCredentials {
+  readonly member: string | undefined;
+  lastValid: Credentials;
+}
+
+const sharedCredentials = new WeakMap<TlsFiles, SharedCredentials>();
+
+/**
+ * The endpoints of a member share their last valid credentials. An idle endpoint would otherwise miss a renewal, and
+ * keep an older certificate than the others if the files then became invalid.
+ */
+function loadShared(files: TlsFiles, member: string | undefined): SharedCredentials {
+  const loaded = { member, lastValid: readCredentials(files, member) };
+  if (member === undefined) return loaded;
+  const existing = sharedCredentials.get(files);
+  if (existing?.member === member) return Object.assign(existing, loaded);
+  sharedCredentials.set(files, loaded);
+  return loaded;
 }
 
 /** Held weakly, because the owners are not told when a member stops. */
