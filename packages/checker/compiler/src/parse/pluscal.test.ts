@@ -35,6 +35,24 @@ describe('a PlusCal translation', () => {
     expect(await warningAfterEdit(file, from, to)).toContain('the PlusCal algorithm in Changed has changed');
   });
 
+  it.each([/^/, /(?=EXTENDS)/])('is found after a comment at %s that mentions both markers', async (at) => {
+    const comment = '\\* Do not edit between\n\\* BEGIN TRANSLATION and\n\\* END TRANSLATION.\n';
+    const text = readFileSync(new URL(mail, cases), 'utf8').replace(at, comment);
+    expect(text).toContain(comment);
+    expect(translationWarning(await parseModule(text, mail))).toBeUndefined();
+    expect(translationStatus(await parseModule(text.replace('(i < 2)', '(i < 3)'), mail))?.type).toBe(
+      'stale',
+    );
+  });
+
+  it.each(['--algorithm', '-- algorithm'])(
+    'is stale with "%s" if both markers are misspelt',
+    async (header) => {
+      const text = `---- MODULE M ----\n(* ${header} M { { skip } } *)\n\\* Begin Translation\nVARIABLE x\n\\* End Translation\n====`;
+      expect(translationStatus(await parseModule(text, 'M.tla'))?.type).toBe('stale');
+    },
+  );
+
   it('is reported if it was edited by hand', async () => {
     expect(await warningAfterEdit(mail, 'UNCHANGED << box, read, m >>', 'UNCHANGED << box, m >>')).toContain(
       'translation of the PlusCal algorithm in Changed was edited',
@@ -56,6 +74,7 @@ describe('a translation without a recognised algorithm', () => {
     '{ variable x \\in {0, 1}; { (* first *) A: \\* step\n x := 1 } }',
     '{ fair process (p \\in 1..2) { A:+ while (TRUE) { skip } } }',
     '{ { print 1 } }',
+    '{ variable x = 0; { A: x\n := 1 } }',
   ];
 
   it.each(['-- algorithm M', '--algoritm M', '--fair  + algorithm M', '-algorithm M', '—Algorithm M', ''])(
@@ -101,6 +120,8 @@ describe('the first line of a translation', () => {
     'BEGIN TRANSLATON',
     'Begin Translation',
     'BEGIN_TRANSLATION',
+    'BEGIN TARNSLATION',
+    'Begin Translation - the hash of the PCal code: PCal-1a',
     'BEIGN TRANSLATION',
     'EGIN TRANSLATION',
     'BEIGN TRANSLATION (chksum(pcal) = "1a")',
@@ -112,10 +133,12 @@ describe('the first line of a translation', () => {
     });
   });
 
-  it.each(['', '\\* The edited translation', '\\* Begin translation of the second version, edited'])(
-    'opts out of the comparison if it is replaced by "%s"',
-    async (marker) => {
-      expect((await status(marker))?.type).toBe('not-compared');
-    },
-  );
+  it.each([
+    '',
+    '\\* The edited translation',
+    '\\* Begin transaction',
+    '\\* Begin translation of the second version, edited',
+  ])('opts out of the comparison if it is replaced by "%s"', async (marker) => {
+    expect((await status(marker))?.type).toBe('not-compared');
+  });
 });

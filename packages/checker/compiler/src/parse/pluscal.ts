@@ -62,7 +62,7 @@ export function findAlgorithm({
 }: Pick<Module, 'lines' | 'code'>): Algorithm | undefined {
   if (!lines.some((line) => line.includes('algorithm'))) return undefined;
   const text = lines.join('\n');
-  const translation = findTranslation(lines);
+  const translation = findTranslation(lines, codeLines);
   // A translation after the module's last line belongs to another module in the same file.
   if (translation !== undefined && !isInModule(codeLines, translation.beginLine)) return undefined;
   const mentions = Array.from(text.matchAll(mentionPattern), ({ index }) => index);
@@ -99,9 +99,22 @@ function isInModule(code: readonly string[], line: number): boolean {
   return depth > 0;
 }
 
-function findTranslation(lines: readonly string[]): Translation | undefined {
+/** Prefers a pair of markers that encloses some of the module's code, because a comment may mention both. */
+function findTranslation(lines: readonly string[], code: readonly string[]): Translation | undefined {
+  const first = nextMarkerPair(lines, 0);
+  for (let pair = first; pair !== undefined; pair = nextMarkerPair(lines, pair.endLine))
+    if (hasCode(code, pair.beginLine, pair.endLine) && isInModule(code, pair.beginLine)) return pair;
+  return first;
+}
+
+function hasCode(code: readonly string[], beginLine: number, endLine: number | undefined): boolean {
+  return code.slice(beginLine, endLine).some((line) => line.trim() !== '');
+}
+
+function nextMarkerPair(lines: readonly string[], from: number): Translation | undefined {
   // A comment may mention the end marker before the translation starts.
-  const earliest = lines.findIndex((line) => /BEGIN\s+TRANSLATION/.test(line));
+  const earliest = lines.findIndex((line, index) => index >= from && /BEGIN\s+TRANSLATION/.test(line));
+  if (earliest < 0) return undefined;
   // Prefer a marker that starts its line to one in the middle of a sentence.
   const end =
     [/^\W*END\s+TRANSLATION/, /END\s+TRANSLATION/]
@@ -174,7 +187,7 @@ export function statusWithoutTranslator(
     const reason = `the PlusCal translation in ${module.name} has no line with END TRANSLATION, so it may be stale. ${keepEditAdvice}`;
     return { type: 'stale', reason };
   }
-  if (translation === undefined && hasDamagedBeginMarker(module.lines)) {
+  if (translation === undefined && damagedBeginLine(module.lines) > 0) {
     const reason = `the PlusCal translation in ${module.name} does not start with "BEGIN TRANSLATION", so it may be stale. Correct that line, or delete it to keep a translation that you edited`;
     return { type: 'stale', reason };
   }
@@ -189,14 +202,17 @@ export function statusWithoutTranslator(
   };
 }
 
-/** Matches a comment that holds only a misspelt `BEGIN TRANSLATION`, or two words at most before the marker's checksums. */
+/**
+ * Matches a comment that holds only a misspelt `BEGIN TRANSLATION` (but not "Begin transaction"), or two words at most
+ * before the marker's checksums.
+ */
 const damagedBeginPattern =
-  /^\W*(?:(?:BEG\w*|[BEGIN]{4,6})\W*TRA\w*\W*$|(?:\w+\W+){0,2}ch(?:ec)?ksum\(p(?:lus)?cal\))/i;
+  /^\W*(?:(?:BEG\w*|[BEGIN]{4,6})\W*(?!TRANS(?:ACT|IT|FER|MI))(?:TRA\w*|[TRANSLIO]{9,12})\W*$|(?:\w+\W+){0,2}(?:ch(?:ec)?ksum\(p(?:lus)?cal\)|the hash of the PCal code))/i;
 
-/** Deleting the marker opts out of the comparison, but a typo in it must not. */
-function hasDamagedBeginMarker(lines: readonly string[]): boolean {
-  const end = lines.findIndex((line) => /^\W*END\s+TRANSLATION/.test(line));
-  return lines.some((line, index) => index < end && damagedBeginPattern.test(line));
+/** Deleting the marker opts out of the comparison, but a typo in it must not. @returns 0 if there is no such line */
+function damagedBeginLine(lines: readonly string[]): number {
+  const end = lines.findLastIndex((line) => /^\W*END\s+TRANSLATION/i.test(line));
+  return lines.findIndex((line, index) => index < end && damagedBeginPattern.test(line)) + 1;
 }
 
 /** A module may keep a translation whose algorithm was deleted, but an edit of the header must not look like that. */
@@ -205,9 +221,11 @@ function statusWithoutAlgorithm({
   lines,
   code,
 }: Pick<Module, 'name' | 'lines' | 'code'>): TranslationStatus | undefined {
-  const translation = findTranslation(lines);
-  const beginLine = translation?.beginLine ?? lines.findIndex((line) => beginPattern.test(line)) + 1;
-  if (beginLine === 0 || code.slice(beginLine, translation?.endLine).join('').trim() === '') return undefined;
+  const translation = findTranslation(lines, code);
+  const beginLine =
+    translation?.beginLine ??
+    (lines.findIndex((line) => beginPattern.test(line)) + 1 || damagedBeginLine(lines));
+  if (beginLine === 0 || !hasCode(code, beginLine, translation?.endLine)) return undefined;
   if (commentTexts(lines).some(hasAlgorithmBody)) {
     const reason = `the PlusCal algorithm in ${name} does not start with "--algorithm Name" or "--fair algorithm Name", so its translation may be stale. Correct that header. ${keepEditAdvice}`;
     return { type: 'stale', reason };
@@ -235,7 +253,7 @@ const declarationPattern =
 
 /** Matches the start of a block of statements in C syntax. */
 const statementsPattern =
-  /\{\s*(?:\w+\s*:[+-]?\s*)?(?:(?:while|if|with)\s*\(|(?:assert|await|call|either|goto|print|skip|when)\b|\w[^;{}\n]*:=)/;
+  /\{\s*(?:\w+\s*:[+-]?\s*)?(?:(?:while|if|with)\s*\(|(?:assert|await|call|either|goto|print|skip|when)\b|\w[^;{}\n]*(?:\n\s*)?:=)/;
 
 /** Whether a text has the structure of a whole algorithm. A quoted statement is not enough. */
 function hasAlgorithmBody(text: string): boolean {
