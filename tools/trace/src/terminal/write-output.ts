@@ -69,8 +69,9 @@ async function resolveTarget(
   file: string,
 ): Promise<{ readonly path: string; readonly isSpecialFile: boolean }> {
   try {
-    const stats = await stat(file);
-    return { path: await realpath(file), isSpecialFile: !stats.isFile() };
+    const isSpecialFile = !(await stat(file)).isFile();
+    // An anonymous pipe, such as /dev/fd/63, has no real path.
+    return { path: isSpecialFile ? file : await realpath(file), isSpecialFile };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { path: file, isSpecialFile: false };
     throw error;

@@ -173,6 +173,13 @@ it.runIf(process.platform === 'linux').each(['/dev/fd/3 3<"$3"', '/proc/self/fd/
   },
 );
 
+it('saves a counterexample to a pipe', () => {
+  const file = model("Init == x = 0\nNext == x' = 41\nInv == x = 0", 'INVARIANT Inv');
+  const script = '"$0" "$1" explore "$2" --save-trace >(cat) >/dev/null';
+  const run = spawnSync('bash', ['-c', script, process.execPath, main, file], { encoding: 'utf8' });
+  expect(run).toMatchObject({ status: 1, stdout: expect.stringContaining('"x":41') });
+});
+
 describe('the supervisor', () => {
   const send = (message: object) => `fs.writeSync(4, ${JSON.stringify(`${JSON.stringify(message)}\n`)});`;
   const script = (code: string) =>
