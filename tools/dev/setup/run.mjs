@@ -1,6 +1,6 @@
 // The tasks behind `./synod` and the root scripts that must work in a fresh clone with nothing but Node and npm.
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { assemble } from './assemble.mjs';
@@ -67,10 +67,24 @@ async function conform(args) {
   return status;
 }
 
+/** A descriptor that an argument names, such as `/dev/fd/3`, would otherwise be one of Node's own in the child. */
+function inheritedStdio(args) {
+  const stdio = [0, 1, 2];
+  for (const argument of args) {
+    const [, fd] = /(?:^|=)\/(?:dev|proc\/self)\/fd\/(\d+)/.exec(argument) ?? [];
+    if (fd !== undefined && existsSync(`/dev/fd/${fd}`)) stdio[fd] = Number(fd);
+  }
+  return Array.from(stdio, (entry) => entry ?? 'ignore');
+}
+
 /** Runs a script with Node and resolves to its exit code. Signals are forwarded, so stopping `./synod serve` stops the server. */
 function runScript(script, args, cwd = root, extraEnv = {}) {
   const env = { ...process.env, ...extraEnv };
-  const child = spawn(process.execPath, [join(root, script), ...args], { cwd, env, stdio: 'inherit' });
+  const child = spawn(process.execPath, [join(root, script), ...args], {
+    cwd,
+    env,
+    stdio: inheritedStdio(args),
+  });
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
   // The terminal sends Ctrl-C to both processes.
   process.on('SIGINT', () => {});

@@ -29,3 +29,11 @@ it('stopping ./synod stops the server that it runs', async () => {
   expect(await run('bash', ['-c', lines.join('\n')], root, {}, 100_000)).toEqual({ status: 143, output: '' });
   rmSync(dir, { recursive: true });
 });
+
+it.each([3, 5])('./synod reads a file from descriptor %i', async (fd) => {
+  const command = `./synod explore specs/MCConsensus.tla --cfg=/dev/fd/${fd} ${fd}<specs/MCConsensus.cfg`;
+  expect(await run('bash', ['-c', command], root, {}, 100_000)).toEqual({
+    status: 0,
+    output: expect.stringContaining('4 distinct'),
+  });
+});
