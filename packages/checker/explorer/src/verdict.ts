@@ -305,7 +305,7 @@ function inconclusiveMessage(
       .join(', ');
   return {
     ...stopMessages,
-    'max-states': 'the model has more states than maxStates',
+    'max-states': 'the model has more states than the state limit',
     undecided: `could not decide ${list('undecided')}`,
     'no-initial-state': `${noStates}, so nothing was checked`,
     simulated: 'random simulation found no violation, but it is not exhaustive',
