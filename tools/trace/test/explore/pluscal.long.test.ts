@@ -126,6 +126,27 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
     expect(await check({ 'Door.tla': text, 'Door.cfg': doorCfg })).toMatchObject({ reason: 'undecided' });
   });
 
+  const oldDoor = '--algorithm Old { variable open = 0; { A: skip } }';
+
+  it.each([`(* (* ${oldDoor} *) *)`, `(* \\* ${oldDoor}\n*)`, `\\* (* ${oldDoor} *)`])(
+    'does not choose between %j and a later algorithm',
+    async (old) => {
+      const text = staleDoor.replace(/(?=\(\*\s*--)/, `${old}\n`);
+      const cwd = directory({ 'Door.tla': text, 'Door.cfg': doorCfg });
+      const reason = /on line \d+ is commented out/;
+      expect(await checkModel(join(cwd, 'Door.tla'))).toMatchObject({
+        reason: 'undecided',
+        message: expect.stringMatching(reason),
+      });
+      expectOneLine(await synod(['translate', 'Door.tla'], { cwd }), reason);
+    },
+  );
+
+  it.each([`(* (* ${oldDoor} *) *)`, `(* ${oldDoor} *)`])('ignores %j after the algorithm', async (old) => {
+    const text = till.replace('Solvent', `${old}\nSolvent`).replace('(* --', '\\* A stray (*\n(* --');
+    expect(await check({ 'Till.tla': text, 'Till.cfg': cfg })).toMatchObject({ verdict: 'holds' });
+  });
+
   it('passes no property with the fairness of an earlier algorithm', async () => {
     const cwd = directory({ 'Till.tla': till.replace('--algorithm', '--fair algorithm') });
     await synod(['translate', 'Till.tla'], { cwd });

@@ -31,7 +31,8 @@ export async function translateModule(
     const message = 'no PlusCal algorithm found: one starts with `--algorithm Name`, inside a comment';
     throw new InputError('pluscal', message, { file });
   }
-  const { translation, translatorInput } = algorithm;
+  const { translation, translatorInput, ambiguity, start } = algorithm;
+  if (ambiguity !== undefined) throw new InputError('pluscal', ambiguity, { file, line: start.line });
   const module = await tryParse(text, file);
   if (translation === undefined && module !== undefined && definesBehaviour(module)) {
     const message =

@@ -31,7 +31,11 @@ async function translationStatus(
   { deadline, signal }: TranslatorLimits,
 ): Promise<TranslationStatus | undefined> {
   const algorithm = findAlgorithm(module);
-  if (algorithm?.translation === undefined || isBlank(algorithm.translation))
+  if (
+    algorithm?.translation === undefined ||
+    isBlank(algorithm.translation) ||
+    algorithm.ambiguity !== undefined
+  )
     return statusWithoutTranslator(module);
   let output: TranslatorOutput | undefined;
   try {

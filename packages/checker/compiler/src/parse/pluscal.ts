@@ -34,6 +34,8 @@ export interface Algorithm {
   readonly translation: Translation | undefined;
   /** Whether a new translation has a place in the module, and would replace nothing that a person may have written. */
   readonly isReplaceable: boolean;
+  /** Why a later algorithm in the file may be the intended one. */
+  readonly ambiguity: string | undefined;
 }
 
 /** What `findAlgorithm` needs, for a text that may not parse. */
@@ -66,10 +68,9 @@ export function findAlgorithm({
   // A translation after the module's last line belongs to another module in the same file.
   if (translation !== undefined && !isInModule(codeLines, translation.beginLine)) return undefined;
   const mentions = Array.from(text.matchAll(mentionPattern), ({ index }) => index);
+  const headers = mentions.filter((index) => headerPattern.test(stripComments(text.slice(index))));
   // A translation shows that there is an algorithm, even if an edit has broken its syntax.
-  const start =
-    mentions.find((index) => headerPattern.test(stripComments(text.slice(index)))) ??
-    (translation === undefined ? undefined : mentions[0]);
+  const start = headers[0] ?? (translation === undefined ? undefined : mentions[0]);
   if (start === undefined) return undefined;
   const [, code = ''] = algorithmPattern.exec(stripComments(text.slice(start))) ?? [];
   const translatorInput =
@@ -81,13 +82,37 @@ export function findAlgorithm({
           : line,
       )
       .join('\n');
-  const before = text.slice(0, start).split('\n');
-  const position = { line: before.length, column: (before.at(-1) ?? '').length + 1 };
+  const position = positionAt(text, start);
+  const ambiguity = findAmbiguity(text, headers);
   const isReplaceable =
-    translation === undefined
+    ambiguity === undefined &&
+    (translation === undefined
       ? isInModule(codeLines, position.line)
-      : isBlank(translation) || isGenerated(translation);
-  return { start: position, code, translatorInput, translation, isReplaceable };
+      : isBlank(translation) || isGenerated(translation));
+  return { start: position, code, translatorInput, translation, isReplaceable, ambiguity };
+}
+
+function positionAt(text: string, index: number): Position {
+  const before = text.slice(0, index).split('\n');
+  return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
+}
+
+/** The translator takes the first algorithm even if it is commented out, and so ignores edits of the next one. */
+function findAmbiguity(text: string, [first, ...others]: readonly number[]): string | undefined {
+  const active = others.find((index) => !isCommentedOut(text, index));
+  if (first === undefined || active === undefined || !isCommentedOut(text, first)) return undefined;
+  return `the PlusCal algorithm on line ${positionAt(text, first).line} is commented out, but the translator would use it instead of the one on line ${positionAt(text, active).line}. Delete the "--algorithm" header of the one that you do not use`;
+}
+
+/** Whether an index is in a line comment or a nested comment. One block comment is an algorithm's usual place. */
+function isCommentedOut(text: string, index: number): boolean {
+  let [depth, isLineComment] = [0, false];
+  for (const [token] of text.slice(0, index).matchAll(/\(\*|\*\)|\\\*|"(?:\\.|[^"\\\n])*"|\n/g)) {
+    if (token === '\n' || token === String.raw`\*`) isLineComment = token !== '\n';
+    else if (token === '(*' && (depth > 0 || !isLineComment)) depth += 1;
+    else if (token === '*)' && depth > 0) depth -= 1;
+  }
+  return isLineComment || depth > 1;
 }
 
 function isInModule(code: readonly string[], line: number): boolean {
@@ -182,7 +207,7 @@ export function statusWithoutTranslator(
 ): TranslationStatus | undefined {
   const algorithm = findAlgorithm(module);
   if (algorithm === undefined) return statusWithoutAlgorithm(module);
-  const { code, translation } = algorithm;
+  const { code, translation, ambiguity } = algorithm;
   if (translation === undefined && module.lines.some((line) => beginPattern.test(line))) {
     const reason = `the PlusCal translation in ${module.name} has no line with END TRANSLATION, so it may be stale. ${keepEditAdvice}`;
     return { type: 'stale', reason };
@@ -193,6 +218,7 @@ export function statusWithoutTranslator(
   }
   if (translation === undefined || isBlank(translation))
     return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
+  if (ambiguity !== undefined) return { type: 'stale', reason: `in ${module.name}, ${ambiguity}` };
   if (isEdited(translation)) return staleStatus(module, 'translation');
   if (translation.tlaChecksum !== undefined && isInconsistent(code, stripComments(translation.text)))
     return staleStatus(module, 'algorithm', why);
