@@ -71,10 +71,10 @@ async function conform(args) {
 function inheritedStdio(args) {
   const stdio = [0, 1, 2];
   for (const argument of args) {
-    const [, fd] = /(?:^|=)\/(?:dev|proc\/self)\/fd\/(\d+)/.exec(argument) ?? [];
+    const fd = /(?:^|=)\/(?:dev|proc\/self)\/fd\/(\d+)/.exec(argument)?.[1];
     if (fd !== undefined && existsSync(`/dev/fd/${fd}`)) stdio[fd] = Number(fd);
   }
-  return Array.from(stdio, (entry) => entry ?? 'ignore');
+  return Array.from(stdio, (_, fd) => (fd in stdio ? fd : 'ignore'));
 }
 
 /** Runs a script with Node and resolves to its exit code. Signals are forwarded, so stopping `./synod serve` stops the server. */
