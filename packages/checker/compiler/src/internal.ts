@@ -9,7 +9,7 @@ export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { subformulas } from './ir/traverse.js';
-export { usedBuiltins } from './ir/used-builtins.js';
+export { usedBuiltins, usedConstants } from './ir/used-formulas.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';

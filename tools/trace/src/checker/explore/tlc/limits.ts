@@ -1,8 +1,8 @@
 // What TLC would get wrong without saying so.
-import { usedBuiltins } from '@synod/compiler/internal';
+import { usedBuiltins, usedConstants } from '@synod/compiler/internal';
 import { needsJavaOverride } from '@synod/compiler/node/internal';
 import type { Job } from '@synod/explorer/internal';
-import { InputError } from '@synod/tla';
+import { InputError, key } from '@synod/tla';
 import type { ExploreFlags } from '../flags.js';
 import { undistributableSection } from './sections.js';
 
@@ -14,6 +14,7 @@ export function requireSupported(
   { model: { lowered }, config }: Job,
   { distributed, checkpoint }: ExploreFlags,
 ): void {
+  requireAscii(lowered);
   if (distributed === undefined && checkpoint === undefined) return;
   const flag = distributed === undefined ? '--checkpoint' : '--distributed';
   // Java overrides read files and the environment, of which a checkpoint has no record, and workers do not load them.
@@ -35,6 +36,17 @@ export function requireSupported(
         file: config.file,
       },
     );
+}
+
+/** TLC keeps only the low byte of each character, both in fingerprints and on disk. */
+function requireAscii(lowered: Job['model']['lowered']): void {
+  for (const { value, span } of usedConstants(lowered)) {
+    const [character] = /\P{ASCII}/u.exec(key(value)) ?? [];
+    if (character === undefined) continue;
+    const { file, line, column } = span;
+    const message = `--engine tlc does not support "${character}" in a value, because TLC can miss violations with characters outside ASCII`;
+    throw new InputError('options', message, { file, line, column });
+  }
 }
 
 /** TLC does not save the tableau nodes of the states in its queue, so it ignores the behaviours that go through them. */

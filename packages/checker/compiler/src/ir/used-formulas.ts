@@ -4,6 +4,22 @@ import { type Child, mapChildren } from './traverse.js';
 
 /** Every application of a built-in operator that the search or a check of a model may evaluate. */
 export function usedBuiltins(lowered: Lowered): readonly Formula<'builtin'>[] {
+  return usedFormulas(lowered, new Map()).filter((formula) => formula.op === 'builtin');
+}
+
+/** The index of the operand that an operator only prints. */
+const messageOperands = new Map([
+  ['Assert', 1],
+  ['Print', 0],
+  ['PrintT', 0],
+]);
+
+/** Every literal and value of the cfg file that the search or a check may use other than in a message. */
+export function usedConstants(lowered: Lowered): readonly Formula<'constant'>[] {
+  return usedFormulas(lowered, messageOperands).filter((formula) => formula.op === 'constant');
+}
+
+function usedFormulas(lowered: Lowered, skippedOperands: ReadonlyMap<string, number>): readonly Formula[] {
   const { init, next, invariants, constraints, actionConstraints, view, symmetry, assumptions } = lowered;
   const named = [invariants, constraints, actionConstraints, assumptions, view ?? [], symmetry ?? []].flat();
   const properties = lowered.properties.flatMap(({ initial, always, steps, temporal }) => [
@@ -20,8 +36,10 @@ export function usedBuiltins(lowered: Lowered): readonly Formula<'builtin'>[] {
     return child;
   };
   for (const node of reached) {
-    if ('op' in node || 'step' in node) mapChildren(node, add);
+    if ('op' in node && node.op === 'builtin' && skippedOperands.has(node.name))
+      node.arguments.filter((_, index) => index !== skippedOperands.get(node.name)).forEach(add);
+    else if ('op' in node || 'step' in node) mapChildren(node, add);
     else if ('body' in node) add(node.body);
   }
-  return [...reached].filter((node): node is Formula<'builtin'> => 'op' in node && node.op === 'builtin');
+  return [...reached].filter((node): node is Formula => 'op' in node);
 }
