@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
@@ -84,6 +84,17 @@ it.each([
   }),
 );
 
+it.each([
+  ['Word == "café"', ''],
+  ['Word == Print("ok", [a |-> <<"é">>])', ''],
+  ['CONSTANT Word', 'CONSTANT Word = {"é"}'],
+])('refuses a string outside ASCII: %s', (definition, cfg) =>
+  withFolder(async (cwd) => {
+    write(cwd, `${definition}\nInit == n = Word\nNext == n' = n`, `INIT Init NEXT Next ${cfg}`);
+    expectOneLine(await synod(onTlc, { cwd }), /M\.tla:\d.*does not support "é"/);
+  }),
+);
+
 it('suggests a distributed run only with the properties that it cannot check', () =>
   withFolder(async (cwd) => {
     write(cwd, ring, 'SPECIFICATION Spec PROPERTY Settles Rises');
@@ -125,6 +136,7 @@ describe.skipIf(!hasTlc)('with TLC', () => {
     ['', 'PROPERTY Returns Settles', 1, { name: 'Settles', backTo: 1 }],
     ['', 'PROPERTY Rises', 1, { name: 'Rises', part: 'step' }],
     [forged, 'INVARIANT Forged', 1, { name: 'Forged', path: { length: 4 } }],
+    ['Unused == "é"\nSays == Assert(n < 50, "é") \\* é', 'INVARIANT Says', 0, { distinct: 50 }],
     ['Seen == n', 'VIEW Seen PROPERTY Returns', 2, { unchecked: [{ name: 'Returns' }] }],
     ['Done == FALSE', 'POSTCONDITION Done', 2, { unchecked: [{ name: 'Done' }] }],
     ['Stop == n = 3 => TLCSet("exit", TRUE)', 'INVARIANT Stop', 2, { checked: { invariants: [] } }],
@@ -286,7 +298,50 @@ Natural == n >= 0`;
       second.child.kill('SIGINT');
       expect((await second.exit)[0]).toBe(130);
       expect(second.output.stdout).toMatch(/property Ends: after a recovery/);
+      expect(second.output.stdout).toMatch(/[1-9][\d,]* distinct/);
     }));
+
+  it.runIf(process.platform === 'linux')(
+    'refuses a damaged checkpoint, and keeps one after a write error',
+    () =>
+      withFolder(async (cwd) => {
+        write(cwd, "Init == n \\in 1..30000\nNext == n' = n + 30000", 'INIT Init NEXT Next');
+        const args = [...onTlc, '--checkpoint', 'saved'];
+        const first = start(cwd, [...args, '--checkpoint-every', '0.001', '--workers', '1']);
+        await first.until('stderr', /checkpoint written/);
+        first.child.kill('SIGINT');
+        await first.exit;
+        const snapshots = join(cwd, 'saved/tlc-snapshots');
+        const snapshot = join(snapshots, readdirSync(snapshots).join());
+        const [pool = ''] = readdirSync(snapshot).toSorted((a, b) =>
+          a.localeCompare(b, 'en', { numeric: true }),
+        );
+        expect(pool).toMatch(/^\d+$/);
+        for (const name of [pool, 'queue.chkpt', 'vars.chkpt', 'M-0.chkpt', 'M-0.st']) {
+          const bytes = readFileSync(join(snapshot, name));
+          writeFileSync(join(snapshot, name), bytes.with(7, bytes.readUInt8(7) ^ 1));
+          expectOneLine(await synod([...args, '--recover'], { cwd }), /incomplete or damaged/);
+          writeFileSync(join(snapshot, name), bytes);
+        }
+        // TLC gets through a million more states first, and so deletes the pool files of the checkpoint.
+        const kilobytes = Math.ceil(statSync(join(snapshot, 'M-0.st')).size / 1024) + 14_000;
+        const limited = [
+          '-c',
+          `ulimit -f ${kilobytes}; "$@" --recover`,
+          'bash',
+          process.execPath,
+          main,
+          ...args,
+        ];
+        const failed = spawnSync('bash', limited, { cwd, encoding: 'utf8' });
+        expect([failed.status, failed.stderr]).toEqual([
+          2,
+          expect.stringMatching(/add --recover.*File too large/s),
+        ]);
+        const again = spawnSync('bash', limited, { cwd, encoding: 'utf8' });
+        expect(again.stderr).toMatch(/Recovery completed.*File too large/s);
+      }),
+  );
 
   it('finds every state although one of two workers is killed, and passes no property', () =>
     withFolder(async (cwd) => {

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
-import { sha256 } from '../model-sources.js';
+import { type Checksums, checkpointId, isIntact, restoreSnapshot, takeSnapshot } from './snapshot.js';
 
 export interface CheckpointOptions {
   readonly dir: string;
@@ -19,15 +19,17 @@ interface Manifest {
   readonly inputs: Inputs;
   /** TLC keeps one file of parent links per thread, so a recovery needs as many threads. */
   readonly threads: number;
-  /** The hash of the checkpoint's queue, which is the first file that TLC commits. Absent without a usable checkpoint. */
+  /** The hash of the checkpoint's queue, which names its snapshot. Absent without a usable checkpoint. */
   readonly queue?: string | undefined;
+  readonly checksums?: Checksums;
 }
 
-/** Owns `checkpoint.json`, `tlc.pid` and `tlc-states` in the directory, and touches nothing else. */
+/** Owns `checkpoint.json`, `tlc.pid`, `tlc-states` and `tlc-snapshots` in the directory, and touches nothing else. */
 export class CheckpointDirectory {
   /** TLC's `-metadir`. */
   readonly metadir: string;
   readonly #dir: string;
+  readonly #snapshots: string;
   readonly #manifestFile: string;
   readonly #lockFile: string;
   #manifest: Manifest;
@@ -41,13 +43,14 @@ export class CheckpointDirectory {
   constructor({ dir, recover }: CheckpointOptions, inputs: Inputs, threads: number) {
     this.#dir = dir;
     this.metadir = resolve(dir, 'tlc-states');
+    this.#snapshots = join(dir, 'tlc-snapshots');
     this.#manifestFile = join(dir, 'checkpoint.json');
     this.#lockFile = join(dir, 'tlc.pid');
     if (!recover) mkdirSync(dir, { recursive: true });
     else if (!existsSync(dir)) throw this.#error('there is no checkpoint to recover from');
     this.#lock();
     try {
-      this.#manifest = recover ? this.#verified(inputs) : this.#fresh({ inputs, threads });
+      this.#manifest = recover ? this.#restored(inputs) : this.#fresh({ inputs, threads });
     } catch (error) {
       rmSync(this.#lockFile);
       throw error;
@@ -60,7 +63,7 @@ export class CheckpointDirectory {
 
   /** The directory that TLC created in `metadir`, which is the argument of `-recover`. */
   get runDir(): string {
-    return join(this.metadir, (existsSync(this.metadir) ? readdirSync(this.metadir)[0] : undefined) ?? '');
+    return join(this.metadir, entriesOf(this.metadir)[0] ?? 'recovered');
   }
 
   /** Hands the lock to TLC, which keeps writing if this process is killed. */
@@ -68,21 +71,46 @@ export class CheckpointDirectory {
     writeFileSync(this.#lockFile, `${pid}\n`);
   }
 
-  /** Marks the checkpoint that TLC has just completed as usable. */
-  commit(): void {
-    this.#write({ ...this.#manifest, queue: this.#queueHash() });
+  /**
+   * Saves the checkpoint that TLC has just completed. The previous one stays usable until then.
+   *
+   * @returns false if TLC is already replacing it
+   */
+  commit(): boolean {
+    const queue = checkpointId(this.runDir);
+    if (queue === undefined) return false;
+    if (queue === this.#manifest.queue) return true;
+    try {
+      const checksums = takeSnapshot(
+        this.runDir,
+        queue,
+        join(this.#snapshots, queue),
+        this.#manifest.checksums ?? {},
+      );
+      if (checksums !== undefined) this.#write({ ...this.#manifest, queue, checksums });
+      return checksums !== undefined;
+    } finally {
+      for (const name of entriesOf(this.#snapshots))
+        if (name !== this.#manifest.queue) rmSync(join(this.#snapshots, name), { recursive: true });
+    }
   }
 
-  /** After an error TLC writes one more checkpoint, and a recovery from it would skip the state that failed. */
+  /** Withdraws TLC's latest checkpoint, which a late {@link commit} may have taken for an earlier one. */
+  withdrawLatest(): void {
+    const latest = checkpointId(this.runDir);
+    if (latest === undefined || latest === this.#manifest.queue) this.withdraw();
+  }
+
   withdraw(): void {
     if (this.#manifest.queue !== undefined) this.#write({ ...this.#manifest, queue: undefined });
   }
 
   /** @returns whether a usable checkpoint remains. If not, TLC's files are removed. */
   close(): boolean {
-    const isUsable = this.#isUsable(this.#manifest);
+    const isUsable = this.#manifest.queue !== undefined;
     if (!isUsable)
-      for (const path of [this.metadir, this.#manifestFile]) rmSync(path, { recursive: true, force: true });
+      for (const path of [this.metadir, this.#snapshots, this.#manifestFile])
+        rmSync(path, { recursive: true, force: true });
     rmSync(this.#lockFile, { force: true });
     return isUsable;
   }
@@ -99,16 +127,20 @@ export class CheckpointDirectory {
 
   #fresh(manifest: Manifest): Manifest {
     const previous = this.#read();
-    if (previous === undefined ? existsSync(this.metadir) : previous.queue !== undefined)
+    if (
+      previous === undefined
+        ? existsSync(this.metadir) || existsSync(this.#snapshots)
+        : previous.queue !== undefined
+    )
       throw this.#error(
         'it holds a checkpoint: continue with --recover, or delete the directory to start again',
       );
-    rmSync(this.metadir, { recursive: true, force: true });
+    for (const path of [this.metadir, this.#snapshots]) rmSync(path, { recursive: true, force: true });
     this.#write(manifest);
     return manifest;
   }
 
-  #verified(inputs: Inputs): Manifest {
+  #restored(inputs: Inputs): Manifest {
     const manifest = this.#read();
     if (manifest?.queue === undefined) throw this.#error('there is no checkpoint to recover from');
     const changed = Object.keys({ ...manifest.inputs, ...inputs }).filter(
@@ -116,18 +148,11 @@ export class CheckpointDirectory {
     );
     if (changed.length > 0)
       throw this.#error(`the checkpoint belongs to another run, which differs in: ${changed.join(', ')}`);
-    if (!this.#isUsable(manifest))
+    const snapshot = join(this.#snapshots, manifest.queue);
+    if (!isIntact(snapshot, manifest.checksums ?? {}))
       throw this.#error('the checkpoint is incomplete or damaged: delete the directory to start again');
+    restoreSnapshot(snapshot, this.runDir);
     return manifest;
-  }
-
-  #isUsable({ queue }: Manifest): boolean {
-    return queue !== undefined && queue === this.#queueHash();
-  }
-
-  #queueHash(): string | undefined {
-    const file = join(this.runDir, 'queue.chkpt');
-    return existsSync(file) ? sha256(readFileSync(file)) : undefined;
   }
 
   #read(): Manifest | undefined {
@@ -143,14 +168,18 @@ export class CheckpointDirectory {
   }
 
   #write(manifest: Manifest): void {
-    this.#manifest = manifest;
     writeFileSync(`${this.#manifestFile}.tmp`, JSON.stringify(manifest, null, 2), { flush: true });
     renameSync(`${this.#manifestFile}.tmp`, this.#manifestFile);
+    this.#manifest = manifest;
   }
 
   #error(message: string): InputError {
     return new InputError('checkpoint', message, { file: this.#dir });
   }
+}
+
+function entriesOf(dir: string): readonly string[] {
+  return existsSync(dir) ? readdirSync(dir) : [];
 }
 
 function isRunning(pid: number): boolean {

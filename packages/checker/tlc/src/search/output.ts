@@ -31,10 +31,10 @@ export interface SearchOutput extends SearchProgress {
 export interface SearchListener {
   readonly onProgress: (progress: SearchProgress) => void;
   readonly onStatus: (text: string) => void;
-  /** TLC has completed a checkpoint, and has reported no error so far. */
-  readonly onCheckpoint: () => void;
-  /** A checkpoint that TLC writes from now on may lack a state that failed. */
-  readonly onError: () => void;
+  /** TLC has completed a checkpoint. One that follows an error is not sound, because it lacks the state that failed. */
+  readonly onCheckpoint: (isSound: boolean) => void;
+  /** TLC has found a violation or an error in the model, which a recovery would only find again. */
+  readonly onModelError: () => void;
   /** The server may have lost states, so there is no point in continuing. */
   readonly onUnsound: () => void;
 }
@@ -57,6 +57,9 @@ const codes = {
 } as const;
 
 const outOfMemoryCodes: readonly (number | undefined)[] = [1001, 1002, 1003];
+/** Out of memory or stack, and failures to read or write TLC's files. Others have the general code, with Java's exception. */
+const systemErrorCodes = new Set([...outOfMemoryCodes, 1005, 2125, 2126, 2127, 2129, 2161, 2174, 2175]);
+const systemErrorPattern = /\bjava\.n?io\.|OutOfMemoryError/;
 const maxWarnings = 10;
 /** The least probability of a fingerprint collision that is worth a warning. */
 const notableCollisionProbability = 0.001;
@@ -119,9 +122,9 @@ export class SearchReader {
     const listener = this.#listener;
     this.#seen.add(code);
     if (code === undefined) this.#lastUnframed = text;
-    if (kind !== 'information') {
+    if (kind !== 'information' && !this.#hasError) {
       this.#hasError = true;
-      listener.onError();
+      if (!systemErrorCodes.has(code) && !systemErrorPattern.test(text)) listener.onModelError();
     }
     if (isWarning === true && this.#warnings.size < maxWarnings && !/dead worker|cache statistic/.test(text))
       this.#warnings.add(`TLC: ${text.replaceAll(/\s+/g, ' ')}`);
@@ -130,9 +133,8 @@ export class SearchReader {
     else if (code === codes.hasLiveness) this.#liveness = 'partial';
     else if (code === codes.checkingLiveness && text.includes('for the complete state space'))
       this.#liveness = 'complete';
-    else if (code === codes.recovered) listener.onStatus(text);
-    else if (code === codes.checkpoint && !this.#hasError && this.#unsound === undefined)
-      listener.onCheckpoint();
+    else if (code === codes.recovered) this.#readRecovery(text);
+    else if (code === codes.checkpoint) listener.onCheckpoint(!this.#hasError && this.#unsound === undefined);
     else this.#readServerMessage(code, text);
   }
 
@@ -145,6 +147,13 @@ export class SearchReader {
     const [depth = 0, generated = 0, distinct = 0, queued = 0] = match.slice(1).map(Number);
     this.#progress = { depth, generated, distinct, queued };
     this.#listener.onProgress(this.#progress);
+  }
+
+  #readRecovery(text: string): void {
+    const [distinct = 0, queued = 0] = text.match(/\d+/g)?.map(Number) ?? [];
+    this.#progress = { ...this.#progress, distinct, queued };
+    this.#listener.onProgress(this.#progress);
+    this.#listener.onStatus(text);
   }
 
   #readCollisionEstimate(text: string): void {

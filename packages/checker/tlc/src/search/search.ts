@@ -77,6 +77,7 @@ async function searchInScratch(request: SearchRequest): ReturnType<typeof search
     await writeFiles(join(scratch, 'bundled'), bundled);
     const threads = directory?.threads ?? request.threads;
     const output = await run({ ...request, threads }, scratch, directory);
+    if (output.failure === undefined) directory?.withdraw();
     return { ...output, threads: server === undefined ? threads : output.joined };
   } finally {
     if (directory?.close() === true) request.onStatus('to continue from the last checkpoint, add --recover');
@@ -94,11 +95,15 @@ async function run(
   const reader = new SearchReader({
     onProgress,
     onStatus,
-    onCheckpoint() {
-      directory?.commit();
-      onStatus(`checkpoint written to ${checkpoint?.dir}`);
+    onCheckpoint(isSound) {
+      if (!isSound) return directory?.withdrawLatest();
+      try {
+        if (directory?.commit() === true) onStatus(`checkpoint written to ${checkpoint?.dir}`);
+      } catch (error) {
+        onStatus(`could not write a checkpoint to ${checkpoint?.dir}: ${(error as Error).message}`);
+      }
     },
-    onError: () => directory?.withdraw(),
+    onModelError: () => directory?.withdraw(),
     onUnsound: () => controller.abort(),
   });
   const common = {
