@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { beforeEach, expect, it } from 'vitest';
 import { CheckpointDirectory } from './checkpoint.js';
 
@@ -22,46 +23,64 @@ function writeCheckpoint({ runDir }: CheckpointDirectory, pool: number, length =
     header.writeInt32BE(value, 4 * index);
   writeFileSync(join(runDir, 'queue.chkpt'), header);
   writeFileSync(join(runDir, String(pool)), 'states');
+  writeFileSync(join(runDir, String(pool + 1)), 'later states');
 }
 
-function withFirstCheckpoint(): CheckpointDirectory {
+/** A directory that has saved one checkpoint, which TLC has since replaced. */
+async function withSecondCheckpoint(length?: number): Promise<CheckpointDirectory> {
   const directory = open(false);
   writeCheckpoint(directory, 1);
-  expect(directory.commit()).toBe(true);
+  expect(await directory.commit()).toBe(true);
+  writeCheckpoint(directory, 2, length);
   return directory;
 }
 
-function expectFirstCheckpoint(directory: CheckpointDirectory): void {
-  expect(directory.close()).toBe(true);
+async function expectRecovery(directory: CheckpointDirectory, pool: string): Promise<void> {
+  expect(await directory.close()).toBe(true);
+  writeFileSync(join(directory.metadir, '.DS_Store'), '');
   const { runDir } = open(true);
-  expect(readFileSync(join(runDir, '1'), 'utf8')).toBe('states');
-  expect(readdirSync(runDir)).not.toContain('2');
+  expect(readdirSync(runDir).filter((name) => /^\d/.test(name))).toEqual([pool]);
+  expect(readFileSync(join(runDir, pool), 'utf8')).toBe('states');
 }
 
-it('keeps a checkpoint while TLC has replaced only some of its files', () => {
-  const directory = withFirstCheckpoint();
-  writeCheckpoint(directory, 2);
+it('keeps only the latest checkpoint', async () => {
+  const directory = await withSecondCheckpoint();
+  expect(await directory.commit()).toBe(true);
+  expect(readdirSync(join(dir, 'tlc-snapshots'))).toHaveLength(1);
+  await expectRecovery(directory, '2');
+});
+
+it('does not save a checkpoint of which TLC has replaced only some files', async () => {
+  const directory = await withSecondCheckpoint();
   writeFileSync(join(directory.runDir, 'vars.tmp'), '');
-  expect(directory.commit()).toBe(false);
-  expectFirstCheckpoint(directory);
+  expect(await directory.commit()).toBe(false);
+  await expectRecovery(directory, '1');
 });
 
-it('does not save a queue of an unknown format', () => {
-  const directory = withFirstCheckpoint();
-  writeCheckpoint(directory, 2, 5);
-  expect(() => directory.commit()).toThrow('not recognised');
-  expectFirstCheckpoint(directory);
+it('does not save a queue of an unknown format', async () => {
+  const directory = await withSecondCheckpoint(5);
+  await expect(directory.commit()).rejects.toThrow('not recognised');
+  await expectRecovery(directory, '1');
 });
 
-it('keeps the checkpoint before an unsound one', () => {
-  const directory = withFirstCheckpoint();
-  writeCheckpoint(directory, 2);
-  directory.withdrawLatest();
-  expectFirstCheckpoint(directory);
+it('does not save a checkpoint if the next turn of the event loop reads an error', async () => {
+  const directory = await withSecondCheckpoint();
+  setImmediate(() => directory.stopCommits());
+  expect(await directory.commit()).toBe(false);
+  await expectRecovery(directory, '1');
 });
 
-it('removes an unsound checkpoint that it has already saved', () => {
-  const directory = withFirstCheckpoint();
-  directory.withdrawLatest();
-  expect([directory.close(), readdirSync(dir)]).toEqual([false, []]);
+it('does not save a checkpoint whose last pool file may be incomplete when TLC exits', async () => {
+  const directory = await withSecondCheckpoint();
+  rmSync(join(directory.runDir, '3'));
+  const commit = directory.commit();
+  await setTimeout(50);
+  await expectRecovery(directory, '1');
+  expect(await commit).toBe(false);
+});
+
+it('removes its files after a verdict', async () => {
+  const directory = await withSecondCheckpoint();
+  directory.withdraw();
+  expect([await directory.close(), readdirSync(dir)]).toEqual([false, []]);
 });

@@ -2,8 +2,16 @@
 // one belongs to.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { InputError } from '@synod/tla';
-import { type Checksums, checkpointId, isIntact, restoreSnapshot, takeSnapshot } from './snapshot.js';
+import {
+  type Checksums,
+  checkpointId,
+  isIntact,
+  restoreSnapshot,
+  takeSnapshot,
+  untilQueueWritten,
+} from './snapshot.js';
 
 export interface CheckpointOptions {
   readonly dir: string;
@@ -32,6 +40,8 @@ export class CheckpointDirectory {
   readonly #snapshots: string;
   readonly #manifestFile: string;
   readonly #lockFile: string;
+  readonly #stopped = new AbortController();
+  #lastCommit: Promise<unknown> = Promise.resolve();
   #manifest: Manifest;
 
   /**
@@ -63,7 +73,7 @@ export class CheckpointDirectory {
 
   /** The directory that TLC created in `metadir`, which is the argument of `-recover`. */
   get runDir(): string {
-    return join(this.metadir, entriesOf(this.metadir)[0] ?? 'recovered');
+    return join(this.metadir, subdirectories(this.metadir)[0] ?? 'recovered');
   }
 
   /** Hands the lock to TLC, which keeps writing if this process is killed. */
@@ -74,45 +84,63 @@ export class CheckpointDirectory {
   /**
    * Saves the checkpoint that TLC has just completed. The previous one stays usable until then.
    *
-   * @returns false if TLC is already replacing it
+   * @returns false if TLC is already replacing it, or after {@link stopCommits}
    */
-  commit(): boolean {
-    const queue = checkpointId(this.runDir);
-    if (queue === undefined) return false;
-    if (queue === this.#manifest.queue) return true;
-    try {
-      const checksums = takeSnapshot(
-        this.runDir,
-        queue,
-        join(this.#snapshots, queue),
-        this.#manifest.checksums ?? {},
-      );
-      if (checksums !== undefined) this.#write({ ...this.#manifest, queue, checksums });
-      return checksums !== undefined;
-    } finally {
-      for (const name of entriesOf(this.#snapshots))
-        if (name !== this.#manifest.queue) rmSync(join(this.#snapshots, name), { recursive: true });
-    }
+  commit(): Promise<boolean> {
+    const commit = this.#lastCommit.then(() => this.#save());
+    this.#lastCommit = commit.catch(() => {});
+    return commit;
   }
 
-  /** Withdraws TLC's latest checkpoint, which a late {@link commit} may have taken for an earlier one. */
-  withdrawLatest(): void {
-    const latest = checkpointId(this.runDir);
-    if (latest === undefined || latest === this.#manifest.queue) this.withdraw();
+  /**
+   * Abandons unfinished commits. After an error TLC writes one more checkpoint, which lacks the state that failed, and
+   * after its exit a file may stay half-written.
+   */
+  stopCommits(): void {
+    this.#stopped.abort();
   }
 
+  /** Gives up the checkpoint, once the run has a verdict. */
   withdraw(): void {
     if (this.#manifest.queue !== undefined) this.#write({ ...this.#manifest, queue: undefined });
   }
 
   /** @returns whether a usable checkpoint remains. If not, TLC's files are removed. */
-  close(): boolean {
+  async close(): Promise<boolean> {
+    this.stopCommits();
+    await this.#lastCommit;
     const isUsable = this.#manifest.queue !== undefined;
     if (!isUsable)
       for (const path of [this.metadir, this.#snapshots, this.#manifestFile])
         rmSync(path, { recursive: true, force: true });
     rmSync(this.#lockFile, { force: true });
     return isUsable;
+  }
+
+  async #save(): Promise<boolean> {
+    const { signal } = this.#stopped;
+    const queue = checkpointId(this.runDir);
+    if (queue === undefined) return false;
+    if (queue === this.#manifest.queue) return true;
+    try {
+      await untilQueueWritten(this.runDir, signal);
+      const previous = this.#manifest.checksums ?? {};
+      const checksums = takeSnapshot(this.runDir, queue, join(this.#snapshots, queue), previous);
+      if (checksums === undefined) return false;
+      // These files may be of a later checkpoint than the announced one. If an error preceded it, that message is
+      // already in TLC's pipe, which the event loop reads between two immediates.
+      await setImmediate();
+      await setImmediate();
+      signal.throwIfAborted();
+      this.#write({ ...this.#manifest, queue, checksums });
+      return true;
+    } catch (error) {
+      if (signal.aborted) return false;
+      throw error;
+    } finally {
+      for (const name of subdirectories(this.#snapshots))
+        if (name !== this.#manifest.queue) rmSync(join(this.#snapshots, name), { recursive: true });
+    }
   }
 
   #lock(): void {
@@ -178,8 +206,9 @@ export class CheckpointDirectory {
   }
 }
 
-function entriesOf(dir: string): readonly string[] {
-  return existsSync(dir) ? readdirSync(dir) : [];
+function subdirectories(dir: string): readonly string[] {
+  const entries = existsSync(dir) ? readdirSync(dir, { withFileTypes: true }) : [];
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
 }
 
 function isRunning(pid: number): boolean {

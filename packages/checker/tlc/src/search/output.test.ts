@@ -21,7 +21,7 @@ function read(messages: readonly string[], exitCode = 0): SearchOutput {
     onProgress: ignore,
     onStatus: ignore,
     onCheckpoint: ignore,
-    onModelError: ignore,
+    onError: ignore,
     onUnsound: ignore,
   };
   const reader = new SearchReader(listener);

@@ -31,10 +31,10 @@ export interface SearchOutput extends SearchProgress {
 export interface SearchListener {
   readonly onProgress: (progress: SearchProgress) => void;
   readonly onStatus: (text: string) => void;
-  /** TLC has completed a checkpoint. One that follows an error is not sound, because it lacks the state that failed. */
-  readonly onCheckpoint: (isSound: boolean) => void;
-  /** TLC has found a violation or an error in the model, which a recovery would only find again. */
-  readonly onModelError: () => void;
+  /** TLC has completed a checkpoint, and has reported no error so far. */
+  readonly onCheckpoint: () => void;
+  /** A checkpoint that TLC writes from now on may lack a state that failed. */
+  readonly onError: () => void;
   /** The server may have lost states, so there is no point in continuing. */
   readonly onUnsound: () => void;
 }
@@ -57,9 +57,6 @@ const codes = {
 } as const;
 
 const outOfMemoryCodes: readonly (number | undefined)[] = [1001, 1002, 1003];
-/** Out of memory or stack, and failures to read or write TLC's files. Others have the general code, with Java's exception. */
-const systemErrorCodes = new Set([...outOfMemoryCodes, 1005, 2125, 2126, 2127, 2129, 2161, 2174, 2175]);
-const systemErrorPattern = /\bjava\.n?io\.|OutOfMemoryError/;
 const maxWarnings = 10;
 /** The least probability of a fingerprint collision that is worth a warning. */
 const notableCollisionProbability = 0.001;
@@ -122,9 +119,9 @@ export class SearchReader {
     const listener = this.#listener;
     this.#seen.add(code);
     if (code === undefined) this.#lastUnframed = text;
-    if (kind !== 'information' && !this.#hasError) {
+    if (kind !== 'information') {
       this.#hasError = true;
-      if (!systemErrorCodes.has(code) && !systemErrorPattern.test(text)) listener.onModelError();
+      listener.onError();
     }
     if (isWarning === true && this.#warnings.size < maxWarnings && !/dead worker|cache statistic/.test(text))
       this.#warnings.add(`TLC: ${text.replaceAll(/\s+/g, ' ')}`);
@@ -134,7 +131,8 @@ export class SearchReader {
     else if (code === codes.checkingLiveness && text.includes('for the complete state space'))
       this.#liveness = 'complete';
     else if (code === codes.recovered) this.#readRecovery(text);
-    else if (code === codes.checkpoint) listener.onCheckpoint(!this.#hasError && this.#unsound === undefined);
+    else if (code === codes.checkpoint && !this.#hasError && this.#unsound === undefined)
+      listener.onCheckpoint();
     else this.#readServerMessage(code, text);
   }
 

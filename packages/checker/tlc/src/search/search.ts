@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { untilInterrupted } from '@synod/signals/internal';
 import type { Tlc } from '../find.js';
 import { sha256 } from '../model-sources.js';
-import { runTlcWithSignal } from '../run.js';
+import { isViolation, runTlcWithSignal } from '../run.js';
 import { writeFiles } from '../scratch.js';
 import type { Address } from './address.js';
 import { CheckpointDirectory, type CheckpointOptions } from './checkpoint.js';
@@ -77,10 +77,10 @@ async function searchInScratch(request: SearchRequest): ReturnType<typeof search
     await writeFiles(join(scratch, 'bundled'), bundled);
     const threads = directory?.threads ?? request.threads;
     const output = await run({ ...request, threads }, scratch, directory);
-    if (output.failure === undefined) directory?.withdraw();
     return { ...output, threads: server === undefined ? threads : output.joined };
   } finally {
-    if (directory?.close() === true) request.onStatus('to continue from the last checkpoint, add --recover');
+    if ((await directory?.close()) === true)
+      request.onStatus('to continue from the last checkpoint, add --recover');
     await rm(scratch, { recursive: true, force: true });
   }
 }
@@ -95,15 +95,13 @@ async function run(
   const reader = new SearchReader({
     onProgress,
     onStatus,
-    onCheckpoint(isSound) {
-      if (!isSound) return directory?.withdrawLatest();
-      try {
-        if (directory?.commit() === true) onStatus(`checkpoint written to ${checkpoint?.dir}`);
-      } catch (error) {
-        onStatus(`could not write a checkpoint to ${checkpoint?.dir}: ${(error as Error).message}`);
-      }
-    },
-    onModelError: () => directory?.withdraw(),
+    onCheckpoint: () =>
+      void directory?.commit().then(
+        (isSaved) => isSaved && onStatus(`checkpoint written to ${checkpoint?.dir}`),
+        (error: unknown) =>
+          onStatus(`could not write a checkpoint to ${checkpoint?.dir}: ${(error as Error).message}`),
+      ),
+    onError: () => directory?.stopCommits(),
     onUnsound: () => controller.abort(),
   });
   const common = {
@@ -149,9 +147,13 @@ async function run(
         printed,
       )
   ).finally(() => request.onProcess?.(undefined));
+  directory?.stopCommits();
   if (onPrint !== undefined && existsSync(printed))
     for await (const line of createInterface({ input: createReadStream(printed) })) onPrint(line);
-  return reader.finish(exitCode);
+  const output = reader.finish(exitCode);
+  const hasVerdict = output.failure === undefined || isViolation(exitCode);
+  if (hasVerdict && !request.signal.aborted) directory?.withdraw();
+  return output;
 }
 
 /** The options that a local search and a server share. */

@@ -17,6 +17,7 @@ import {
   statSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 /** Consecutive ranges of each file, so that a checkpoint hashes only what TLC has appended since the one before. */
 export type Checksums = Readonly<
@@ -24,10 +25,30 @@ export type Checksums = Readonly<
 >;
 
 const statesPerPoolFile = 8192;
+const pollMs = 100;
+/** Ten seconds, which outlasts most pauses of the JVM. */
+const maxIdlePolls = 100;
 
 /** Identifies the checkpoint in a directory by its queue, which is the first file that TLC replaces. */
 export function checkpointId(dir: string): string | undefined {
   return unlessMissing(() => hashRange(join(dir, 'queue.chkpt'), 0, Number.POSITIVE_INFINITY));
+}
+
+/**
+ * TLC announces a checkpoint while another thread may still be writing its last pool file. That file is complete once the
+ * next one exists. There may never be a next one, so it also counts as complete when it has stopped growing.
+ */
+export async function untilQueueWritten(runDir: string, signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  const last = unlessMissing(() => poolFiles(runDir))?.at(-1);
+  if (last === undefined) return;
+  const next = join(runDir, String(Number(last) + 1));
+  for (let idlePolls = 0, previousSize = 0; idlePolls < maxIdlePolls && !existsSync(next); ) {
+    await setTimeout(pollMs, undefined, { signal });
+    const size = statSync(join(runDir, last), { throwIfNoEntry: false })?.size ?? 0;
+    idlePolls = size === previousSize ? idlePolls + 1 : 0;
+    previousSize = size;
+  }
 }
 
 /**
