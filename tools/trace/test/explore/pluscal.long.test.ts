@@ -128,12 +128,12 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
 
   const oldDoor = '--algorithm Old { variable open = 0; { A: skip } }';
 
-  it.each([`(* (* ${oldDoor} *) *)`, `(* \\* ${oldDoor}\n*)`, `\\* (* ${oldDoor} *)`])(
+  it.each([`(* (* ${oldDoor} *) *)`, `(* \\* ${oldDoor}\n*)`, `\\* (* ${oldDoor} *)`, `(* ${oldDoor} *)`])(
     'does not choose between %j and a later algorithm',
     async (old) => {
       const text = staleDoor.replace(/(?=\(\*\s*--)/, `${old}\n`);
       const cwd = directory({ 'Door.tla': text, 'Door.cfg': doorCfg });
-      const reason = /on line \d+ is commented out/;
+      const reason = /and ignore the one on line \d+/;
       expect(await checkModel(join(cwd, 'Door.tla'))).toMatchObject({
         reason: 'undecided',
         message: expect.stringMatching(reason),
@@ -142,10 +142,13 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
     },
   );
 
-  it.each([`(* (* ${oldDoor} *) *)`, `(* ${oldDoor} *)`])('ignores %j after the algorithm', async (old) => {
-    const text = till.replace('Solvent', `${old}\nSolvent`).replace('(* --', '\\* A stray (*\n(* --');
-    expect(await check({ 'Till.tla': text, 'Till.cfg': cfg })).toMatchObject({ verdict: 'holds' });
-  });
+  it.each([`(* (* ${oldDoor} *) *)`, `\\* BEGIN TRANSLATION\n\\* END TRANSLATION\n(* ${oldDoor} *)`])(
+    'ignores %j after the algorithm',
+    async (old) => {
+      const text = till.replace('Solvent', `${old}\nSolvent`).replace('(* --', '\\* A stray (*\n(* --');
+      expect(await check({ 'Till.tla': text, 'Till.cfg': cfg })).toMatchObject({ verdict: 'holds' });
+    },
+  );
 
   it('passes no property with the fairness of an earlier algorithm', async () => {
     const cwd = directory({ 'Till.tla': till.replace('--algorithm', '--fair algorithm') });

@@ -83,7 +83,11 @@ export function findAlgorithm({
       )
       .join('\n');
   const position = positionAt(text, start);
-  const ambiguity = findAmbiguity(text, headers);
+  const ambiguity = findAmbiguity(
+    text,
+    headers,
+    (line) => line < (translation?.beginLine ?? lines.length) && isInModule(codeLines, line),
+  );
   const isReplaceable =
     ambiguity === undefined &&
     (translation === undefined
@@ -97,17 +101,29 @@ function positionAt(text: string, index: number): Position {
   return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
 }
 
-/** The translator takes the first algorithm even if it is commented out, and so ignores edits of the next one. */
-function findAmbiguity(text: string, [first, ...others]: readonly number[]): string | undefined {
+/**
+ * The translator takes the first algorithm, and so ignores edits of a later one. That is a likely mistake if the first is
+ * commented out, or if the later one is also above the translation.
+ */
+function findAmbiguity(
+  text: string,
+  [first = 0, ...others]: readonly number[],
+  isAboveTranslation: (line: number) => boolean,
+): string | undefined {
   const active = others.find((index) => !isCommentedOut(text, index));
-  if (first === undefined || active === undefined || !isCommentedOut(text, first)) return undefined;
-  return `the PlusCal algorithm on line ${positionAt(text, first).line} is commented out, but the translator would use it instead of the one on line ${positionAt(text, active).line}. Delete the "--algorithm" header of the one that you do not use`;
+  if (active === undefined) return undefined;
+  const { line } = positionAt(text, active);
+  if (!isCommentedOut(text, first) && !isAboveTranslation(line)) return undefined;
+  return `the translator would use the PlusCal algorithm on line ${positionAt(text, first).line}, and ignore the one on line ${line}. Delete the "--algorithm" header of the one that you do not use`;
 }
 
 /** Whether an index is in a line comment or a nested comment. One block comment is an algorithm's usual place. */
 function isCommentedOut(text: string, index: number): boolean {
+  const moduleStart = text.search(/-{4,}\s*MODULE\b/);
   let [depth, isLineComment] = [0, false];
-  for (const [token] of text.slice(0, index).matchAll(/\(\*|\*\)|\\\*|"(?:\\.|[^"\\\n])*"|\n/g)) {
+  for (const [token] of text
+    .slice(moduleStart < index ? moduleStart : 0, index)
+    .matchAll(/\(\*|\*\)|\\\*|"(?:\\.|[^"\\\n])*"|\n/g)) {
     if (token === '\n' || token === String.raw`\*`) isLineComment = token !== '\n';
     else if (token === '(*' && (depth > 0 || !isLineComment)) depth += 1;
     else if (token === '*)' && depth > 0) depth -= 1;
