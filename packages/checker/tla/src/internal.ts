@@ -8,3 +8,4 @@ export type { OptionKinds, OptionRule } from '@synod/options/internal';
 export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
 export { checkOptions, rejectOptions } from './options.js';
 export { detectEncoding } from './text/encoding.js';
+export { nonAsciiGuard } from './tlc-output/non-ascii.js';

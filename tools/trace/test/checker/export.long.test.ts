@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { openGraph, openSpecification } from '@synod/conformance';
 import { InputError } from '@synod/tla';
 import { readManifest } from '@synod/tla/node';
@@ -8,7 +9,7 @@ import { findTlc } from '@synod/tlc';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ExportSpecOptions, exportSpecCommand } from '../../src/checker/export/user-spec.js';
 import { program } from '../../src/program.js';
-import { root } from '../synod.js';
+import { expectOneLine, root, synod as runSynod } from '../synod.js';
 
 // These tests are skipped if no TLC jar is available locally. Nothing is downloaded.
 const hasTlc = await findTlc({ offline: true }).then(
@@ -91,6 +92,28 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
     expect(commands[0]).toMatch(/ -config five-steps\.cfg Up$/);
     const { graph, constants } = await openSpecification({ graph: out, spec: options.spec, cfg: other });
     expect([exitCodes, graph().size, constants]).toEqual([[0], 6, { Most: 5 }]);
+  });
+
+  it('keeps a string outside ASCII in more states than fit in the default queue buffer', async () => {
+    const body = `VARIABLE x\nInit == x \\in (1..9000) \\X {"café"}\nUp == x[1] <= 9000 /\\ x' = <<x[1] + 9000, x[2]>>\nNext == Up`;
+    await exportSpecCommand([], model('Wide', body, 'INIT Init NEXT Next CHECK_DEADLOCK FALSE'));
+    expect(
+      gunzipSync(readFileSync(join(out, 'steps.dot.gz')))
+        .toString()
+        .match(/café/g)?.length,
+    ).toBe(18_000);
+  });
+
+  it('rejects strings that TLC would merge, as does validate --engine tlc', async () => {
+    const body = `VARIABLE x\nInit == x = "⊥"\nUp == x' = "¥"\nNext == Up`;
+    const options = model('Merged', body, 'INIT Init NEXT Next');
+    expect((await exportError(options)).code).toBe('non-ascii');
+    const trace = join(dir, 'up.ndjson');
+    writeFileSync(trace, '{"trace":1,"spec":"Merged"}\n{"action":"Up"}\n');
+    expectOneLine(
+      await runSynod(['validate', trace, '--spec', options.spec, '--engine', 'tlc']),
+      /same fingerprint/,
+    );
   });
 
   it('rejects a Next with unnamed steps', async () => {

@@ -2,6 +2,7 @@ import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, isComplete, outcomeReader, SynodError, type TlcOutcome } from '@synod/tla';
+import { nonAsciiGuard } from '@synod/tla/internal';
 import {
   exportFiles,
   type FileDigest,
@@ -13,6 +14,7 @@ import {
 import type { Tlc } from '../find.js';
 import { type SourceFile, sourcesOf } from '../model-sources.js';
 import { exitMeaning, isViolation, javaOptions, mainClass, runTlcWithSignal } from '../run.js';
+import { withoutComments } from '../spec-text.js';
 import { compressFile } from './compress.js';
 import { dotCounter, stateCounter } from './count-lines.js';
 import { type ExportPlan } from './plan.js';
@@ -45,7 +47,7 @@ export interface ExportOptions {
  * With several workers, TLC's search depth is not exact and is not compared.
  *
  * @throws InputError `no-model`, `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`, `violation` (with
- * TLC's message), `tlc-failed`, `unexpected-figures` (the statistics differ), `unnamed-steps` or `incomplete-export`.
+ * TLC's message), `tlc-failed`, `unexpected-figures` (the statistics differ), `unnamed-steps`, `non-ascii` or `incomplete-export`.
  * If TLC ran, `cause` is its `TlcOutcome`.
  * @throws SynodError `interrupted`
  */
@@ -130,7 +132,9 @@ function checkedProperties({ plan, sources }: Job, checkRun: Run | undefined): M
 async function run(job: Job, tlcArguments: readonly string[], workers: number | 'auto'): Promise<Run> {
   const { plan, staging, options, signal } = job;
   const reader = outcomeReader(options.onProgress);
+  const { java, checkStateCount } = nonAsciiGuard(job.sources.map(({ text }) => withoutComments(text)));
   const exitCode = await runTlcWithSignal({
+    java,
     tlc: options.tlc,
     arguments: tlcArguments,
     cwd: staging.work,
@@ -141,6 +145,7 @@ async function run(job: Job, tlcArguments: readonly string[], workers: number | 
   if (signal.aborted) throw new SynodError('interrupted', `the export of ${plan.model} was interrupted`);
   reader.end();
   const outcome = reader.outcome();
+  checkStateCount(outcome.counts?.distinct ?? 0);
   const fail = (code: string, message: string): never => {
     throw new InputError(
       code,
@@ -157,6 +162,7 @@ async function run(job: Job, tlcArguments: readonly string[], workers: number | 
   }
   const difference = compareStatistics(plan, outcome, workers === 1);
   if (difference !== undefined) fail('unexpected-figures', difference);
+  // Without the guard's options, so that an earlier export that was right keeps its manifest.
   const command = ['java', ...javaOptions, '-cp', 'tla2tools.jar', mainClass, ...tlcArguments].join(' ');
   return { command, outcome };
 }

@@ -26,6 +26,8 @@ interface ParsedModel {
   readonly model: TraceModel;
   /** The source text of its modules, by file name. */
   readonly files: ReadonlyMap<string, string>;
+  /** The lines of its modules, without comments. */
+  readonly code: readonly string[];
 }
 
 /**
@@ -63,7 +65,7 @@ export async function readTlcModel({
     constants: constants ?? new Map(),
     taken: identifiers,
   };
-  return { model, files };
+  return { model, files, code: [...modules.values()].flatMap(({ code }) => code) };
 }
 
 function identifiersOf(modules: Modules): ReadonlySet<string> {

@@ -11,6 +11,7 @@ import {
   type TlaValue,
   tupleReader,
 } from '@synod/tla';
+import { nonAsciiGuard } from '@synod/tla/internal';
 import { uncheckedInvariants } from '../invariants.js';
 import { orderEvents } from '../order.js';
 import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
@@ -80,7 +81,7 @@ export async function validateWithTlc(request: TlcRequest): Promise<readonly Tlc
 export async function validateEachWithTlc(
   request: TlcRequest,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
-  const { model, files } = await readTlcModel(request);
+  const { model, files, code } = await readTlcModel(request);
   const results = new Map<Trace, TlcTraceOutcome | InputError>();
   // Reject invalid traces before TLC starts, where possible.
   const ordered = request.traces.flatMap((trace) => {
@@ -107,6 +108,7 @@ export async function validateEachWithTlc(
       const run: TlcRun = {
         tlc: request.tlc,
         dir,
+        code,
         signal,
         onProgress: request.onProgress ?? (() => {}),
         invariants: request.invariants === true ? model.config.invariants : [],
@@ -262,6 +264,8 @@ interface TlcRun {
   readonly tlc: TlcRunner;
   /** The working directory. It contains the model's modules, the generated module and TLC's output. */
   readonly dir: string;
+  /** The lines of the model's modules, without comments. */
+  readonly code: readonly string[];
   readonly signal: AbortSignal;
   readonly invariants: readonly string[];
   /** Receives each of TLC's `Progress` lines. */
@@ -287,7 +291,7 @@ const printedFile = 'printed.txt';
 async function runModule(
   generated: TraceModule,
   traces: readonly OrderedTrace[],
-  { tlc, dir, signal, onProgress }: TlcRun,
+  { tlc, dir, code, signal, onProgress }: TlcRun,
 ): Promise<(tag?: string) => AsyncIterable<ReachedCut>> {
   const { name, module, cfg } = generated;
   await writeFile(join(dir, `${name}.tla`), module);
@@ -295,8 +299,9 @@ async function runModule(
   const file = join(dir, printedFile);
   await writeFile(file, '');
   const reader = outcomeReader(onProgress);
+  const { java, checkStateCount } = nonAsciiGuard([...code, module, cfg]);
   const exitCode = await tlc.run({
-    java: jvmOptions,
+    java: [...jvmOptions, ...java],
     arguments: ['-tool', '-fp', '0', '-workers', 'auto', '-userFile', printedFile, name],
     cwd: dir,
     onLine: reader.line,
@@ -305,6 +310,7 @@ async function runModule(
   if (signal.aborted) throw new SynodError('interrupted', 'TLC was interrupted');
   reader.end();
   const outcome = reader.outcome();
+  checkStateCount(outcome.counts?.distinct ?? 0);
   if (!isComplete(outcome, exitCode)) throw failure(outcome, tlc.exitMeaning(exitCode), generated, traces);
   return async function* (tag = generated.tag) {
     const lines = createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY });

@@ -9,7 +9,7 @@ import { undistributableSection } from './sections.js';
 /** Their results differ between processes, and so between two workers, or before and after a recovery. */
 const perProcess = new Set(['TLCSet', 'RandomElement', 'RandomSubset', 'JavaTime']);
 
-/** @throws InputError `options` if the model cannot be checked soundly with these flags */
+/** @throws InputError `options` or `non-ascii` if the model cannot be checked soundly with these flags */
 export function requireSupported(
   { model: { lowered }, config }: Job,
   { distributed, checkpoint }: ExploreFlags,
@@ -45,7 +45,7 @@ function requireAscii(lowered: Job['model']['lowered']): void {
     if (character === undefined) continue;
     const { file, line, column } = span;
     const message = `--engine tlc does not support "${character}" in a value, because TLC can miss violations with characters outside ASCII`;
-    throw new InputError('options', message, { file, line, column });
+    throw new InputError('non-ascii', message, { file, line, column });
   }
 }
 
