@@ -81,6 +81,6 @@ it('does not save a checkpoint whose last pool file may be incomplete when TLC e
 
 it('removes its files after a verdict', async () => {
   const directory = await withSecondCheckpoint();
-  directory.withdraw();
+  directory.discard();
   expect([await directory.close(), readdirSync(dir)]).toEqual([false, []]);
 });

@@ -10,7 +10,7 @@ import {
   isIntact,
   restoreSnapshot,
   takeSnapshot,
-  untilQueueWritten,
+  waitForPoolFile,
 } from './snapshot.js';
 
 export interface CheckpointOptions {
@@ -100,8 +100,8 @@ export class CheckpointDirectory {
     this.#stopped.abort();
   }
 
-  /** Gives up the checkpoint, once the run has a verdict. */
-  withdraw(): void {
+  /** Discards the checkpoint, once the run has a verdict. */
+  discard(): void {
     if (this.#manifest.queue !== undefined) this.#write({ ...this.#manifest, queue: undefined });
   }
 
@@ -123,7 +123,7 @@ export class CheckpointDirectory {
     if (queue === undefined) return false;
     if (queue === this.#manifest.queue) return true;
     try {
-      await untilQueueWritten(this.runDir, signal);
+      await waitForPoolFile(this.runDir, signal);
       const previous = this.#manifest.checksums ?? {};
       const checksums = takeSnapshot(this.runDir, queue, join(this.#snapshots, queue), previous);
       if (checksums === undefined) return false;
@@ -177,9 +177,10 @@ export class CheckpointDirectory {
     if (changed.length > 0)
       throw this.#error(`the checkpoint belongs to another run, which differs in: ${changed.join(', ')}`);
     const snapshot = join(this.#snapshots, manifest.queue);
-    if (!isIntact(snapshot, manifest.checksums ?? {}))
+    const { checksums = {} } = manifest;
+    if (!isIntact(snapshot, checksums))
       throw this.#error('the checkpoint is incomplete or damaged: delete the directory to start again');
-    restoreSnapshot(snapshot, this.runDir);
+    restoreSnapshot(snapshot, checksums, this.runDir);
     return manifest;
   }
 

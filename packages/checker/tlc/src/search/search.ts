@@ -152,7 +152,7 @@ async function run(
     for await (const line of createInterface({ input: createReadStream(printed) })) onPrint(line);
   const output = reader.finish(exitCode);
   const hasVerdict = output.failure === undefined || isViolation(exitCode);
-  if (hasVerdict && !request.signal.aborted) directory?.withdraw();
+  if (hasVerdict && !request.signal.aborted) directory?.discard();
   return output;
 }
 

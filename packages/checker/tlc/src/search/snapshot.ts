@@ -38,7 +38,7 @@ export function checkpointId(dir: string): string | undefined {
  * TLC announces a checkpoint while another thread may still be writing its last pool file. That file is complete once the
  * next one exists. There may never be a next one, so it also counts as complete when it has stopped growing.
  */
-export async function untilQueueWritten(runDir: string, signal: AbortSignal): Promise<void> {
+export async function waitForPoolFile(runDir: string, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   const last = unlessMissing(() => poolFiles(runDir))?.at(-1);
   if (last === undefined) return;
@@ -93,11 +93,11 @@ export function isIntact(snapshot: string, checksums: Checksums): boolean {
   );
 }
 
-export function restoreSnapshot(snapshot: string, runDir: string): void {
+export function restoreSnapshot(snapshot: string, checksums: Checksums, runDir: string): void {
   mkdirSync(runDir, { recursive: true });
   // TLC reuses the numbers of the pool files that it wrote after the checkpoint.
   for (const name of readdirSync(runDir)) if (/^\d+$/.test(name)) rmSync(join(runDir, name));
-  for (const name of readdirSync(snapshot)) linkOrCopy(join(snapshot, name), join(runDir, name));
+  for (const name of Object.keys(checksums)) linkOrCopy(join(snapshot, name), join(runDir, name));
 }
 
 /** The numbered files that hold the middle of the queue, according to the header of TLC's `DiskStateQueue`. */
