@@ -94,7 +94,7 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
     expect([exitCodes, graph().size, constants]).toEqual([[0], 6, { Most: 5 }]);
   });
 
-  it('keeps a string outside ASCII in more states than fit in the default queue buffer', async () => {
+  it('keeps a non-ASCII string in more states than fit in the default queue buffer', async () => {
     const body = `VARIABLE x\nInit == x \\in (1..9000) \\X {"café"}\nUp == x[1] <= 9000 /\\ x' = <<x[1] + 9000, x[2]>>\nNext == Up`;
     await exportSpecCommand([], model('Wide', body, 'INIT Init NEXT Next CHECK_DEADLOCK FALSE'));
     expect(
@@ -102,6 +102,14 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
         .toString()
         .match(/café/g)?.length,
     ).toBe(18_000);
+  });
+
+  it('keeps a non-ASCII string in as many states with validate --engine tlc', async () => {
+    const body = `VARIABLE x\nLOCAL INSTANCE Sequences\nInit == x \\in (1..20000) \\X {"é"}\nUp == x[2] \\o "!" # "é!" /\\ x' = <<0, "">>\nNext == Up`;
+    const { spec } = model('Never', body, 'INIT Init NEXT Next');
+    const trace = join(dir, 'never.ndjson');
+    writeFileSync(trace, '{"trace":1,"spec":"Never"}\n{"action":"Up"}\n');
+    expect((await runSynod(['validate', trace, '--spec', spec, '--engine', 'tlc'])).status).toBe(1);
   });
 
   it('rejects strings that TLC would merge, as does validate --engine tlc', async () => {

@@ -88,7 +88,7 @@ it.each([
   ['Word == "café"', ''],
   ['Word == Print("ok", [a |-> <<"é">>])', ''],
   ['CONSTANT Word', 'CONSTANT Word = {"é"}'],
-])('refuses a string outside ASCII: %s', (definition, cfg) =>
+])('refuses a non-ASCII string: %s', (definition, cfg) =>
   withFolder(async (cwd) => {
     write(cwd, `${definition}\nInit == n = Word\nNext == n' = n`, `INIT Init NEXT Next ${cfg}`);
     expectOneLine(await synod(onTlc, { cwd }), /M\.tla:\d.*does not support "é"/);

@@ -12,7 +12,7 @@ export interface NonAsciiGuard {
 
 /**
  * @param code the modules and the cfg file, without comments
- * @throws InputError `non-ascii` if TLC cannot tell two string literals apart
+ * @throws InputError `non-ascii` if the fingerprints of two string literals collide
  */
 export function nonAsciiGuard(code: readonly string[]): NonAsciiGuard {
   const literals = new Set(code.flatMap((text) => text.match(/"(?:[^"\\\n]|\\.)*"/g) ?? []));

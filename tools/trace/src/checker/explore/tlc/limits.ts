@@ -44,7 +44,7 @@ function requireAscii(lowered: Job['model']['lowered']): void {
     const [character] = /\P{ASCII}/u.exec(key(value)) ?? [];
     if (character === undefined) continue;
     const { file, line, column } = span;
-    const message = `--engine tlc does not support "${character}" in a value, because TLC can miss violations with characters outside ASCII`;
+    const message = `--engine tlc does not support "${character}" in a value, because TLC can miss violations with non-ASCII characters: use ASCII, or the default engine`;
     throw new InputError('non-ascii', message, { file, line, column });
   }
 }
