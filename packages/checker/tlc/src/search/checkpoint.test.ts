@@ -84,3 +84,13 @@ it('removes its files after a verdict', async () => {
   directory.discard();
   expect([await directory.close(), readdirSync(dir)]).toEqual([false, []]);
 });
+
+it('refuses a checkpoint with a damaged pool file', async () => {
+  const directory = open(false);
+  writeCheckpoint(directory, 1);
+  await directory.commit();
+  await directory.close();
+  const snapshots = join(dir, 'tlc-snapshots');
+  writeFileSync(join(snapshots, readdirSync(snapshots).join(), '1'), 'States');
+  expect(() => open(true)).toThrow('incomplete or damaged');
+});
