@@ -17,6 +17,7 @@ export { type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
+export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
 export { checkAssumptions } from './search/failure.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';

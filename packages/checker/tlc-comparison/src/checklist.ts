@@ -5,7 +5,7 @@ import type { Policy } from '@synod/compiler/internal';
 import { engineAssumptions, modelChecklist, type OpenedModule } from '@synod/state-space/internal';
 import type { Verdict } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
-import type { CompiledResult, EvaluatedChecks } from './sides/result.js';
+import type { CompiledResult, EvaluatedChecks, InstanceCheck } from './sides/result.js';
 import type { TlcExport } from './sides/tlc-export.js';
 import { deadlockFreedom } from './violation-names.js';
 
@@ -64,13 +64,15 @@ const wholeBehaviours = 'applies to whole behaviours, but only steps are compare
  */
 export function exploredChecklist(
   { modules, config }: Pick<OpenedModule, 'modules' | 'config'>,
-  { evaluated, broken, deadlocks, graph, expanded }: EvaluatedResult,
+  { evaluated, broken, deadlocks, graph, expanded, instances = [] }: EvaluatedResult,
   tlc: TlcExport | undefined,
   except: readonly string[] = [],
 ): Checklist {
   const { assumptions, invariants, properties, temporal } = evaluated;
   const checklist = modelChecklist({ space: { checks: { modules, config, assumptions } } }, checkPolicy);
   failDivergences(checklist, broken);
+  for (const instance of instances)
+    decideInstance(checklist, instance, expanded < graph.size ? 0 : graph.size);
   if (expanded < graph.size) return checklist;
   for (const check of checklist.pending('invariant'))
     if (invariants.includes(check.name)) checklist.pass(check, graph.size);
@@ -88,6 +90,24 @@ export function exploredChecklist(
       checklist.waive(check, 'not-enforced', 'the module can deadlock, which does not affect the comparison');
   }
   return checklist;
+}
+
+function decideInstance(
+  checklist: Checklist,
+  { request, divergence, error }: InstanceCheck,
+  states: number,
+): void {
+  const check = { kind: 'refinement', name: request.name } as const;
+  checklist.add(check);
+  if (divergence !== undefined) checklist.fail(check);
+  else if (error === undefined) checklist.pass(check, states);
+  else if (request.isOptional !== true) checklist.leaveUndecided(check, error);
+  else
+    checklist.waive(
+      check,
+      'not-in-module',
+      `checked only against the abstract specification in TypeScript: ${error}`,
+    );
 }
 
 export const excepted = 'listed in "except"';

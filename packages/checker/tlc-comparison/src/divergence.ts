@@ -85,6 +85,8 @@ export interface RefinementDivergence {
   readonly above: string;
   /** The name of the abstract specification's next-state relation, if it is not Next. */
   readonly next?: string;
+  /** The violated definition, such as `V!Next`, if the violation was found in the instantiated module. */
+  readonly definition?: string;
   readonly path: Path;
   readonly label?: Label;
   readonly target?: StateValues;

@@ -198,6 +198,15 @@ function differingArguments(expected: TlaValue, actual: TlaValue): readonly TlaV
 }
 
 function explainRefinement(divergence: RefinementDivergence, context: ExplainContext): readonly Conjunct[] {
+  const { definition, refinement, path, target } = divergence;
+  if (definition !== undefined) {
+    const { boundArguments } = parseAppliedName(refinement);
+    const explanation =
+      target === undefined
+        ? context.text.explainValue(definition, lastState(path), boundArguments)
+        : context.text.explainStep(definition, boundArguments, lastState(path), target);
+    return explanation.holds ? [] : shownConjuncts(explanation.conjuncts);
+  }
   const abstractEvaluator = context.above(divergence.above);
   const { mappedFrom, mappedTo, next = 'Next' } = divergence;
   if (mappedTo === undefined) return falseConjuncts(abstractEvaluator, 'Init', mappedFrom);

@@ -27,8 +27,9 @@ export function violationsBeyondConstraints(
   engine: Engine,
   { graph, states, isCut }: StepGraph,
   paths: Paths,
+  properties: Engine['properties'],
 ): readonly Violation[] {
-  const { invariants, properties, successor } = engine;
+  const { invariants, successor } = engine;
   const target = () => namedValues(graph.variables, engine.decode(successor, 0));
   const found = new Map<string, Violation>();
   const record = (name: string, violation: () => Violation): void => {
@@ -69,7 +70,7 @@ export function violationsBeyondConstraints(
 }
 
 export function propertyViolations(
-  { properties, width }: Engine,
+  { properties, width }: Pick<Engine, 'properties' | 'width'>,
   { graph, states }: StepGraph,
   paths: Paths,
 ): readonly PropertyDivergence[] {

@@ -17,6 +17,7 @@ import {
 } from '@synod/state-space/internal';
 import { InputError, product, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
+import { isInstanceProperty, type ModelWithRefinements } from '../instance-refinement.js';
 import { violatedName } from '../violation-names.js';
 import { deadlocks, propertyViolations, violationsBeyondConstraints } from './cfg-violations.js';
 import { type CompiledResult, invariantViolations, maxStates } from './result.js';
@@ -37,6 +38,8 @@ export interface ExploreCompiledOptions {
   readonly asked?: readonly AskedOperator[];
   /** Looks up an operator. Default: the engine's own lookup. */
   readonly find?: (operator: string) => EngineOperator | undefined;
+  /** Checks the refinements that were compiled into the engine. */
+  readonly instances?: ModelWithRefinements['instances'];
   readonly onProgress?: ((phase: string) => void) | undefined;
 }
 
@@ -50,6 +53,7 @@ export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions)
       asked: 'array',
       domain: 'function',
       find: 'function',
+      instances: 'function',
       // oxlint-disable-next-line typescript/no-deprecated -- still accepted
       mentions: 'function',
       limit: 'number',
@@ -91,16 +95,17 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
   const columns = compiledColumns(requests, packStates(engine, explored.states));
   const { graph, expanded } = explored;
   const paths = shortestPaths(graph);
+  const properties = engine.properties.filter((property) => !isInstanceProperty(property));
   const violations = [
     ...engine.invariants.flatMap(({ name }) => {
       const column = columns[requests.findIndex((entry) => entry.name === name)];
       return invariantViolations(name, column, graph, paths, 'compiled');
     }),
-    ...propertyViolations(engine, explored, paths),
+    ...propertyViolations({ properties, width: engine.width }, explored, paths),
   ];
   const violatedNames = new Set(violations.map(violatedName));
   const isConstrained = engine.constraints.length + engine.actionConstraints.length > 0;
-  const beyond = isConstrained ? violationsBeyondConstraints(engine, explored, paths) : [];
+  const beyond = isConstrained ? violationsBeyondConstraints(engine, explored, paths, properties) : [];
   return {
     graph,
     operators: operatorTable(
@@ -110,6 +115,7 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
     ),
     expanded,
     broken: [...violations, ...beyond.filter((violation) => !violatedNames.has(violatedName(violation)))],
+    ...(options.instances && { instances: options.instances(engine, explored, paths) }),
     ...(engine.checkDeadlock && { deadlocks: deadlocks(explored, paths) }),
   };
 }

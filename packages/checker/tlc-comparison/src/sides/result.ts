@@ -1,6 +1,11 @@
 import type { Paths, StateGraph } from '@synod/spec';
 import type { OperatorColumn, OperatorTable } from '@synod/state-space/internal';
-import { type InvariantDivergence, type PropertyDivergence, pathTo } from '../divergence.js';
+import {
+  type InvariantDivergence,
+  type PropertyDivergence,
+  pathTo,
+  type RefinementDivergence,
+} from '../divergence.js';
 import type { RefinementCheck } from '../refinement.js';
 
 /**
@@ -50,6 +55,28 @@ export interface CompiledResult extends SideResult {
   readonly deadlocks?: readonly InvariantDivergence[];
   /** What the exploration evaluated. It is part of the result so that a cached result needs no compilation. */
   readonly evaluated?: EvaluatedChecks;
+  /** The refinements that were checked against the instantiated modules. */
+  readonly instances?: readonly InstanceCheck[];
+}
+
+/** An INSTANCE that a module should refine. */
+export interface InstanceRequest {
+  /** Such as `V`, `V(1)` or `V!C`. `L!SpecOne` selects one of the specifications of `L`. */
+  readonly name: string;
+  /** The name of the abstract next-state relation. Default: that of the instance's specification. */
+  readonly next?: string | undefined;
+  /** Do not require initial states to map to abstract initial states. */
+  readonly startsAnywhere?: boolean;
+  /** Waive the check if the instance does not exist or cannot be evaluated. */
+  readonly isOptional?: boolean;
+}
+
+/** The refinement holds if there is neither a `divergence` nor an `error`. Fairness is not checked. */
+export interface InstanceCheck {
+  readonly request: InstanceRequest;
+  readonly divergence?: RefinementDivergence;
+  /** Why the instance could not be evaluated. */
+  readonly error?: string;
 }
 
 /** The checks of a model that its compiled specification evaluated. */

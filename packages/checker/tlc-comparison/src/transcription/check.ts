@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
@@ -14,10 +15,11 @@ import {
   notComparedConclusion,
 } from '../checklist.js';
 import { compareResults, compareWithTlc } from '../compare-with-tlc.js';
+import type { Divergence } from '../divergence.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { signatures } from '../operators/evaluate-typescript.js';
 import { exploreCompiled } from '../sides/compiled.js';
-import { type CompiledResult } from '../sides/result.js';
+import type { CompiledResult, TypeScriptResult } from '../sides/result.js';
 import { exploreTypeScript } from '../sides/typescript.js';
 import {
   type CommonOperators,
@@ -139,11 +141,24 @@ async function compare(
   }
   return {
     compared,
-    differences: await explainDivergences([...divergences, ...violations], sides.context),
+    differences: await explainDivergences(
+      [...divergences, ...violations, ...instanceViolations(compiled, transcribed)],
+      sides.context,
+    ),
     conclusion: checklist.conclude(),
     omissions,
     tlc: withTlc,
   };
+}
+
+/** The violated refinements that the abstract specifications in TypeScript did not show. */
+function instanceViolations(
+  { instances = [] }: CompiledResult,
+  { refinements }: TypeScriptResult,
+): readonly Divergence[] {
+  return instances
+    .flatMap(({ divergence }) => divergence ?? [])
+    .filter(({ refinement }) => !refinements.some(({ divergence }) => divergence?.refinement === refinement));
 }
 
 /** Explores the compiled module, unless the optional cache `keep` has the result. */
@@ -157,16 +172,21 @@ async function exploreCached(
     evaluateChecks({ engine: sides.engine, lowered: sides.parsed.lowered, spec: sides.spec }, explore);
   const cached = await keep?.(system, compute);
   // A result that an earlier version cached does not say what it evaluated.
-  return cached?.evaluated === undefined ? compute() : { ...cached, evaluated: cached.evaluated };
+  if (cached?.evaluated === undefined) return compute();
+  // The TypeScript code may claim other refinements than it did when the result was cached.
+  const checked = new Set(cached.instances?.map(({ request }) => request));
+  return isDeepStrictEqual(checked, new Set(sides.requests))
+    ? { ...cached, evaluated: cached.evaluated }
+    : compute();
 }
 
 function exploreModule(
-  { engine, constants }: ComparisonSides,
+  { engine, constants, instances }: ComparisonSides,
   common: CommonOperators<unknown> | undefined,
   system: TransitionSystem,
   { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
 ): CompiledResult {
-  const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
+  const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), instances, onProgress };
   if (common === undefined) {
     const domain = (name: string): readonly TlaValue[] => {
       const constant = constants[name];

@@ -17,7 +17,8 @@ import {
 } from '@synod/state-space/internal';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { signatures } from '../operators/evaluate-typescript.js';
-import { type ParsedModule, refinementInstances } from './open-sides.js';
+import { refinementInstances } from './mapping-operators.js';
+import type { ParsedModule } from './open-sides.js';
 
 /** A definition that cannot be compared, because only the module or only the TypeScript code has it. */
 export interface Omission extends Check {

@@ -1,19 +1,8 @@
-import {
-  compileModel,
-  type Engine,
-  type Expression,
-  type Instance,
-  type Lowered,
-  type Module,
-  type Modules,
-  type Unit,
-} from '@synod/compiler';
+import type { Engine, Lowered, Modules } from '@synod/compiler';
 import { exclusionOf } from '@synod/compiler/internal';
 import {
   type Constants,
   instantiate,
-  type Operator,
-  type Refinement,
   type Specification,
   type Step,
   type TransitionSystem,
@@ -30,8 +19,11 @@ import {
 import { openModule } from '@synod/state-space/node/internal';
 import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
+import { compileWithRefinements, type ModelWithRefinements } from '../instance-refinement.js';
 import { signatures } from '../operators/evaluate-typescript.js';
 import { filterMemoized } from '../read-tracking/memoize-by-reads.js';
+import type { InstanceRequest } from '../sides/result.js';
+import { withMappedVariables, withMappings } from './mapping-operators.js';
 
 /** A parsed TLA+ module with its cfg file. */
 export interface ParsedModule {
@@ -47,6 +39,9 @@ export interface ComparisonSides {
   readonly parsed: ParsedModule;
   /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
   readonly engine: Engine;
+  /** The instance of each refinement that the TypeScript specification claims. */
+  readonly requests: readonly InstanceRequest[];
+  readonly instances: ModelWithRefinements['instances'];
   readonly constants: Constants;
   readonly context: ExplainContext;
   readonly system: TransitionSystem;
@@ -80,10 +75,15 @@ export async function loadComparisonSides(
   const system = instantiate({ ...specification, variables: spec.formulas.variables }, constants);
   const { startsAnywhere, initialized } = applyInit(system, config);
   const compared = exposesMappings ? withMappedVariables(initialized) : initialized;
+  const requests = claimedInstances(system).map((request) => ({
+    ...request,
+    startsAnywhere,
+    isOptional: true,
+  }));
   const compiled = once(() => {
     const names = signatures(compared).map(({ name }) => parseAppliedName(name).name);
     const operatorNames = new Set([...names, ...config.invariants]);
-    return compileModel({ modules, root, config, labels: true, operatorNames });
+    return compileWithRefinements({ modules, root, config, labels: true, operatorNames }, requests);
   });
   return {
     spec,
@@ -98,11 +98,20 @@ export async function loadComparisonSides(
     get engine() {
       return compiled().engine;
     },
+    requests,
+    instances: (...explored) => compiled().instances(...explored),
     constants,
     context: explainContext(spec.modules, spec.text, { specification, constants, source }),
     system: compared,
     startsAnywhere,
   };
+}
+
+function claimedInstances({ refinements }: TransitionSystem, prefix = ''): readonly InstanceRequest[] {
+  return refinements.flatMap(({ name, above }) => [
+    { name: prefix + name, ...(above.nextName !== undefined && { next: above.nextName }) },
+    ...claimedInstances(above, `${prefix}${name}!`),
+  ]);
 }
 
 function assertSameModule(
@@ -168,77 +177,4 @@ export function applyConstraints<S>(
       for (const step of system.next(state)) if (isAllowed(from, step.state)) yield step;
     },
   };
-}
-
-/** The named instances in a module that declare variables: the specifications that it may implement. */
-export function refinementInstances(module: Module, modules: Modules): readonly Instance[] {
-  return module.units.filter(
-    (unit): unit is Instance & Unit =>
-      unit.type === 'instance' &&
-      unit.name !== undefined &&
-      declaredVariables(unit.module, modules).length > 0,
-  );
-}
-
-function declaredVariables(root: string, modules: Modules): readonly string[] {
-  return extendedModules(modules, root).flatMap((name) =>
-    (modules.get(name)?.units ?? []).flatMap((unit) =>
-      unit.type === 'variables' ? unit.names.map((variable) => variable.name) : [],
-    ),
-  );
-}
-
-/**
- * Adds an operator for each variable of each instance, because TLA+ has no syntax to refer to such a variable.
- * `V!votes` is the expression substituted by WITH or, by default, the definition with the same name.
- */
-function withMappings(modules: Modules): Modules {
-  const changed = Array.from(modules, ([name, module]): readonly [string, Module] => {
-    const added = refinementInstances(module, modules).flatMap((instance) =>
-      declaredVariables(instance.module, modules).map((variable) => mappedVariable(instance, variable)),
-    );
-    return [name, added.length === 0 ? module : { ...module, units: [...module.units, ...added] }];
-  });
-  return new Map(changed);
-}
-
-function mappedVariable({ name, span, parameters, substitutions }: Instance, variable: string): Unit {
-  const sameName: Expression = {
-    type: 'apply',
-    form: 'name',
-    path: [],
-    name: variable,
-    arguments: [],
-    span: { ...span, text: variable },
-  };
-  return {
-    type: 'definition',
-    name: `${name}!${variable}`,
-    parameters,
-    body: substitutions.find((substitution) => substitution.name === variable)?.value ?? sameName,
-    span,
-    recursive: false,
-    local: false,
-    documentation: '',
-  };
-}
-
-/**
- * The TypeScript counterpart of `withMappings`: adds an operator for each variable of each refinement's
- * abstract specification (`above`).
- */
-function withMappedVariables<S>(system: TransitionSystem<S>): TransitionSystem<S> {
-  const mapped = system.refinements.flatMap((refinement) =>
-    refinement.above.variables.map(
-      (variable, i): Operator<S> => ({
-        name: `${refinement.name}!${variable}`,
-        formals: [],
-        value: (state) => refinement.above.decode(refinement.map(state))[i] as TlaValue,
-      }),
-    ),
-  );
-  const refinements = system.refinements.map(
-    (refinement): Refinement<S> => ({ ...refinement, above: withMappedVariables(refinement.above) }),
-  );
-  return { ...system, operators: [...system.operators, ...mapped], refinements };
 }
