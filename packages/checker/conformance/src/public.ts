@@ -98,11 +98,14 @@ export type { Json } from '@synod/tla';
 export {
   checkTranscription,
   type Divergence,
+  type EquivalenceOptions,
+  type EquivalenceReport,
   type InitialDivergence,
   type InvariantDivergence,
   type OperatorDivergence,
   type Path,
   type PathStep,
+  type Program,
   type PropertyDivergence,
   type RefinementDivergence,
   type Side,
@@ -111,6 +114,7 @@ export {
   type TranscriptionCounts,
   type TranscriptionOptions,
   type TranscriptionReport,
+  type UntakenSteps,
 } from '@synod/tlc-comparison/internal';
 export {
   type BehaviourStep,
@@ -160,3 +164,4 @@ export {
   type Walk,
 } from '@synod/trace-validation/internal';
 export { type Mapping, readExecutionSync, readMapping } from '@synod/trace-validation/schemas/internal';
+export { assertEquivalent } from './assert-equivalent.js';

@@ -77,3 +77,4 @@ export type {
 export { modelSpace } from './space/typescript.js';
 export { namedValues, type StateValues, stateValues } from './state-values.js';
 export * from './text-internal.js';
+export { type NativeEvent, nativeEvents, ValueLayout } from './value-layout.js';

@@ -61,15 +61,22 @@ const wholeBehaviours = 'applies to whole behaviours, but only steps are compare
  *
  * @param tlc the export that the model is compared with, if any
  * @param except the properties that the user excluded
+ * @param waivesLiveness whether liveness is left to the model checker, instead of making the result inconclusive
  */
 export function exploredChecklist(
-  { modules, config }: Pick<OpenedModule, 'modules' | 'config'>,
+  { modules, config, formulas: { ignoredConjuncts } }: OpenedModule,
   { evaluated, broken, deadlocks, graph, expanded, instances = [] }: EvaluatedResult,
   tlc: TlcExport | undefined,
-  except: readonly string[] = [],
+  {
+    except = [],
+    waivesLiveness = false,
+  }: { readonly except?: readonly string[]; readonly waivesLiveness?: boolean } = {},
 ): Checklist {
   const { assumptions, invariants, properties, temporal } = evaluated;
-  const checklist = modelChecklist({ space: { checks: { modules, config, assumptions } } }, checkPolicy);
+  const checklist = modelChecklist(
+    { space: { checks: { modules, config, assumptions, ignoredConjuncts } } },
+    checkPolicy,
+  );
   failDivergences(checklist, broken);
   for (const instance of instances)
     decideInstance(checklist, instance, expanded < graph.size ? 0 : graph.size);
@@ -80,7 +87,7 @@ export function exploredChecklist(
     if (!temporal.includes(check.name)) {
       if (properties.includes(check.name)) checklist.pass(check, graph.size);
     } else if (except.includes(check.name)) checklist.waive(check, 'option', excepted);
-    else decideTemporal(checklist, check, tlc);
+    else decideTemporal(checklist, check, tlc, waivesLiveness);
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
     if (deadlocks?.length === 0) checklist.pass(check, graph.size);
@@ -112,9 +119,14 @@ function decideInstance(
 
 export const excepted = 'listed in "except"';
 
-function decideTemporal(checklist: Checklist, check: Check, tlc: TlcExport | undefined): void {
-  if (tlc === undefined) checklist.leaveUndecided(check, wholeBehaviours);
-  else if (tlc.verifiedProperties === undefined)
+function decideTemporal(
+  checklist: Checklist,
+  check: Check,
+  tlc: TlcExport | undefined,
+  waivesLiveness: boolean,
+): void {
+  if (tlc === undefined && !waivesLiveness) checklist.leaveUndecided(check, wholeBehaviours);
+  else if (tlc?.verifiedProperties === undefined)
     checklist.waive(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
   else if (tlc.verifiedProperties.includes(check.name))
     checklist.waive(
@@ -125,7 +137,7 @@ function decideTemporal(checklist: Checklist, check: Check, tlc: TlcExport | und
   else checklist.leaveUndecided(check, `${wholeBehaviours}, and TLC did not check it for this export`);
 }
 
-const graphComparison: Check = { kind: 'comparison', name: 'the states and transitions' };
+export const graphComparison: Check = { kind: 'comparison', name: 'the states and transitions' };
 
 /** The conclusion of a comparison that an error ended. */
 export function notComparedConclusion(reason: string): Conclusion {

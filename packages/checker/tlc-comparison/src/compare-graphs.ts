@@ -40,12 +40,20 @@ export function compareSides(expected: StateGraph, otherSides: readonly OtherSid
   };
 }
 
+/** A graph without the values of its states. */
+export type Transitions = Pick<
+  StateGraph,
+  'size' | 'initial' | 'labels' | 'offsets' | 'stepLabels' | 'targets'
+>;
+
 /** A graph whose states have IDs that are common to all sides. */
-interface AlignedSide extends Required<Omit<OtherSide, 'side'>> {
+interface AlignedSide<Graph extends Transitions = StateGraph> {
   readonly side: Side;
+  readonly graph: Graph;
+  readonly expanded: number;
   /** The common ID of each state: its ID in the expected graph, or a larger one if that graph lacks it. */
   readonly commonIds: Int32Array;
-  /** Maps the expected graph's state IDs to this graph's, or to -1. */
+  /** Maps the first side's state IDs to this graph's, or to -1. */
   readonly localIds: Int32Array;
 }
 
@@ -82,6 +90,23 @@ function alignStates(
 }
 
 function initialDivergences(sides: readonly AlignedSide[], size: number): readonly InitialDivergence[] {
+  return initialMismatches(sides, size).map(({ graph, state, ...attribution }) => ({
+    type: 'initial',
+    ...attribution,
+    state: stateValues(graph, state),
+  }));
+}
+
+/** An initial state that some sides lack, with its ID in a graph that has it. */
+interface InitialMismatch<Graph> extends Pick<InitialDivergence, 'onlyIn' | 'sides'> {
+  readonly graph: Graph;
+  readonly state: number;
+}
+
+function initialMismatches<Graph extends Transitions>(
+  sides: readonly AlignedSide<Graph>[],
+  size: number,
+): readonly InitialMismatch<Graph>[] {
   const allSides = sides.reduce((bits, { side }) => bits | bitOf[side], 0);
   const presentIn = new Uint8Array(size);
   for (const { side, graph, commonIds } of sides) {
@@ -90,21 +115,17 @@ function initialDivergences(sides: readonly AlignedSide[], size: number): readon
       presentIn[id] = (presentIn[id] as number) | bitOf[side];
     }
   }
-  const divergences: InitialDivergence[] = [];
+  const mismatches: InitialMismatch<Graph>[] = [];
   for (const { graph, commonIds } of sides) {
     for (const state of graph.initial) {
       const id = commonIds[state] as number;
       if (presentIn[id] === allSides) continue;
-      divergences.push({
-        type: 'initial',
-        ...attributeToSides(presentIn[id] as number, allSides),
-        state: stateValues(graph, state),
-      });
+      mismatches.push({ ...attributeToSides(presentIn[id] as number, allSides), graph, state });
       // Report it only once, even if other sides have it too.
       presentIn[id] = allSides;
     }
   }
-  return divergences;
+  return mismatches;
 }
 
 /** The first transition of an action that some sides have and others lack. */
@@ -119,10 +140,15 @@ interface Mismatch {
   count: number;
 }
 
-/** Returns a function that compares the transitions from one state, across the sides that have that state. */
+/**
+ * Returns a function that compares the transitions from one state, across the sides that have that state.
+ *
+ * @param isTolerated whether a side may have a transition that the others lack
+ */
 function createStepComparer(
-  sides: readonly AlignedSide[],
+  sides: readonly AlignedSide<Transitions>[],
   size: number,
+  isTolerated?: (difference: StepDifference) => boolean,
 ): (state: number, mismatches: Map<string, Mismatch>) => void {
   const keys = new Map<string, number>();
   const labelId = (label: Label): number => keys.get(label.key) ?? keys.set(label.key, keys.size).size - 1;
@@ -133,7 +159,7 @@ function createStepComparer(
     let compared = 0;
     // Report the TypeScript specification's transitions first.
     for (let i = sides.length - 1; i >= 0; i--) {
-      const { side, graph, localIds, expanded, commonIds } = sides[i] as AlignedSide;
+      const { side, graph, localIds, expanded, commonIds } = sides[i] as AlignedSide<Transitions>;
       const localId = localIds[state] as number;
       if (localId < 0 || localId >= expanded) continue;
       const bit = bitOf[side];
@@ -161,12 +187,13 @@ function createStepComparer(
   ): void {
     const first = firstSide(presentIn);
     const index = sides.findIndex(({ side }) => side === first);
-    const { graph, localIds, commonIds } = sides[index] as AlignedSide;
+    const { graph, localIds, commonIds } = sides[index] as AlignedSide<Transitions>;
     let edge = graph.offsets[localIds[state] as number] as number;
     const currentCode = (): number =>
       (labels[index]?.[graph.stepLabels[edge] as number] as number) * size +
       (commonIds[graph.targets[edge] as number] as number);
     while (currentCode() !== code) edge++;
+    if (isTolerated?.({ onlyIn: first, state, step: edge }) === true) return;
     const label = graph.labels[graph.stepLabels[edge] as number] as Label;
     const id = `${presentIn}/${compared} ${label.action}`;
     const existing = mismatches.get(id);
@@ -203,7 +230,8 @@ function stepDivergence(
   };
 }
 
-function targetsOf(graph: StateGraph, state: number, label: string): readonly number[] {
+/** The successors of a state under the label with this key. */
+export function targetsOf(graph: Transitions, state: number, label: string): readonly number[] {
   // Several transitions can have the same label and target if action parameters are omitted.
   const targets = new Set<number>();
   for (let i = graph.offsets[state] as number; i < (graph.offsets[state + 1] as number); i++) {
@@ -261,4 +289,55 @@ export function compareGraphs(
     { side: 'actual', graph: actual, expanded },
   ]);
   return { divergences, same: localIds[0] as Int32Array, paths };
+}
+
+/** A transition that only one of two graphs has. */
+export interface StepDifference {
+  readonly onlyIn: Side;
+  /** The state at which the graphs were compared. */
+  readonly state: number;
+  /** The transition's index in the graph that has it. */
+  readonly step: number;
+}
+
+/** A graph in which several states may correspond to one state of the expected graph. */
+export interface ProjectedGraph {
+  readonly graph: Transitions;
+  /** The states with an ID below this were fully expanded. */
+  readonly expanded: number;
+  /** Each state's ID in the expected graph, or a larger one if that graph lacks it. */
+  readonly views: Int32Array;
+}
+
+/**
+ * Like `compareGraphs`, but compares each state of the second graph separately with its view. Of the differing transitions, it
+ * returns only those of the first such state.
+ */
+export function compareProjection(
+  expected: StateGraph,
+  { graph, expanded, views }: ProjectedGraph,
+  isTolerated: (difference: StepDifference) => boolean,
+): { readonly initial: readonly InitialMismatch<Transitions>[]; readonly steps: readonly StepDifference[] } {
+  const size = views.reduce((max, view) => Math.max(max, view + 1), expected.size);
+  const sides: readonly AlignedSide<Transitions>[] = [
+    { side: 'actual', graph, expanded, commonIds: views, localIds: identityIds(graph.size) },
+    {
+      side: 'expected',
+      graph: expected,
+      expanded: expected.size,
+      commonIds: identityIds(expected.size),
+      localIds: views,
+    },
+  ];
+  const mismatches = new Map<string, Mismatch>();
+  const compare = createStepComparer(sides, size, isTolerated);
+  for (let state = 0; state < expanded && mismatches.size === 0; state++) compare(state, mismatches);
+  return {
+    initial: initialMismatches(sides, size),
+    steps: Array.from(mismatches.values(), ({ presentIn, state, step }) => ({
+      onlyIn: firstSide(presentIn),
+      state,
+      step,
+    })),
+  };
 }

@@ -36,6 +36,8 @@ export {
   type Sides,
   type StepDivergence,
 } from './divergence.js';
+export { checkEquivalence } from './equivalence/check.js';
+export type { EquivalenceOptions, EquivalenceReport, Program, UntakenSteps } from './equivalence/program.js';
 export {
   type ExplainContext,
   explainContext,

@@ -10,6 +10,8 @@ export const waivers = {
   constraint: 'a constraint excludes them from the model',
   nondeterminism: 'the implementation chose other transitions with the same labels',
   unobserved: 'the implementation does not report enough of its state',
+  'state-variants':
+    'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. If a step can depend on that, raise "variants"',
   'no-transition': 'no transition of the model has this action',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   unbounded: 'the model has no complete state graph',

@@ -20,6 +20,13 @@ const defaultNames: SideNames = {
   actual: ['the TypeScript code', 'TypeScript:'],
 };
 
+/** The names for a comparison of TLC's export with the compiled module. */
+export const tlcSideNames: SideNames = {
+  expected: defaultNames.expected,
+  compiled: ['the module', 'TLA+:      '],
+  actual: ['the module', 'TLA+:      '],
+};
+
 /** Formats a divergence: the path to it, the state, each side's transitions, and the failing conjunct. */
 export function differenceText(
   explained: ExplainedDivergence,

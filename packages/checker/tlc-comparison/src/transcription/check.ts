@@ -121,7 +121,7 @@ async function compare(
     graph === undefined
       ? undefined
       : compareWithTlc((await openSpecification({ graph, spec: file, cfg })).graph(), compiled);
-  const checklist = exploredChecklist(sides.spec, compiled, tlc, except);
+  const checklist = exploredChecklist(sides.spec, compiled, tlc, { except });
   const all = [...divergences, ...(withTlc?.divergences ?? [])];
   decideComparison(
     checklist,

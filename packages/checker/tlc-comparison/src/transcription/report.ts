@@ -10,6 +10,7 @@ import {
   differenceTitle,
   type ExplainedDivergence,
   type SideNames,
+  tlcSideNames,
 } from '../explain/format.js';
 import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
@@ -29,11 +30,6 @@ const names: SideNames = {
   expected: ['the module', 'TLA+:      '],
   compiled: ['the module', 'TLA+:      '],
   actual: ['the TypeScript code', 'TypeScript:'],
-};
-const tlcSideNames: SideNames = {
-  expected: ['TLC', 'TLC:       '],
-  compiled: names.compiled,
-  actual: names.compiled,
 };
 
 /**

@@ -1,0 +1,40 @@
+import { relative } from 'node:path';
+import { assertDecided, printUnchecked } from '@synod/model-testing/drive/internal';
+import { type FileReference, pathOf } from '@synod/state-space/node/internal';
+import { SynodError } from '@synod/tla';
+import {
+  checkEquivalence,
+  type EquivalenceOptions,
+  type EquivalenceReport,
+  type Program,
+} from '@synod/tlc-comparison/internal';
+
+/**
+ * Checks that a reducer has exactly the initial states, reachable states and labelled steps of a TLA+ module, and that
+ * the invariants and safety properties of the cfg file hold. It sends every event that Next ranges over in every state
+ * that the program reaches, and prints what it did not check.
+ *
+ * @param module the path or URL of the TLA+ module
+ * @throws SynodError `diverges` for a difference or a violation, with a shortest list of events
+ * @throws InputError if the model or the program is invalid, or the result is `inconclusive`
+ */
+export async function assertEquivalent<
+  State,
+  Event = { readonly type: string; readonly [parameter: string]: unknown },
+>(
+  module: FileReference,
+  program: Program<State, Event>,
+  options: EquivalenceOptions = {},
+): Promise<EquivalenceReport> {
+  const { conclusion, report, failures } = await checkEquivalence(module, program, options);
+  const name = relative('.', pathOf(module));
+  if (conclusion.verdict === 'violated')
+    throw new SynodError('diverges', `${name}: ${failures.join('\n\n')}`);
+  assertDecided(conclusion);
+  // A user who has set `variants` needs no reminder of it.
+  const news = report.unchecked.filter(
+    ({ waiver }) => waiver !== 'state-variants' || options.variants === undefined,
+  );
+  printUnchecked(news, name);
+  return report;
+}

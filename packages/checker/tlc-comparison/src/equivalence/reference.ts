@@ -1,0 +1,72 @@
+// The model that a program is compared with: its state graph, its own checks, and the events to send.
+import type { Engine } from '@synod/compiler';
+import type { Label, StateGraph } from '@synod/spec';
+import {
+  labelsOfNext,
+  type NativeEvent,
+  nativeEvents,
+  type OpenedModule,
+  stateLimitError,
+  ValueLayout,
+} from '@synod/state-space/internal';
+import { openModule, openSpecification, pathOf } from '@synod/state-space/node/internal';
+import { type Config, InputError } from '@synod/tla';
+import { type EvaluatedResult, evaluateChecks } from '../checklist.js';
+import { compareWithTlc, type TlcComparison } from '../compare-with-tlc.js';
+import { compileWithRefinements } from '../instance-refinement.js';
+import { exploreCompiled } from '../sides/compiled.js';
+import type { EquivalenceOptions } from './program.js';
+
+export interface Reference {
+  readonly spec: OpenedModule & { readonly config: Config };
+  readonly engine: Engine;
+  readonly compiled: EvaluatedResult;
+  readonly graph: StateGraph;
+  /** The comparison of `graph` with TLC's export, if one was given. */
+  readonly tlc: TlcComparison | undefined;
+  /** Every label that Next ranges over, starting with those of `graph` in their order, and the event of each. */
+  readonly labels: readonly Label[];
+  readonly events: readonly NativeEvent[];
+  readonly unenumerated: ReturnType<typeof labelsOfNext>['unenumerated'];
+  /** Creates the events again, because a program may have changed those that it received. */
+  readonly freshEvents: () => readonly NativeEvent[];
+}
+
+/** @throws SynodError if the model cannot be read or explored */
+export async function openReference(file: string, options: EquivalenceOptions): Promise<Reference> {
+  const { limit = 1_000_000, refines = [] } = options;
+  const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
+  const opened = await openModule(file, cfg);
+  // A program need not be symmetric, so every permutation of a state is compared.
+  const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
+  const { modules, root, config } = spec;
+  const { engine, lowered, instances } = compileWithRefinements(
+    { modules, root, config, labels: true },
+    refines.map((name) => ({ name })),
+  );
+  const compiled = evaluateChecks({ engine, lowered, spec }, () =>
+    exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances }),
+  );
+  const { graph } = compiled;
+  if (compiled.expanded < graph.size) throw stateLimitError(file, limit);
+  const exported =
+    options.graph === undefined
+      ? undefined
+      : await openSpecification({ graph: options.graph, spec: file, cfg });
+  const tlc = exported && compareWithTlc(exported.graph(), compiled);
+  const { labels, unenumerated } = labelsOfNext(spec, graph);
+  const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
+  const layout = new ValueLayout();
+  const freshEvents = (): readonly NativeEvent[] =>
+    nativeEvents(labels, (action) => formals.get(action) ?? spec.formulas.actions.get(action), layout);
+  const events = freshEvents();
+  assertUnambiguous(layout);
+  return { spec, engine, compiled, graph, tlc, labels, events, unenumerated, freshEvents };
+}
+
+/** @throws InputError if two values of the model would be the same JavaScript value */
+export function assertUnambiguous({ ambiguous: [name] }: ValueLayout): void {
+  if (name === undefined) return;
+  const message = `the string "${name}" and the model value ${name} occur in the same place, and both are '${name}' in JavaScript. Rename one of them.`;
+  throw new InputError('ambiguous-value', message);
+}

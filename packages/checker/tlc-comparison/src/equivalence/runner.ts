@@ -1,0 +1,160 @@
+// Calls a program's functions, and checks that they are pure, because the search relies on that.
+
+import { types } from 'node:util';
+import type { NativeEvent } from '@synod/state-space/internal';
+import { SynodError } from '@synod/tla';
+import { inOneLine } from './native-text.js';
+import { UnreadableValue } from './object-contents.js';
+import { isIterable, type Program } from './program.js';
+import { type Identity, StateInterner } from './state-interner.js';
+
+/** A program that cannot be explored. The search adds the events that led to it. */
+export class ProgramError extends SynodError {}
+
+/** A state of a program, with its view. */
+export interface Observed extends Identity {
+  readonly state: unknown;
+  readonly view: unknown;
+}
+
+export class ProgramRunner {
+  readonly interner: StateInterner = new StateInterner();
+  readonly #program: Program<unknown, NativeEvent>;
+  readonly #name: 'reduce' | 'successors';
+  #current: readonly [Observed] | undefined;
+  /** Whether the state can be compared by reference. A snapshot or a getter may return new objects each time. */
+  #hasStableParts = false;
+
+  constructor(program: Program<unknown, NativeEvent>) {
+    this.#program = program;
+    this.#name = program.reduce === undefined ? 'successors' : 'reduce';
+  }
+
+  initialStates(): readonly Observed[] {
+    const { initial, initialStates = [initial] } = this.#program;
+    return this.#observeAll(initialStates);
+  }
+
+  /** Makes a state the one that `step` starts from. */
+  enter(state: unknown, exact: number): Observed {
+    const current = this.#observe(state, true);
+    this.#hasStableParts = this.#program.snapshot === undefined && this.interner.isPinnedIntact();
+    if (!this.#hasStableParts) this.interner.pin(undefined);
+    this.#current = [current];
+    if (current.exact === exact) return current;
+    const message = `a state changed after it was returned. No function of the program may mutate an earlier state, or depend on anything but its arguments`;
+    throw new ProgramError('mutated-state', message);
+  }
+
+  /** The successors of the current state. A state that was returned as it is has the result of `enter`. */
+  step(event: NativeEvent): readonly Observed[] {
+    const unchanged = this.#current as readonly [Observed];
+    const { state, exact } = unchanged[0];
+    let result: unknown;
+    try {
+      result = this.#program[this.#name]?.(state, event);
+    } catch (error) {
+      throw thrownBy(this.#name, error);
+    }
+    const isUnchanged = this.#name === 'reduce' && result === state;
+    const successors = isUnchanged ? unchanged : this.#successorsIn(result);
+    if (this.#hasStableParts ? this.interner.isPinnedIntact() : this.#observe(state).exact === exact)
+      return successors;
+    const message = `${this.#name} mutates its argument. Copy the state before you change it`;
+    throw new ProgramError('mutated-state', message);
+  }
+
+  /** Takes a step again, and checks that the result is the same. A memoized function may share other objects then. */
+  assertRepeatable(event: NativeEvent, first: readonly Observed[]): void {
+    const second = this.step(event);
+    if (second.length === first.length && second.every(({ content }, i) => content === first[i]?.content))
+      return;
+    const results = [first, second].map((successors) => {
+      const states = successors.map(({ state }) => inOneLine(this.dataOf(state)));
+      return `\n  ${states.join(', ') || 'no state'}`;
+    });
+    const message = `${this.#name} is not deterministic. Put times, random choices and counters in the state or the event, or return every possibility from "successors". Two calls with the same arguments returned:${results.join('')}`;
+    throw new ProgramError('nondeterministic', message);
+  }
+
+  /** The data that identifies a state. */
+  dataOf(state: unknown): unknown {
+    return this.#apply('snapshot', state);
+  }
+
+  #successorsIn(result: unknown): readonly Observed[] {
+    if (result === undefined) {
+      const message = `${this.#name} returned undefined. For an event that is not allowed, return ${this.#name === 'reduce' ? 'the state' : '[]'}`;
+      throw new ProgramError('program-failed', message);
+    }
+    if (types.isPromise(result))
+      throw new ProgramError('program-failed', `${this.#name} returned a Promise, but must be synchronous`);
+    if (this.#name === 'reduce') return [this.#observe(result)];
+    if (isIterable(result)) return this.#observeAll(result);
+    throw new ProgramError('program-failed', 'successors must return an array or another iterable of states');
+  }
+
+  /** Reads each state as it is yielded, so that a generator that reuses one object is noticed. */
+  #observeAll(states: Iterable<unknown>): readonly Observed[] {
+    const name = this.#current === undefined ? 'initialStates' : this.#name;
+    const observed: Observed[] = [];
+    try {
+      for (const state of states) {
+        if (observed.push(this.#observe(state)) > maxStatesPerCall)
+          throw new ProgramError('limit', `${name} yields more than ${maxStatesPerCall} states`);
+      }
+    } catch (error) {
+      throw error instanceof ProgramError ? error : thrownBy(name, error);
+    }
+    return observed;
+  }
+
+  #observe(state: unknown, isPinned = false): Observed {
+    const { snapshot } = this.#program;
+    const name = snapshot === undefined ? 'state' : 'snapshot(state)';
+    const data = this.dataOf(state);
+    if (snapshot !== undefined && data === undefined)
+      throw new ProgramError('program-failed', 'snapshot returned undefined');
+    const { content, exact, size } = this.#identify(name, data, isPinned);
+    const view = this.#apply('view', state);
+    if (view === data) return { state, view, content, exact, size };
+    // States with different views stay apart, even if a snapshot omits the cause.
+    const viewId = this.#identify('view(state)', view, false).content;
+    const { interner } = this;
+    return {
+      state,
+      view,
+      content: interner.pair(content, viewId),
+      exact: interner.pair(exact, viewId),
+      size,
+    };
+  }
+
+  #apply(name: 'view' | 'snapshot', state: unknown): unknown {
+    try {
+      return this.#program[name] === undefined ? state : this.#program[name](state);
+    } catch (error) {
+      throw thrownBy(name, error);
+    }
+  }
+
+  #identify(name: string, value: unknown, isPinned: boolean): Identity {
+    try {
+      return isPinned ? this.interner.pin(value) : this.interner.identify(value);
+    } catch (error) {
+      if (!(error instanceof UnreadableValue)) throw error;
+      const remedy = name === 'state' ? 'Add a "snapshot" function that returns' : 'Return';
+      const message = `cannot compare states, because ${name}${error.path} ${error.message}. ${remedy} the data as objects, arrays, Sets and Maps`;
+      throw new ProgramError('unreadable-state', message);
+    }
+  }
+}
+
+const maxStatesPerCall = 1_000_000;
+
+function thrownBy(name: string, cause: unknown): ProgramError {
+  const text = types.isNativeError(cause) ? `${cause.name}: ${cause.message}` : inOneLine(cause);
+  const remedy =
+    name === 'reduce' ? '\nIf that is how it rejects an event, catch the error and return the state' : '';
+  return new ProgramError('program-failed', `${name} threw ${text}${remedy}`, { cause });
+}

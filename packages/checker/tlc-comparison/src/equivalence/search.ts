@@ -1,0 +1,185 @@
+// Explores a program's own state graph breadth first, by sending every event in every state.
+import { IntList } from '@synod/spec';
+import type { NativeEvent } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import type { ProjectedGraph } from '../compare-graphs.js';
+import { eventLines } from './native-text.js';
+import type { EquivalenceOptions } from './program.js';
+import type { Reference } from './reference.js';
+import { type Observed, ProgramError, type ProgramRunner } from './runner.js';
+import { ViewIndex } from './view-index.js';
+
+/** The variants of a state can be factorially many, so by default they get about this many calls in all. */
+const variantBudget = 100_000;
+
+/** This many calls are made twice, to detect nondeterminism. After them, only those that find a new state are. */
+const repeatedCalls = 20_000;
+
+/** A growing log exhausts memory long before the state limit, so its growth is bounded too, in words per state. */
+const growthPerState = 50;
+
+export class ProgramSearch {
+  /** The program's states, in order of discovery. */
+  readonly states: unknown[] = [];
+  readonly index: ViewIndex;
+  /** Whether a variant of a state was left unexplored. */
+  skippedVariants = false;
+  reachedLimit = false;
+
+  readonly #reference: Reference;
+  readonly #runner: ProgramRunner;
+  readonly #limit: number;
+  readonly #variantsPerState: number;
+  #variantsLeft: number;
+  #calls = 0;
+  #growth = 0;
+  /** The size of the first state with each view. */
+  readonly #firstSizes: Float64Array;
+  readonly #byExact = new Map<number, number>();
+  readonly #byContent = new Map<number, { readonly first: number; variants: number }>();
+  readonly #initial: number[] = [];
+  // By state.
+  readonly #exact = new IntList();
+  readonly #views = new IntList();
+  readonly #parents = new IntList();
+  readonly #parentEvents = new IntList();
+  readonly #offsets = new IntList();
+  // By transition.
+  readonly #stepLabels = new IntList();
+  readonly #targets = new IntList();
+
+  constructor(reference: Reference, runner: ProgramRunner, { limit, variants }: EquivalenceOptions) {
+    const { size } = reference.graph;
+    this.#reference = reference;
+    this.#runner = runner;
+    this.index = new ViewIndex(reference, runner.interner);
+    this.#limit = limit ?? 100_000 + 10 * size;
+    this.#variantsLeft =
+      variants === undefined ? variantBudget / Math.max(5, reference.events.length) : Infinity;
+    this.#variantsPerState = variants ?? 1 + Math.ceil(this.#variantsLeft / size);
+    this.#firstSizes = new Float64Array(size);
+  }
+
+  /** The number of states with different contents. */
+  get distinct(): number {
+    return this.#byContent.size;
+  }
+
+  /**
+   * Explores until the end, the limit, or the first state that the model lacks.
+   *
+   * @throws InputError if the program throws, is not pure, or has a state that cannot be read
+   */
+  run(): ProjectedGraph {
+    try {
+      for (const observed of this.#runner.initialStates())
+        if (!this.index.isExcluded(undefined, observed.view)) this.#initial.push(this.#add(observed, -1, -1));
+    } catch (error) {
+      throw located(error, []);
+    }
+    let expanded = 0;
+    while (expanded < this.states.length && !this.index.hasUnknown) {
+      this.reachedLimit = this.states.length > this.#limit || this.#growth > this.#limit * growthPerState;
+      if (this.reachedLimit) break;
+      this.#expand(expanded++);
+    }
+    return this.#projection(expanded);
+  }
+
+  /** The initial state and the events of a shortest path to a state. */
+  pathTo(state: number): { readonly initial: number; readonly events: readonly NativeEvent[] } {
+    const events: NativeEvent[] = [];
+    let initial = state;
+    for (; this.#parents.at(initial) >= 0; initial = this.#parents.at(initial))
+      events.push(this.#reference.events[this.#parentEvents.at(initial)] as NativeEvent);
+    return { initial, events: events.toReversed() };
+  }
+
+  /** Repeats a step that is about to be reported, because a random result would not be reproducible. */
+  assertRepeatable(state: number, event: NativeEvent): void {
+    try {
+      this.#runner.enter(this.states[state], this.#exact.at(state));
+      const successors = this.#runner.step(event);
+      for (let i = 0; i < 50; i++) this.#runner.assertRepeatable(event, successors);
+    } catch (error) {
+      throw located(error, [...this.pathTo(state).events, event]);
+    }
+  }
+
+  #expand(from: number): void {
+    const { events } = this.#reference;
+    this.#offsets.push(this.#targets.length);
+    let event: NativeEvent | undefined;
+    try {
+      const current = this.#runner.enter(this.states[from], this.#exact.at(from));
+      for (let label = 0; label < events.length; label++) {
+        event = events[label] as NativeEvent;
+        const known = this.states.length;
+        const successors = this.#runner.step(event);
+        // Most events are disabled, and a step that changes nothing need not be stored to be compared.
+        if (successors.length !== 1 || successors[0]?.exact !== current.exact)
+          this.#addSteps(from, label, successors);
+        if (this.#calls++ < repeatedCalls || this.states.length > known)
+          this.#runner.assertRepeatable(event, successors);
+      }
+    } catch (error) {
+      throw located(error, [...this.pathTo(from).events, ...(event === undefined ? [] : [event])]);
+    }
+  }
+
+  #addSteps(from: number, label: number, successors: readonly Observed[]): void {
+    for (const observed of successors) {
+      if (this.index.isExcluded({ from: this.#views.at(from), label }, observed.view)) continue;
+      this.#stepLabels.push(label);
+      this.#targets.push(this.#add(observed, from, label));
+    }
+  }
+
+  #add({ state, view, content, exact, size }: Observed, parent: number, label: number): number {
+    const known = this.#byExact.get(exact);
+    if (known !== undefined) return known;
+    const id = this.states.length;
+    const similar = this.#byContent.get(content);
+    if (similar === undefined) {
+      this.#byContent.set(content, { first: id, variants: 1 });
+    } else if (similar.variants < this.#variantsPerState && this.#variantsLeft > 0) {
+      similar.variants++;
+      this.#variantsLeft--;
+    } else {
+      this.skippedVariants = true;
+      return similar.first;
+    }
+    const viewId = similar === undefined ? this.index.find(view) : this.#views.at(similar.first);
+    this.states.push(state);
+    this.#byExact.set(exact, id);
+    this.#exact.push(exact);
+    this.#views.push(viewId);
+    this.#parents.push(parent);
+    this.#parentEvents.push(label);
+    this.#growth += size - (this.#firstSizes[viewId] ||= size);
+    return id;
+  }
+
+  #projection(expanded: number): ProjectedGraph {
+    const { labels } = this.#reference;
+    const size = this.states.length;
+    const views = this.#views.toArray();
+    const offsets = new Int32Array(size + 1).fill(this.#targets.length);
+    offsets.set(this.#offsets.toArray());
+    const graph = {
+      size,
+      initial: this.#initial,
+      labels,
+      offsets,
+      stepLabels: this.#stepLabels.toArray(),
+      targets: this.#targets.toArray(),
+    };
+    return { graph, expanded, views };
+  }
+}
+
+function located(error: unknown, events: readonly NativeEvent[]): unknown {
+  if (!(error instanceof ProgramError)) return error;
+  const message = [error.message, ...eventLines(events)].join('\n');
+  return new InputError(error.code, message, {}, error.cause === undefined ? {} : { cause: error.cause });
+}
