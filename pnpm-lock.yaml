@@ -285,6 +285,10 @@ importers:
       '@synod/runtime':
         specifier: workspace:*
         version: link:../runtime
+    devDependencies:
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
 
   packages/cluster/replica:
     dependencies:

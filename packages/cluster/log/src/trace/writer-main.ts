@@ -1,5 +1,5 @@
 // The trace writer process: it does all file operations of one member's trace, and exits at the end of its input.
-// Arguments: the directory, the member's id, the size limit, and the member's process id.
+// Arguments: a name for process listings, the directory, the member's id, the size limit, and the member's process id.
 import { readSync, writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { clockUpperBounds, segmentFiles } from './segment-files.js';

@@ -3,10 +3,10 @@ import { writeSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import type { RotatingTraceOptions } from '../options.js';
 import { segmentBytesOf } from './segment-files.js';
 import { TraceQueue, type WriterConnection } from './trace-queue.js';
+import { writerProgram } from './writer-program.js';
 import type { Reply } from './writer-protocol.js';
 
 const defaultMaxBytes = 268_435_456;
@@ -32,11 +32,9 @@ function spawnWriter(
   onReply: (reply: Reply) => void,
   onExit: (reason: string) => void,
 ): WriterConnection {
-  // The path names `dist`, so that it also works when tests load this module from `src`.
-  const program = fileURLToPath(new URL('../../dist/trace/writer-main.js', import.meta.url));
   // The member's Node options, such as a debugger port or a preloaded module, are not meant for the writer.
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const child = spawn(process.execPath, [program, ...args], {
+  const child = spawn(process.execPath, ['--eval', writerProgram, 'synod-trace-writer', ...args], {
     env,
     stdio: ['pipe', 'pipe', 'ignore'],
     // In its own process group, the writer survives a signal to the member's group.
