@@ -4,4 +4,6 @@
  * @packageDocumentation
  */
 
+export { bytesOf } from './bytes.js';
+export { restoringDirectoryName } from './storage/member-disk.js';
 export { ApplicationRecords, withApplicationRecords } from './trace/application-records.js';

@@ -1,7 +1,6 @@
-import { bootstrapLog } from '@synod/log';
 import type { TlsFiles } from '@synod/runtime';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
-import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
+import { bootstrapAtomically } from './bootstrap-directory.js';
 import type { CopySummary } from './etcd/import/copy-store.js';
 import type { EtcdImportProgress } from './etcd/import/progress.js';
 import type { RestoreOptions } from './restore-backup.js';
@@ -54,17 +53,14 @@ export async function importEtcd(endpoint: string, options: EtcdImportOptions): 
   const { id, data, address, cluster = 'log', tls, user, timeout = 30_000 } = options;
   const onProgress = options.onProgress ?? ((): void => {});
   const [{ quotaBytes = defaultSettings.quotaBytes }] = splitSettings({ quotaBytes: options.quotaBytes });
-  await checkEmpty(data);
-  const { RetryingClient } = await import('./etcd/import/retrying-client.js');
-  const { copyStore } = await import('./etcd/import/copy-store.js');
-  const client = new RetryingClient(endpoint, { tls, user, timeoutMs: Math.ceil(timeout), onProgress });
-  const { machine, summary } = await copyStore(client, quotaBytes, onProgress).finally(() => client.close());
-  onProgress({ type: 'writing', bytes: summary.bytes });
-  const { identity } = await bootstrapAtomically(data, (dir) =>
-    bootstrapLog(
-      { folder: dir, node: id, cluster, address },
-      { index: machine.index ?? 0, state: machine.snapshot() },
-    ),
-  );
-  return { ...summary, identity };
+  const target = { folder: data, node: id, cluster, address };
+  const { summary, configuration } = await bootstrapAtomically(target, async () => {
+    const { RetryingClient } = await import('./etcd/import/retrying-client.js');
+    const { copyStore } = await import('./etcd/import/copy-store.js');
+    const client = new RetryingClient(endpoint, { tls, user, timeoutMs: Math.ceil(timeout), onProgress });
+    const copy = await copyStore(client, quotaBytes, onProgress).finally(() => client.close());
+    onProgress({ type: 'writing', bytes: copy.summary.bytes });
+    return copy;
+  });
+  return { ...summary, identity: configuration.identity };
 }

@@ -1,9 +1,9 @@
-import { type Backup, bootstrapLog, openBackup, recoveryIndexGap } from '@synod/log';
+import { type Backup, openBackup, recoveryIndexGap } from '@synod/log';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
-import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
+import { bootstrapAtomically } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
 import { createApplication, type StateMachine } from './state/application.js';
-import { createStateMachine, restoreMachine } from './state/machine.js';
+import { createStateMachine, restoreMachine, type SessionStateMachine } from './state/machine.js';
 
 /** The first member of a cluster that is restored from a backup. */
 export interface RestoreOptions {
@@ -46,7 +46,16 @@ export async function restoreBackup(
 ): Promise<RestoreResult> {
   const { id, data, address, cluster = 'log' } = options;
   rejectUnknownOptions(options, optionNames, 'restoreBackup');
-  await checkEmpty(data);
+  const target = { folder: data, node: id, cluster, address };
+  const { from, sessions, configuration } = await bootstrapAtomically(target, () => loadBackup(create, file));
+  return { from, identity: configuration.identity, configuration: configuration.number, sessions };
+}
+
+/** Reads a backup, and turns it into the initial state of a new cluster. */
+async function loadBackup(
+  create: () => StateMachine,
+  file: string,
+): Promise<Pick<RestoreResult, 'from' | 'sessions'> & { readonly machine: SessionStateMachine }> {
   const backup = await openBackup(file);
   const state = createStateMachine(createApplication(create));
   try {
@@ -63,14 +72,10 @@ export async function restoreBackup(
     index += 1;
     state.apply(index, encodeEntry({ type: 'close', session }));
   }
-  const configuration = await bootstrapAtomically(data, (dir) =>
-    bootstrapLog({ folder: dir, node: id, cluster, address }, { index, state: state.snapshot() }),
-  );
   const { cluster: oldCluster, taken } = backup;
   return {
     from: { cluster: oldCluster, index: backup.index, ...(taken !== undefined && { taken }) },
-    identity: configuration.identity,
-    configuration: configuration.number,
+    machine: state,
     sessions: openSessions.length,
   };
 }

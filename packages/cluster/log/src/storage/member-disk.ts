@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type Cluster, clusterOf, frameAt, lengthWithoutTrailingZeros, type NodeId } from '@synod/roles';
-import { type LogDisk, nodeDisk } from '@synod/runtime';
+import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { replaceFile, withDiskErrors } from '@synod/runtime/internal';
 import { type ConfigurationStart, parseConfigurationStart } from '../configuration/configuration.js';
 import type { MemoryLogDisk } from '../memory-store.js';
@@ -12,7 +12,11 @@ import { type Fields, framedJson, parseJson, segmentVersion } from './segment.js
 
 /** A member's data directory. It holds one log for each cluster configuration (membership) that the member still needs. */
 export interface MemberDisk {
-  /** The starting point of the latest log, or undefined if the directory is empty. */
+  /**
+   * The starting point of the latest log, or undefined if the directory is empty.
+   *
+   * @throws RuntimeError `unfinished-restore`
+   */
   latest(): Promise<{ readonly logStart: ConfigurationStart | undefined } | undefined>;
   /**
    * Opens the log of a configuration.
@@ -48,6 +52,18 @@ export async function listConfigurations(dataDir: string, disk: LogDisk): Promis
   return [1, ...laterNumbers.toSorted((a, b) => a - b)];
 }
 
+/** The subdirectory in which a restore or an import prepares a log. Beside a log, it is only a leftover. */
+export const restoringDirectoryName = 'restoring';
+
+async function rejectUnfinishedRestore(dataDir: string, disk: LogDisk): Promise<void> {
+  if (!(await disk.list(dataDir)).includes(restoringDirectoryName)) return;
+  throw new RuntimeError(
+    'unfinished-restore',
+    `${dataDir} contains an unfinished restore or import. Run the restore or the import again. ` +
+      `To start without its data instead, delete ${join(dataDir, restoringDirectoryName)}.`,
+  );
+}
+
 /** @param name the name of the cluster */
 export function openMemberDisk(
   dataDir: string,
@@ -75,6 +91,7 @@ export function openMemberDisk(
         const last = segments.at(-1);
         if (last !== undefined) return { logStart: await readLogStart(logDir, last) };
       }
+      await rejectUnfinishedRestore(dataDir, disk);
       return undefined;
     },
     async open(configuration, cluster, first) {
