@@ -1,5 +1,6 @@
 import { createShutdown, namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import { ApplyStream, type EntriesOptions, type LogEntry } from './apply/stream.js';
+import { bytesOf } from './bytes.js';
 import { handleClientRequest } from './client/handle-request.js';
 import { applicationRequestTag } from './client/wire.js';
 import type { Configuration, ConfigurationStart, MemberChange } from './configuration/configuration.js';
@@ -8,9 +9,9 @@ import { openReconfigurableLog, type ReconfigurableLog } from './configuration/r
 import { barrierError, lengthError, outcomeError } from './errors.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
-import type { BallotPosition, LogStatus } from './status.js';
+import { type BallotPosition, type LogStatus, withAllCounters } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
-import { logTraceGap } from './trace/segment-writer.js';
+import { logTraceGap, warnOfTraceGap } from './trace/segment-writer.js';
 import { startTraceQueue } from './trace/writer-process.js';
 import { createTcpTransport, suppressExpectedMismatches } from './transport.js';
 
@@ -86,7 +87,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   // Undefined while the node waits to be added.
   let replicatedLog: ReconfigurableLog | undefined;
   const log = suppressExpectedMismatches(
-    options.log ?? (() => {}),
+    options.log ?? warnOfTraceGap,
     () => replicatedLog?.status.configuration === 1,
   );
   const disk = openDisk(options);
@@ -99,7 +100,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const joined = stored === undefined ? await waitToJoin(options, disk, log) : undefined;
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
-  options.metrics?.connections(transport.statistics);
+  options.metrics?.connections(withAllCounters(transport.statistics));
   const applyStream = new ApplyStream(maxUnreadBytes);
   const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({
@@ -189,8 +190,10 @@ function createLogApi(
   shutdown: ReturnType<typeof createShutdown>,
   maxCommandBytes: number | undefined,
 ): ReplicatedLog {
-  const submit = (command?: Uint8Array): Promise<number> =>
+  const submit = (proposal?: { readonly command: unknown }): Promise<number> =>
     new Promise((resolve, reject) => {
+      // Copy the bytes: they are read later, and the caller may reuse its buffer.
+      const command = proposal && new Uint8Array(bytesOf(proposal.command, 'A command'));
       const sizeError = command && lengthError(command, maxCommandBytes);
       const errorFor = command === undefined ? barrierError : outcomeError;
       if (shutdown.hasStarted || sizeError !== undefined)
@@ -202,9 +205,7 @@ function createLogApi(
     });
   let stopping: Promise<void> | undefined;
   return {
-    // Copy the bytes: they are read later, and the caller may reuse its buffer.
-    propose: (command) =>
-      submit(typeof command === 'string' ? new TextEncoder().encode(command) : new Uint8Array(command)),
+    propose: (command) => submit({ command }),
     barrier: () => submit(),
     entries(options) {
       rejectUnknownOptions(options, entriesOptionNames, 'entries');
@@ -212,7 +213,8 @@ function createLogApi(
     },
     applied: (index) => applyStream.applied(index),
     takeSnapshot: () => applyStream.takeSnapshot(),
-    status: () => replicatedLog.status,
+    status: () =>
+      applyStream.isRestoring ? { ...replicatedLog.status, restoring: true } : replicatedLog.status,
     standing: () => replicatedLog.ballotPosition,
     changeMembers: (change) => replicatedLog.changeMembers(change),
     transferLeadership: (to) => replicatedLog.transferLeadership(to),

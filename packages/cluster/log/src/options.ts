@@ -184,6 +184,11 @@ export function parseMembers({
       'configuration',
       `The option "members" is required. List all members, as in { a1: 'HOST:PORT', … }.`,
     );
+  if (members instanceof Map || members instanceof Set)
+    throw new RuntimeError(
+      'configuration',
+      `The option "members" must be a plain object or an array, got a ${members.constructor.name}.`,
+    );
   const isList = Array.isArray(members);
   // Ballot numbers are assigned by position, so the order must not depend on how the members were listed.
   const ids = (isList ? (members as readonly string[]) : Object.keys(members)).toSorted();

@@ -12,6 +12,9 @@
  * @returns an error message, or undefined if all names are known
  */
 export function unknownName(options: object | undefined, known: object, owner: string): string | undefined {
+  // The contents of these are not properties, so they would pass for an empty object.
+  if (options instanceof Map || options instanceof Set || options instanceof Date)
+    return `${owner} expects a plain object, got a ${options.constructor.name}.`;
   const unknown = Object.entries(options ?? {}).find(
     ([name, value]) => value !== undefined && !Object.hasOwn(known, name),
   );

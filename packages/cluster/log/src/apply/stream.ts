@@ -40,6 +40,8 @@ export class ApplyStream {
   #source: LogSource | undefined;
   /** The index of the last applied command. */
   #appliedIndex = 0;
+  /** The index of the latest snapshot that was announced or queued. */
+  #snapshotIndex = 0;
   /** The last fully applied slot. */
   #appliedSlot: SnapshotMeta = { slot: 0, index: 0 };
   /** The total size of the commands since the last snapshot, or Infinity if a snapshot has been requested. */
@@ -59,6 +61,7 @@ export class ApplyStream {
   }
 
   restore(meta: SnapshotMeta, source: LogSource): void {
+    this.expectSnapshot(meta);
     this.#queue.replace(meta, source);
   }
 
@@ -100,6 +103,16 @@ export class ApplyStream {
   takeSnapshot(): void {
     this.#bytesSinceSnapshot = Infinity;
     this.#queue.wake();
+  }
+
+  /** Announces a snapshot that `restore` is about to queue. */
+  expectSnapshot({ index }: SnapshotMeta): void {
+    this.#snapshotIndex = Math.max(this.#snapshotIndex, index);
+  }
+
+  /** Whether the application has a snapshot to restore. */
+  get isRestoring(): boolean {
+    return this.#snapshotIndex > this.#appliedIndex;
   }
 
   /** Whether the backlog of unapplied commands exceeds its limit. It becomes false again when the backlog is down to half the limit. */

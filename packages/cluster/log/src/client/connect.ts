@@ -8,6 +8,7 @@ import {
   RuntimeError,
 } from '@synod/runtime';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
+import { bytesOf } from '../bytes.js';
 import type { Configuration, MemberChange } from '../configuration/configuration.js';
 import { barrierError, LogError, lengthError, outcomeError } from '../errors.js';
 import type { LogStatus } from '../status.js';
@@ -154,7 +155,7 @@ function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
       return closeReason === undefined;
     },
     async propose(command) {
-      const bytes = typeof command === 'string' ? Buffer.from(command) : command;
+      const bytes = bytesOf(command, 'A command');
       const error = lengthError(bytes);
       if (error !== undefined) throw error;
       return requestIndex((id) => ({ type: 'propose', id, command: bytes }), outcomeError);

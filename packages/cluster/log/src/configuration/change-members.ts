@@ -19,10 +19,12 @@ import { nextConfiguration } from './validate-change.js';
  */
 export async function changeMembers(
   state: ReconfigurationState,
-  change: MemberChange,
+  requested: MemberChange,
   getStatus: typeof fetchStatus = fetchStatus,
 ): Promise<Configuration> {
-  rejectUnknownOptions(change, { type: true, id: true, address: true }, 'A membership change');
+  rejectUnknownOptions(requested, { type: true, id: true, address: true }, 'A membership change');
+  // The caller may reuse its object while the peers are probed.
+  const change = { ...requested };
   const { options, current, transport } = state;
   const { id, snapshot } = options;
   const reachable = await reachablePeers(state);

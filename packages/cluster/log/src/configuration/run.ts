@@ -71,6 +71,8 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
   try {
     // Bind the address first: if another process is running as this member, binding fails before the trace file is touched.
     await transport.start();
+    // The member queues its snapshot only in the next turn of the event loop, after `openLog` has returned.
+    if (store.recovered.snapshot !== undefined) context.applyStream.expectSnapshot(store.recovered.snapshot);
     member = startMember({ ...context, store, channel, handshake });
     handshake.start();
   } catch (error) {

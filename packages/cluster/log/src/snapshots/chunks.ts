@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { rejectUnknownOptions } from '@synod/runtime/internal';
+import { bytesOf } from '../bytes.js';
 import type { SnapshotWriter } from '../store.js';
 
 /** The application's serialized state, in chunks. Strings are written as UTF-8. */
@@ -66,7 +67,7 @@ export async function writeChunks(
   try {
     for await (const chunk of chunks) {
       if (isCancelled()) break;
-      const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
+      const bytes = bytesOf(chunk, 'A snapshot chunk');
       size += bytes.length;
       await writer.write(bytes);
     }

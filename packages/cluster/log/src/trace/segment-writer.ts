@@ -124,6 +124,11 @@ export class SegmentWriter {
   }
 }
 
+/** The default logger. A trace that was asked for must not go missing unnoticed. */
+export const warnOfTraceGap: NodeLog = ({ event, message = event }) => {
+  if (event === 'trace-gap') process.emitWarning(message, { type: 'SynodWarning', code: event });
+};
+
 export function logTraceGap(log: NodeLog, error: string, consequence: string): void {
   const message = `cannot write the trace (${error}): the trace will have a gap. ${consequence}`;
   log({ level: 'warn', event: 'trace-gap', fields: { error }, message });

@@ -1,0 +1,26 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { type LogMetrics, memoryNetwork, openLog } from '../src/index.js';
+import { writeChunks } from '../src/snapshots/chunks.js';
+import { withAllCounters } from '../src/status.js';
+
+test.each([
+  ['Map', new Map([[1, 2]])],
+  ['Set', new Set([1])],
+  ['Date', new Date(5)],
+  ['URL', new URL('file:///a')],
+])('a %s is rejected as a command and as a snapshot chunk', async (name, value) => {
+  const log = await openLog({ id: 'a1', members: ['a1'], transport: memoryNetwork(['a1']).transport('a1') });
+  onTestFinished(() => log.stop());
+  const error = { code: 'bad-data', message: expect.stringContaining(name) };
+  await expect(log.propose(value as never)).rejects.toMatchObject(error);
+  await expect(writeChunks({ discard() {} } as never, [value as never])).rejects.toMatchObject(error);
+});
+
+test('metrics get every refusal count as a number, also from a custom transport', () => {
+  const { statistics } = memoryNetwork(['a1']).transport('a1');
+  const { tls: _, certificate: __, ...refused } = statistics.refused;
+  const custom = { ...statistics, refused };
+  const view: Parameters<LogMetrics['connections']>[0] = withAllCounters(custom);
+  custom.sent = 7;
+  expect([view.refused.tls + view.refused.certificate, view.sent]).toEqual([0, 7]);
+});
