@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
+import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
 import { noQuorumError, quarantinedError, ServiceError } from './protocol/errors.js';
@@ -8,7 +9,7 @@ import { withAdmission } from './server/admission.js';
 import { type ApplyLoop, type ApplyLoopOptions, startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { ConsistencySchedule, type ConsistencyScheduleOptions } from './server/consistency-schedule.js';
-import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
+import { createEventReporter, type EventReporter, warnOperator } from './server/event-reporter.js';
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
@@ -31,7 +32,9 @@ import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
+import { snapshotDefects } from './state/snapshot-audit.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
+import { deepCopy } from './util/deep-copy.js';
 
 /** One member of a replicated application. */
 export interface ServiceMember<Command, Result, Query, Reply> {
@@ -39,7 +42,11 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   execute(command: Command): Promise<Result>;
   /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
   read(query: Query): Promise<Reply>;
-  /** Reads this member's local state, which may be stale. @throws ServiceError if the member is quarantined */
+  /**
+   * Reads this member's local state, which may be stale.
+   *
+   * @throws ServiceError if the member is quarantined, has failed, or is restoring another member's snapshot
+   */
   readStale(query: Query): Reply;
   status(): ServiceStatus;
   readonly events: EventEmitter<ServiceEvents>;
@@ -70,7 +77,8 @@ const localSessionTtlMs = 30_000;
 const maxPendingReads = 16_384;
 
 /**
- * Starts one member of a replicated state machine, and joins the other members.
+ * Starts one member of a replicated state machine, and joins the other members. It resolves once the member has
+ * restored its own snapshot.
  *
  * @param create creates the application in its initial state. Instances must not share any state
  * @throws RuntimeError if the options, the data directory or the address cannot be used
@@ -106,7 +114,8 @@ export async function openMember<Command, Result, Query, Reply>(
   const options = withCurrentOptionNames(rawOptions);
   const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
-  const reporter = createEventReporter(options, events);
+  const started = createDeferred<void>();
+  const reporter = createEventReporter(options, events, started.promise);
   const { state, application, snapshot, onRestored } = await createMachine(create, options, reporter, trace);
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
@@ -115,7 +124,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const clients = trackClients();
   const tracing = traceDigests(options, state, trace);
   const log = await openLog({
-    log: warnIfJoining,
+    log: warnOperator,
     ...logOptions,
     ...tracing.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
@@ -142,6 +151,9 @@ export async function openMember<Command, Result, Query, Reply>(
     state.endSubscriptions();
     clients.notifyLeaderChange();
   });
+  // The initial state is not worth reading if a snapshot is about to replace it.
+  if (log.status().restoring === true) state.index = undefined;
+  else started.resolve();
   const { baseService, applyLoop } = startService({
     state,
     log,
@@ -151,13 +163,15 @@ export async function openMember<Command, Result, Query, Reply>(
     reporter,
     onStateDigest: tracing.onStateDigest,
     health: monitor.health,
-    onRestored,
+    onRestored: () => onRestored().then(started.resolve),
   });
   const admitting = withAdmission(baseService, quotaPolicyOf(application), options);
   const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
+  applyLoop.stopped.then(started.resolve, () => started.resolve());
+  if (state.index === undefined) await started.promise;
   const parts = { service: instrumented, log, applyLoop, lifecycle, clients, events };
   return { member: createMemberApi(parts, options), service: instrumented, log };
 }
@@ -204,10 +218,10 @@ function createMemberApi<Command, Result, Query, Reply>(
     async execute(command) {
       if (lifecycle.error !== undefined) throw lifecycle.error;
       if (service.quarantine.isActive) throw quarantinedError(options.id);
-      return (await session.current()).execute(command) as Promise<Result>;
+      return session.execute(command) as Promise<Result>;
     },
     read: createReader(service, lifecycle) as (query: Query) => Promise<Reply>,
-    readStale: (query) => readLocal(service, query) as Reply,
+    readStale: (query) => readLocal(service, lifecycle, query) as Reply,
     status: service.status,
     events,
     timeToLive(id) {
@@ -257,8 +271,15 @@ function createLocalSession(
   { timeout = 30_000, maxCommandBytes }: ReplicateOptions,
 ): ReopeningSession {
   return createReopeningSession(
-    // Fail immediately once the member has stopped.
-    async (entry) => (lifecycle.isStopped ? { type: 'ended' } : send(entry)),
+    async (entry) => {
+      // Fail immediately once the member has stopped.
+      if (lifecycle.isStopped) return { type: 'ended' };
+      const outcome = await send(entry);
+      // The result is cached in the replicated state, and the caller gets views of its bytes.
+      return outcome.type === 'answered'
+        ? { type: 'answered', answer: Buffer.from(outcome.answer) }
+        : outcome;
+    },
     {
       ttl: localSessionTtlMs,
       timeout,
@@ -316,6 +337,7 @@ async function prepareApplication(
       onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
     onSnapshotError: (error) =>
       report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
+    onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
     onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
   });
 }
@@ -339,6 +361,7 @@ function createReader(
   return async (query) => {
     if (pendingReads >= maxPendingReads)
       throw new ServiceError('busy', 'too many pending reads. Retry when some have completed.');
+    const captured = deepCopy(query);
     pendingReads += 1;
     const read = trace?.reads.arrive();
     try {
@@ -351,12 +374,20 @@ function createReader(
       pendingReads -= 1;
     }
     read?.respond(machine.index);
-    return readLocal(service, query);
+    return readLocal(service, lifecycle, captured);
   };
 }
 
-function readLocal({ machine, quarantine, status }: Service, query: unknown): unknown {
+function readLocal(
+  { machine, quarantine, status }: Service,
+  lifecycle: Readonly<Lifecycle>,
+  query: unknown,
+): unknown {
   if (quarantine.isActive) throw quarantinedError(status().member);
+  machine.failed.throwIfAborted();
+  if (lifecycle.error !== undefined) throw lifecycle.error;
+  if (machine.index === undefined)
+    throw new ServiceError('not-executed', `${status().member} is restoring a snapshot. Try again later.`);
   // Copy the reply, because a caller that mutated part of the state would make this member diverge.
   return copyData(machine.query(query));
 }

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { RuntimeError } from '@synod/runtime';
 import { checkOptions } from '@synod/runtime/internal';
-import { encodeData } from '../protocol/data.js';
+import { encodeRequest } from '../protocol/data.js';
 import {
   clientClosedError,
   isNewCluster,
@@ -167,7 +167,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
       const context = (commandContext ??= currentContext());
       const { session, cluster } = context;
       try {
-        return (await (await session.current()).execute(command)) as Result;
+        return (await session.execute(command)) as Result;
       } catch (error) {
         // Later commands may depend on state that was lost, so one command must fail with `new-cluster` before any
         // command runs in the new cluster.
@@ -250,7 +250,7 @@ function createQueryRunner(
   const runQuery: RunQuery = async (type, query) => {
     if (inFlight >= maxQueriesInFlight)
       throw new ServiceError('busy', 'too many queries in flight. Retry when some have completed.');
-    const body = encodeData(query);
+    const body = encodeRequest(query);
     const caller = { isWaiting: true };
     let lastError: unknown;
     const retry = async (): Promise<unknown> => {

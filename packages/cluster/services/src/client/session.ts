@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { encodeData } from '../protocol/data.js';
+import { encodeRequest } from '../protocol/data.js';
 import { encodeEntry, maxTtlMs } from '../protocol/entry.js';
 import { clientClosedError, ServiceError, sessionsFullError } from '../protocol/errors.js';
 import { decodeResult, type Outcome } from '../protocol/results.js';
@@ -45,6 +45,7 @@ export interface ClientSession {
 export interface CommandSession extends ClientSession {
   /** @param shouldSend called just before the command is first sent; if it returns false, the command never executes */
   execute(command: unknown, shouldSend?: () => boolean): Promise<unknown>;
+  executeEncoded(command: Uint8Array): Promise<unknown>;
   /**
    * Resolves when every command has an outcome. Commands may still execute after the session appears to have ended.
    */
@@ -156,7 +157,8 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
     get left() {
       return endController.signal.aborted ? 0 : Math.max(0, confirmedAt + ttl - performance.now());
     },
-    execute: async (command, shouldSend) => commands.run(encodeData(command), shouldSend),
+    execute: async (command, shouldSend) => commands.run(encodeRequest(command), shouldSend),
+    executeEncoded: (command) => commands.run(command),
     settled: () => commands.idle(),
     async close() {
       // After the timeout, every command has been resolved or rejected.
@@ -191,6 +193,8 @@ export interface ReopeningSession {
    * @throws ServiceError if no session can be opened
    */
   current(): Promise<CommandSession>;
+  /** Executes a command in the current session. It is encoded immediately, so the caller may reuse its objects. */
+  execute(command: unknown): Promise<unknown>;
   /** Closes the session after its pending commands. */
   close(): Promise<void>;
 }
@@ -218,14 +222,19 @@ export function createReopeningSession(send: Send, options: SessionOptions): Reo
       if (session === attempted) session = undefined;
     }
   };
+  const current = (): Promise<CommandSession> => {
+    if (isClosed) return Promise.reject(clientClosedError());
+    const opening = open();
+    pendingCalls.add(opening);
+    const remove = (): boolean => pendingCalls.delete(opening);
+    opening.then(remove, remove);
+    return opening;
+  };
   return {
-    current() {
-      if (isClosed) return Promise.reject(clientClosedError());
-      const opening = open();
-      pendingCalls.add(opening);
-      const remove = (): boolean => pendingCalls.delete(opening);
-      opening.then(remove, remove);
-      return opening;
+    current,
+    async execute(command) {
+      const encoded = encodeRequest(command);
+      return (await current()).executeEncoded(encoded);
     },
     async close() {
       isClosed = true;

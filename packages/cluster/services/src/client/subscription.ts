@@ -1,4 +1,4 @@
-import { encodeData } from '../protocol/data.js';
+import { encodeRequest } from '../protocol/data.js';
 import { isNewCluster, ServiceError } from '../protocol/errors.js';
 import type { ServiceResponse } from '../protocol/messages.js';
 import { decodeResult } from '../protocol/results.js';
@@ -22,7 +22,7 @@ export async function* subscribe(
   if (typeof query !== 'function')
     throw new ServiceError('bad-request', 'subscribe expects a function that returns the query.');
   for (let attempt = 0; !signal.aborted; attempt += 1) {
-    const body = encodeData(query());
+    const body = encodeRequest(query());
     const connection = await unlessAborted(signal, Promise.resolve(cluster.connection())).catch(
       (error: unknown) => {
         // The subscription's resume position is meaningless in a new cluster.

@@ -1,4 +1,4 @@
-import { decodeData } from './data.js';
+import { decodeReply } from './data.js';
 import { CommandRejectedError, ServiceError } from './errors.js';
 import { rejectionText } from './rejection-text.js';
 
@@ -40,8 +40,7 @@ export function unsendableResult(reason: string): CommandRejectedError {
 
 /** @throws ServiceError if the application rejected the request */
 export function decodeResult(bytes: Uint8Array): unknown {
-  // Decode from a Buffer so that byte fields are Buffers too, which users can convert to strings.
-  const result = decodeData(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) as Result;
+  const result = decodeReply(bytes) as Result;
   if ('refused' in result) throw new ServiceError(result.refused.code, rejectionText(result.refused.message));
   return result.answer;
 }

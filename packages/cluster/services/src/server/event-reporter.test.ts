@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { NodeLog } from '@synod/runtime';
 import { expect, it, vi } from 'vitest';
-import { createEventReporter, warnIfJoining } from './event-reporter.js';
+import { createEventReporter, warnOperator } from './event-reporter.js';
 
 it('without a logger, emits a process warning for the first error of each kind', () => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
@@ -35,8 +35,8 @@ it('without a logger, emits a process warning for the first error of each kind',
 it('without a logger, warns that a member is waiting to be added', () => {
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const message = 'a3 is waiting to be added to the cluster. Run: synod member replace a3';
-  warnIfJoining({ level: 'warn', event: 'joining', fields: {}, message });
-  warnIfJoining({ level: 'warn', event: 'unreachable', fields: {} });
+  warnOperator({ level: 'warn', event: 'joining', fields: {}, message });
+  warnOperator({ level: 'warn', event: 'unreachable', fields: {} });
   expect(warned.mock.calls).toEqual([[message, { type: 'SynodWarning', code: 'joining' }]]);
   warned.mockRestore();
 });

@@ -46,9 +46,6 @@ function isRemoval(error: unknown): boolean {
   return error instanceof RuntimeError && error.code === 'removed';
 }
 
-/** Events are deferred, so that a listener cannot throw in the middle of a command. */
-const defer = (emit: () => void): void => process.nextTick(emit);
-
 /** The default logger emits a process warning for the first error of each kind, which would otherwise go unnoticed. */
 function createWarningLogger(): NodeLog {
   const warned = new Set<string>();
@@ -59,15 +56,21 @@ function createWarningLogger(): NodeLog {
   };
 }
 
-/** The default logger of the replicated log. It warns only that the member is waiting to join, which needs an operator. */
-export const warnIfJoining: NodeLog = ({ event, message = event }) => {
-  if (event === 'joining') process.emitWarning(message, { type: 'SynodWarning', code: event });
+/** The default logger of the replicated log. It warns only of the events that need an operator. */
+export const warnOperator: NodeLog = ({ event, message = event }) => {
+  if (event === 'joining' || event === 'trace-gap')
+    process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
 
+/** @param started resolves when the member is handed to its caller, who cannot listen before that */
 export function createEventReporter(
   options: { readonly log?: NodeLog },
   events: EventEmitter<ServiceEvents>,
+  started?: Promise<void>,
 ): EventReporter {
+  // Events are deferred, so that a listener cannot throw in the middle of a command.
+  const defer = (emit: () => void): void =>
+    started === undefined ? process.nextTick(emit) : void started.then(() => process.nextTick(emit));
   const { log = createWarningLogger() } = options;
   const report: EventReporter['report'] = (level, event, detail) => log({ level, event, fields: { detail } });
   const reported = { local: '', cluster: '' };

@@ -204,7 +204,9 @@ function customGauges(
 ): (values: Readonly<Record<string, number>>) => void {
   const applicationGauges = new Map<string, Gauge>();
   return (values) => {
-    for (const [rawName, value] of Object.entries(values)) {
+    for (const [rawName, value] of values instanceof Map
+      ? (values as Map<string, number>)
+      : Object.entries(values)) {
       // Prometheus restricts the characters in metric names, and one invalid name would break the whole scrape.
       const name = rawName.replaceAll(/\W/g, '_');
       const metric =

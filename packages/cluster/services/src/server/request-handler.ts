@@ -194,11 +194,7 @@ async function serve(
   }
   client.queries.add(() => {
     // A snapshot may have begun to replace the state while the query waited. `index` is then undefined.
-    if (
-      client.isDisconnected ||
-      quarantine.isActive ||
-      (machine.index === undefined && (type !== 'stale-read' || machine.failed.aborted))
-    )
+    if (client.isDisconnected || quarantine.isActive || machine.index === undefined)
       return finish({ type: 'unavailable', id });
     read?.respond(machine.index, position !== undefined);
     const result = encodeQueryResult(() => machine.query(decodeData(body)));

@@ -1,9 +1,12 @@
-import { decodeData, encodeData } from '../protocol/data.js';
-import { type Result, toRejection } from '../protocol/results.js';
+import { isDeepStrictEqual } from 'node:util';
+import { encodeData } from '../protocol/data.js';
+import { deepCopy } from '../util/deep-copy.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
+import { attempt, capture } from './completion.js';
 import { quotaPolicy, quotaPolicyOf, type WithQuota } from './quota.js';
-import { copyState } from './snapshot-round-trip.js';
+import { SnapshotAudit, type SnapshotDefect } from './snapshot-audit.js';
+import { copyState, snapshotOf } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
   readonly create: () => StateMachine;
@@ -19,6 +22,8 @@ export interface DeterminismCheckOptions {
   readonly onTooLarge: () => void;
   /** Called if a snapshot cannot be taken or restored. The check then stops. */
   readonly onSnapshotError: (error: unknown) => void;
+  /** Called at most once, for a snapshot that is not byte-stable or not isolated. The check continues. */
+  readonly onSnapshotDefect: (defect: SnapshotDefect) => void;
 }
 
 const maxStateBytes = 16_777_216;
@@ -36,6 +41,7 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
   const application = create();
   let [commandCount, nextRestoreAt, lastIndex] = [0, 1, 0];
   const recentQueries = createRecentQueries();
+  const audit = new SnapshotAudit(options.onSnapshotDefect);
   let isRestored = false;
   const diverge = (index: number, afterRestore: boolean): void => {
     shadow.stop();
@@ -46,11 +52,16 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
     nextRestoreAt = commandCount + Math.min(Math.max(commandCount, 1), maxCommandsBetweenRestores);
     const index = lastIndex;
     const isUnchanged = await shadow.replace(create, async (replacement, outgoing) => {
-      if (!(await copyState(application, replacement, maxStateBytes))) {
+      const chunks = await copyState(application, replacement, maxStateBytes).finally(() =>
+        audit.checkIsolation(),
+      );
+      if (chunks === undefined) {
         shadow.stop();
         onTooLarge();
         return true;
       }
+      const replayed = isUpToDate ? outgoing : undefined;
+      await audit.checkStability({ chunks, restored: replacement, replayed, commandCount, snapshotOf });
       return !isUpToDate || recentQueries.haveSameReplies(outgoing, replacement);
     });
     isRestored = true;
@@ -61,7 +72,7 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
     shadow.stop();
     onSnapshotError(error);
   };
-  const shadow: ShadowInstance = createShadowInstance(create(), () => {
+  const shadow: ShadowInstance = createShadowInstance(create(), audit, () => {
     if (commandCount >= nextRestoreAt) restoreShadow(true).catch(fail);
   });
   failed?.addEventListener('abort', () => shadow.stop());
@@ -119,7 +130,7 @@ function applyTwice(
   diverge: () => void,
 ): unknown {
   // Record the inputs for the replay: the application may mutate the command, and sessions may end meanwhile.
-  const bytes = encodeData(command);
+  const original = deepCopy(command);
   const isOpenBySession = new Map<number, boolean>();
   const isOpen = (session: number): boolean => {
     const result = context.isOpen(session);
@@ -127,6 +138,7 @@ function applyTwice(
     return result;
   };
   const primary = attempt(() => application.apply(command, { ...context, isOpen }));
+  const expected = capture(primary);
   shadow.enqueue((instance) => {
     const sessions = context.sessions && noopSessions;
     const replayContext = {
@@ -134,8 +146,8 @@ function applyTwice(
       sessions,
       isOpen: (session: number) => isOpenBySession.get(session) === true,
     };
-    const replayed = attempt(() => instance.apply(decodeData(bytes), replayContext));
-    if (!isSame(primary, replayed)) diverge();
+    const replayed = attempt(() => instance.apply(original, replayContext));
+    if (!isDeepStrictEqual(expected, capture(replayed))) diverge();
   });
   if ('thrown' in primary) throw primary.thrown;
   return primary.answer;
@@ -148,52 +160,28 @@ function createRecentQueries(): {
   readonly add: (query: unknown) => void;
   readonly haveSameReplies: (a: StateMachine, b: StateMachine) => boolean;
 } {
-  const queries = new Map<string, Uint8Array>();
+  const queries = new Map<string, unknown>();
   return {
     add(query) {
-      // The query may be undefined or, if it comes from an in-process caller, not serializable.
-      const bytes = encodeCompletion({ answer: query });
-      if (bytes.length === 0) return;
-      const key = Buffer.from(bytes).toString('latin1');
+      // The query of an in-process caller may not be serializable.
+      const encoded = attempt(() => Buffer.from(encodeData(query)).toString('latin1'));
+      if ('thrown' in encoded) return;
+      const key = encoded.answer;
       queries.delete(key);
-      queries.set(key, bytes);
+      queries.set(key, deepCopy(query));
       const [oldest = ''] = queries.size > maxRecentQueries ? queries.keys() : [];
       queries.delete(oldest);
     },
     haveSameReplies(a, b) {
-      return [...queries.values()].every((bytes) => {
-        const run = (instance: StateMachine): Completion =>
-          attempt(() => instance.query((decodeData(bytes) as { readonly answer?: unknown }).answer));
+      return [...queries.values()].every((query) => {
+        const run = (instance: StateMachine): unknown =>
+          capture(attempt(() => instance.query(deepCopy(query))));
         const reply = run(a);
         // A reply may depend on more than the state. In that case the same instance gives two different replies.
-        return isSame(reply, run(b)) || !isSame(reply, run(a));
+        return isDeepStrictEqual(reply, run(b)) || !isDeepStrictEqual(reply, run(a));
       });
     },
   };
-}
-
-type Completion = { readonly answer: unknown } | { readonly thrown: unknown };
-
-function attempt(work: () => unknown): Completion {
-  try {
-    return { answer: work() };
-  } catch (thrown) {
-    return { thrown };
-  }
-}
-
-function isSame(primary: Completion, replayed: Completion): boolean {
-  return Buffer.compare(encodeCompletion(primary), encodeCompletion(replayed)) === 0;
-}
-
-function encodeCompletion(completion: Completion): Uint8Array {
-  const result: Result = 'thrown' in completion ? toRejection(completion.thrown) : completion;
-  try {
-    return encodeData(result);
-  } catch {
-    // Clients never receive an unencodable result, so all such results count as equal. See `executeCommand`.
-    return new Uint8Array();
-  }
 }
 
 /** A second instance of an application, which repeats the primary's work slightly later. */
@@ -219,7 +207,11 @@ const replayDelayMs = 5;
 const maxQueued = 1000;
 
 /** @param onCaughtUp called when the queue is empty, so that the shadow has the primary's state */
-function createShadowInstance(initial: StateMachine, onCaughtUp: () => void): ShadowInstance {
+function createShadowInstance(
+  initial: StateMachine,
+  audit: SnapshotAudit,
+  onCaughtUp: () => void,
+): ShadowInstance {
   let application: StateMachine | undefined = initial;
   /** The previous instance. The next snapshot is restored over its old state, as happens on a lagging member. */
   let spare: StateMachine | undefined;
@@ -230,6 +222,7 @@ function createShadowInstance(initial: StateMachine, onCaughtUp: () => void): Sh
   const catchUp = (): void => {
     clearTimeout(timer);
     timer = undefined;
+    if (queue.length > 0) audit.beforeChange();
     for (const task of queue.splice(0)) if (application !== undefined) task(application);
   };
   const replayQueued = (): void => {

@@ -21,27 +21,33 @@ export async function checkSnapshotRoundTrip(create: () => StateMachine): Promis
   }
 }
 
+/** Starts a snapshot as a member does. @throws ServiceError */
+export function snapshotOf(instance: StateMachine): AsyncIterable<Uint8Array | string> {
+  return createStateMachine(instance).snapshot();
+}
+
 /**
  * Copies the current state from one instance to another through a snapshot.
  *
- * @returns false if the snapshot exceeds `maxBytes`
+ * @returns the snapshot, or undefined if it exceeds `maxBytes`
  * @throws ServiceError if the snapshot cannot be taken or restored
  */
 export async function copyState(
   from: StateMachine,
   to: StateMachine,
   maxBytes: number = Infinity,
-): Promise<boolean> {
+): Promise<readonly Uint8Array[] | undefined> {
   const buffered: Uint8Array[] = [];
   let size = 0;
-  for await (const chunk of createStateMachine(from).snapshot()) {
+  for await (const chunk of snapshotOf(from)) {
     size += chunk.length;
-    if (size > maxBytes) return false;
-    buffered.push(typeof chunk === 'string' ? Buffer.from(chunk) : chunk);
+    if (size > maxBytes) return undefined;
+    // Copy each chunk, as a disk would: both instances may reuse its memory.
+    buffered.push(Buffer.from(chunk));
   }
   async function* chunks(): AsyncGenerator<Uint8Array, void, undefined> {
-    yield* buffered;
+    for (const chunk of buffered) yield Buffer.from(chunk);
   }
   await restoreMachine(createStateMachine(to), chunks(), 0);
-  return true;
+  return buffered;
 }

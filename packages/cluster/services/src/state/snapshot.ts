@@ -1,3 +1,4 @@
+import { bytesOf } from '@synod/log/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 import type { StateMachine } from './application.js';
@@ -109,7 +110,8 @@ export function snapshotChunks(
       // The reader may hand a chunk back through `next(chunk)`. Pass it on, so that the application can reuse it.
       for (let next = await first; next.done !== true; ) {
         if (!isChunk(next.value)) throw new TypeError(badChunksMessage);
-        next = await iterator.next(yield next.value);
+        const chunk = typeof next.value === 'string' ? next.value : bytesOf(next.value, 'A snapshot chunk');
+        next = await iterator.next(yield chunk);
       }
     } catch (error) {
       throw snapshotError(error);

@@ -26,8 +26,10 @@ export async function* paginate<Kv extends KeyValue>(
   for (let remaining = range.limit || Infinity; remaining !== 0; ) {
     try {
       const reply = await read({ ...range, key, rangeEnd, revision, limit: Math.min(pageKeys, remaining) });
+      const lastItem = reply.kvs.at(-1);
+      // The consumer may change the keys that it is given.
+      const last = lastItem && Buffer.from(lastItem.key);
       yield reply;
-      const last = reply.kvs.at(-1)?.key;
       if (!reply.more || last === undefined) return;
       remaining -= reply.kvs.length;
       if (range.descending === true) rangeEnd = last;

@@ -25,6 +25,11 @@ export function toBytes(data: Data): Bytes {
   );
 }
 
+/** Watches and paginated reads send their keys again later, when the caller may have reused its buffer. */
+function copyKey(key: Data): Bytes {
+  return key instanceof Uint8Array ? Buffer.from(key) : toBytes(key);
+}
+
 /** For JavaScript callers, whose arguments are not type-checked. */
 function typeMismatch(value: unknown, expected: string): ServiceError {
   return new ServiceError('bad-request', `expected ${expected}, got ${formatValue(value)}.`);
@@ -41,16 +46,16 @@ const emptyRange: KeyRange = { key: Uint8Array.of(1), rangeEnd: Uint8Array.of(1)
 
 /** @throws ServiceError if the argument is not a valid `Keys` */
 export function toKeyRange(keys: Keys): KeyRange {
-  if (typeof keys === 'string' || keys instanceof Uint8Array) return { key: toBytes(keys) };
+  if (typeof keys === 'string' || keys instanceof Uint8Array) return { key: copyKey(keys) };
   if (!isRange(keys)) throw typeMismatch(keys, 'a key, { prefix } or { from, to }');
   if ('prefix' in keys) {
     checkFields(keys, { prefix: 'any' }, 'a prefix range');
-    const key = toBytes(keys.prefix);
+    const key = copyKey(keys.prefix);
     return key.length === 0 ? { key: zeroByte, rangeEnd: zeroByte } : { key, rangeEnd: prefixEnd(key) };
   }
   checkFields(keys, { from: 'any', to: 'any' }, 'a range');
-  const from = toBytes(keys.from);
-  const to = keys.to === undefined ? zeroByte : toBytes(keys.to);
+  const from = copyKey(keys.from);
+  const to = keys.to === undefined ? zeroByte : copyKey(keys.to);
   // An empty range end would select the single key `from`.
   return to.length === 0 ? emptyRange : { key: from.length === 0 ? zeroByte : from, rangeEnd: to };
 }
@@ -69,6 +74,18 @@ export function checkFields<Fields extends object>(
 ): void {
   const problem = optionProblem(fields, kinds, owner)?.message;
   if (problem !== undefined) throw new ServiceError('bad-request', problem);
+}
+
+/** Like `checkFields`, and returns a plain object. Spreading an instance of a class would drop its getters. */
+export function readFields<Fields extends object>(
+  fields: Fields,
+  kinds: OptionKinds<Fields>,
+  owner: string,
+): Fields {
+  checkFields(fields, kinds, owner);
+  if (Object(fields).constructor === Object) return fields;
+  const names = Object.keys(kinds).filter((name) => name in fields);
+  return Object.fromEntries(names.map((name) => [name, fields[name as keyof Fields]])) as Fields;
 }
 
 /**

@@ -17,7 +17,7 @@ import type {
 import { paginate, type ReadRange, readWholeRange, withRevisionFilters } from '../pagination.js';
 import { defaultSettings } from '../settings.js';
 import { type LockOptions, lock, tryLock } from './acquire-lock.js';
-import { checkFields, type Data, type Keys, toBytes, toKeyRange } from './arguments.js';
+import { checkFields, type Data, type Keys, readFields, toBytes, toKeyRange } from './arguments.js';
 import { createDetachedLeaseClient, type DetachedLeaseClient } from './detached-leases.js';
 import { createElection, type Election } from './election.js';
 import type { Lock, LockLease, LockStore } from './held-lock.js';
@@ -115,8 +115,7 @@ export function createStoreClient(service: StoreService): StoreClient {
     (query) =>
       (stale === true ? service.readStale(query) : service.read(query)) as Promise<RangeResponse>;
   const range = async (keys: Keys, allOptions: RangeOptions & ReadOptions = {}): Promise<RangeResponse> => {
-    checkFields(allOptions, rangeReadKinds, 'range');
-    const { stale, ...options } = allOptions;
+    const { stale, ...options } = readFields(allOptions, rangeReadKinds, 'range');
     return readWholeRange(rangeReader({ stale }), toRangeQuery(keys, options));
   };
   const store: StoreClient & LockStore = {
@@ -131,8 +130,8 @@ export function createStoreClient(service: StoreService): StoreClient {
       checkFields(options, getKinds, 'get');
       return (await range(key, options)).kvs[0];
     },
-    async delete(keys, options) {
-      checkFields(options, { prevKv: 'boolean' }, 'delete');
+    async delete(keys, allOptions = {}) {
+      const options = readFields(allOptions, { prevKv: 'boolean' }, 'delete');
       return (await service.execute({ type: 'delete', ...toKeyRange(keys), ...options })) as DeleteResponse;
     },
     txn: createTxn(service),
@@ -216,16 +215,26 @@ function createLease(service: StoreService, session: ClientSession, ttl: number)
 }
 
 /** Iterates over a range page by page. All pages are read at the revision of the first. */
-export async function* list(
+export function list(
   rangeReader: (options: ReadOptions) => ReadRange<StoredKeyValue>,
   keys: Keys,
   allOptions: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'> = {},
 ): AsyncGenerator<StoredKeyValue, void, undefined> {
-  checkFields(allOptions, { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'boolean' }, 'list');
-  const { stale, ...options } = allOptions;
-  // The store would treat 0 as no limit.
-  if (options.limit === 0) return;
-  for await (const { kvs } of paginate(rangeReader({ stale }), toRangeQuery(keys, options))) yield* kvs;
+  // Read the arguments now, because the caller may reuse them before it iterates. The iteration reports their errors.
+  const readArguments = async (): Promise<readonly [ReadRange<StoredKeyValue>, AnyRange]> => {
+    const kinds = { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'boolean' } as const;
+    const { stale, ...options } = readFields(allOptions, kinds, 'list');
+    return [rangeReader({ stale }), toRangeQuery(keys, options)];
+  };
+  const request = readArguments();
+  request.catch(() => {});
+  async function* items(): AsyncGenerator<StoredKeyValue, void, undefined> {
+    const [read, query] = await request;
+    // The store would treat 0 as no limit.
+    if (query.limit === 0) return;
+    for await (const { kvs } of paginate(read, query)) yield* kvs;
+  }
+  return items();
 }
 
 function toRangeQuery(keys: Keys, options: RangeOptions): AnyRange {
@@ -287,19 +296,19 @@ function convertEach<Input, Output>(
 }
 
 function toComparison(condition: Condition): ComparisonV2 {
-  checkFields(condition, conditionKinds, 'a condition');
-  const { key, target, value } = condition;
+  const fields = readFields(condition, conditionKinds, 'a condition');
+  const { key, target, value } = fields;
   // Every operand is a number, except for a key's value and a lease id.
   const isId = typeof value === 'string' && target === 'lease';
   const operand = isId || (typeof value === 'number' && target !== 'value') ? value : toBytes(value as Data);
-  return { ...condition, key: toBytes(key), value: operand };
+  return { ...fields, key: toBytes(key), value: operand };
 }
 
-function toOperation(operation: NestedOperation): OperationV2 {
-  const kinds = operationKinds[operation.type];
+function toOperation(input: NestedOperation): OperationV2 {
+  const kinds = operationKinds[input.type];
   if (kinds === undefined)
     throw new ServiceError('bad-request', 'the operation type must be put, delete, range or txn.');
-  checkFields<NestedOperation>(operation, kinds, operation.type);
+  const operation = readFields<NestedOperation>(input, kinds, input.type);
   if (operation.type === 'put') return toPut(operation.key, operation.value, operation);
   if (operation.type === 'txn')
     return toTransaction({
