@@ -3,6 +3,7 @@ import { testPages } from './page.js';
 // The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.
 testPages([
   ['docs/validate-your-program.md', undefined, 'TLC'],
+  ['docs/check-your-reducer.md'],
   ['docs/agents.md'],
   ['docs/linearizability.md'],
   ['docs/simulator.md'],

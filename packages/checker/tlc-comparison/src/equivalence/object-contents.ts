@@ -66,8 +66,12 @@ const none: readonly unknown[] = [];
 
 export function contentsOf(value: object, { type }: ObjectKind): Contents {
   switch (type) {
-    case 'object':
-      return { items: none, fields: fieldsOf(value, Reflect.ownKeys(value)) };
+    case 'object': {
+      // Together, these two are several times faster than Reflect.ownKeys.
+      const names = Object.getOwnPropertyNames(value);
+      const symbols = Object.getOwnPropertySymbols(value);
+      return { items: none, fields: fieldsOf(value, symbols.length === 0 ? names : [...names, ...symbols]) };
+    }
     case 'array': {
       const items = [...(value as unknown[])];
       const names = Object.keys(value);
@@ -101,7 +105,7 @@ function fieldsOf(value: object, names: readonly PropertyKey[]): readonly unknow
 export function hasContents(value: object, kind: ObjectKind, { items, fields }: Contents): boolean {
   if (kind.type === 'object' && hasEnumerableFields(value, fields)) return true;
   if (kind.type === 'array' && fields.length === 0) return isSameList(value as unknown[], items);
-  if (kind.type === 'set' && fields.length === 0) return hasElements(value as Set<unknown>, items);
+  if (kind.type === 'set' && fields.length === 0 && hasElements(value as Set<unknown>, items)) return true;
   const current = contentsOf(value, kind);
   return isSameList(current.items, items) && isSameList(current.fields, fields);
 }
@@ -116,12 +120,13 @@ function hasEnumerableFields(value: object, fields: readonly unknown[]): boolean
 
 function hasElements(value: Set<unknown>, items: readonly unknown[]): boolean {
   let i = 0;
-  for (const item of value) if (!Object.is(item, items[i++])) return false;
+  for (const item of value) if (item !== items[i++]) return false;
   return i === items.length;
 }
 
 function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {
   if (left.length !== right.length) return false;
-  for (let i = 0; i < left.length; i++) if (!Object.is(left[i], right[i])) return false;
+  for (let i = 0; i < left.length; i++)
+    if (left[i] !== right[i] && !Object.is(left[i], right[i])) return false;
   return true;
 }

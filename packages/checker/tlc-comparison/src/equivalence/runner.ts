@@ -6,7 +6,7 @@ import { SynodError } from '@synod/tla';
 import { inOneLine } from './native-text.js';
 import { UnreadableValue } from './object-contents.js';
 import { isIterable, type Program } from './program.js';
-import { type Identity, StateInterner } from './state-interner.js';
+import { type Identity, type Part, StateInterner } from './state-interner.js';
 
 /** A program that cannot be explored. The search adds the events that led to it. */
 export class ProgramError extends SynodError {}
@@ -15,12 +15,14 @@ export class ProgramError extends SynodError {}
 export interface Observed extends Identity {
   readonly state: unknown;
   readonly view: unknown;
+  readonly viewRoot: Part | undefined;
 }
 
 export class ProgramRunner {
   readonly interner: StateInterner = new StateInterner();
   readonly #program: Program<unknown, NativeEvent>;
   readonly #name: 'reduce' | 'successors';
+  readonly #next: (state: unknown, event: NativeEvent) => unknown;
   #current: readonly [Observed] | undefined;
   /** Whether the state can be compared by reference. A snapshot or a getter may return new objects each time. */
   #hasStableParts = false;
@@ -28,6 +30,7 @@ export class ProgramRunner {
   constructor(program: Program<unknown, NativeEvent>) {
     this.#program = program;
     this.#name = program.reduce === undefined ? 'successors' : 'reduce';
+    this.#next = (program as Required<typeof program>)[this.#name].bind(program);
   }
 
   initialStates(): readonly Observed[] {
@@ -36,29 +39,30 @@ export class ProgramRunner {
   }
 
   /** Makes a state the one that `step` starts from. */
-  enter(state: unknown, exact: number): Observed {
-    const current = this.#observe(state, true);
-    this.#hasStableParts = this.#program.snapshot === undefined && this.interner.isPinnedIntact();
-    if (!this.#hasStableParts) this.interner.pin(undefined);
+  enter(current: Observed): void {
     this.#current = [current];
-    if (current.exact === exact) return current;
+    this.interner.pin(current.root);
+    this.#hasStableParts = this.#program.snapshot === undefined && this.interner.isPinnedIntact();
+    if (this.#hasStableParts) return;
+    this.interner.pin(undefined);
+    if (this.observe(current.state).exact === current.exact) return;
     const message = `a state changed after it was returned. No function of the program may mutate an earlier state, or depend on anything but its arguments`;
     throw new ProgramError('mutated-state', message);
   }
 
-  /** The successors of the current state. A state that was returned as it is has the result of `enter`. */
+  /** The successors of the current state. */
   step(event: NativeEvent): readonly Observed[] {
     const unchanged = this.#current as readonly [Observed];
     const { state, exact } = unchanged[0];
     let result: unknown;
     try {
-      result = this.#program[this.#name]?.(state, event);
+      result = this.#next(state, event);
     } catch (error) {
       throw thrownBy(this.#name, error);
     }
     const isUnchanged = this.#name === 'reduce' && result === state;
     const successors = isUnchanged ? unchanged : this.#successorsIn(result);
-    if (this.#hasStableParts ? this.interner.isPinnedIntact() : this.#observe(state).exact === exact)
+    if (this.#hasStableParts ? this.interner.isPinnedIntact() : this.observe(state).exact === exact)
       return successors;
     const message = `${this.#name} mutates its argument. Copy the state before you change it`;
     throw new ProgramError('mutated-state', message);
@@ -89,7 +93,7 @@ export class ProgramRunner {
     }
     if (types.isPromise(result))
       throw new ProgramError('program-failed', `${this.#name} returned a Promise, but must be synchronous`);
-    if (this.#name === 'reduce') return [this.#observe(result)];
+    if (this.#name === 'reduce') return [this.observe(result)];
     if (isIterable(result)) return this.#observeAll(result);
     throw new ProgramError('program-failed', 'successors must return an array or another iterable of states');
   }
@@ -100,7 +104,7 @@ export class ProgramRunner {
     const observed: Observed[] = [];
     try {
       for (const state of states) {
-        if (observed.push(this.#observe(state)) > maxStatesPerCall)
+        if (observed.push(this.observe(state)) > maxStatesPerCall)
           throw new ProgramError('limit', `${name} yields more than ${maxStatesPerCall} states`);
       }
     } catch (error) {
@@ -109,24 +113,25 @@ export class ProgramRunner {
     return observed;
   }
 
-  #observe(state: unknown, isPinned = false): Observed {
+  observe(state: unknown): Observed {
     const { snapshot } = this.#program;
     const name = snapshot === undefined ? 'state' : 'snapshot(state)';
     const data = this.dataOf(state);
     if (snapshot !== undefined && data === undefined)
       throw new ProgramError('program-failed', 'snapshot returned undefined');
-    const { content, exact, size } = this.#identify(name, data, isPinned);
+    const { content, exact, root } = this.#identify(name, data);
     const view = this.#apply('view', state);
-    if (view === data) return { state, view, content, exact, size };
+    if (view === data) return { state, view, content, exact, root, viewRoot: root };
     // States with different views stay apart, even if a snapshot omits the cause.
-    const viewId = this.#identify('view(state)', view, false).content;
+    const { content: viewId, root: viewRoot } = this.#identify('view(state)', view);
     const { interner } = this;
     return {
       state,
       view,
       content: interner.pair(content, viewId),
       exact: interner.pair(exact, viewId),
-      size,
+      root,
+      viewRoot,
     };
   }
 
@@ -138,9 +143,9 @@ export class ProgramRunner {
     }
   }
 
-  #identify(name: string, value: unknown, isPinned: boolean): Identity {
+  #identify(name: string, value: unknown): Identity {
     try {
-      return isPinned ? this.interner.pin(value) : this.interner.identify(value);
+      return this.interner.identify(value);
     } catch (error) {
       if (!(error instanceof UnreadableValue)) throw error;
       const remedy = name === 'state' ? 'Add a "snapshot" function that returns' : 'Return';

@@ -1,5 +1,5 @@
 // Explores a program's own state graph breadth first, by sending every event in every state.
-import { IntList } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec';
 import type { NativeEvent } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { ProjectedGraph } from '../compare-graphs.js';
@@ -24,7 +24,8 @@ export class ProgramSearch {
   readonly index: ViewIndex;
   /** Whether a variant of a state was left unexplored. */
   skippedVariants = false;
-  reachedLimit = false;
+  /** The number of states with different contents. */
+  distinct = 0;
 
   readonly #reference: Reference;
   readonly #runner: ProgramRunner;
@@ -35,11 +36,14 @@ export class ProgramSearch {
   #growth = 0;
   /** The size of the first state with each view. */
   readonly #firstSizes: Float64Array;
-  readonly #byExact = new Map<number, number>();
-  readonly #byContent = new Map<number, { readonly first: number; variants: number }>();
+  readonly #byExact = new DenseMap();
+  /** The first state with each content, and by that state, the number of its variants if it has several. */
+  readonly #byContent = new DenseMap();
+  readonly #variants = new DenseMap();
   readonly #initial: number[] = [];
+  /** The states that are not expanded yet, as they were read. */
+  readonly #frontier = new Map<number, Observed>();
   // By state.
-  readonly #exact = new IntList();
   readonly #views = new IntList();
   readonly #parents = new IntList();
   readonly #parentEvents = new IntList();
@@ -60,11 +64,6 @@ export class ProgramSearch {
     this.#firstSizes = new Float64Array(size);
   }
 
-  /** The number of states with different contents. */
-  get distinct(): number {
-    return this.#byContent.size;
-  }
-
   /**
    * Explores until the end, the limit, or the first state that the model lacks.
    *
@@ -79,8 +78,7 @@ export class ProgramSearch {
     }
     let expanded = 0;
     while (expanded < this.states.length && !this.index.hasUnknown) {
-      this.reachedLimit = this.states.length > this.#limit || this.#growth > this.#limit * growthPerState;
-      if (this.reachedLimit) break;
+      if (this.states.length > this.#limit || this.#growth > this.#limit * growthPerState) break;
       this.#expand(expanded++);
     }
     return this.#projection(expanded);
@@ -98,7 +96,7 @@ export class ProgramSearch {
   /** Repeats a step that is about to be reported, because a random result would not be reproducible. */
   assertRepeatable(state: number, event: NativeEvent): void {
     try {
-      this.#runner.enter(this.states[state], this.#exact.at(state));
+      this.#runner.enter(this.#runner.observe(this.states[state]));
       const successors = this.#runner.step(event);
       for (let i = 0; i < 50; i++) this.#runner.assertRepeatable(event, successors);
     } catch (error) {
@@ -109,9 +107,11 @@ export class ProgramSearch {
   #expand(from: number): void {
     const { events } = this.#reference;
     this.#offsets.push(this.#targets.length);
+    const current = this.#frontier.get(from) as Observed;
+    this.#frontier.delete(from);
     let event: NativeEvent | undefined;
     try {
-      const current = this.#runner.enter(this.states[from], this.#exact.at(from));
+      this.#runner.enter(current);
       for (let label = 0; label < events.length; label++) {
         event = events[label] as NativeEvent;
         const known = this.states.length;
@@ -135,27 +135,31 @@ export class ProgramSearch {
     }
   }
 
-  #add({ state, view, content, exact, size }: Observed, parent: number, label: number): number {
+  #add(observed: Observed, parent: number, label: number): number {
+    const { state, content, exact, root } = observed;
     const known = this.#byExact.get(exact);
     if (known !== undefined) return known;
     const id = this.states.length;
     const similar = this.#byContent.get(content);
+    const variants = similar === undefined ? 0 : (this.#variants.get(similar) ?? 1);
     if (similar === undefined) {
-      this.#byContent.set(content, { first: id, variants: 1 });
-    } else if (similar.variants < this.#variantsPerState && this.#variantsLeft > 0) {
-      similar.variants++;
+      this.#byContent.set(content, id);
+      this.distinct++;
+    } else if (variants < this.#variantsPerState && this.#variantsLeft > 0) {
+      this.#variants.set(similar, variants + 1);
       this.#variantsLeft--;
     } else {
       this.skippedVariants = true;
-      return similar.first;
+      return similar;
     }
-    const viewId = similar === undefined ? this.index.find(view) : this.#views.at(similar.first);
+    const viewId = similar === undefined ? this.index.find(observed) : this.#views.at(similar);
     this.states.push(state);
     this.#byExact.set(exact, id);
-    this.#exact.push(exact);
+    this.#frontier.set(id, observed);
     this.#views.push(viewId);
     this.#parents.push(parent);
     this.#parentEvents.push(label);
+    const size = root?.size ?? 1;
     this.#growth += size - (this.#firstSizes[viewId] ||= size);
     return id;
   }
@@ -175,6 +179,21 @@ export class ProgramSearch {
       targets: this.#targets.toArray(),
     };
     return { graph, expanded, views };
+  }
+}
+
+/** A map between small natural numbers. It is looked up for every transition, where a Map is several times slower. */
+class DenseMap {
+  #values: Int32Array = new Int32Array(1024);
+
+  get(key: number): number | undefined {
+    const stored = this.#values[key] ?? 0;
+    return stored === 0 ? undefined : stored - 1;
+  }
+
+  set(key: number, value: number): void {
+    this.#values = ensureCapacity(this.#values, key + 1);
+    this.#values[key] = value + 1;
   }
 }
 

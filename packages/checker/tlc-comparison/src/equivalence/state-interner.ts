@@ -1,5 +1,6 @@
 // Numbers arbitrary JavaScript values, so that a search can tell which states it has seen.
-import { ensureCapacity, TupleTable } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
+import { ListTable } from './list-table.js';
 import {
   type Contents,
   contentsOf,
@@ -9,24 +10,26 @@ import {
   UnreadableValue,
 } from './object-contents.js';
 
-/** The identity of a value. The IDs are not hashes: different values never share one. */
+/** The identity of a value. The IDs are small natural numbers, not hashes: different values never share one. */
 export interface Identity {
   /** Equal for equal contents, whatever the order of Sets, Maps and keys. */
   readonly content: number;
   /** Equal only if those orders are equal too, and the same positions share an object. */
   readonly exact: number;
-  /** About the number of words that the value occupies. */
-  readonly size: number;
+  /** The value as it was read. Undefined for a primitive. */
+  readonly root: Part | undefined;
 }
 
 /** An object within a value. */
-interface Part {
+export interface Part {
   readonly value: object;
   readonly kind: ObjectKind;
   readonly contents: Contents;
   readonly children: Part[];
-  /** The ID of its contents in their order. Undefined while it is being read. */
-  id: number | undefined;
+  /** The IDs of its kind, its fields and its items, and the ID of that list, which is -1 while it is being read. */
+  readonly ids: number[];
+  id: number;
+  /** About the number of words that it occupies, with its children. */
   size: number;
   /** The last call of `identify` that reached it, and its position in that value. */
   visit: number;
@@ -35,44 +38,45 @@ interface Part {
 
 const maxDepth = 1000;
 
-/** The ID of the empty list. Other lists have IDs from 0, and primitives have IDs below this one. */
-const emptyList = -1;
+/** `Part.ids` starts with the kind and the number of field IDs. */
+const headerLength = 2;
 
 export class StateInterner {
-  /** Functions and symbols are compared by identity. */
+  /** Primitives have negative IDs. So have functions and symbols, which are compared by identity. */
   readonly #primitives = new Map<unknown, number>();
-  /** A list is a pair of a shorter list and its last element, so similar states share their prefixes. */
-  readonly #lists = new TupleTable(2);
-  readonly #pair = new Int32Array(2);
-  /** By ID, the ID of the unordered contents, or 0 if it is not known yet. A Map would be too small. */
+  readonly #lists = new ListTable();
+  /** By ID, the ID of the unordered contents, or 0 if it is not known yet. */
   #contentIds: Int32Array = new Int32Array(1024);
   /** The parts of the pinned value. A successor shares most of them, so they are not read again. */
   #pinned = new Map<object, Part>();
-  #pinnedParts: readonly Part[] = [];
+  #pinnedParts: Part[] = [];
+  // The state of the current call of `identify`.
   #parts = new Map<object, Part>();
   #visit = 0;
   #position = 0;
-  #sharing = emptyList;
+  #sharing: number[] = [];
 
   /** @throws UnreadableValue */
   identify(value: unknown): Identity {
-    this.#parts = new Map();
+    if (!isObject(value)) {
+      const id = this.#lists.add([this.#primitive(value)]);
+      return { content: id, exact: id, root: undefined };
+    }
+    if (this.#parts.size > 0) this.#parts = new Map();
     this.#visit++;
     this.#position = 0;
-    this.#sharing = emptyList;
-    const part = isObject(value) ? this.#read(value, 0) : undefined;
-    const id = part?.id ?? this.#primitive(value);
-    const exact = this.#sharing === emptyList ? id : this.pair(this.#sharing, id);
-    return { content: this.#contentOf(id), exact, size: part?.size ?? 1 };
+    this.#sharing = [];
+    const root = this.#read(value, 0);
+    // Unlike an object's list, this one does not start with a negative number.
+    const exact = this.#sharing.length === 0 ? root.id : this.#lists.add([root.id, ...this.#sharing]);
+    return { content: this.#contentOf(root.id), exact, root };
   }
 
-  /** Identifies a value afresh, and assumes that it does not change until the next call. See `isPinnedIntact`. */
-  pin(value: unknown): Identity {
+  /** Assumes that a value stays as it was read, until the next call. The caller must verify that with `isPinnedIntact`. */
+  pin(root: Part | undefined): void {
     this.#pinned = new Map();
-    const identity = this.identify(value);
-    this.#pinned = this.#parts;
-    this.#pinnedParts = [...this.#parts.values()];
-    return identity;
+    this.#pinnedParts = [];
+    if (root !== undefined) this.#pinPart(root);
   }
 
   /** Whether every object of the pinned value still has the same primitives and references. */
@@ -83,15 +87,27 @@ export class StateInterner {
   }
 
   pair(first: number, second: number): number {
-    this.#pair[0] = first;
-    this.#pair[1] = second;
-    return this.#lists.add(this.#pair);
+    return this.#lists.add([first, second]);
+  }
+
+  /** The content ID of a field of an object that was read. */
+  contentOfField({ contents: { fields }, ids }: Part, name: string): number | undefined {
+    for (let i = 0; i < fields.length; i += 2)
+      if (fields[i] === name) return this.#contentOf(ids[headerLength + i + 1] as number);
+    return undefined;
+  }
+
+  #pinPart(part: Part): void {
+    if (this.#pinned.has(part.value)) return;
+    this.#pinned.set(part.value, part);
+    this.#pinnedParts.push(part);
+    for (const child of part.children) this.#pinPart(child);
   }
 
   #primitive(value: unknown): number {
     const known = this.#primitives.get(value);
     if (known !== undefined) return known;
-    const id = emptyList - 1 - this.#primitives.size;
+    const id = -1 - this.#primitives.size;
     this.#primitives.set(value, id);
     return id;
   }
@@ -103,48 +119,50 @@ export class StateInterner {
   #read(value: object, depth: number): Part {
     const known = this.#pinned.get(value) ?? this.#parts.get(value);
     if (known !== undefined) {
-      if (known.id === undefined) throw new UnreadableValue('is a circular reference');
+      if (known.id < 0) throw new UnreadableValue('is a circular reference');
       this.#mark(known);
       return known;
     }
     if (depth > maxDepth) throw new UnreadableValue(`is nested more than ${maxDepth} levels deep`);
     const kind = kindOf(value);
     const contents = contentsOf(value, kind);
-    const part: Part = { value, kind, contents, children: [], id: undefined, size: 1, visit: 0, position: 0 };
+    const ids = [this.#primitive(kind.identity), contents.fields.length];
+    const part: Part = { value, kind, contents, children: [], ids, id: -1, size: 1, visit: 0, position: 0 };
     this.#parts.set(value, part);
     this.#mark(part);
-    const items = this.#readAll(part, contents.items, depth);
-    const fields = this.#readAll(part, contents.fields, depth);
-    part.id = this.#object(kind, items, fields);
-    this.#contentIds = ensureCapacity(this.#contentIds, part.id + 1);
-    this.#contentIds[part.id] ||= this.#unordered(kind, items, fields);
-    return part;
-  }
-
-  #readAll(parent: Part, values: readonly unknown[], depth: number): number[] {
-    const ids: number[] = [];
     try {
-      for (const value of values) {
-        const child = isObject(value) ? this.#read(value, depth + 1) : undefined;
-        if (child !== undefined) parent.children.push(child);
-        parent.size += child?.size ?? (typeof value === 'string' ? 1 + (value.length >> 3) : 1);
-        ids.push(child?.id ?? this.#primitive(value));
-      }
+      for (const field of contents.fields) ids.push(this.#readChild(part, field, depth));
+      for (const item of contents.items) ids.push(this.#readChild(part, item, depth));
     } catch (error) {
       if (error instanceof UnreadableValue && depth < 8) {
-        const isField = values === parent.contents.fields;
-        error.path = (isField ? `.${String(values[ids.length - 1])}` : '[…]') + error.path;
+        const index = ids.length - headerLength;
+        error.path =
+          (index < contents.fields.length ? `.${String(contents.fields[index - 1])}` : '[…]') + error.path;
       }
       throw error;
     }
-    return ids;
+    part.id = this.#lists.add(ids);
+    this.#contentIds = ensureCapacity(this.#contentIds, part.id + 1);
+    this.#contentIds[part.id] ||= this.#unordered(part);
+    return part;
+  }
+
+  #readChild(parent: Part, value: unknown, depth: number): number {
+    if (!isObject(value)) {
+      parent.size += typeof value === 'string' ? 1 + (value.length >> 3) : 1;
+      return this.#primitive(value);
+    }
+    const child = this.#read(value, depth + 1);
+    parent.children.push(child);
+    parent.size += child.size;
+    return child.id;
   }
 
   /** Numbers the objects of the current value, and records where one occurs again. */
   #mark(part: Part): void {
     const position = this.#position++;
     if (part.visit === this.#visit) {
-      this.#sharing = this.pair(this.pair(this.#sharing, position), part.position);
+      this.#sharing.push(position, part.position);
       return;
     }
     part.visit = this.#visit;
@@ -152,28 +170,28 @@ export class StateInterner {
     for (const child of part.children) this.#mark(child);
   }
 
-  #object(kind: ObjectKind, items: readonly number[], fields: readonly number[]): number {
-    let id = this.pair(this.#primitive(kind.identity), fields.length);
-    for (const field of fields) id = this.pair(id, field);
-    for (const item of items) id = this.pair(id, item);
-    return id;
-  }
-
-  #unordered(kind: ObjectKind, items: readonly number[], fields: readonly number[]): number {
-    const contents = kind.type === 'map' ? this.#sortedPairs(items) : items.map((id) => this.#contentOf(id));
-    if (kind.type === 'set') contents.sort(ascending);
-    return this.#object(kind, contents, this.#sortedPairs(fields));
-  }
-
-  #sortedPairs(ids: readonly number[]): number[] {
-    const pairs: number[] = [];
-    for (let i = 0; i < ids.length; i += 2)
-      pairs.push(this.pair(this.#contentOf(ids[i] as number), this.#contentOf(ids[i + 1] as number)));
-    return pairs.toSorted(ascending);
+  #unordered({ kind, ids, contents }: Part): number {
+    const list = ids.map((id, i) => (i < headerLength ? id : this.#contentOf(id)));
+    const firstItem = headerLength + contents.fields.length;
+    sortGroups(list, headerLength, firstItem, 2);
+    if (kind.type === 'map') sortGroups(list, firstItem, list.length, 2);
+    if (kind.type === 'set') sortGroups(list, firstItem, list.length, 1);
+    return this.#lists.add(list);
   }
 }
 
-const ascending = (left: number, right: number): number => left - right;
+/** Sorts groups of `width` numbers by their first, descending. An insertion sort suits these short lists. */
+function sortGroups(list: number[], start: number, end: number, width: number): void {
+  for (let next = start + width; next < end; next += width) {
+    for (let at = next; at > start && (list[at - width] as number) < (list[at] as number); at -= width) {
+      for (let i = at; i < at + width; i++) {
+        const moved = list[i] as number;
+        list[i] = list[i - width] as number;
+        list[i - width] = moved;
+      }
+    }
+  }
+}
 
 export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;

@@ -3,9 +3,9 @@ import { forEachSuccessor } from '@synod/compiler/internal';
 import { GraphBuilder } from '@synod/spec';
 import { getOrCreate, namedValues, stateValues, ValueLayout } from '@synod/state-space/internal';
 import { key, type TlaValue } from '@synod/tla';
-import { kindOf } from './object-contents.js';
 import { assertUnambiguous, type Reference } from './reference.js';
-import { isObject, type StateInterner } from './state-interner.js';
+import type { Observed } from './runner.js';
+import type { Part, StateInterner } from './state-interner.js';
 
 export class ViewIndex {
   /** The layout of a state, as a record of its variables. */
@@ -35,6 +35,8 @@ export class ViewIndex {
       for (const [i, value] of this.#states.values(state).entries()) layouts[i]?.add(value);
     }
     assertUnambiguous(this.layout);
+    // A wrong state may have a model value that no state of the model has.
+    this.layout.at('$constants').add(reference.spec.config.constants);
   }
 
   get hasUnknown(): boolean {
@@ -42,14 +44,13 @@ export class ViewIndex {
   }
 
   /** The ID of a view in the model's graph, or a new, larger ID. */
-  find(view: unknown): number {
+  find({ view, viewRoot }: Observed): number {
     const { variables, size } = this.#reference.graph;
-    const isState =
-      isObject(view) &&
-      kindOf(view).identity === 'object' &&
-      Object.keys(view).length === variables.length &&
-      variables.every((name) => Object.hasOwn(view, name));
-    const id = isState ? this.#states.find(variables.map((name, i) => this.#valueId(view, name, i))) : -1;
+    const isRecord =
+      viewRoot?.kind.identity === 'object' && Object.keys(viewRoot.value).length === variables.length;
+    const id = isRecord
+      ? this.#states.find(variables.map((name, i) => this.#valueId(viewRoot, name, i)))
+      : -1;
     return id >= 0 ? id : size + this.#unknown.push(this.layout.fromNative(view)) - 1;
   }
 
@@ -89,12 +90,11 @@ export class ViewIndex {
     return targets;
   }
 
-  #valueId(view: object, name: string, variable: number): number {
-    const value = (view as Record<string, unknown>)[name];
-    return getOrCreate(
-      this.#valueIds[variable] as Map<number, number>,
-      this.#interner.identify(value).content,
-      () => this.#states.component(variable, this.layout.at(name).fromNative(value)),
+  #valueId(view: Part, name: string, variable: number): number {
+    const content = this.#interner.contentOfField(view, name);
+    if (content === undefined) return -1;
+    return getOrCreate(this.#valueIds[variable] as Map<number, number>, content, () =>
+      this.#states.component(variable, this.layout.at(name).fromNative(Reflect.get(view.value, name))),
     );
   }
 }
