@@ -591,6 +591,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../../../packages/consensus
+      '@synod/course':
+        specifier: workspace:*
+        version: link:../../../packages/course
       '@synod/explorer':
         specifier: workspace:*
         version: link:../../../packages/checker/explorer

@@ -3,11 +3,16 @@
 //   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR] [FILE...]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { writeClientRecordSample } from './client-records.js';
 import { thisClone } from './clone.js';
 import { readCommands } from './commands.js';
 import { readConfigurationFields } from './configuration.js';
+import { writeCourseSample } from './course.js';
 import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
+import { writeLeaseSample } from './lease-checkpoints.js';
+import { writeQuarantineSamples } from './quarantine.js';
+import { writeRaftSample } from './raft-traces.js';
 import { readApi } from './read-api.js';
 import { releasesDir } from './releases.js';
 import {
@@ -17,6 +22,7 @@ import {
   writeScheduleSamples,
   writeSegmentSample,
 } from './samples.js';
+import { writeSearchSample } from './search-checkpoint.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
 
@@ -34,6 +40,12 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'schedules.json': [writeScheduleSamples, 2],
   'segments.json': [writeSegmentSample, 2],
   'proof.json': [writeProofSample, 1],
+  'quarantines.json': [writeQuarantineSamples, 3],
+  'lease-checkpoints.json': [writeLeaseSample, 2],
+  'client-records.json': [writeClientRecordSample, 2],
+  'raft-traces.json': [writeRaftSample, 2],
+  'course.json': [writeCourseSample, 1],
+  'search-checkpoint.json': [writeSearchSample, 2],
 };
 
 function format(value: unknown, levels: number, indent = ''): string {

@@ -7,10 +7,10 @@ import { packageDir } from '../packages.mjs';
 import { executable, importPackage, thisClone, withScratch } from './clone.js';
 import { type Files, pack, unpack } from './stored-data.js';
 
-const input = (name: string): string => join(import.meta.dirname, 'inputs', name);
+export const input = (name: string): string => join(import.meta.dirname, 'inputs', name);
 
 /** Runs a release's CLI, and returns its output. Throws unless the exit code is 0. */
-function synod(root: string, ...args: string[]): string {
+export function synod(root: string, ...args: string[]): string {
   return execFileSync(process.execPath, [executable(root), ...args], { encoding: 'utf8' });
 }
 
@@ -102,7 +102,7 @@ export async function writeScheduleSamples(root: string): Promise<Record<string,
 /** The production trace of a store with three members, and what `synod validate` covered in it. */
 export interface SegmentSample {
   readonly files: Files;
-  readonly covered: object;
+  readonly covered: { readonly records?: readonly Readonly<Record<string, unknown>>[] };
 }
 
 export function writeSegmentSample(root: string): Promise<SegmentSample> {
@@ -135,7 +135,7 @@ export function writeSegmentSample(root: string): Promise<SegmentSample> {
 }
 
 /** Returns what `synod validate` covers in a production trace. Throws unless the trace conforms. */
-export function validateSegments(root: string, files: Files): Promise<object> {
+export function validateSegments(root: string, files: Files): Promise<SegmentSample['covered']> {
   return withScratch(async ({ dir }) => {
     unpack(files, dir);
     const output = synod(root, 'validate', '--together', dir, '--json');

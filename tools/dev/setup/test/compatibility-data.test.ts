@@ -4,6 +4,7 @@ import { memoryNetwork, openLedger, startNode } from '@synod/runtime';
 import { restoreBackup, type StoreMember, store } from '@synod/services';
 import { describe, expect, it } from 'vitest';
 import { thisClone, withScratch } from '../compatibility/clone.js';
+import { type LeaseSample, readIdleMinutes } from '../compatibility/lease-checkpoints.js';
 import { recorded } from '../compatibility/releases.js';
 import {
   type Files,
@@ -43,6 +44,13 @@ describe.each(recorded<MemberSample>('member.json'))('the sample member data wri
     });
   });
 });
+
+it.each(recorded<LeaseSample>('lease-checkpoints.json'))(
+  'the lease checkpoints of %s give each lease its idle time',
+  async (_, { files, idleMinutes }) => {
+    expect(await readIdleMinutes(thisClone, files)).toEqual(idleMinutes);
+  },
+);
 
 // store.json holds a backup and a data directory. The backup was taken at revision 5, after `put pears 12`, `put pears 11`,
 // `put plums 3` and `delete pears`. The same version then restored the backup into the directory and ran `put figs 7`.

@@ -1,7 +1,12 @@
-import { writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { findExercise, gradeWith } from '@synod/course/internal';
+import { findTlc } from '@synod/tlc';
+import { assert, describe, expect, it } from 'vitest';
 import { runCommand, thisClone, withScratch } from '../compatibility/clone.js';
+import { type CourseSample, unpackCourse } from '../compatibility/course.js';
+import { type QuarantineSample, readFinding } from '../compatibility/quarantine.js';
+import { type RaftSample, validateRaftTraces } from '../compatibility/raft-traces.js';
 import { recorded } from '../compatibility/releases.js';
 import {
   type AdapterSamples,
@@ -13,7 +18,13 @@ import {
   type SegmentSample,
   validateSegments,
 } from '../compatibility/samples.js';
+import { recoverSearch, type SearchSample } from '../compatibility/search-checkpoint.js';
 import { unpack } from '../compatibility/stored-data.js';
+
+const hasTlc = await findTlc({ offline: true }).then(
+  () => true,
+  () => false,
+);
 
 async function json(...args: string[]): Promise<unknown> {
   return JSON.parse((await runCommand(thisClone, [...args, '--json'])).stdout);
@@ -67,12 +78,19 @@ describe.each(recorded<Record<string, ScheduleSample>>('schedules.json'))(
   },
 );
 
-it.each(recorded<SegmentSample>('segments.json'))(
-  'the production trace of %s conforms, and as much is covered as with that release',
-  async (_, { files, covered }) => {
-    expect(await validateSegments(thisClone, files)).toMatchObject(covered);
-  },
-);
+describe.each(['segments.json', 'client-records.json'])('the production trace in %s', (file) => {
+  it.each(recorded<SegmentSample>(file))(
+    'of %s conforms, and as much is covered as with that release',
+    async (_, sample) => {
+      const { records = [], ...ranges } = sample.covered;
+      const covered = await validateSegments(thisClone, sample.files);
+      expect(covered).toMatchObject(ranges);
+      // Classes of record may be added, and their descriptions reworded.
+      for (const { subject: _subject, unit: _unit, ...counts } of records)
+        expect(covered.records).toContainEqual(expect.objectContaining(counts));
+    },
+  );
+});
 
 it.each(recorded<ProofSample>('proof.json'))(
   'the proof strategies recorded by %s are tried first',
@@ -81,5 +99,72 @@ it.each(recorded<ProofSample>('proof.json'))(
     const inLaterRound = strategies.replaceAll('round 1', 'round 2');
     expect(inLaterRound).not.toBe(strategies);
     expect(await recordStrategies(thisClone, module, inLaterRound)).toBe(inLaterRound);
+  },
+);
+
+describe.each(recorded<Record<string, QuarantineSample>>('quarantines.json'))(
+  'a member of %s without witnesses',
+  (_, samples) => {
+    it.each(Object.entries(samples))('reads and honours %s', async (__, sample) => {
+      expect(await readFinding(thisClone, sample)).toMatchObject(sample.finding);
+    });
+  },
+);
+
+it.each(recorded<RaftSample>('raft-traces.json'))(
+  'the Raft and log traces of %s keep their verdicts',
+  async (_, { files, results }) => {
+    expect(await validateRaftTraces(thisClone, files)).toEqual(results);
+  },
+);
+
+describe.each(recorded<CourseSample>('course.json'))('the course directory of %s', (_, sample) => {
+  it('keeps its record of passed exercises', () =>
+    withScratch(async ({ dir }) => {
+      unpackCourse(sample, dir);
+      const progress = (): string => readFileSync(join(dir, '.synod/passed'), 'utf8');
+      const before = progress();
+      // No answer can be graded in a millisecond, so only the record can pass one.
+      const { exitCode, stdout } = await runCommand(thisClone, [
+        'learn',
+        dir,
+        '--write',
+        '--timeout',
+        '0.001',
+      ]);
+      expect(exitCode).toBe(0);
+      expect(sample.passed.filter((name) => stdout.includes(`-${name}/`))).toEqual([]);
+      expect(progress()).toBe(before);
+    }));
+
+  it('has the given files and lines that each grader requires', () =>
+    withScratch(async ({ dir }) => {
+      unpackCourse(sample, dir);
+      for (const name of sample.passed) {
+        const exercise = findExercise(name);
+        assert(exercise, `${name} is gone`);
+        const folder = join(dir, 'exercises', `${exercise.number}-${name}`);
+        const files = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]);
+        // The graders themselves are slow, and the course's own tests run them on the solutions.
+        const { verdict, message } = await gradeWith(async () => '', exercise, Object.fromEntries(files));
+        expect(verdict, `${name}: ${message}`).toBe('passed');
+      }
+    }));
+
+  it.each(['enabled-steps', 'counter', 'consensus-generator', 'break-failover'])('passes %s again', (name) =>
+    withScratch(async ({ dir }) => {
+      unpackCourse(sample, dir);
+      expect(await json('learn', dir, '--check', '--exercise', name)).toMatchObject({
+        exitCode: 0,
+        passed: 1,
+      });
+    }),
+  );
+});
+
+it.skipIf(!hasTlc).each(recorded<SearchSample>('search-checkpoint.json'))(
+  'the search checkpoint of %s leads to the same counterexample',
+  async (_, { files, recovered }) => {
+    expect(await recoverSearch(thisClone, files)).toMatchObject(recovered);
   },
 );

@@ -4,6 +4,7 @@
 export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
   tlc: [
     'checker/export.long',
+    'compatibility-samples.long',
     'differential/constructs.long',
     'differential/corpus.long',
     'differential/differential.long',
