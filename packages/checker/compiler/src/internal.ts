@@ -13,7 +13,7 @@ export { usedBuiltins, usedConstants } from './ir/used-formulas.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
-export { type ParameterRange, parameterRanges } from './ranges/enumerate.js';
+export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';

@@ -49,8 +49,8 @@ afterEach(() => void vi.restoreAllMocks());
 
 const always = ['Low', 'Still', 'Done', 'deadlock'].map((name) => `${name}: needs-search`);
 
-it('lists the checks of the cfg file, and an action that was never requested', async () => {
-  expect(await unchecked(stairs())).toEqual([...always, 'the disabled steps of Fly: no-transition']);
+it('lists the checks of the cfg file', async () => {
+  expect(await unchecked(stairs())).toEqual(always);
 });
 
 it('lists what the behaviours, the options and the adapter leave out', async () => {

@@ -25,6 +25,8 @@ export {
   integerKey,
   isEmptyObject,
   matches,
+  type OmittedPart,
+  omittedParts,
   type Pattern,
   type PatternEntry,
   traceKey,

@@ -25,7 +25,7 @@ export interface ParameterRange {
 type States = Pick<StateGraph, 'size' | 'variables' | 'values'>;
 
 /** Callers try every tuple in every state. */
-const maxTuples = 10_000;
+export const maxTuples = 10_000;
 /** Nested loops can run for long and yield few tuples. */
 const maxIterationsPerState = 1_000_000;
 const maxMemoizedInputs = 200_000;

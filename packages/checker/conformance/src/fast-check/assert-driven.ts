@@ -8,7 +8,7 @@ import {
   uncoveredTransitions,
   waiveExcludedSteps,
 } from '@synod/model-testing/drive/internal';
-import type { Adapter, DriveFailure, NativeAdapter } from '@synod/model-testing/internal';
+import type { Adapter, DriveFailure, DriveOptions, NativeAdapter } from '@synod/model-testing/internal';
 import {
   type AnyVocabulary,
   type Model,
@@ -47,7 +47,7 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
 ): Promise<void> {
   checkPropertyOptions(options, 'assertDriven');
   const opened = await resolveModel(model);
-  const driver = createDriver(opened, adapter, { refusals: options.refusals ?? true, shrink: false });
+  const driver = createDriver(opened, adapter, driveOptions(options));
   const property = driverProperty(opened, options, (behaviour) => driver.run(behaviour, new Set()));
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
   // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
@@ -103,6 +103,16 @@ async function formatRunFailure<V extends Vocabulary>(
 export interface DrivenOptions extends BehaviourConstraints {
   /** Whether to check, in each state reached, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
+  /**
+   * Whether to fail if `observe` omits a variable or a part of one, or if `step` throws for a step that no state enables.
+   * By default, these are listed as not checked.
+   */
+  readonly strict?: boolean;
+}
+
+/** Shrinking is left to fast-check. */
+function driveOptions({ refusals = true, strict = false }: DrivenOptions): DriveOptions {
+  return { refusals, strict, shrink: false };
 }
 
 /**
@@ -126,13 +136,14 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
     const conclusion = checklist.conclude();
     assertDecided(conclusion);
     printUnchecked(conclusion.unchecked, model.name);
-    return createDriver(model, adapter, { refusals: options.refusals ?? true, shrink: false });
+    return createDriver(model, adapter, driveOptions(options));
   });
   return driverProperty(model, options, async (behaviour) => {
     const failure = await driver().run(behaviour, new Set());
     // A property does not learn when its last run has ended, so each run must be decided.
     if (failure === undefined && driver().isUndecided())
       assertDecided(driver().conclude({ limit: ['simulation'] }).conclusion);
+    for (const check of driver().omitted()) printUnchecked([check], model.name);
     return failure;
   });
 }

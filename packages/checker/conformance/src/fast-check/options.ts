@@ -36,6 +36,7 @@ const kinds = {
   minLength: length,
   maxLength: length,
   size: oneOf(sizes),
+  strict: 'boolean',
   refusals: 'boolean',
   ...runnerKinds,
 };

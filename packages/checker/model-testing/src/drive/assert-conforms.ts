@@ -5,6 +5,7 @@ import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printUnchecked } from '../print-once.js';
 import type { Adapter, NativeAdapter } from './adapter.js';
+import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
@@ -41,7 +42,9 @@ export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   }
   // Leave out what the warnings have said.
   printUnchecked(
-    conclusion.unchecked.filter(({ kind, waiver }) => kind !== 'comparison' && waiver !== 'nondeterminism'),
+    conclusion.unchecked.filter(({ kind, waiver, reason }) =>
+      kind === 'comparison' ? reason === partlyObserved : waiver !== 'nondeterminism',
+    ),
     opened.name,
   );
 }

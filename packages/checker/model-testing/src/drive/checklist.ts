@@ -3,6 +3,7 @@ import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
 import type { ExtendedSpace, SpaceStep, StateSpace } from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
+import type { Observer } from './observer.js';
 import type { DriveContext } from './run.js';
 
 type Reason = readonly [waiver: Waiver, reason?: string];
@@ -40,41 +41,68 @@ export function transitionKey(from: number, { label, to }: SpaceStep): string {
 /** Lists the transitions, disabled steps and variables that the runs did not test. */
 export function waiveUntested(
   checklist: Checklist,
-  { model: { space }, labels, observer, constraints }: DriveContext,
+  context: DriveContext,
   { taken, probed, abandoned, refusals, canProbe }: Evidence,
   { limit }: BehaviourChoice,
 ): void {
-  const waive = (kind: Check['kind'], name: string, reason: Reason): void => {
-    checklist.add({ kind, name });
-    checklist.waive({ kind, name }, ...reason);
-  };
+  const { model, observer, constraints } = context;
+  const { space } = model;
   waiveExcludedSteps(checklist, space);
   const cause: Reason = limit ?? [abandoned > 0 ? 'nondeterminism' : 'unobserved'];
-  const { checks, unbounded }: ExtendedSpace = space;
+  const { unbounded }: ExtendedSpace = space;
   if (
     unbounded !== undefined ||
     !everyTransition(space, (from, step) => taken.has(transitionKey(from, step)))
   )
-    waive('transitions', uncoveredTransitions.name, cause);
-  if (!refusals) waive('transitions', 'the disabled steps', ['option']);
+    waive(checklist, 'transitions', uncoveredTransitions.name, cause);
+  if (!refusals) waive(checklist, 'transitions', 'the disabled steps', ['option']);
   else if (!canProbe) {
     const reason = `the graph cannot tell them from the steps that ${constraints} excludes; pass the module and its cfg file`;
-    waive('transitions', 'the disabled steps', ['constraint', reason]);
+    waive(checklist, 'transitions', 'the disabled steps', ['constraint', reason]);
   } else if (unbounded !== undefined) {
     const reason = `the model's states cannot be enumerated (${unbounded.reason})`;
-    waive('transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
+    waive(checklist, 'transitions', 'the disabled steps outside a sample', ['unbounded', reason]);
   } else {
     const isProbed = (state: number): boolean => probed.has(state);
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
-      waive('transitions', 'the disabled steps of some states', cause);
-    // A TLC dump lists the next-state relation among its actions, because TLC may label a transition with it.
-    const requested = new Set([...labels.map(({ action }) => action), checks?.config?.next ?? 'Next']);
-    for (const action of space.actions.keys())
-      if (!requested.has(action)) waive('transitions', `the disabled steps of ${action}`, ['no-transition']);
+      waive(checklist, 'transitions', 'the disabled steps of some states', cause);
   }
-  for (const name of space.variables)
-    if (!observer.variables.has(name) || observer.uncompared.has(name))
-      waive('comparison', `the value of ${name}`, ['unobserved']);
+  if (refusals && canProbe) waiveUnrequested(checklist, context);
+  waiveUnobserved(checklist, observer);
+}
+
+/** Lists the never-enabled steps that the implementation was not shown to reject. */
+export function waiveUnrequested(checklist: Checklist, { unenumerated, unsupported }: DriveContext): void {
+  if (unenumerated === undefined)
+    waive(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
+  const reasons = new Map(
+    unenumerated?.map(({ action, reason }) => [action, `cannot enumerate its parameters: ${reason}`]),
+  );
+  for (const { action, key } of unsupported)
+    if (!reasons.has(action)) reasons.set(action, `the implementation threw instead of rejecting ${key}`);
+  for (const [action, reason] of reasons)
+    waive(checklist, 'transitions', `the steps of ${action} that no state enables`, [
+      'no-transition',
+      reason,
+    ]);
+}
+
+export const partlyObserved = 'missing from a state that the implementation reported';
+
+/** Lists the variables, and the parts of their values, that some observation left out. */
+export function waiveUnobserved(checklist: Checklist, { variables, uncompared, omitted }: Observer): void {
+  for (const variable of uncompared)
+    waive(checklist, 'comparison', `the value of ${variable}`, ['unobserved']);
+  for (const [variable, paths] of omitted) {
+    const reason: Reason = variables.has(variable) ? ['unobserved', partlyObserved] : ['unobserved'];
+    for (const path of paths)
+      if (!uncompared.has(path)) waive(checklist, 'comparison', `the value of ${path}`, reason);
+  }
+}
+
+function waive(checklist: Checklist, kind: Check['kind'], name: string, reason: Reason): void {
+  checklist.add({ kind, name });
+  checklist.waive({ kind, name }, ...reason);
 }
 
 /** Stops at the first transition that fails the test, so it visits no more of the model than the runs did. */

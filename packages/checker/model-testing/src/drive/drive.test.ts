@@ -25,6 +25,7 @@ describe('a conforming implementation', () => {
       unchecked: [
         expect.objectContaining({ waiver: 'no-module' }),
         expect.objectContaining({ waiver: 'option' }),
+        expect.objectContaining({ name: 'the steps that no state enables', waiver: 'no-module' }),
       ],
     });
     const graph: StateGraph = model.graph();

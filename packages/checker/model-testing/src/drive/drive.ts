@@ -8,6 +8,7 @@ import type { DriveOptions, DriveReport } from './report.js';
 
 export const driveOptionKinds: OptionKinds<DriveOptions> = {
   refusals: 'boolean',
+  strict: 'boolean',
   shrink: 'boolean',
   onProgress: 'function',
   onFailure: 'function',

@@ -1,4 +1,4 @@
-import type { Conclusion } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type Unchecked } from '@synod/checklist/internal';
 import { type Model, modelChecklist, type SpaceStep, type Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { emptyObjectWarningText } from '@synod/trace-validation/internal';
@@ -6,12 +6,18 @@ import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { stepLookup } from '../behaviour/by-labels.js';
 import { constraintsOf, drivePolicy } from '../graph-policy.js';
 import type { Adapter, NativeAdapter } from './adapter.js';
-import { type BehaviourChoice, transitionKey, waiveUntested } from './checklist.js';
+import {
+  type BehaviourChoice,
+  transitionKey,
+  waiveUnobserved,
+  waiveUnrequested,
+  waiveUntested,
+} from './checklist.js';
 import { failureReport } from './failure.js';
-import { allLabels, assertAritiesKnown } from './labels.js';
+import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
-import { type DriveContext, knowsDisabledSteps, runPlan } from './run.js';
+import { type DriveContext, knowsDisabledSteps, type RunOutcome, runPlan } from './run.js';
 import { reproduceAndShrink } from './shrink.js';
 import { openUnconstrained } from './unconstrained.js';
 
@@ -34,6 +40,8 @@ export interface Driver {
   run(behaviour: SpaceBehaviour, probed?: Set<number>): Promise<DriveFailure | undefined>;
   /** Whether a run has taken a step that may or may not be allowed. */
   isUndecided(): boolean;
+  /** The values that were not compared and the steps that were not requested, so far. It is cheaper than `conclude`. */
+  omitted(): readonly Unchecked[];
   conclude(choice: BehaviourChoice): DriveResult;
 }
 
@@ -43,10 +51,10 @@ const steps = { kind: 'transitions', name: 'the steps of the implementation' } a
 export function createDriver<V extends Vocabulary>(
   model: Model<V>,
   adapter: Adapter<V> | NativeAdapter<V>,
-  { refusals = true, shrink = true, onProgress, onFailure, onStep }: DriveOptions,
+  { refusals = true, shrink = true, strict = false, onProgress, onFailure, onStep }: DriveOptions,
 ): Driver {
   const taken = new Set<string>();
-  const context = createContext(model as Model, adapter as unknown as NativeAdapter, (from, step) => {
+  const context = createContext(model as Model, adapter as unknown as NativeAdapter, strict, (from, step) => {
     taken.add(transitionKey(from, step));
     onStep?.(from, step);
   });
@@ -61,7 +69,7 @@ export function createDriver<V extends Vocabulary>(
   return {
     isUndecided: () => isUndecided,
     async run(behaviour, probed = allProbed) {
-      const run = await runPlan(context, { behaviour }, refusals && canProbe ? probed : undefined);
+      const run = await runBehaviour(context, behaviour, refusals && canProbe ? probed : undefined);
       if (probed !== allProbed) for (const state of probed) allProbed.add(state);
       total.behaviours += 1;
       total.steps += run.steps;
@@ -79,6 +87,12 @@ export function createDriver<V extends Vocabulary>(
       const shrunk = await reproduceAndShrink({ ...context, onStep: () => {} }, failedRun, shrink);
       failure = await failureReport(context.model, failedRun, shrunk, behaviour.steps.length);
       return failure;
+    },
+    omitted() {
+      const omitted = new Checklist();
+      waiveUnobserved(omitted, context.observer);
+      if (refusals) waiveUnrequested(omitted, context);
+      return omitted.conclude().unchecked;
     },
     conclude(choice) {
       const examined = choice.isReplay === true ? total.behaviours : total.steps;
@@ -121,22 +135,51 @@ export async function driveAll<V extends Vocabulary>(
   throw new InputError('no-behaviours', 'there are no behaviours to run, so nothing would be checked.');
 }
 
+/** Each one may cost a restart or a timeout. After this many, no never-enabled step of the action is requested. */
+const maxUnsupportedPerAction = 10;
+
+/**
+ * An adapter may have no code for a step that the model never takes. Unless the test is strict, an error there is
+ * neither a failure nor a rejection: the behaviour starts again without that request.
+ */
+async function runBehaviour(
+  context: DriveContext,
+  behaviour: SpaceBehaviour,
+  probed: Set<number> | undefined,
+): Promise<RunOutcome> {
+  const { strict, neverEnabled, unsupported } = context;
+  let rejections = 0;
+  for (;;) {
+    const run = await runPlan(context, { behaviour }, probed);
+    rejections += run.rejections;
+    const label = run.failed?.isUnsupported === true ? run.failed.label : undefined;
+    if (strict || label === undefined) return { ...run, rejections };
+    unsupported.add(label);
+    const siblings = [...neverEnabled].filter(({ action }) => action === label.action);
+    if (siblings.filter((sibling) => unsupported.has(sibling)).length >= maxUnsupportedPerAction)
+      for (const sibling of siblings) unsupported.add(sibling);
+  }
+}
+
 function createContext(
   model: Model,
   adapter: NativeAdapter,
+  strict: boolean,
   onStep: (from: number, step: SpaceStep) => void,
 ): DriveContext {
   const { space } = model;
-  const labels = allLabels(space);
+  const requests = requestsOf(model);
   const constraints = constraintsOf(space);
   return {
     model,
     adapter,
-    labels,
+    ...requests,
+    strict,
+    unsupported: new Set(),
     stepsOf: stepLookup(space),
     observer: createObserver(space),
     constraints,
-    unconstrained: constraints === '' ? undefined : openUnconstrained(space, labels),
+    unconstrained: constraints === '' ? undefined : openUnconstrained(space, requests.labels),
     onStep,
   };
 }

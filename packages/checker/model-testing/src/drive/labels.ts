@@ -2,21 +2,49 @@ import { type Label, labelKey } from '@synod/spec';
 import {
   type ExtendedSpace,
   getOrCreate,
+  type LabelledStates,
+  type Model,
+  type NextLabels,
   type SpaceStep,
   type StateSpace,
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { describeUnlabelled, labelledExportAdvice, spaceName } from '@synod/trace-validation/internal';
 
+/** The steps that a test requests. */
+export interface Requests {
+  readonly labels: readonly Label[];
+  /** Those of `labels` that no known state enables. */
+  readonly neverEnabled: ReadonlySet<Label>;
+  /** Undefined if the model is only a graph, which does not show what Next ranges over. */
+  readonly unenumerated: NextLabels['unenumerated'] | undefined;
+}
+
 /**
- * Lists all possible labels: those of a graph or, for a TypeScript specification, each action with each parameter
- * tuple. A model without a complete graph has only a sample.
+ * Lists the labels that Next ranges over, enabled or not. A model without a complete graph has only a sample.
  *
  * @throws InputError if the transitions lack action names or parameters
  */
-export function allLabels(space: ExtendedSpace): readonly Label[] {
+export function requestsOf(model: Model): Requests {
+  const space: ExtendedSpace = model.space;
   assertFullyLabelled(space);
-  if (space.unbounded !== undefined) return sampleLabels(space);
+  const sample = space.unbounded && sampleGraph(space);
+  const enabled = sample?.labels ?? graphLabels(space);
+  const next = space.nextLabels?.(sample ?? model.graph());
+  const keys = new Set(enabled.map(({ key }) => key));
+  // A part of Next without a name of its own is no operation that a program could be asked to reject.
+  const unnamed = new Set([space.checks?.nextName ?? 'Next', space.checks?.config?.specification]);
+  const others = next?.labels.filter(({ action, key }) => !keys.has(key) && !unnamed.has(action)) ?? [];
+  return {
+    labels: [enabled, others].flatMap((labels) =>
+      sample === undefined ? labels : firstOfEachAction(labels),
+    ),
+    neverEnabled: new Set(others),
+    unenumerated: next?.unenumerated,
+  };
+}
+
+function graphLabels(space: StateSpace): readonly Label[] {
   const labels = new Map<string, Label>();
   for (const action of space.actions.keys()) {
     for (const parameters of space.parameters({ action, parameters: [] })) {
@@ -36,18 +64,33 @@ const sampleQuery = { action: undefined, parameters: [], some: true } as const;
 
 /** The labels of the transitions nearest to the initial states, and to `start`. */
 export function sampleLabels(space: StateSpace, start?: number): readonly Label[] {
-  const byAction = new Map<string, Map<string, Label>>();
+  return firstOfEachAction(sampleGraph(space, start).labels);
+}
+
+function firstOfEachAction(labels: readonly Label[]): readonly Label[] {
+  const byAction = new Map<string, Label[]>();
+  for (const label of labels) getOrCreate(byAction, label.action, () => []).push(label);
+  return [...byAction.values()].flatMap((group) => group.slice(0, maxLabelsPerAction));
+}
+
+function sampleGraph(space: StateSpace, start?: number): LabelledStates {
+  const labels = new Map<string, Label>();
   const reached = new Set([...(start === undefined ? [] : [start]), ...space.initial]);
   let expanded = 0;
   for (const state of reached) {
     if (++expanded > maxSampledStates || reached.size > 50 * maxSampledStates + space.initial.length) break;
     for (const { label, to } of sampledSteps(space, state)) {
-      const labels = getOrCreate(byAction, label.action, () => new Map<string, Label>());
-      if (labels.size < maxLabelsPerAction) labels.set(label.key, label);
+      labels.set(label.key, label);
       reached.add(to);
     }
   }
-  return [...byAction.values()].flatMap((labels) => [...labels.values()]);
+  const states = [...reached].slice(0, maxSampledStates);
+  return {
+    size: states.length,
+    variables: space.variables,
+    values: (index) => space.values(states[index] as number),
+    labels: [...labels.values()],
+  };
 }
 
 function sampledSteps(space: StateSpace, state: number): readonly SpaceStep[] {

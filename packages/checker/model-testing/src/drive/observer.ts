@@ -9,8 +9,10 @@ import {
   isMap,
   observationWithExactMaps,
   readPattern,
+  satisfiesChecks,
 } from '@synod/trace-validation/internal';
 import type { JsonValues } from '../behaviour/to-trace.js';
+import { createOmissionLog, type OmissionLog, omissions } from './omissions.js';
 
 /** The state of the system under test, as returned by one call of the adapter's `observe`. */
 export interface Observation {
@@ -26,10 +28,11 @@ export interface Observer {
   read(observed: unknown): Observation;
   /** The variables observed so far. */
   readonly variables: ReadonlySet<string>;
-  /** Updates `uncompared` after an observation has matched the given states. */
+  /** Updates `uncompared` and `omitted` after an observation has matched the given states. */
   recordMatch(observation: Observation, states: readonly { readonly state: number }[]): void;
   /** Variables that were not fully compared, because an observed `{}` (a wildcard) matched a non-empty function. */
   readonly uncompared: ReadonlySet<string>;
+  readonly omitted: OmissionLog['paths'];
 }
 
 /** The maximum number of cached observations. The cache avoids parsing frequent observations repeatedly. */
@@ -40,14 +43,20 @@ export function createObserver(space: StateSpace): Observer {
   const variables = new Set<string>();
   const cache = new Map<string, Observation>();
   const uncompared = new Set<string>();
+  const log = createOmissionLog();
   return {
     variables,
+    omitted: log.paths,
     uncompared,
     recordMatch({ checks }, states) {
       for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
         if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
           uncompared.add(check.name);
       }
+      const byState = states.map(({ state }) => omissions(checks, space, state));
+      // An observation that is a whole state also matches the states that have more keys.
+      const fewest = shortest(byState).length;
+      for (const omitted of byState) if (omitted.length === fewest) log.record(omitted);
     },
     read(observed) {
       const mapPaths: string[] = [];
@@ -67,6 +76,10 @@ export function createObserver(space: StateSpace): Observer {
       return observation;
     },
   };
+}
+
+function shortest<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  return lists.toSorted((a, b) => a.length - b.length)[0] ?? [];
 }
 
 function readObservation(binder: Binder, json: JsonValues, source: unknown): Observation {
@@ -137,17 +150,30 @@ const [maxDifferences, maxValueLength] = [3, 120];
 
 /** Describes how an observation differs from the closest of the candidate states. */
 export function differenceText(checks: readonly Check[], states: readonly number[]): string {
-  const [nearest = []] = states
-    .map((state) => checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name)))
-    .toSorted((a, b) => a.length - b.length);
-  const texts = nearest
-    .slice(0, maxDifferences)
-    .map(
+  const nearest = shortest(
+    states.map((state) =>
+      checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name)),
+    ),
+  );
+  return summarize(
+    nearest.map(
       ({ path, trace, specification }) =>
         `${path} is ${truncate(JSON.stringify(trace))}, expected ${truncate(specification ?? 'no value')}`,
-    );
-  const more = nearest.length - texts.length;
-  return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+    ),
+  );
+}
+
+/** Like {@link differenceText}, but names what the observation omits if it has no wrong value. */
+export function mismatchText(checks: readonly Check[], space: StateSpace, states: readonly number[]): string {
+  const matching = states.filter((state) => satisfiesChecks(checks, state));
+  if (matching.length === 0) return differenceText(checks, states);
+  const nearest = shortest(matching.map((state) => omissions(checks, space, state)));
+  return summarize(nearest.map(({ path }) => `${path} is missing or incomplete`));
+}
+
+function summarize(texts: readonly string[]): string {
+  const more = texts.length - maxDifferences;
+  return [...texts.slice(0, maxDifferences), ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }
 
 function truncate(text: string): string {

@@ -8,6 +8,7 @@ import { stepLookup } from '../behaviour/by-labels.js';
 import { type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
 import { replayPolicy } from '../graph-policy.js';
 import type { NativeAdapter } from './adapter.js';
+import { waiveUnobserved } from './checklist.js';
 import { type Counterexample, resolveCounterexample } from './counterexample.js';
 import { sampleLabels } from './labels.js';
 import { createObserver, differenceText, type Observation, type Observer } from './observer.js';
@@ -83,7 +84,7 @@ const violatedKinds: { readonly [kind: string]: Check['kind'] } = {
 };
 
 function conclude(checklist: Checklist, replay: Replay, { outcome, message }: Ending): Conclusion {
-  const { space, violation, observer, observation } = replay;
+  const { violation, observer } = replay;
   const listed = (kind: Check['kind'], name: string): Check => {
     checklist.add({ kind, name });
     return { kind, name };
@@ -95,9 +96,7 @@ function conclude(checklist: Checklist, replay: Replay, { outcome, message }: En
     checklist.fail(listed(violatedKinds[violation?.kind ?? ''] ?? 'replay', violation?.name ?? 'deadlock'));
   if (outcome === 'not reproduced')
     checklist.waive(listed('replay', 'the other paths to this violation'), 'not-reproduced');
-  for (const name of observation === undefined ? [] : space.variables)
-    if (!observer.variables.has(name) || observer.uncompared.has(name))
-      checklist.waive(listed('comparison', `the value of ${name}`), 'unobserved');
+  waiveUnobserved(checklist, observer);
   return checklist.conclude();
 }
 

@@ -6,6 +6,11 @@ import type { TraceReport } from '@synod/trace-validation/internal';
 export interface DriveOptions {
   /** Whether to check, once in each state, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
+  /**
+   * Whether to fail if `observe` omits a variable or a part of one, or if `step` throws for a step that no state enables.
+   * By default, these are listed as not checked.
+   */
+  readonly strict?: boolean;
   /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
   /** Called after each behaviour with the running totals. */

@@ -6,15 +6,19 @@ import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from 
 import type { StepLookup } from '../behaviour/by-labels.js';
 import { eventLine, headerLine, type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
 import type { NativeAdapter } from './adapter.js';
-import { differenceText, type Observation, type Observer } from './observer.js';
+import type { Requests } from './labels.js';
+import { mismatchText, type Observation, type Observer } from './observer.js';
+import { omissions } from './omissions.js';
 import type { DriveFailure } from './report.js';
 import type { UnconstrainedStates } from './unconstrained.js';
 
 /** The model, adapter and caches that all runs share. */
-export interface DriveContext {
+export interface DriveContext extends Requests {
   readonly model: Model;
   readonly adapter: NativeAdapter;
-  readonly labels: readonly Label[];
+  readonly strict: boolean;
+  /** The never-enabled steps that are no longer requested, because the implementation threw. */
+  readonly unsupported: Set<Label>;
   readonly stepsOf: StepLookup;
   readonly observer: Observer;
   /** The constraints that bound the model, for messages. Empty if it has none. */
@@ -38,6 +42,8 @@ export interface RunFailure {
   /** The step that was attempted; undefined for `reset`. */
   readonly label?: Label;
   readonly thrown?: string;
+  /** Whether the request for a never-enabled step threw. */
+  readonly isUnsupported?: boolean;
   /** The run up to the failure, for reproducing it. */
   readonly plan: Plan;
 }
@@ -81,6 +87,11 @@ export function knowsDisabledSteps({ constraints, unconstrained }: DriveContext)
 
 function isEnabled({ context }: RunState, state: number, label: Label): boolean {
   return context.stepsOf(state, label).length > 0;
+}
+
+function matchesObservation({ context, observation: { checks } }: RunState, state: number): boolean {
+  if (!satisfiesChecks(checks, state)) return false;
+  return !context.strict || omissions(checks, context.model.space, state).length === 0;
 }
 
 /** The return value of an adapter method, or the error that it threw. */
@@ -211,13 +222,13 @@ async function reset(run: RunState, start: number): Promise<StopReason> {
   if ('error' in observation)
     return { kind: 'threw', plan, ...describeThrow('observe after reset', observation.error) };
   run.observation = observation.value;
-  if (satisfiesChecks(run.observation.checks, start)) {
+  if (matchesObservation(run, start)) {
     run.context.observer.recordMatch(run.observation, run.candidates);
     return undefined;
   }
   run.init = run.observation.json;
   run.lines.push(JSON.stringify({ state: run.observation.json }));
-  const message = `after reset, the implementation is not in the initial state: ${differenceText(run.observation.checks, [start])}`;
+  const message = `after reset, the implementation is not in the initial state: ${mismatchText(run.observation.checks, run.context.model.space, [start])}`;
   return { kind: 'observation', plan, message };
 }
 
@@ -225,13 +236,13 @@ async function reset(run: RunState, start: number): Promise<StopReason> {
 async function probeState(run: RunState, probed: Set<number>, labels: readonly Label[]): Promise<StopReason> {
   const [current] = run.candidates;
   if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
-  // If the implementation may also be beyond a constraint, only some of the state's disabled steps can be attempted.
-  if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
   for (const label of labels) {
-    if (!isDisabled(run, label)) continue;
+    if (run.context.unsupported.has(label) || !isDisabled(run, label)) continue;
     const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;
   }
+  // If the implementation may also be beyond a constraint, only some of the state's disabled steps were attempted.
+  if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
   return undefined;
 }
 
@@ -247,6 +258,7 @@ async function attemptDisabledStep(run: RunState, label: Label): Promise<StopRea
     return {
       kind: 'threw',
       ...failureFields,
+      isUnsupported: run.context.neverEnabled.has(label),
       ...describeThrow(`the disabled step ${label.key}`, response.error),
     };
   }
@@ -326,14 +338,14 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
       ...describeThrow(`observe after ${label.key}`, observation.error),
     };
   run.observation = observation.value;
-  run.candidates = possible.filter(({ state }) => satisfiesChecks(run.observation.checks, state));
+  run.candidates = possible.filter(({ state }) => matchesObservation(run, state));
   if (hasLeftModel(run, label)) {
     run.steps += 1;
     return 'abandoned';
   }
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
-    const message = `after ${label.key}, the implementation's state does not match the specification: ${differenceText(run.observation.checks, states)}`;
+    const message = `after ${label.key}, the implementation's state does not match the specification: ${mismatchText(run.observation.checks, space, states)}`;
     return unlessExcluded(context, { kind: 'observation', ...failureFields, message });
   }
   recordStep(run, candidates);
@@ -343,7 +355,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
 /** Follows a step without the constraints. Returns whether the run cannot continue, because the step may have crossed one. */
 function hasLeftModel(run: RunState, label: Label): boolean {
   if (run.unconstrained === undefined) return false;
-  run.unconstrained = run.unconstrained.after(label, run.observation);
+  run.unconstrained = run.unconstrained.after(label, run.observation, run.context.strict);
   if (run.unconstrained === undefined) return true;
   const beyond = run.unconstrained.size - run.candidates.length;
   return beyond > (run.candidates.length === 0 ? 0 : maxStatesBeyond);

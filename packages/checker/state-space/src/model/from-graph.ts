@@ -21,6 +21,7 @@ import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
+import { labelsOfExport } from './parameter-ranges.js';
 import type { TraceHeader } from './trace-header.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -245,7 +246,7 @@ function moduleChecks(
   spec: OpenedModule,
   file: string,
   graph: StateGraph,
-): Pick<ExtendedSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained'> {
+): Pick<ExtendedSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained' | 'nextLabels'> {
   const compiled = once(() => compiledEngine(spec, file, true));
   return {
     checks: spaceChecks(spec, exportAssumptions(spec)),
@@ -259,6 +260,7 @@ function moduleChecks(
         throw new InputError('evaluation', 'the graph has a state that the compiled module cannot represent');
       });
     },
+    nextLabels: once(() => labelsOfExport(spec, file, graph)),
     unconstrained: (onExcluded) => specSpace(compiled(), onExcluded),
   };
 }

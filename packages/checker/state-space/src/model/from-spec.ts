@@ -24,6 +24,7 @@ import { type Enumerated, explorationOf } from './enumeration.js';
 import { withDeprecatedFields } from './fields.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import { labelsOfActions, labelsOfNext } from './parameter-ranges.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**
@@ -68,7 +69,10 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     },
   });
   // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
-  const space = lazySpace({ name: '', variables: engine.variables, checks }, exploration.space);
+  const space = lazySpace(
+    { name: '', variables: engine.variables, checks, nextLabels: (graph) => labelsOfNext(spec, graph) },
+    exploration.space,
+  );
   const onDemandModel = once(() => {
     const onDemand = { ...specSpace(opened), checks };
     return { space: onDemand, guards: moduleGuards(spec, onDemand) };
@@ -212,7 +216,12 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     spec: system.name,
     name,
     space: lazySpace(
-      { name: system.name, variables: system.variables, checks: systemChecks(system) },
+      {
+        name: system.name,
+        variables: system.variables,
+        checks: systemChecks(system),
+        nextLabels: (graph) => labelsOfActions(system.actions, graph),
+      },
       exploration.space,
     ),
     graph: exploration.graph,
@@ -227,7 +236,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
 
 /** A state space that is created on first use. */
 function lazySpace(
-  metadata: Pick<ExtendedSpace, 'name' | 'variables' | 'checks'>,
+  metadata: Pick<ExtendedSpace, 'name' | 'variables' | 'checks' | 'nextLabels'>,
   space: () => ExtendedSpace,
 ): ExtendedSpace {
   return {

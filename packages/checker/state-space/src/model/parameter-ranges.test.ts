@@ -26,9 +26,9 @@ Set(v) == y = 9 /\ y' = v
 Next == \E v \in S : Set(v)
 `;
 
-async function open(next: string) {
+async function open(next: string, more = '') {
   const texts = new Map([
-    ['M', `${definitions}Next == Tick \\/ (${next})\n`],
+    ['M', `${definitions}${more}\nNext == Tick \\/ (${next})\n`],
     ['Inner', inner],
   ]);
   const modules = await loadModules('M', (name) =>
@@ -85,4 +85,12 @@ it('has only the labels of the graph without a cfg file', async () => {
     labels: graph.labels,
     unenumerated: [{ action: 'A', reason: 'the module has no cfg file' }],
   });
+});
+
+it('follows the calls of a next-state relation that is too large to inline', async () => {
+  const levels = Array.from({ length: 13 }, (_, i) => `L${i + 1} == L${i} \\/ L${i}`);
+  const more = ["L0 == x' = 0", ...levels, 'Deep == x = 9 /\\ L13'].join('\n');
+  const { spec, graph } = await open('Deep \\/ \\E i \\in 1..2 : A(i) \\/ A(i + 2)', more);
+  const keys = labelsOfNext(spec, graph).labels.map(({ key }) => key);
+  expect(keys.toSorted()).toEqual(['A(1)', 'A(2)', 'A(3)', 'A(4)', 'L0', 'Tick']);
 });

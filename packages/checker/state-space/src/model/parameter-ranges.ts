@@ -1,24 +1,65 @@
 import { lower } from '@synod/compiler';
-import { type ParameterRange, parameterRanges } from '@synod/compiler/internal';
-import { type Label, labelKey, type StateGraph } from '@synod/spec';
-import { InputError } from '@synod/tla';
-import type { OpenedModule } from './module.js';
-
-/** The steps that the next-state relation ranges over, enabled or not. */
-export interface NextLabels {
-  readonly labels: readonly Label[];
-  /** The actions that may have other labels too. */
-  readonly unenumerated: readonly { readonly action: string; readonly reason: string }[];
-}
-
-type Graph = Pick<StateGraph, 'size' | 'variables' | 'values' | 'labels'>;
+import { maxTuples, type ParameterRange, parameterRanges } from '@synod/compiler/internal';
+import { type Action, type Label, labelKey } from '@synod/spec';
+import { EvaluationError, InputError, product } from '@synod/tla';
+import { stepGraphOf } from '../engine/state-graph.js';
+import type { LabelledStates, NextLabels } from '../space/state-space.js';
+import { compiledEngine, type OpenedModule } from './module.js';
 
 /**
  * Lists the labels of a graph, in their order, and then every other label that Next ranges over if its guards are
  * ignored. A range that depends on the state, such as `\E m \in msgs`, is the union over the graph's states.
  */
-export function labelsOfNext(spec: OpenedModule, graph: Graph): NextLabels {
-  const ranges = rangesOf(spec, graph);
+export function labelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
+  return withRanges(graph, rangesOf(spec, graph));
+}
+
+/** Like {@link labelsOfNext}, for a TypeScript specification, whose actions declare their ranges. */
+export function labelsOfActions(actions: readonly Action[], graph: LabelledStates): NextLabels {
+  const ranges = actions.map(({ name: action, formals }): ParameterRange => {
+    const domains = formals.map(({ domain }) => domain);
+    return domains.reduce((count, { length }) => count * length, 1) > maxTuples
+      ? { action, tuples: [], problem: `it has more than ${maxTuples} combinations of parameters` }
+      : { action, tuples: [...product(domains)], problem: undefined };
+  });
+  return withRanges(graph, ranges);
+}
+
+/**
+ * Like {@link labelsOfNext}, for a graph from TLC. TLC may name a step after an enclosing definition, so a label that
+ * the graph lacks may still be enabled. Labels are added only to the actions on which the graph and the module agree.
+ */
+export function labelsOfExport(spec: OpenedModule, file: string, graph: LabelledStates): NextLabels {
+  const all = labelsOfNext(spec, graph);
+  const added = without(all.labels, graph.labels);
+  if (added.length === 0) return all;
+  const enabled = enabledLabels(spec, file, graph.size);
+  const doubtful = enabled ? [...without(graph.labels, enabled), ...without(enabled, graph.labels)] : added;
+  const actions = new Set(doubtful.map(({ action }) => action));
+  const reason = enabled
+    ? 'the graph and the module label its steps differently'
+    : 'the module cannot be explored';
+  return {
+    labels: [...graph.labels, ...added.filter(({ action }) => !actions.has(action))],
+    unenumerated: [...all.unenumerated, ...Array.from(actions, (action) => ({ action, reason }))],
+  };
+}
+
+function without(labels: readonly Label[], others: readonly Label[]): readonly Label[] {
+  const keys = new Set(others.map(({ key }) => key));
+  return labels.filter(({ key }) => !keys.has(key));
+}
+
+function enabledLabels(spec: OpenedModule, file: string, limit: number): readonly Label[] | undefined {
+  try {
+    return stepGraphOf(compiledEngine(spec, file, false).engine, { limit }).graph.labels;
+  } catch (error) {
+    if (error instanceof InputError || error instanceof EvaluationError) return undefined;
+    throw error;
+  }
+}
+
+function withRanges(graph: LabelledStates, ranges: readonly ParameterRange[]): NextLabels {
   const labels = new Map(graph.labels.map((label) => [label.key, label]));
   for (const { action, tuples } of ranges) {
     for (const parameters of tuples) {
@@ -36,7 +77,7 @@ export function labelsOfNext(spec: OpenedModule, graph: Graph): NextLabels {
 
 function rangesOf(
   { modules, root, config, formulas }: OpenedModule,
-  graph: Graph,
+  graph: LabelledStates,
 ): readonly ParameterRange[] {
   const unknown = (problem: string): readonly ParameterRange[] =>
     [...formulas.actions.keys()]

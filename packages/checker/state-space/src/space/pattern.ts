@@ -110,6 +110,36 @@ export function differences(pattern: Pattern, value: TlaValue, path: string): re
   }
 }
 
+/** A part of a value, with a path such as `balance.bob`. */
+export interface OmittedPart {
+  readonly path: string;
+  readonly value: TlaValue;
+}
+
+/** Lists the parts of a value that a matching pattern says nothing about. */
+export function omittedParts(pattern: Pattern, value: TlaValue, path: string): readonly OmittedPart[] {
+  if (pattern.type === 'whole' || pattern.type === 'resembles' || typeof value !== 'object') return [];
+  if (pattern.type === 'contains') {
+    const isListed = (element: TlaValue): boolean =>
+      pattern.elements.some(
+        (part) => matches(part, element) && omittedParts(part, element, path).length === 0,
+      );
+    return value instanceof TlaSet && value.elements.every(isListed) ? [] : [{ path, value }];
+  }
+  if (pattern.entries.length === 0) return isEmpty(value) ? [] : [{ path, value }];
+  const { domain, values } = entriesOf(value);
+  const byKey = new Map(pattern.entries.map((entry) => [entry.key, entry]));
+  return domain.flatMap((argument, i) => {
+    const entry =
+      byKey.get(traceKey(argument)) ??
+      pattern.entries.find((other) => equalsLogged(integerKey(other.argument) ?? other.argument, argument));
+    const isField = typeof argument === 'string' && /^[a-z_]\w*$/i.test(argument);
+    const inner = isField ? `${path}.${argument}` : `${path}[${key(argument)}]`;
+    const part = values[i] as TlaValue;
+    return entry === undefined ? [{ path: inner, value: part }] : omittedParts(entry.pattern, part, inner);
+  });
+}
+
 /** Whether a value was read from `{}`. `[]` is read as a tuple and `{"#map":[]}` as a `TlaFunction`. */
 export function isEmptyObject(logged: TlaValue): boolean {
   if (typeof logged !== 'object' || logged instanceof TlaSet || logged instanceof TlaFunction) return false;

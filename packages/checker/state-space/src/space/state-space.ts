@@ -1,5 +1,5 @@
 import type { ModelChecks } from '@synod/compiler/internal';
-import type { Label } from '@synod/spec';
+import type { Label, StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import type { Pattern } from './pattern.js';
@@ -106,10 +106,22 @@ export interface ExtendedSpace extends StateSpace {
    * @throws InputError if the module cannot be compiled
    */
   readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
+  /** Adds the labels that no state enables to those of a graph. Undefined if the specification is not known. */
+  readonly nextLabels?: ((graph: LabelledStates) => NextLabels) | undefined;
   /** Present if the model is too large to enumerate, so that this space is explored on demand. */
   readonly unbounded?: Unbounded | undefined;
   /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */
   readonly exportedUnder?: readonly string[] | undefined;
+}
+
+/** The states and labels of a state graph, or of a sample of one. */
+export type LabelledStates = Pick<StateGraph, 'size' | 'variables' | 'values' | 'labels'>;
+
+/** The steps that the next-state relation ranges over, enabled or not. */
+export interface NextLabels {
+  readonly labels: readonly Label[];
+  /** The actions that may have other labels too. */
+  readonly unenumerated: readonly { readonly action: string; readonly reason: string }[];
 }
 
 /** What is known about a model that has no complete state graph. */

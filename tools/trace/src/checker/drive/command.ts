@@ -23,11 +23,12 @@ Test a program against a specification (model-based testing): the program must p
 --seed <n>           with --random: random seed; the same seed gives the same behaviours
 --length <n>         with --random: steps per behaviour (default: 40)
 --replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
+--strict             fail if the program omits a part of its state, or responds with an error to a step that no state enables
 --no-refusals        do not test that disabled actions are rejected
 --no-shrink          do not shrink the counterexample
 --timeout <seconds>  timeout for each response (default: 10)
 --json               print the result as JSON
-synod drive --spec synod/Tickets.tla -- ./your-program
+synod drive --spec synod/Tickets.tla --strict -- ./your-program
 synod drive --model MCPaxosTiny --roles --restart`,
   async ({ project, color }, command: string[], options: Omit<DriveCommandOptions, 'color'>) =>
     (await import('./handler.js')).driveCommand(project, command, { ...options, color }),
@@ -57,6 +58,7 @@ export interface DriveCommandOptions extends SpecificationOptions {
   readonly replay?: string;
   /** Whether to test that disabled actions are rejected. */
   readonly refusals: boolean;
+  readonly strict?: boolean;
   readonly shrink: boolean;
   /** Response timeout, in seconds. */
   readonly timeout?: number;

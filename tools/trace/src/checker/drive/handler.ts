@@ -72,13 +72,14 @@ async function run(
   model: Model,
   implementation: Implementation,
   selection: BehaviourSelection,
-  { refusals, shrink }: DriveCommandOptions,
+  { refusals, shrink, strict = false }: DriveCommandOptions,
   progress: Progress,
 ): Promise<DriveResult> {
   try {
     return await driveAll(model, implementation.adapter, selection, {
       refusals,
       shrink,
+      strict,
       onProgress: (counts) =>
         progress(`behaviour ${counts.behaviours} of ${selection.count}, ${counts.steps} steps`),
       onFailure: (message) => progress(`shrinking: ${message}`),
@@ -97,6 +98,8 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
     rejectOptions(
       '--cover, --max-length, --random, --no-refusals and --no-shrink cannot be used with --replay',
     );
+  if (options.replay !== undefined && options.strict === true)
+    rejectOptions('--strict cannot be used with --replay');
   if (random !== undefined && (cover ?? maxLength) !== undefined)
     rejectOptions('--cover and --max-length cannot be used with --random');
   if (random === undefined && (seed ?? length) !== undefined)

@@ -124,7 +124,8 @@ const adapter = {
 
 const spec = join(import.meta.dirname, 'Tickets.tla');
 
-test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter));
+// With strict, a variable or an entry that observe() omits is a failure.
+test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter, { strict: true }));
 `;
 
 /** `run.mjs`: a sample scenario. It includes a late payment, which exposes the bug that users are invited to add. */
