@@ -3,6 +3,7 @@ import { graphSpace, modelOf } from '@synod/state-space/internal';
 import { modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { constants, counter } from '../../../state-space/test/counter.js';
+import { modelOfText } from '../../../trace-validation/test/text-model.js';
 import { generateTypes } from './generate-types.js';
 
 /** The generated type for a graph with one action and these argument tuples. */
@@ -33,8 +34,32 @@ describe('generateTypes', () => {
     readonly n: 0 | 1 | 2 | 3 | 4;
   };
 }
+
+export interface CounterState {
+  readonly n: number;
+}
+
+export type CounterEvent =
+  | { readonly type: 'Add'; readonly by: number };
 `,
     );
+  });
+
+  it("types a reducer's arrays and Sets, and the parameters that no state allows", async () => {
+    const model = await modelOfText(
+      String.raw`---- MODULE M ----
+EXTENDS Integers
+VARIABLES slots, last
+Init == slots = [i \in 0..1 |-> {}] /\ last = <<0, "a">>
+Put(u, s) == u = "a" /\ slots' = [slots EXCEPT ![0] = s] /\ UNCHANGED last
+Next == \E u \in {"a", "guest"} : Put(u, {1})
+====`,
+      'INIT Init NEXT Next',
+    );
+    const [, types] = generateTypes(model, 'M').split('interface MState');
+    expect(types).toContain('slots: ReadonlyArray<ReadonlySet<number>>;');
+    expect(types).toContain("last: readonly [number, 'a'];");
+    expect(types).toContain("type: 'Put'; readonly u: 'a' | 'guest'; readonly s: ReadonlySet<number> }");
   });
 
   it('uses escaped string literals for model values and strings', () => {

@@ -1,6 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import type { ActionSignature, Model, StateSpace } from '@synod/state-space/internal';
 import { type Json, type TlaValue, toJson } from '@synod/tla';
+import { reducerTypes } from './reducer-types.js';
 import { addValue, emptyShape, shapeType } from './state-types.js';
 import { literal, primitiveType, propertyName } from './type-text.js';
 
@@ -12,7 +13,7 @@ const emptyObjectType = 'Readonly<Record<string, never>>';
 /**
  * Generates a TypeScript interface for a model's actions, parameters and variables, to use as the type argument of
  * `Adapter` and `openSpecification`. The types are inferred from the values in the model's graph. A few distinct values
- * become a union of literals.
+ * become a union of literals. The types `NAMEState` and `NAMEEvent` follow, for a reducer that `assertEquivalent` checks.
  *
  * @param name the interface's name
  * @returns the text of a TypeScript file
@@ -32,7 +33,7 @@ export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: strin
   const json = actions.some((action) => /: Json\b/.test(action))
     ? `import type { Json } from '${packageName}';\n\n`
     : '';
-  return `${json}${body}`;
+  return `${json}${body}\n${reducerTypes(space, graph, name)}`;
 }
 
 function parametersType(graph: StateGraph, action: string, { formals, arity }: ActionSignature): string {

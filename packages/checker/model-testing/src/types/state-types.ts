@@ -6,7 +6,7 @@ import { literal, maxLiterals, primitiveType, propertyName } from './type-text.j
 export interface Shape {
   /** At most `maxLiterals + 1` values of each primitive type. */
   readonly primitives: Map<string, Set<Json>>;
-  /** The types without further structure: `bigint`, and `unknown` for values that are nested too deeply. */
+  /** The types without further structure: `number`, `bigint`, and `unknown` for values that are nested too deeply. */
   readonly opaque: Set<string>;
   elements?: Shape;
   map?: { readonly keys: Shape; readonly values: Shape };
@@ -26,7 +26,7 @@ export function emptyShape(): Shape {
   return { primitives: new Map(), opaque: new Set(), sequences: new Map(), records: new Map() };
 }
 
-/** Widens a shape to include a value in the trace format. */
+/** Widens a shape to include a value in the trace format. `{"#number": true}` stands for every number. */
 export function addValue(shape: Shape, value: Json, depth = 0): void {
   if (typeof value !== 'object' || value === null) {
     const values = getOrInsert(shape.primitives, typeof value, () => new Set<Json>());
@@ -47,6 +47,9 @@ function addObject(shape: Shape, value: { readonly [name: string]: Json }, depth
   const { '#set': elements, '#map': pairs, '#bigint': digits } = value;
   if (digits !== undefined) {
     shape.opaque.add('bigint');
+  } else if ('#number' in value) {
+    getOrInsert(shape.primitives, 'number', () => new Set<Json>());
+    shape.opaque.add('number');
   } else if (elements !== undefined) {
     shape.elements ??= emptyShape();
     for (const element of elements as readonly Json[]) addValue(shape.elements, element, depth);
