@@ -74,18 +74,24 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
  *
  * @throws InputError `tla-unsupported`, with the construct and its location, or any error that `lower` throws
  */
-export function compileModel({
-  modules,
-  root,
-  config,
-  labels = false,
-  countSteps,
-  asked: queryFormals,
-  constantsSymmetry = false,
-  memo,
-  operatorNames,
-}: CompileOptions): CompiledModel {
-  const plain = lower(modules, root, config);
+export function compileModel(options: CompileOptions): CompiledModel {
+  return compileLowered(lower(options.modules, options.root, options.config), options);
+}
+
+/** Like `compileModel`, for a model that the caller has lowered and transformed. */
+export function compileLowered(
+  plain: Lowered,
+  {
+    modules,
+    config,
+    labels = false,
+    countSteps,
+    asked: queryFormals,
+    constantsSymmetry = false,
+    memo,
+    operatorNames,
+  }: CompileOptions,
+): CompiledModel {
   rejectChangingConstants(plain, modules, config);
   const withSymmetry = constantsSymmetry ? inferSymmetry(plain) : plain;
   const lowered =

@@ -5,6 +5,7 @@
  */
 
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
+export { compileLowered } from './compile.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
@@ -13,6 +14,7 @@ export { usedBuiltins, usedConstants } from './ir/used-formulas.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
+export { withEventLabels } from './plan/event-labels.js';
 export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';

@@ -34,7 +34,7 @@ export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from
 export { type ModelOfOptions, modelOf, modulesModel, specSpace } from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
 export { checkHeader, extendedModules, type OpenedEngine, type OpenedModule } from './model/module.js';
-export { labelsOfNext } from './model/parameter-ranges.js';
+export { eventLabelsOfNext } from './model/parameter-ranges.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {
   ActionName,

@@ -35,29 +35,35 @@ export function isInstanceProperty({ name }: { readonly name: string }): boolean
 export function compileWithRefinements(
   options: CompileOptions,
   requests: readonly InstanceRequest[],
+  compile: typeof compileModel = compileModel,
 ): ModelWithRefinements {
-  const all = attempt(() => compileAll(options, requests));
+  const all = attempt(() => compileAll(compile, options, requests));
   if (!(all instanceof SynodError)) return all;
   const skipped = requests.flatMap((request): InstanceCheck[] => {
-    const alone = request.isOptional === true && attempt(() => compileAll(options, [request]));
+    const alone = request.isOptional === true && attempt(() => compileAll(compile, options, [request]));
     return alone instanceof SynodError ? [{ request, error: alone.message }] : [];
   });
   // An error of the model itself, or of a required instance, is thrown again here.
   const rest = compileAll(
+    compile,
     options,
     requests.filter((request) => !skipped.some((check) => check.request === request)),
   );
   return { ...rest, instances: (...explored) => [...rest.instances(...explored), ...skipped] };
 }
 
-function compileAll(options: CompileOptions, requests: readonly InstanceRequest[]): ModelWithRefinements {
+function compileAll(
+  compile: typeof compileModel,
+  options: CompileOptions,
+  requests: readonly InstanceRequest[],
+): ModelWithRefinements {
   const models: ModelWithInstance[] = [];
   for (const [index, { name, next }] of requests.entries()) {
     const claim = { ...parseAppliedName(name), next, property: `${propertyPrefix}${index}` };
     models.push(withInstanceProperty(models.at(-1) ?? options, claim));
   }
   const { modules, config } = models.at(-1) ?? options;
-  const { engine, lowered } = compileModel({ ...options, modules, config });
+  const { engine, lowered } = compile({ ...options, modules, config });
   return {
     engine,
     lowered: { ...lowered, unchecked: lowered.unchecked.filter((property) => !isInstanceProperty(property)) },

@@ -11,7 +11,7 @@ export const waivers = {
   nondeterminism: 'the implementation chose other transitions with the same labels',
   unobserved: 'the implementation does not report enough of its state',
   'state-variants':
-    'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. If a step can depend on that, raise "variants"',
+    'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
   'no-transition': 'no transition of the model has this action',
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   unbounded: 'the model has no complete state graph',

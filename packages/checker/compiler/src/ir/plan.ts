@@ -106,6 +106,8 @@ export interface PlanLabel {
   readonly parameters: readonly Formula[];
   /** The enclosing action: `Fill(n)` for the `Change(n)` in `Fill(n) == n > 0 /\ Change(n)`. */
   readonly within?: PlanLabel | undefined;
+  /** Whether the enclosing action calls this one outside any `\/` or `\E`, so that the call adds no choice. */
+  readonly isHelper?: boolean;
 }
 
 /** The label of a step, followed by those of its enclosing actions. */

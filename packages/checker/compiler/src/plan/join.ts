@@ -119,7 +119,7 @@ export function planSharedCall(
     return plan(formula);
   const { id } = getOrCompute(
     enclosing.sharedPlans,
-    [definition.id, path.labelDepth, [...path.assigned], variableNames].join(' '),
+    [definition.id, path.labelDepth, path.isInChoice, [...path.assigned], variableNames].join(' '),
     () => {
       const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));
       const actuals = operands.map((operand, index) =>

@@ -58,6 +58,8 @@ export interface PlanPath {
    * several primed conjuncts of an action.
    */
   readonly labelDepth: number | undefined;
+  /** Whether the path is inside a `\/` or an `\E` of the action that `label` names. */
+  readonly isInChoice?: boolean;
 }
 
 /** Builds the rest of the plan for a path. */

@@ -96,7 +96,12 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
   switch (formula.op) {
     case 'or':
     case 'exists':
-      return planAlternatives(planner, formula, path, then);
+      return planAlternatives(
+        planner,
+        formula,
+        path.labelDepth === undefined ? path : { ...path, isInChoice: true },
+        then,
+      );
     case 'forall': {
       const sets = formula.bounds.map(({ set }) => set);
       return withReads(planner, sets, unnamed, span, (current, checked) => {
@@ -291,7 +296,14 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
   const formals = parameters.map((parameter) => parameter.name);
   const named = isAction
     ? {
-        label: { action, formals, parameters: [...values.values()], within: label },
+        label: {
+          action,
+          formals,
+          parameters: [...values.values()],
+          within: label,
+          isHelper: labelDepth > 0 && path.isInChoice !== true,
+        },
+        isInChoice: false,
         labelDepth: labelDepth + 1,
       }
     : {};

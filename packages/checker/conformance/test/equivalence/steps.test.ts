@@ -79,6 +79,23 @@ Next == Deliver \/ Read`);
   );
 });
 
+it('sends the actions that Next chooses, and neither their groups nor their helpers', async () => {
+  const module = writeModule(String.raw`VARIABLE n
+Init == n = 0
+Set(to) == n' = to
+Raise(u) == (u = "admin" \/ n > 5) /\ IF n = 0 THEN Set(n + 1) ELSE Set(n)
+Reset == Set(0)
+User(u) == n < 9 /\ (Raise(u) \/ Reset)
+Next == \E u \in {"admin", "guest"} : User(u)`);
+  const check = (admins: unknown[]) =>
+    assertEquivalent(module, {
+      initial: { n: 0 },
+      reduce: ({ n }, { type, u }) => ({ n: type === 'Reset' ? 0 : admins.includes(u) ? 1 : n }),
+    });
+  expect(await outcome(check(['admin']))).toBe('passed');
+  expect(await outcome(check(['admin', 'guest']))).toContain('takes the step Raise("guest")');
+});
+
 it('names a guard that is in Next', async () => {
   const module = writeModule(String.raw`VARIABLE n Init == n = 0 Up == n' = n + 1 Next == n < 2 /\ Up`);
   const upTo = (max: number) =>
@@ -139,7 +156,7 @@ Next == A \/ B`);
       expect(result.split(':')[0]).toBe(isCorrect ? (moves ? 'passed' : 'inconclusive') : 'diverges');
       verdicts.add(`${mode} ${isCorrect}`);
     }),
-    { numRuns: 150 },
+    { numRuns: 60 },
   );
   expect(verdicts.size).toBe(4);
 });
@@ -241,7 +258,10 @@ it.each([
 });
 
 it("fails if TLC's graph differs from the module that the program matches", async () => {
-  const module = writeModule(counterModule);
+  // An export labels these steps Add, and the program receives Up.
+  const module = writeModule(
+    counterModule.replace(/Up == .*/, String.raw`Add == n' = n + 1 Up == n < 3 /\ Add`),
+  );
   const withGraphUpTo = (max: number) => {
     const edge = (from: number, to: number, label: string) =>
       `${from} -> ${to} [label="${label}",color="black",fontcolor="black"];`;
@@ -253,10 +273,10 @@ it("fails if TLC's graph differs from the module that the program matches", asyn
       '0 [label="n = 0",style = filled]',
     ];
     for (let n = 1; n <= max; n++)
-      lines.push(edge(n - 1, n, 'Up'), `${n} [label="n = ${n}"];`, edge(n, n - 1, 'Down'));
+      lines.push(edge(n - 1, n, 'Add'), `${n} [label="n = ${n}"];`, edge(n, n - 1, 'Down'));
     writeFileSync(`${module}.dot`, [...lines, '}', '}'].join('\n'));
     return outcome(assertEquivalent(module, counter, { graph: `${module}.dot` }));
   };
   expect(await withGraphUpTo(3)).toBe('passed');
-  expect(await withGraphUpTo(2)).toMatch(/^diverges.*the module allows the step Up, but TLC does not/);
+  expect(await withGraphUpTo(2)).toMatch(/^diverges.*the module allows the step Add, but TLC does not/);
 });

@@ -51,12 +51,14 @@ export type CounterEvent =
 EXTENDS Integers
 VARIABLES slots, last
 Init == slots = [i \in 0..1 |-> {}] /\ last = <<0, "a">>
-Put(u, s) == u = "a" /\ slots' = [slots EXCEPT ![0] = s] /\ UNCHANGED last
+Store(s) == slots' = [slots EXCEPT ![0] = s] /\ UNCHANGED last
+Put(u, s) == u = "a" /\ Store(s)
 Next == \E u \in {"a", "guest"} : Put(u, {1})
 ====`,
       'INIT Init NEXT Next',
     );
     const [, types] = generateTypes(model, 'M').split('interface MState');
+    expect(types).not.toContain('Store');
     expect(types).toContain('slots: ReadonlyArray<ReadonlySet<number>>;');
     expect(types).toContain("last: readonly [number, 'a'];");
     expect(types).toContain("type: 'Put'; readonly u: 'a' | 'guest'; readonly s: ReadonlySet<number> }");

@@ -1,5 +1,11 @@
 import type { StateGraph } from '@synod/spec';
-import { type ExtendedSpace, getOrCreate, type NativeEvent, nativeEvents, ValueLayout } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  getOrCreate,
+  type NativeEvent,
+  nativeEvents,
+  ValueLayout,
+} from '@synod/state-space/internal';
 import type { Json, TlaValue } from '@synod/tla';
 import { addValue, emptyShape, shapeType } from './state-types.js';
 import { literal, propertyName } from './type-text.js';
@@ -19,7 +25,7 @@ export function reducerTypes(space: ExtendedSpace, graph: StateGraph, name: stri
 }
 
 function eventTypes(space: ExtendedSpace, graph: StateGraph): string {
-  const { labels } = space.nextLabels?.(graph) ?? graph;
+  const { labels } = (space.eventLabels ?? space.nextLabels)?.(graph) ?? graph;
   const byAction = new Map<string, NativeEvent[]>();
   for (const event of nativeEvents(labels, (action) => space.actions.get(action)?.formals))
     getOrCreate(byAction, event.type, () => []).push(event);
@@ -48,6 +54,7 @@ function toShapeJson(value: unknown): Json {
   if (value instanceof Set) return { '#set': Array.from(value, toShapeJson) };
   const entries = value instanceof Map ? [...value] : Object.entries(value);
   // A field that starts with `#` would be read as a tag.
-  if (value instanceof Map || Object.keys(value).some((name) => name.startsWith('#'))) return { '#map': entries.map(toShapeJson) };
+  if (value instanceof Map || Object.keys(value).some((name) => name.startsWith('#')))
+    return { '#map': entries.map(toShapeJson) };
   return Object.fromEntries(entries.map(([name, field]) => [name, toShapeJson(field)]));
 }

@@ -21,7 +21,7 @@ import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
-import { labelsOfExport } from './parameter-ranges.js';
+import { eventLabelsOfNext, labelsOfExport } from './parameter-ranges.js';
 import type { TraceHeader } from './trace-header.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -246,7 +246,10 @@ function moduleChecks(
   spec: OpenedModule,
   file: string,
   graph: StateGraph,
-): Pick<ExtendedSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained' | 'nextLabels'> {
+): Pick<
+  ExtendedSpace,
+  'checks' | 'invariants' | 'properties' | 'unconstrained' | 'nextLabels' | 'eventLabels'
+> {
   const compiled = once(() => compiledEngine(spec, file, true));
   return {
     checks: spaceChecks(spec, exportAssumptions(spec)),
@@ -261,6 +264,7 @@ function moduleChecks(
       });
     },
     nextLabels: once(() => labelsOfExport(spec, file, graph)),
+    eventLabels: () => eventLabelsOfNext(spec, graph),
     unconstrained: (onExcluded) => specSpace(compiled(), onExcluded),
   };
 }

@@ -24,7 +24,7 @@ import { type Enumerated, explorationOf } from './enumeration.js';
 import { withDeprecatedFields } from './fields.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
-import { labelsOfActions, labelsOfNext } from './parameter-ranges.js';
+import { eventLabelsOfNext, labelsOfActions, labelsOfNext } from './parameter-ranges.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**
@@ -70,7 +70,13 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   });
   // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
   const space = lazySpace(
-    { name: '', variables: engine.variables, checks, nextLabels: (graph) => labelsOfNext(spec, graph) },
+    {
+      name: '',
+      variables: engine.variables,
+      checks,
+      nextLabels: (graph) => labelsOfNext(spec, graph),
+      eventLabels: (graph) => eventLabelsOfNext(spec, graph),
+    },
     exploration.space,
   );
   const onDemandModel = once(() => {
@@ -236,7 +242,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
 
 /** A state space that is created on first use. */
 function lazySpace(
-  metadata: Pick<ExtendedSpace, 'name' | 'variables' | 'checks' | 'nextLabels'>,
+  metadata: Pick<ExtendedSpace, 'name' | 'variables' | 'checks' | 'nextLabels' | 'eventLabels'>,
   space: () => ExtendedSpace,
 ): ExtendedSpace {
   return {

@@ -1,5 +1,5 @@
-import { lower } from '@synod/compiler';
-import { maxTuples, type ParameterRange, parameterRanges } from '@synod/compiler/internal';
+import { type Lowered, lower } from '@synod/compiler';
+import { maxTuples, type ParameterRange, parameterRanges, withEventLabels } from '@synod/compiler/internal';
 import { type Action, type Label, labelKey } from '@synod/spec';
 import { EvaluationError, InputError, product } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
@@ -12,6 +12,17 @@ import { compiledEngine, type OpenedModule } from './module.js';
  */
 export function labelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
   return withRanges(graph, rangesOf(spec, graph));
+}
+
+/** Like {@link labelsOfNext}, with the labels of `withEventLabels`. The graph may have those or the default ones. */
+export function eventLabelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
+  let { labels } = graph;
+  const ranges = rangesOf(spec, graph, (lowered) => {
+    const relabelled = withEventLabels(lowered);
+    labels = labels.filter(({ action }) => relabelled.actions.some(({ name }) => name === action));
+    return relabelled;
+  });
+  return withRanges({ ...graph, labels }, ranges);
 }
 
 /** Like {@link labelsOfNext}, for a TypeScript specification, whose actions declare their ranges. */
@@ -78,6 +89,7 @@ function withRanges(graph: LabelledStates, ranges: readonly ParameterRange[]): N
 function rangesOf(
   { modules, root, config, formulas }: OpenedModule,
   graph: LabelledStates,
+  relabel: (lowered: Lowered) => Lowered = (lowered) => lowered,
 ): readonly ParameterRange[] {
   const unknown = (problem: string): readonly ParameterRange[] =>
     [...formulas.actions.keys()]
@@ -85,7 +97,7 @@ function rangesOf(
       .map((action) => ({ action, tuples: [], problem }));
   if (config === undefined) return unknown('the module has no cfg file');
   try {
-    return parameterRanges(lower(modules, root, config), graph);
+    return parameterRanges(relabel(lower(modules, root, config)), graph);
   } catch (error) {
     // TLC can export the graph of a module that the compiler rejects.
     if (error instanceof InputError) return unknown(error.message);

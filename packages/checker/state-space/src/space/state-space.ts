@@ -108,6 +108,8 @@ export interface ExtendedSpace extends StateSpace {
   readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
   /** Adds the labels that no state enables to those of a graph. Undefined if the specification is not known. */
   readonly nextLabels?: ((graph: LabelledStates) => NextLabels) | undefined;
+  /** Like `nextLabels`, for the events that a reducer receives. Undefined without a TLA+ module. */
+  readonly eventLabels?: ((graph: LabelledStates) => NextLabels) | undefined;
   /** Present if the model is too large to enumerate, so that this space is explored on demand. */
   readonly unbounded?: Unbounded | undefined;
   /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */

@@ -39,7 +39,7 @@ export interface EquivalenceOptions {
   readonly limit?: number | undefined;
   /**
    * How many variants of each state to explore. Variants have equal contents, but differ in the order of a Set, a Map
-   * or an object's keys, or in which objects are shared. Default: as many as about 100,000 more calls allow.
+   * or an object's keys, or in which objects are shared. Default: as many as about 200,000 more calls allow.
    */
   readonly variants?: number | undefined;
 }

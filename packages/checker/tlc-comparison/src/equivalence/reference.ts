@@ -1,12 +1,15 @@
 // The model that a program is compared with: its state graph, its own checks, and the events to send.
-import type { Engine } from '@synod/compiler';
+import { type Engine, lower, withSearchEngine } from '@synod/compiler';
+import { compileLowered, withEventLabels } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import {
-  labelsOfNext,
+  eventLabelsOfNext,
   type NativeEvent,
+  type NextLabels,
   nativeEvents,
   type OpenedModule,
   stateLimitError,
+  stepGraphOf,
   ValueLayout,
 } from '@synod/state-space/internal';
 import { openModule, openSpecification, pathOf } from '@synod/state-space/node/internal';
@@ -27,7 +30,7 @@ export interface Reference {
   /** Every label that Next ranges over, starting with those of `graph` in their order, and the event of each. */
   readonly labels: readonly Label[];
   readonly events: readonly NativeEvent[];
-  readonly unenumerated: ReturnType<typeof labelsOfNext>['unenumerated'];
+  readonly unenumerated: NextLabels['unenumerated'];
   /** Creates the events again, because a program may have changed those that it received. */
   readonly freshEvents: () => readonly NativeEvent[];
 }
@@ -43,6 +46,7 @@ export async function openReference(file: string, options: EquivalenceOptions): 
   const { engine, lowered, instances } = compileWithRefinements(
     { modules, root, config, labels: true },
     refines.map((name) => ({ name })),
+    (model) => compileLowered(withEventLabels(lower(model.modules, root, model.config)), model),
   );
   const compiled = evaluateChecks({ engine, lowered, spec }, () =>
     exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances }),
@@ -53,8 +57,8 @@ export async function openReference(file: string, options: EquivalenceOptions): 
     options.graph === undefined
       ? undefined
       : await openSpecification({ graph: options.graph, spec: file, cfg });
-  const tlc = exported && compareWithTlc(exported.graph(), compiled);
-  const { labels, unenumerated } = labelsOfNext(spec, graph);
+  const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, compiled));
+  const { labels, unenumerated } = eventLabelsOfNext(spec, graph);
   const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
   const layout = new ValueLayout();
   const freshEvents = (): readonly NativeEvent[] =>
@@ -62,6 +66,19 @@ export async function openReference(file: string, options: EquivalenceOptions): 
   const events = freshEvents();
   assertUnambiguous(layout);
   return { spec, engine, compiled, graph, tlc, labels, events, unenumerated, freshEvents };
+}
+
+/** The same graph, labelled as an export is: with helpers in place of the events that call them. */
+function withExportLabels(
+  { modules, root, config }: Reference['spec'],
+  compiled: EvaluatedResult,
+): Pick<EvaluatedResult, 'graph' | 'expanded'> {
+  const lowered = lower(modules, root, config);
+  if (withEventLabels(lowered) === lowered) return compiled;
+  return withSearchEngine(
+    compileLowered(lowered, { modules, root, config, labels: true }).engine,
+    stepGraphOf,
+  );
 }
 
 /** @throws InputError if two values of the model would be the same JavaScript value */

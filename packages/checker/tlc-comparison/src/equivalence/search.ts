@@ -10,7 +10,7 @@ import { type Observed, ProgramError, type ProgramRunner } from './runner.js';
 import { ViewIndex } from './view-index.js';
 
 /** The variants of a state can be factorially many, so by default they get about this many calls in all. */
-const variantBudget = 100_000;
+const variantBudget = 200_000;
 
 /** This many calls are made twice, to detect nondeterminism. After them, only those that find a new state are. */
 const repeatedCalls = 20_000;
@@ -59,8 +59,9 @@ export class ProgramSearch {
     this.index = new ViewIndex(reference, runner.interner);
     this.#limit = limit ?? 100_000 + 10 * size;
     this.#variantsLeft =
-      variants === undefined ? variantBudget / Math.max(5, reference.events.length) : Infinity;
-    this.#variantsPerState = variants ?? 1 + Math.ceil(this.#variantsLeft / size);
+      variants === undefined ? variantBudget / Math.max(10, reference.events.length) : Infinity;
+    // A few states have most of the variants, so each may use several times its share, but not the whole budget.
+    this.#variantsPerState = variants ?? 1 + Math.ceil((8 * this.#variantsLeft) / size);
     this.#firstSizes = new Float64Array(size);
   }
 
