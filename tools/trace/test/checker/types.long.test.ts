@@ -14,7 +14,8 @@ describe('synod types', () => {
   it('writes the interface of a bundled model', async () => {
     const { status, stdout, stderr } = await synod(['types', '--model', 'MCPaxosTiny']);
     expect(stderr).toBe('');
-    expect(stdout).toBe(
+    expect(stdout).toContain("| { readonly type: 'Phase2a'; readonly b: number; readonly v: 'v1' | 'v2' }");
+    expect(stdout).toContain(
       `export interface Paxos {
   readonly actions: {
     readonly Phase1a: { readonly b: 0 | 1 };

@@ -11,3 +11,14 @@ export interface Lock {
     readonly waiting: ReadonlySet<'alice' | 'bob' | 'carol'>;
   };
 }
+
+export interface LockState {
+  readonly owner: ReadonlySet<'alice' | 'bob' | 'carol'>;
+  readonly waiting: ReadonlySet<'alice' | 'bob' | 'carol'>;
+}
+
+export type LockEvent =
+  | { readonly type: 'Ask'; readonly c: 'alice' | 'bob' | 'carol' }
+  | { readonly type: 'GiveUp'; readonly c: 'alice' | 'bob' | 'carol' }
+  | { readonly type: 'Grant'; readonly c: 'alice' | 'bob' | 'carol' }
+  | { readonly type: 'Release'; readonly c: 'alice' | 'bob' | 'carol' };
