@@ -18,10 +18,7 @@ function intercept(owner, name, isChange = () => true) {
     if (!isChange(...args)) return original.apply(this, args);
     const last = args.at(-1);
     if (typeof last === 'function')
-      return original.apply(
-        this,
-        args.with(-1, (...results) => last(...countOperation(results))),
-      );
+      return original.apply(this, [...args.slice(0, -1), (...results) => last(...countOperation(results))]);
     const result = original.apply(this, args);
     return result instanceof Promise ? result.then(countOperation) : countOperation(result);
   };
