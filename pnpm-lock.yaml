@@ -363,6 +363,9 @@ importers:
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
 
   packages/cluster/simulator:
     dependencies:

@@ -1,11 +1,28 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { memoryNetwork } from '@synod/log';
 import { backUp, importEtcd, replicate, restoreBackup, store } from '@synod/services';
-import { expect, test } from 'vitest';
+import { buildSync } from 'esbuild';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { servedMembers } from './etcd/served-members.js';
+
+const outdir = mkdtempSync(join(tmpdir(), 'synod-killed-'));
+const program = join(outdir, 'command.mjs');
+// The program starts dozens of times, and a bundle loads much faster.
+beforeAll(() => {
+  buildSync({
+    entryPoints: [join(import.meta.dirname, 'killed-command.mjs')],
+    outfile: program,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);" },
+  });
+});
+afterAll(() => rmSync(outdir, { recursive: true }));
 
 const key = Buffer.from('stock');
 const memberIn = (data: string) => ({ id: 'b1', data, address: '' });
@@ -24,7 +41,6 @@ async function startSource() {
 
 /** @returns false if the command finished with fewer file operations */
 async function killAfter(count: number, ...args: readonly string[]): Promise<boolean> {
-  const program = join(import.meta.dirname, 'killed-command.mjs');
   const child = spawn(process.execPath, [program, ...args, String(count)], { stdio: 'inherit' });
   const [code, signal] = await once(child, 'exit');
   expect([0, 'SIGKILL']).toContain(signal ?? code);

@@ -33,7 +33,10 @@ intercept(fs.promises, 'open', (_, flags) => flags === 'w');
 syncBuiltinESMExports();
 
 // Imported only now, because the disk module keeps references to some of these functions.
-const { backUp, importEtcd, restoreBackup, store } = await import('../dist/index.js');
+const { backUp } = await import('../src/client/backup.js');
+const { importEtcd } = await import('../src/import-etcd.js');
+const { restoreBackup } = await import('../src/restore-backup.js');
+const { store } = await import('../src/store/state-machine.js');
 const member = { id: 'b1', data: target, address: '' };
 if (command === 'restore') await restoreBackup(store, source, member);
 else if (command === 'import-etcd') await importEtcd(source, member);
