@@ -10,7 +10,7 @@ import { findLinearizationPoints } from './revisions/linearization-points.js';
 import { mergeObjects, withTotalOrder } from './revisions/total-order.js';
 import { type Budget, linearize, type PlacedOperation, type StuckResult } from './search/linearize.js';
 import type { OperationSpan } from './search/schedule.js';
-import { canonical } from './values.js';
+import { exactKey } from './values.js';
 
 /** Resource limits of a check. If one is reached, the verdict is `unknown`. */
 export interface Limits {
@@ -289,9 +289,9 @@ function possibleResults(
 ): Pick<NotLinearizable, 'possible'> {
   const results = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
   if (results.includes(undefined)) return {};
-  const byCanonicalText = new Map(results.map((result) => [canonical(result), result]));
+  const byKey = new Map(results.map((result) => [exactKey(result), result]));
   return {
-    possible: [...byCanonicalText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, result]) => result),
+    possible: [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, result]) => result),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { NotLinearizable } from './check.js';
 import { checkOptionNames, type Operation } from './history.js';
-import { canonical } from './values.js';
+import { exactKey } from './values.js';
 
 /** Options for drawing a counterexample in a terminal. */
 export interface TextOptions {
@@ -107,7 +107,7 @@ function layOut(operations: readonly Operation[], widthOf: (label: string) => nu
 /** A short label, such as `write 3` or `read → 3`. */
 function labelOf({ f, arguments: args, answer: result }: Operation): string {
   // In many histories the result repeats the arguments, with the values read filled in. Then only the result is shown.
-  const isRepeated = Array.isArray(result) ? Array.isArray(args) : canonical(result) === canonical(args);
+  const isRepeated = Array.isArray(result) ? Array.isArray(args) : exactKey(result) === exactKey(args);
   if (isRepeated && result !== null) return `${formatValue(f)} ${formatValue(result)}`;
   const call = args === null ? formatValue(f) : `${formatValue(f)} ${formatValue(args)}`;
   if (result === undefined) return `${call} → ?`;
@@ -117,7 +117,7 @@ function labelOf({ f, arguments: args, answer: result }: Operation): string {
 
 /** Formats a value for display: short, on one line, and without terminal control characters. */
 function formatValue(value: unknown): string {
-  const text = typeof value === 'string' && /^[\w.:/-]+$/.test(value) ? value : canonical(value);
+  const text = typeof value === 'string' && /^[\w.:/-]+$/.test(value) ? value : exactKey(value);
   const shown = text.replaceAll(
     /[\u007F-\u009F\u200E\u200F\u2028-\u202E\u2066-\u2069\uFFFE\uFFFF]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -1,7 +1,20 @@
+import { className, contentKey, type KeyRules } from '@synod/options/internal';
 import { HistoryError } from './history.js';
 
+/** Spares plain data a second serialization. */
+const mayNameClass = /[^[,:][{(]/;
+
+/** Instances of two classes differ, but each equals plain data with its fields, because serialization drops classes. */
 export function isSame(a: unknown, b: unknown): boolean {
-  return a === b || (typeof a === 'object' && canonical(a) === canonical(b));
+  if (a === b) return true;
+  if (typeof a !== 'object') return false;
+  const left = contentKey(a, byClass);
+  const right = contentKey(b, byClass);
+  return (
+    left === right ||
+    (mayNameClass.test(left) && canonical(a) === right) ||
+    (mayNameClass.test(right) && canonical(b) === left)
+  );
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -26,15 +39,52 @@ export function unknownOperation(model: string, f: string, supported: string): H
   );
 }
 
-/** Canonical JSON, with sorted properties, so that equal values give equal strings. */
+/**
+ * Canonical JSON, extended to Maps, Sets and Dates, so that equal values give equal strings.
+ *
+ * @throws HistoryError `operation` for a value whose contents cannot be read
+ */
 export function canonical(value: unknown): string {
-  if (value === undefined) return 'null';
-  if (typeof value === 'bigint') return String(value);
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  const fields = Object.entries(value)
-    .filter(([, field]) => field !== undefined)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, field]) => `${JSON.stringify(name)}:${canonical(field)}`);
-  return `{${fields.join(',')}}`;
+  return contentKey(value, byContents);
 }
+
+/**
+ * A key that is equal only if no model can tell the values apart. A model may depend on the order of a Map, as an LRU
+ * cache does. An unreadable object equals only itself, which can slow a search but not change its verdict.
+ */
+export function exactKey(value: unknown): string {
+  return contentKey(value, exactly);
+}
+
+/** Orders values so that those for which `isSame` holds are adjacent. */
+export function compareValues(a: unknown, b: unknown): number {
+  const left = canonical(a);
+  const right = canonical(b);
+  const isLess = left === right ? contentKey(a, byClass) < contentKey(b, byClass) : left < right;
+  return isLess ? -1 : 1;
+}
+
+const byContents: KeyRules = {
+  byClass: false,
+  byOrder: false,
+  opaque(value) {
+    const { toJSON } = value as { readonly toJSON?: unknown };
+    if (typeof toJSON === 'function') return `${className(value)}(${canonical(toJSON.call(value))})`;
+    const message = `cannot compare instances of ${className(value)}, whose contents cannot be read; use plain data, or define toJSON`;
+    throw new HistoryError('operation', message);
+  },
+};
+
+const byClass: KeyRules = { ...byContents, byClass: true };
+
+const identities = new WeakMap<object, number>();
+let lastIdentity = 0;
+
+const exactly: KeyRules = {
+  byClass: true,
+  byOrder: true,
+  opaque(value) {
+    if (!identities.has(value)) identities.set(value, ++lastIdentity);
+    return `${className(value)}#${identities.get(value)}`;
+  },
+};

@@ -47,11 +47,20 @@ export function readConstants(
       throw new InputError('missing-constant', `the constant ${name} of ${module} has no value`);
     }
     if (!shape.fits(value)) {
-      const message = `the constant ${name} of ${module} must be ${shape.what}, got ${key(value)}`;
+      const message = `the constant ${name} of ${module} must be ${shape.what}, got ${constantKey(name, value)}`;
       throw new InputError('bad-constant', message);
     }
   }
   return assignment;
+}
+
+function constantKey(name: string, value: TlaValue): string {
+  try {
+    return key(value);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError('bad-constant', `in the constant ${name}, ${error.message}`, {}, { cause: error });
+  }
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { TlaValue } from '@synod/tla';
+import { InputError, type TlaValue } from '@synod/tla';
 import { type Label, labelKey } from './specification.js';
 import { IntList, TupleTable } from './tuple-table.js';
 import { ValueTable } from './value-table.js';
@@ -64,7 +64,17 @@ export class GraphBuilder {
   /** Adds a state if it is new, and returns its number. */
   state(values: readonly TlaValue[]): number {
     for (let i = 0; i < this.#tuple.length; i++) {
-      this.#tuple[i] = (this.#valueTables[i] as ValueTable).add(values[i] as TlaValue);
+      try {
+        this.#tuple[i] = (this.#valueTables[i] as ValueTable).add(values[i] as TlaValue);
+      } catch (cause) {
+        if (!(cause instanceof InputError)) throw cause;
+        throw new InputError(
+          cause.code,
+          `in the variable ${this.variables[i]}, ${cause.message}`,
+          {},
+          { cause },
+        );
+      }
     }
     return this.#states.add(this.#tuple);
   }

@@ -113,6 +113,14 @@ describe('checkTranscription checks a refinement against the instantiated module
     expect(await checkTranscription(claims, module(1))).toMatchObject({ verdict: 'diverges', unchecked });
   });
 
+  it('lists a parameterized instance that has no refinement mapping', async () => {
+    const report = await checkTranscription(
+      counter('Fast'),
+      fast('S(i) == INSTANCE Slow', { Slow: adds(1) }),
+    );
+    expect(report).toMatchObject({ verdict: 'conforms', unchecked: [{ name: 'S', status: 'waived' }] });
+  });
+
   it('finds a violation after a step that cannot be evaluated', async () => {
     const report = await checkTranscription(counter('Fast', S), withSlow(adds('(2 \\div n)')));
     expect(report.differences).toMatchObject([{ divergence: { mappedFrom: { n: 2 }, mappedTo: { n: 4 } } }]);
@@ -162,4 +170,13 @@ Small == n < 9`);
   ])('%s is rejected', async (name, message) => {
     await expect(verdictOf(name)).rejects.toThrow(message);
   });
+});
+
+it('lets an operator use the whole state as a record', async () => {
+  const All = { formals: {}, value: (_: Constants, s: { n: number }) => s };
+  const report = await checkTranscription(
+    { ...counter('Fast'), operators: { All } },
+    fast('All == [n |-> n]', {}),
+  );
+  expect(report.verdict).toBe('conforms');
 });

@@ -1,9 +1,3 @@
-/**
- * Internal API: for Synod's own packages. It can change in any release.
- *
- * @packageDocumentation
- */
-
 import { unknownName } from './index.js';
 
 /** A kind of option value: its description for error messages, and its test. */

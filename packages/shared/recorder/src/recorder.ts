@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
 import { RecorderError, rejectUnknownOptions } from './errors.js';
 import type { Sink } from './sink.js';
-import { traceJson } from './trace-json.js';
+import { isMap, traceJson } from './trace-json.js';
 import { createProcessClock, type VectorClock } from './vector-clock.js';
 
 /** An event as the application provides it (docs/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
@@ -189,6 +189,6 @@ function serializeFields({ action, params, state, derived, meta }: RecordedEvent
 }
 
 function isEmpty(observed: unknown): boolean {
-  if (observed instanceof Map) return observed.size === 0;
+  if (isMap(observed)) return observed.size === 0;
   return typeof observed !== 'object' || observed === null || Object.keys(observed).length === 0;
 }

@@ -65,3 +65,14 @@ it('reports a cyclic state', () => {
   cyclic['left'] = cyclic['right'] = cyclic;
   expect(() => traceJson({ state: { cyclic } })).toThrow(/circular/);
 });
+
+it('rejects an object that would be recorded as a wildcard, except in meta', () => {
+  class Votes {
+    readonly #count = 1;
+    read(): number {
+      return this.#count;
+    }
+  }
+  expect(() => traceJson({ state: { votes: new Map([['a', new Votes()]]) } })).toThrow('instance of Votes');
+  expect(traceJson({ state: { votes: {} }, meta: new Votes() })).toBe('{"state":{"votes":{}},"meta":{}}');
+});

@@ -1,3 +1,5 @@
+import { rejectEmptyJson } from '@synod/options/internal';
+
 /** Serializes a header or an event, with each Set, Map and bigint written in the trace format. */
 export function traceJson(value: object): string {
   // A replacer slows down serialization, and most events do not need one.
@@ -10,7 +12,11 @@ export function traceJson(value: object): string {
   const line = mapValues(value, (values, field) =>
     observedFields.has(field) ? mapValues(values, (observed) => markMaps(observed, [])) : values,
   );
-  return JSON.stringify(line, encodeNative);
+  const text = JSON.stringify(line, encodeNative);
+  // `{}` is a wildcard. Only `meta` is not compared.
+  if (text.includes('{}'))
+    JSON.stringify({ ...value, meta: undefined }, (name, part) => rejectEmptyJson(encodeNative(name, part)));
+  return text;
 }
 
 /** The fields whose values may be partial. Constants are always complete, and `meta` is not compared. */
@@ -59,7 +65,7 @@ function tagOf(value: unknown): string {
   return Object.prototype.toString.call(value);
 }
 
-function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
+export function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
   return tagOf(value) === '[object Map]';
 }
 

@@ -182,8 +182,8 @@ describe('when TLC and the TypeScript code agree, but the compiled specification
       change: {
         package: 'tlc-comparison',
         file: 'transcription/open-sides.js',
-        from: 'compileModel({ modules,',
-        to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
+        from: 'compileWithRefinements({ modules,',
+        to: `compileWithRefinements({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
       patterns: [
         /the compiled specification allows the step Phase1b\(a1\), but TLC and the TypeScript code do not/,

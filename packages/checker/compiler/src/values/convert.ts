@@ -11,6 +11,7 @@ import {
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
+import { assertRecord } from '@synod/tla/internal';
 import type { Span } from '../parse/syntax.js';
 import { fail, overflow, unknownSpan } from './errors.js';
 import { internModelValue, internString, internTable, textOf, tupleOf } from './intern-table.js';
@@ -48,6 +49,7 @@ export function fromTla(value: TlaValue, span: Span = unknownSpan): ConcreteValu
     );
     return functionOf(new Map(pairs), span);
   }
+  assertRecord(value);
   const fields = Object.entries<TlaValue>(value);
   return functionOf(new Map(fields.map(([name, field]) => [internString(name), convert(field)])), span);
 }

@@ -68,3 +68,8 @@ it.each([
 it('compares a Map exactly, even after a partial #map with the same entries', () => {
   expect([count({ '#map': [[1, 2]] }), count(sequence(2))]).not.toConformTo(model);
 });
+
+it('does not treat an unreadable object as a wildcard', () => {
+  expect([{ ...count([2, 3]), meta: { cache: new WeakMap() } }]).toConformTo(model);
+  expect(() => expect([count(new WeakMap())]).toConformTo(model)).toThrow('instance of WeakMap');
+});

@@ -2,7 +2,7 @@ import { printOnce, printUnchecked } from '@synod/model-testing/internal';
 import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, rejectEmptyJson } from '@synod/tla/internal';
 import { readBytesSync } from '@synod/tla/node';
 import {
   type CheckedTrace,
@@ -168,7 +168,13 @@ function readLines(lines: readonly TraceLine[], spec: string, fallbackName: stri
 
 function lineText(line: TraceLine, index: number, fallbackName: string): string {
   try {
-    return JSON.stringify(line, (_, value: unknown) => encodeNative(value));
+    const text = JSON.stringify(line, (_, value: unknown) => encodeNative(value));
+    // `{}` is a wildcard. Only `meta` is not compared.
+    if (text.includes('{}'))
+      JSON.stringify({ ...line, meta: undefined }, (_, value: unknown) =>
+        rejectEmptyJson(encodeNative(value)),
+      );
+    return text;
   } catch (cause) {
     const message = `cannot serialize this value in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
     throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });

@@ -1,6 +1,6 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model } from '../model.js';
-import { canonical, isSame, unknownOperation } from '../values.js';
+import { canonical, compareValues, isSame, unknownOperation } from '../values.js';
 
 /**
  * A FIFO queue.
@@ -119,5 +119,5 @@ function hasSameValues(result: readonly unknown[], values: readonly unknown[]): 
 }
 
 function sorted(values: readonly unknown[]): readonly unknown[] {
-  return values.toSorted((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
+  return values.toSorted(compareValues);
 }

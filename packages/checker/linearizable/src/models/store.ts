@@ -1,6 +1,6 @@
 import { HistoryError } from '../history.js';
 import type { Change, Model, Revision, RevisionedModel } from '../model.js';
-import { append, canonical, isRecord, isSame } from '../values.js';
+import { append, exactKey, isRecord, isSame } from '../values.js';
 import {
   type Comparison,
   keysOf,
@@ -170,7 +170,7 @@ interface Entry {
 }
 
 function createEntry(fields: Omit<Entry, 'text'>): Entry {
-  return { ...fields, text: canonical(fields) };
+  return { ...fields, text: exactKey(fields) };
 }
 
 /**

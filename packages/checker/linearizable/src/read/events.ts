@@ -1,6 +1,6 @@
 import { HistoryError, type HistoryEvent } from '../history.js';
 import { isMicroOpList } from '../models/store-requests.js';
-import { canonical } from '../values.js';
+import { exactKey } from '../values.js';
 
 const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
 
@@ -44,7 +44,7 @@ function stripColon(value: unknown): unknown {
 }
 
 function invalidEvent(reason: string, input: unknown, line: number | undefined): HistoryError {
-  const text = canonical(input);
+  const text = exactKey(input);
   const shown = text.length > 100 ? `${text.slice(0, 100)}…` : text;
   return new HistoryError('syntax', `invalid history event (${reason}): ${shown}`, { line });
 }

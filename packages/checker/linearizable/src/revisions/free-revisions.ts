@@ -2,7 +2,7 @@ import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { PlacedOperation } from '../search/linearize.js';
 import { inCompletionOrder, type OperationSpan } from '../search/schedule.js';
-import { canonical } from '../values.js';
+import { exactKey } from '../values.js';
 
 /**
  * The possible revisions of a write of unknown outcome that takes effect in a linearization. Its revision is greater
@@ -146,7 +146,7 @@ export function withFreeRevisions(
     }
     return revision - low;
   };
-  const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
+  const keyOf = (state: unknown): string => model.key?.(state) ?? exactKey(state);
   const partsOf = (f: string, args: unknown): readonly string[] => model.parts?.(f, args) ?? [''];
   const withFreeCount = (
     freeCounts: StateWithFreeCounts['freeCounts'],

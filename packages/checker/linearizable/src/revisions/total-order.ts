@@ -1,7 +1,7 @@
 import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { OperationSpan } from '../search/schedule.js';
-import { canonical } from '../values.js';
+import { exactKey } from '../values.js';
 
 /** A state, and the revision that created it. */
 interface RevisionedState {
@@ -37,7 +37,7 @@ export function mergeObjects(objects: readonly (readonly OperationSpan[])[]): Me
  * @param usedRevisions the revisions created by operations of known outcome
  */
 export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>): Model<RevisionedState> {
-  const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
+  const keyOf = (state: unknown): string => model.key?.(state) ?? exactKey(state);
   const nextFreeRevision = (after: number): number => {
     let revision = after + 1;
     while (usedRevisions.has(revision)) revision++;

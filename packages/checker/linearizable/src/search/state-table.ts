@@ -1,5 +1,5 @@
 import type { Model } from '../model.js';
-import { canonical } from '../values.js';
+import { exactKey } from '../values.js';
 
 /** The name, arguments and result of an operation. Operations that are equal in all three share one id. */
 export interface OperationKind {
@@ -33,7 +33,7 @@ export class StateTable {
 
   /** Interns an operation, and returns its id. */
   kind(f: string, args: unknown, result: unknown): number {
-    const text = `${f} ${canonical(args)} ${result === undefined ? '' : canonical(result)}`;
+    const text = `${f} ${exactKey(args)} ${result === undefined ? '' : exactKey(result)}`;
     const known = this.#kindIds.get(text);
     if (known !== undefined) return known;
     const id = this.#kinds.length;
@@ -83,7 +83,7 @@ export class StateTable {
 
   /** Interns a state, and returns its id. */
   intern(state: unknown): number {
-    const text = this.#model.key?.(state) ?? canonical(state);
+    const text = this.#model.key?.(state) ?? exactKey(state);
     const known = this.#ids.get(text);
     if (known !== undefined) return known;
     const id = this.#states.length;

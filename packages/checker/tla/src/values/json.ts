@@ -1,7 +1,9 @@
+import { className } from '@synod/options/internal';
 import { InputError, type Place } from '../error.js';
 import { normalizeInteger } from '../parse/expand-sets.js';
 import { maxValueDepth } from '../parse/value.js';
 import { mapping, set } from './constructors.js';
+import { assertRecord, isReadableAsRecord } from './record.js';
 import { isTuple, modelValue, nameOf, TlaFunction, TlaSet, type TlaValue } from './value.js';
 
 /** The values that JSON.parse returns. */
@@ -20,6 +22,7 @@ export function toJson(value: TlaValue): Json {
   if (value instanceof TlaSet) return { '#set': value.elements.map(toJson) };
   if (value instanceof TlaFunction) return functionToJson(value.domain, value.values);
   if (isTuple(value)) return value.map(toJson);
+  assertRecord(value);
   return functionToJson(Object.keys(value), Object.values(value));
 }
 
@@ -88,6 +91,7 @@ function readObject(json: object, path: string, depth: number, options: FromJson
   const fail = (message: string): never => {
     throw new InputError('json-value', `${message} (at ${path})`, options.place);
   };
+  if (!isReadableAsRecord(json)) return fail(`An instance of ${className(json)} is not JSON`);
   const [first] = fields;
   const tag = fields.find(([name]) => name.startsWith('#'))?.[0];
   if (tag === undefined || first === undefined) {

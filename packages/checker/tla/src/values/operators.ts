@@ -1,6 +1,16 @@
 import { EvaluationError } from '../error.js';
 import { entryOf, set, setOf } from './constructors.js';
-import { binarySearch, hashOfKey, isTuple, key, TlaFunction, TlaSet, type TlaValue } from './value.js';
+import { assertRecord } from './record.js';
+import {
+  binarySearch,
+  hashOfKey,
+  isTuple,
+  key,
+  TlaFunction,
+  type TlaRecord,
+  TlaSet,
+  type TlaValue,
+} from './value.js';
 
 /** Set equality. Faster than `equal`, which builds each set's key (its full canonical text). */
 export function equalSets(left: TlaSet, right: TlaSet): boolean {
@@ -82,16 +92,28 @@ export function functionOn<K extends TlaValue, V extends TlaValue>(
 }
 
 /**
- * `f[argument]`. A function on 1..n may be given as a tuple.
+ * `f[argument]`. A function on 1..n may be given as a tuple, and a function on strings as a record.
  *
  * @throws EvaluationError outside the domain, as in TLC
  */
 export function at<K extends TlaValue, V extends TlaValue>(f: TlaFunction<K, V>, argument: K): V;
 export function at<V extends TlaValue>(f: readonly V[], argument: number): V;
-export function at(f: TlaFunction | readonly TlaValue[], argument: TlaValue): TlaValue {
-  const index = isTuple(f) ? tupleIndex(f, argument) : f.indexOf(argument);
-  if (index < 0) throw new EvaluationError(`${key(argument)} is outside the domain of ${key(f)}`);
-  return isTuple(f) ? (f[index] as TlaValue) : f.valueAt(index);
+export function at(f: TlaFunction | TlaRecord | readonly TlaValue[], argument: TlaValue): TlaValue {
+  if (f instanceof TlaFunction) {
+    const index = f.indexOf(argument);
+    if (index >= 0) return f.valueAt(index);
+  } else if (isTuple(f)) {
+    const index = tupleIndex(f, argument);
+    if (index >= 0) return f[index] as TlaValue;
+  } else if (hasField(f, argument)) return f[argument] as TlaValue;
+  throw new EvaluationError(`${key(argument)} is outside the domain of ${key(f)}`);
+}
+
+/** Whether an argument is in the domain of a record (a function on strings). */
+function hasField(f: TlaRecord, argument: TlaValue): argument is string {
+  if (f instanceof TlaSet || typeof f !== 'object') throw new EvaluationError(`${key(f)} is not a function`);
+  assertRecord(f);
+  return typeof argument === 'string' && Object.hasOwn(f, argument);
 }
 
 /** The array index for an argument of a tuple (a function on 1..n), or -1. */
@@ -105,7 +127,7 @@ export function except<K extends TlaValue, V extends TlaValue>(
   argument: K,
   value: V,
 ): TlaFunction<K, V> {
-  if (isTuple(f)) return tupleExcept(f, argument, value) as unknown as TlaFunction<K, V>;
+  if (!(f instanceof TlaFunction)) return tupleOrRecordExcept(f, argument, value) as TlaFunction<K, V>;
   const index = f.indexOf(argument);
   if (index < 0 || f.values[index] === value) return f;
   let updates = exceptCache.get(f);
@@ -119,7 +141,12 @@ export function except<K extends TlaValue, V extends TlaValue>(
   return updated;
 }
 
-function tupleExcept(f: readonly TlaValue[], argument: TlaValue, value: TlaValue): readonly TlaValue[] {
+function tupleOrRecordExcept(
+  f: readonly TlaValue[] | TlaRecord,
+  argument: TlaValue,
+  value: TlaValue,
+): TlaValue {
+  if (!isTuple(f)) return hasField(f, argument) ? { ...f, [argument]: value } : f;
   const index = tupleIndex(f, argument);
   return index < 0 ? f : f.with(index, value);
 }
@@ -133,14 +160,21 @@ export function isFunctionOn<K extends TlaValue, V extends TlaValue>(
   domain: TlaSet<K>,
   isInRange: (value: V) => boolean,
 ): boolean {
-  if (isTuple(f)) return isTupleOn(f as unknown as readonly V[], domain, isInRange);
+  if (!(f instanceof TlaFunction)) return isTupleOrRecordOn(f, domain, (value) => isInRange(value as V));
   if (f.domain.length !== domain.size || !f.domain.every((argument) => domain.has(argument))) return false;
   for (let i = 0; i < f.domain.length; i++) if (!isInRange(f.valueAt(i))) return false;
   return true;
 }
 
-function isTupleOn<V>(f: readonly V[], domain: TlaSet, isInRange: (value: V) => boolean): boolean {
-  return f.length === domain.size && f.every((value, index) => domain.has(index + 1) && isInRange(value));
+function isTupleOrRecordOn(f: TlaValue, domain: TlaSet, isInRange: (value: TlaValue) => boolean): boolean {
+  if (isTuple(f))
+    return f.length === domain.size && f.every((value, index) => domain.has(index + 1) && isInRange(value));
+  if (f instanceof TlaSet || typeof f !== 'object') return false;
+  assertRecord(f);
+  const fields = Object.entries(f as TlaRecord);
+  return (
+    fields.length === domain.size && fields.every(([name, value]) => domain.has(name) && isInRange(value))
+  );
 }
 
 /** `\E x \in domain : condition(x)` */

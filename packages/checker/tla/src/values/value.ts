@@ -1,4 +1,5 @@
 import { quote } from '../text/characters.js';
+import { assertRecord, fieldNames } from './record.js';
 
 /**
  * A model value. As in TLC, it equals only itself. It is a JavaScript symbol, so it cannot be confused with a string.
@@ -45,6 +46,8 @@ abstract class Keyed {
 /**
  * The canonical form of a value, as TLA+ text. Two values are equal iff their keys are equal. Elements, fields and
  * arguments are sorted; a function on 1..n is written as a tuple, and a function on strings as a record.
+ *
+ * @throws InputError `not-a-value` for an object whose contents are not its fields, such as a Set or a Map
  */
 export function key(value: TlaValue): string {
   if (typeof value === 'string') return quote(value);
@@ -54,6 +57,7 @@ export function key(value: TlaValue): string {
   }
   if (typeof value === 'symbol') return nameOf(value);
   if (typeof value === 'boolean') return value ? 'TRUE' : 'FALSE';
+  if (typeof value === 'function') assertRecord(value);
   return String(value);
 }
 
@@ -116,7 +120,7 @@ const maxCachedShapes = 5000;
 let shapeCount = 0;
 
 function fieldsOf(record: TlaRecord): Fields {
-  const names = Object.keys(record);
+  const names = fieldNames(record);
   let shape = emptyShape;
   for (const name of names) {
     let next = shape.next.get(name);
@@ -240,7 +244,7 @@ function hasTuple(elements: readonly TlaValue[], value: readonly TlaValue[]): bo
 
 /** Like {@link hasTuple}, for a flat record such as a message. */
 function hasRecord(elements: readonly TlaValue[], value: TlaRecord): boolean | undefined {
-  const names = Object.keys(value);
+  const names = fieldNames(value);
   const fields = Object.values(value);
   const { length } = names;
   for (let i = 0; i < length; i++) if (typeof fields[i] === 'object') return undefined;

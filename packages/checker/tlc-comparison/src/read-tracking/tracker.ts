@@ -50,6 +50,9 @@ export function createReadTracker<S>(
     }
   }
 
+  // A specification may use its whole state as a record, but `key` rejects a class that has private fields.
+  Reflect.deleteProperty(TrackedState.prototype, 'constructor');
+
   const stateOf = (stateId: number): S => {
     const state = new TrackedState(stateId) as unknown as Record<string, TlaValue>;
     for (let i = 0; i < names.length; i++) {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Conclusion } from '@synod/checklist/internal';
+import type { Checklist, Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
@@ -134,11 +134,7 @@ async function compare(
     checklist.waive({ kind: 'operator', name }, 'not-in-module');
   }
   const omissions = common === undefined ? [] : listOmissions(sides, common, except);
-  for (const omission of omissions) {
-    checklist.add(omission);
-    if (except.includes(omission.name)) checklist.waive(omission, 'option', excepted);
-    else checklist.leaveUndecided(omission, omission.reason);
-  }
+  decideOmissions(checklist, omissions, except);
   return {
     compared,
     differences: await explainDivergences(
@@ -149,6 +145,19 @@ async function compare(
     omissions,
     tlc: withTlc,
   };
+}
+
+function decideOmissions(
+  checklist: Checklist,
+  omissions: readonly Omission[],
+  except: readonly string[],
+): void {
+  for (const omission of omissions) {
+    checklist.add(omission);
+    if (except.includes(omission.name)) checklist.waive(omission, 'option', excepted);
+    else if (omission.isWaived === true) checklist.waive(omission, 'no-transcription', omission.reason);
+    else checklist.leaveUndecided(omission, omission.reason);
+  }
 }
 
 /** The violated refinements that the abstract specifications in TypeScript did not show. */

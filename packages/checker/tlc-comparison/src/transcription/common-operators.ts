@@ -25,6 +25,8 @@ export interface Omission extends Check {
   readonly reason: string;
   /** How a report refers to it. Default: its kind and name. */
   readonly subject?: string;
+  /** Whether it is only listed, and does not make the comparison inconclusive. */
+  readonly isWaived?: boolean;
 }
 
 /** The operators that both a TypeScript specification and its TLA+ module define. */
@@ -205,15 +207,17 @@ export function notTranscribed(
       reason: 'defined in the module, but not in the TypeScript code',
     });
   }
-  const refinements = new Set(system.refinements.map(({ name }) => name));
+  const refinements = new Set(system.refinements.map(({ name }) => parseAppliedName(name).name));
   const instances = extendedModules(modules, root).flatMap((name) => {
     const module = modules.get(name);
     return module === undefined ? [] : refinementInstances(module, modules);
   });
   for (const { name = '', module, parameters } of instances) {
-    if (refinements.has(name) || parameters.length > 0) continue;
+    if (refinements.has(name)) continue;
     const reason = 'the TypeScript code has no refinement mapping with that name';
-    omissions.push({ kind: 'refinement', name, subject: `instance ${name} of ${module}`, reason });
+    // A parameterized instance is often a component, such as a channel, and not a specification that is refined.
+    const isWaived = parameters.length > 0;
+    omissions.push({ kind: 'refinement', name, subject: `instance ${name} of ${module}`, reason, isWaived });
   }
   return omissions;
 }

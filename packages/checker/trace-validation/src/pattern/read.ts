@@ -7,6 +7,7 @@ import {
 } from '@synod/state-space/core/internal';
 import type { Observation } from '@synod/state-space/internal';
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
+import { isReadableAsRecord } from '@synod/tla/internal';
 import { abbreviate, appendToPath, printable } from '../read/field-errors.js';
 
 /** The same nesting limit as in every other reader of values. */
@@ -28,6 +29,8 @@ export function readPattern(json: Json, field: string, place: Place): Pattern {
 
 function readPart(json: Json, field: string, place: Place): Pattern {
   if (typeof json !== 'object' || json === null || isArray(json)) return readExactPattern(json, field, place);
+  // A Map would be a wildcard. As a complete value, it is rejected by name.
+  if (!isReadableAsRecord(json)) return readExactPattern(json, field, place);
   const names = Object.keys(json);
   const tag = names.find((name) => name.startsWith('#'));
   if (tag === undefined) {

@@ -104,6 +104,12 @@ export function checkInstanceName(name: string, limits: NodeLimits): void {
 
 /** @throws RuntimeError `bad-request` */
 export function checkValue(value: string, limits: NodeLimits): void {
+  // JavaScript callers may pass anything, and the WAL would store every Map or Set as `{}`.
+  if (typeof value !== 'string')
+    throw new RuntimeError(
+      'bad-request',
+      `the value must be a string, got ${Object.prototype.toString.call(value)}.`,
+    );
   const length = new TextEncoder().encode(value).length;
   if (length > limits.value) {
     throw new RuntimeError(

@@ -244,6 +244,7 @@ describe('the limits of a node', () => {
     [{ type: 'propose', instance: 'law', value: 'None' }, '"None" cannot be proposed'],
     [{ type: 'propose', instance: 'law', value: '' }, '"" cannot be proposed'],
     [{ type: 'propose', instance: 'law', value: 'A\uD800' }, 'not well-formed Unicode'],
+    [{ type: 'propose', instance: 'law', value: new Map() as unknown as string }, 'got [object Map]'],
   ] as const)('rejects %j', async (request, message) => {
     const { running, events } = await start(fakeDisk());
     await expect(running.ask(request)).rejects.toMatchObject({

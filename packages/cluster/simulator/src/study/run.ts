@@ -1,5 +1,6 @@
 import { seededRandom } from '../simulation/random.js';
 import { reduce } from '../simulation/shrink.js';
+import { stateKey } from './state-key.js';
 import {
   enabledMoves,
   initialStudyState,
@@ -61,9 +62,9 @@ function canReturnResult(system: StudySystem, world: StudyWorld): boolean {
   const stack = [world];
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (queryResults(system, next).length > 0) return true;
-    const stateKey = JSON.stringify([...next.states]);
-    if (seen.has(stateKey)) continue;
-    seen.add(stateKey);
+    const key = stateKey(next.states);
+    if (seen.has(key)) continue;
+    seen.add(key);
     // The search is inconclusive, so do not report a failure.
     if (seen.size > maxSearchStates) return true;
     for (const move of enabledMoves(system, next)) {

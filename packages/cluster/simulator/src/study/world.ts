@@ -1,4 +1,5 @@
 // Simulates the consensus algorithms in `specs/study`, hence the prefix `Study` in the names below.
+import { stateKey } from './state-key.js';
 
 /** The nodes of an algorithm and the values that clients may propose, each in a fixed order. */
 export interface StudyCluster {
@@ -120,7 +121,7 @@ export function successor<S>(
     return mayCrash ? { ...world, time, crashed: [...world.crashed, to] } : undefined;
   }
   const next = stateAfter(system, world, state as S, { type, to, of });
-  if (JSON.stringify(next) === JSON.stringify(state)) return undefined;
+  if (next === state || stateKey(next) === stateKey(state)) return undefined;
   return { ...world, time, states: new Map(world.states).set(to, next) };
 }
 

@@ -1,0 +1,9 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
+export * from './check.js';
+export { contentKey, type KeyRules } from './content-key.js';
+export { className, hasHiddenState, isPlainObject, rejectEmptyJson } from './objects.js';
