@@ -146,9 +146,10 @@ export class ValueLayout {
 
 type Form = 'object' | 'sequence' | 'zero-based' | 'map';
 
-function formOf(domain: readonly TlaValue[]): Form {
   const isName = (argument: TlaValue): boolean =>
     typeof argument === 'string' || (typeof argument === 'symbol' && Symbol.keyFor(argument) !== undefined);
+
+function formOf(domain: readonly TlaValue[]): Form {
   if (domain.every(isName)) return 'object';
   if (domain.every((argument, i) => argument === i + 1)) return 'sequence';
   return domain.every((argument, i) => argument === i) ? 'zero-based' : 'map';

@@ -27,7 +27,10 @@ function withHidden<T>(
 }
 
 class Box {
-  constructor(readonly value: number) {}
+  readonly value: number;
+  constructor(value: number) {
+ this.value = value;
+}
 }
 
 const tag = Symbol('tag');

@@ -90,6 +90,10 @@ export function explainStep(explored: Explored, { onlyIn, state, step }: StepDif
 
 const maxCandidates = 200;
 
+  const changes = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith(' ')).length;
+
+  const among = ({ length }: readonly number[]): string => (length > 1 ? ` (one of ${length} states)` : '');
+
 /** The shortest diff between one of the expected views and one of the actual ones. */
 function closestDiff(
   { search: { index } }: Explored,
@@ -103,9 +107,7 @@ function closestDiff(
         .slice(0, maxCandidates)
         .map((right) => diffLines(index.value(left), index.value(right), index.layout)),
     );
-  const changes = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith(' ')).length;
   const [closest] = diffs.toSorted((left, right) => changes(left) - changes(right));
-  const among = ({ length }: readonly number[]): string => (length > 1 ? ` (one of ${length} states)` : '');
   return closest === undefined
     ? []
     : ['', `- specification${among(expected)}`, `+ program${among(actual)}`, '', ...closest];
