@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Specification } from '@synod/spec';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it, vi } from 'vitest';
+import { assertEquivalent } from '../../../packages/checker/conformance/src/assert-equivalent.js';
 import { toCover } from '../../../packages/checker/conformance/src/vitest/to-cover.js';
 import { toConformTo } from '../../../packages/checker/conformance/src/vitest/trace-matchers.js';
 import { assertConforms } from '../../../packages/checker/model-testing/src/drive/assert-conforms.js';
@@ -222,6 +223,18 @@ const frontEnds = {
   prove: (dir, fault) => command(dir, fault, ['prove', 'Dial.tla'], ['--timeout', '0.000001']),
   tlc: (dir, fault) =>
     command(dir, fault, ['explore', 'Dial.tla', '--engine', 'tlc'], ['--timeout', '0.000001']),
+  assertEquivalent: (dir, fault) =>
+    assertion(async () => {
+      const code = {
+        initialStates: fault.isEmpty ? [] : [{ n: 0 }],
+        successors: ({ n }: { n: number }, { type }: { type: string }) =>
+          successors(type, n, fault.wraps ?? true),
+      };
+      await assertEquivalent(join(dir, 'Dial.tla'), code, {
+        ...unknown(fault),
+        limit: fault.hasLimit ? 1 : undefined,
+      });
+    }),
 } satisfies Record<string, (dir: string, fault: Fault) => Promise<Cell>>;
 
 // One letter per front end, in the order above:
@@ -230,33 +243,33 @@ const frontEnds = {
 //   P  passes: it applies the entry as TLC does, or there is no fault
 //   -  does not apply: the front end has no such option, or reads no files
 const table: readonly [string, string, Fault, RegExp][] = [
-  ['P P P P P P P P P P P P P', 'no fault', {}, /./],
-  ['F F F F F F F F F F F W F', 'a false ASSUME', { start: 2 }, /Sane/],
-  ['F W F F W W W W W F F W F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
-  ['F W F F W W W W W F F W F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
-  ['F W F F W W W W W F F W F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
-  ['F W W W W W W W W F F W F', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
+  ['P P P P P P P P P P P P P P', 'no fault', {}, /./],
+  ['F F F F F F F F F F F W F F', 'a false ASSUME', { start: 2 }, /Sane/],
+  ['F W F F W W W W W F F W F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
+  ['F W F F W W W W W F F W F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
+  ['F W F F W W W W W F F W F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
+  ['F W W W W W W W W F F W F W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
   [
-    'P F F F F W F F W P P P P',
+    'P F F F F W F F W P P P P W',
     'a step beyond a CONSTRAINT',
     { cfg: 'CONSTRAINT Small' },
     /CONSTRAINT Small/,
   ],
   [
-    'P F F F F W F F W P P P P',
+    'P F F F F W F F W P P P P W',
     'a step beyond an ACTION_CONSTRAINT',
     { cfg: 'ACTION_CONSTRAINT Gentle' },
     /ACTION_CONSTRAINT Gentle/,
   ],
-  ['F W W W W W W W W F W W F', 'a deadlock', { wraps: false }, /deadlock/i],
-  ['F W W W W W W W W F W W F', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
-  ['P W W W F F W F F P F W P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['P W W W F F W F F P F W P', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
-  ['F F F F F F F F F - F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
-  ['F F F - F W F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
-  ['F F F - F F F F F - F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
+  ['F W W W W W W W W F W W F W', 'a deadlock', { wraps: false }, /deadlock/i],
+  ['F W W W W W W W W F W W F W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
+  ['P W W W F F W F F P F W P P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P W W W F F W F F P F W P F', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
+  ['F F F F F F F F F - F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
+  ['F F F - F W F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  ['F F F - F F F F F - F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
   [
-    'W F F F F F F F F F F F W',
+    'W F F F F F F F F F F F W F',
     'nothing to check',
     { isEmpty: true },
     /no (?:initial state|states|events|transitions|safety theorem)|nothing was examined/,

@@ -146,8 +146,8 @@ export class ValueLayout {
 
 type Form = 'object' | 'sequence' | 'zero-based' | 'map';
 
-  const isName = (argument: TlaValue): boolean =>
-    typeof argument === 'string' || (typeof argument === 'symbol' && Symbol.keyFor(argument) !== undefined);
+const isName = (argument: TlaValue): boolean =>
+  typeof argument === 'string' || (typeof argument === 'symbol' && Symbol.keyFor(argument) !== undefined);
 
 function formOf(domain: readonly TlaValue[]): Form {
   if (domain.every(isName)) return 'object';

@@ -29,8 +29,8 @@ function withHidden<T>(
 class Box {
   readonly value: number;
   constructor(value: number) {
- this.value = value;
-}
+    this.value = value;
+  }
 }
 
 const tag = Symbol('tag');
@@ -184,11 +184,6 @@ describe('an impure program', () => {
 
   let calls = 0;
   it.each<[string, (state: { n: number }, event: { type: string }) => unknown, RegExp]>([
-    [
-      'mutates the event',
-      (state, event) => count(state, Object.assign(event, { seen: true })),
-      /^mutated-state.*event/,
-    ],
     [
       'reads a counter',
       (state, event) => (calls++ % 2 === 0 ? state : count(state, event)),

@@ -280,3 +280,37 @@ it("fails if TLC's graph differs from the module that the program matches", asyn
   expect(await withGraphUpTo(3)).toBe('passed');
   expect(await withGraphUpTo(2)).toMatch(/^diverges.*the module allows the step Add, but TLC does not/);
 });
+
+it('lists an accepted parameter that only the range in Next forbids', async () => {
+  const module = writeModule(String.raw`VARIABLE n Init == n = 0 Reset(u) == n' = 0 Raise(u) == n' = 1
+Next == (\E u \in {"admin", "guest"} : Reset(u)) \/ \E u \in {"admin"} : Raise(u)`);
+  const check = (admins: unknown[]) =>
+    assertEquivalent(module, {
+      initial: { n: 0 },
+      reduce: ({ n }, { type, u }) => ({ n: type === 'Reset' ? 0 : admins.includes(u) ? 1 : n }),
+    });
+  expect((await check(['admin'])).unchecked).toEqual([]);
+  expect((await check(['admin', 'guest'])).unchecked[0]?.reason).toContain(
+    "accepts { type: 'Raise', u: 'guest' }",
+  );
+  expect(await outcome(check([]))).toContain('events are Reset(u), Raise(u).');
+});
+
+it('lists an action that has no events', async () => {
+  const module = writeModule(
+    String.raw`${counterModule.replace('Next ==', "Set(i) == n' = i Next ==")} \/ \E i \in {} : Set(i)`,
+  );
+  expect((await assertEquivalent(module, counter)).unchecked).toMatchObject([{ name: 'the steps of Set' }]);
+});
+
+it('reports a wrong step rather than a later exception', async () => {
+  const jumps = ({ n }: { n: number }) => (n === 3 ? JSON.parse('{') : { n: 3 });
+  expect(await outcome(assertEquivalent(writeModule(counterModule), { ...counter, reduce: jumps }))).toMatch(
+    /^diverges/,
+  );
+});
+
+it('refuses a model with a growing sequence before it exhausts memory', async () => {
+  const module = writeModule(`VARIABLE n Init == n = <<>> Next == n' = Append(n, 1)`);
+  expect(await outcome(assertEquivalent(module, counter))).toMatch(/^limit.*n keeps growing/);
+});

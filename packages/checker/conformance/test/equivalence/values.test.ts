@@ -74,7 +74,20 @@ it('passes parameters as JavaScript values', async () => {
   );
   const events = new Set();
   await assertEquivalent(module, { initial: { x: 0 }, reduce: (state, event) => (events.add(event), state) });
-  expect([...events]).toEqual([
+  expect([...events].slice(-1)).toEqual([
     { type: 'Put', $type: 'a', m: { s: new Set(['a']), f: [5], g: new Map([[7, 'a']]) } },
   ]);
+});
+
+it('sends new objects each time, so a Set does not seem to drop a duplicate message', async () => {
+  const module = writeModule(
+    String.raw`VARIABLE s Init == s = {} Send(m) == s' = s \cup {m} Next == Send([id |-> 1])`,
+  );
+  const check = (isNew: (s: Set<unknown>, m: unknown) => boolean) =>
+    assertEquivalent(module, {
+      initial: { s: new Set() },
+      reduce: ({ s }, { m }) => ({ s: isNew(s, m) ? new Set(s).add(m) : s }),
+    });
+  expect(await outcome(check((s) => s.size === 0))).toBe('passed');
+  expect(await outcome(check((s, m) => !s.has(m)))).toContain('a second object equal to');
 });

@@ -7,7 +7,7 @@ import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
 import { compiledSpace, engineInvariants } from '../space/compiled.js';
 import { graphSpace } from '../space/graph.js';
-import { largestNumberIn } from '../space/growth.js';
+import { findGrowth, type Growth, largestNumberIn } from '../space/growth.js';
 import { engineProperties } from '../space/properties.js';
 import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
 import {
@@ -61,12 +61,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     onDemand: () => specSpace(opened),
     // A goal-directed engine also lists the definitions that only call an action.
     actions: () => compiledEngine(spec, file, false).engine.actions.map((action) => action.name),
-    largestNumber: () => {
-      const texts = [...spec.modules.values()]
-        .filter(({ isBuiltIn }) => !isBuiltIn)
-        .map(({ text = '' }) => text);
-      return Math.max(0, ...[...texts, ...Object.values(spec.constants ?? {}).map(key)].map(largestNumberIn));
-    },
+    largestNumber: () => largestNumberOf(spec),
   });
   // The name is empty to skip the generic check of the trace's module name: `Model.checkHeader` has a more precise one.
   const space = lazySpace(
@@ -101,6 +96,16 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     warnings: [],
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
   });
+}
+
+function largestNumberOf(spec: OpenedEngine['spec']): number {
+  const texts = [...spec.modules.values()].filter(({ isBuiltIn }) => !isBuiltIn).map(({ text = '' }) => text);
+  return Math.max(0, ...[...texts, ...Object.values(spec.constants ?? {}).map(key)].map(largestNumberIn));
+}
+
+/** Looks for a variable that grows without bound, at the cost of about a thousand states. */
+export function growthOf(opened: OpenedEngine): Growth | undefined {
+  return findGrowth(specSpace(opened), largestNumberOf(opened.spec));
 }
 
 function enumerateEngine(opened: OpenedEngine, maxStates: number): Enumerated | undefined {

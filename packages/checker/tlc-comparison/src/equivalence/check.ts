@@ -1,10 +1,10 @@
 // Compares a program with a TLA+ module, and decides each check of that comparison.
-import { isDeepStrictEqual } from 'node:util';
+
 import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { constraintNames, type NativeEvent, noColours } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
-import { InputError, thousands } from '@synod/tla';
+import { thousands } from '@synod/tla';
 import { exploredChecklist, graphComparison } from '../checklist.js';
 import { compareProjection, type StepDifference, targetsOf } from '../compare-graphs.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
@@ -12,6 +12,7 @@ import { differenceText, tlcSideNames } from '../explain/format.js';
 import { type Explored, explainInitial, explainStep } from './explain.js';
 import { describeGrowth } from './growth.js';
 import { inOneLine } from './native-text.js';
+import { acceptedOutsideRanges } from './outside-ranges.js';
 import {
   checkArguments,
   type EquivalenceOptions,
@@ -47,9 +48,9 @@ export async function checkEquivalence<State, Event>(
   const runner = new ProgramRunner(program as Program<unknown, NativeEvent>);
   const search = new ProgramSearch(reference, runner, options);
   const explored = { reference, runner, search, projection: search.run() };
-  assertEventsIntact(reference);
   const isRefinement = options.mode === 'refinement';
   const difference = firstDifference(explored, isRefinement);
+  if (difference === undefined && search.failure !== undefined) throw search.failure;
   let untaken: readonly UntakenSteps[] = [];
   checklist.add(graphComparison);
   if (difference !== undefined) checklist.fail(graphComparison);
@@ -57,6 +58,7 @@ export async function checkEquivalence<State, Event>(
     checklist.leaveUndecided(graphComparison, describeGrowth(explored));
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
   else checklist.pass(graphComparison, graph.size);
+  if (difference === undefined) waiveOutsideRanges(checklist, explored);
   if (search.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
   const conclusion = checklist.conclude();
@@ -145,7 +147,9 @@ function decideExport(checklist: Checklist, { tlc, graph }: Reference): void {
     );
 }
 
-function waiveOutsideModel(checklist: Checklist, { spec, unenumerated }: Reference): void {
+function waiveOutsideModel(checklist: Checklist, { spec, engine, events, unenumerated }: Reference): void {
+  for (const { name } of engine.actions)
+    if (!events.some(({ type }) => type === name)) waive(checklist, `the steps of ${name}`, 'no-transition');
   for (const { action, reason } of unenumerated)
     waive(checklist, `the other parameters of ${action}`, 'no-transition', reason);
   const constraints = constraintNames(spec.config);
@@ -158,13 +162,16 @@ function waive(checklist: Checklist, name: string, waiver: Waiver, reason?: stri
   checklist.waive(check, waiver, reason);
 }
 
-function assertEventsIntact({ events, freshEvents }: Reference): void {
-  const changed = freshEvents().find((event, i) => !isDeepStrictEqual(event, events[i]));
-  if (changed !== undefined)
-    throw new InputError(
-      'mutated-state',
-      `the program mutates the event ${inOneLine(changed)}. Copy it before you change it`,
+function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
+  for (const event of acceptedOutsideRanges(explored)) {
+    const reason = `the program accepts ${inOneLine(event)}. To forbid that, widen the range and add a guard to the action`;
+    waive(
+      checklist,
+      `the parameters of ${event.type} that Next does not range over`,
+      'no-transition',
+      reason,
     );
+  }
 }
 
 /** The violations that do not depend on the program. */

@@ -77,22 +77,45 @@ export function explainStep(explored: Explored, { onlyIn, state, step }: StepDif
     ...eventLines([...events, event]),
     ...dataLines('state before the last event', state),
     ...closestDiff(explored, orUnchanged(expected), orUnchanged(actual)),
-    ...causeLines(explored, actual[0] ?? from, (evaluator, after) => {
-      const explanation = evaluator.explainStep(action, parameters, before, after);
-      const { nextName } = reference.spec.formulas;
-      // The guard may be in Next, around the action.
-      return explanation.holds && nextName !== undefined
-        ? evaluator.explainStep(nextName, [], before, after)
-        : explanation;
-    }),
+    ...causeLines(
+      explored,
+      actual[0] ?? from,
+      (evaluator, after) => {
+        const explanation = evaluator.explainStep(action, parameters, before, after);
+        const { nextName } = reference.spec.formulas;
+        // The guard may be in Next, around the action. With parameters, Next would be explained for other values.
+        return explanation.holds && nextName !== undefined && parameters.length === 0
+          ? evaluator.explainStep(nextName, [], before, after)
+          : explanation;
+      },
+      onlyIn === 'actual'
+        ? `${label} itself allows this step, but a range or a guard around it in Next does not.`
+        : undefined,
+    ),
+    ...unknownEventLines(explored, action),
   ].join('\n');
+}
+
+/** A program that never reacts to an action may know it by the name of another definition. */
+function unknownEventLines(
+  { reference, projection: { graph } }: Explored,
+  action: string,
+): readonly string[] {
+  if (graph.stepLabels.some((label) => graph.labels[label]?.action === action)) return [];
+  const signatures = reference.events.map(
+    ({ type, ...fields }) => `${type}(${Object.keys(fields).join(', ')})`,
+  );
+  return [
+    '',
+    `No ${action} event changed the state. The module's events are ${[...new Set(signatures)].join(', ')}.`,
+  ];
 }
 
 const maxCandidates = 200;
 
-  const changes = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith(' ')).length;
+const changes = (lines: readonly string[]): number => lines.filter((line) => !line.startsWith(' ')).length;
 
-  const among = ({ length }: readonly number[]): string => (length > 1 ? ` (one of ${length} states)` : '');
+const among = ({ length }: readonly number[]): string => (length > 1 ? ` (one of ${length} states)` : '');
 
 /** The shortest diff between one of the expected views and one of the actual ones. */
 function closestDiff(
@@ -119,6 +142,7 @@ function causeLines(
   { reference: { spec, graph }, search }: Explored,
   view: number,
   explain: (evaluator: Evaluator, state: StateValues) => Explanation,
+  ifHolds?: string,
 ): readonly string[] {
   const state = asState(search.index.value(view), graph.variables);
   if (state === undefined)
@@ -128,7 +152,8 @@ function causeLines(
     ];
   try {
     const explanation = spec.text && explain(spec.text, state);
-    if (explanation?.holds !== false) return [];
+    if (explanation === undefined) return [];
+    if (explanation.holds) return ifHolds === undefined ? [] : ['', ifHolds];
     const conjuncts = shownConjuncts(explanation.conjuncts).map(withRelativePath);
     return ['', ...conjuncts.map((conjunct) => `false conjunct: ${conjunctText(conjunct)}`)];
   } catch (error) {

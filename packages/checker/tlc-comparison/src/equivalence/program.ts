@@ -97,7 +97,10 @@ export function checkArguments<State, Event>(
     ['reduce', 'successors'],
   ] as const) {
     if ((program[one] === undefined) === (program[other] === undefined))
-      throw new InputError('options', `${subject} needs exactly one of "${one}" and "${other}".`);
+      throw new InputError(
+        'options',
+        `${subject} needs exactly one of "${one}" and "${other}", with a value other than undefined.`,
+      );
   }
   const positive = ['at least 1', (value: unknown) => typeof value === 'number' && value >= 1] as const;
   checkOptions(

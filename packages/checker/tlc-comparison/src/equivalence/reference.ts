@@ -4,9 +4,11 @@ import { compileLowered, withEventLabels } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import {
   eventLabelsOfNext,
+  growthOf,
   type NativeEvent,
   type NextLabels,
   nativeEvents,
+  type OpenedEngine,
   type OpenedModule,
   stateLimitError,
   stepGraphOf,
@@ -31,8 +33,6 @@ export interface Reference {
   readonly labels: readonly Label[];
   readonly events: readonly NativeEvent[];
   readonly unenumerated: NextLabels['unenumerated'];
-  /** Creates the events again, because a program may have changed those that it received. */
-  readonly freshEvents: () => readonly NativeEvent[];
 }
 
 /** @throws SynodError if the model cannot be read or explored */
@@ -48,9 +48,10 @@ export async function openReference(file: string, options: EquivalenceOptions): 
     refines.map((name) => ({ name })),
     (model) => compileLowered(withEventLabels(lower(model.modules, root, model.config)), model),
   );
-  const compiled = evaluateChecks({ engine, lowered, spec }, () =>
-    exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances }),
-  );
+  const compiled = evaluateChecks({ engine, lowered, spec }, () => {
+    if (options.limit === undefined) assertBounded({ engine, lowered, spec, config, file, asked: false });
+    return exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances });
+  });
   const { graph } = compiled;
   if (compiled.expanded < graph.size) throw stateLimitError(file, limit);
   const exported =
@@ -61,11 +62,21 @@ export async function openReference(file: string, options: EquivalenceOptions): 
   const { labels, unenumerated } = eventLabelsOfNext(spec, graph);
   const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
   const layout = new ValueLayout();
-  const freshEvents = (): readonly NativeEvent[] =>
-    nativeEvents(labels, (action) => formals.get(action) ?? spec.formulas.actions.get(action), layout);
-  const events = freshEvents();
+  const events = nativeEvents(
+    labels,
+    (action) => formals.get(action) ?? spec.formulas.actions.get(action),
+    layout,
+  );
   assertUnambiguous(layout);
-  return { spec, engine, compiled, graph, tlc, labels, events, unenumerated, freshEvents };
+  return { spec, engine, compiled, graph, tlc, labels, events, unenumerated };
+}
+
+/** A growing collection would exhaust memory long before the state limit. */
+function assertBounded(opened: OpenedEngine): void {
+  const growth = growthOf(opened);
+  if (growth?.hasGrowingCollection !== true) return;
+  const message = `${opened.file} seems to have infinitely many states, because ${growth.variable} keeps growing. Bound it with a CONSTRAINT, or set "limit" to search anyway.`;
+  throw new InputError('limit', message);
 }
 
 /** The same graph, labelled as an export is: with helpers in place of the events that call them. */

@@ -6,7 +6,7 @@ import { SynodError } from '@synod/tla';
 import { inOneLine } from './native-text.js';
 import { UnreadableValue } from './object-contents.js';
 import { isIterable, type Program } from './program.js';
-import { type Identity, type Part, StateInterner } from './state-interner.js';
+import { type Identity, isObject, type Part, StateInterner } from './state-interner.js';
 
 /** A program that cannot be explored. The search adds the events that led to it. */
 export class ProgramError extends SynodError {}
@@ -56,7 +56,7 @@ export class ProgramRunner {
     const { state, exact } = unchanged[0];
     let result: unknown;
     try {
-      result = this.#next(state, event);
+      result = this.#next(state, copyOf(event));
     } catch (error) {
       throw thrownBy(this.#name, error);
     }
@@ -77,7 +77,7 @@ export class ProgramRunner {
       const states = successors.map(({ state }) => inOneLine(this.dataOf(state)));
       return `\n  ${states.join(', ') || 'no state'}`;
     });
-    const message = `${this.#name} is not deterministic. Put times, random choices and counters in the state or the event, or return every possibility from "successors". Two calls with the same arguments returned:${results.join('')}`;
+    const message = `${this.#name} is not deterministic. Put times, random choices and counters in the state or the event, or return every possibility from "successors". Leave newly created functions out of a "snapshot". Two calls with the same arguments returned:${results.join('')}`;
     throw new ProgramError('nondeterministic', message);
   }
 
@@ -156,6 +156,22 @@ export class ProgramRunner {
 }
 
 const maxStatesPerCall = 1_000_000;
+
+/** Real events are new objects. If one were sent twice, a Set of objects would seem to drop duplicates. */
+function copyOf<T extends object>(record: T): T {
+  const copy = { ...record };
+  for (const name in copy) if (isObject(copy[name])) copy[name] = copyOfValue(copy[name]) as never;
+  return copy;
+}
+
+function copyOfValue(value: unknown): unknown {
+  if (!isObject(value)) return value;
+  if (Array.isArray(value)) return value.map(copyOfValue);
+  if (value instanceof Set) return new Set(Array.from(value, copyOfValue));
+  if (value instanceof Map)
+    return new Map(Array.from(value, ([key, item]) => [copyOfValue(key), copyOfValue(item)]));
+  return copyOf(value);
+}
 
 function thrownBy(name: string, cause: unknown): ProgramError {
   const text = types.isNativeError(cause) ? `${cause.name}: ${cause.message}` : inOneLine(cause);

@@ -26,6 +26,8 @@ export class ProgramSearch {
   skippedVariants = false;
   /** The number of states with different contents. */
   distinct = 0;
+  /** The error with which the program ended the search. An earlier difference may be its cause. */
+  failure: InputError | undefined;
 
   readonly #reference: Reference;
   readonly #runner: ProgramRunner;
@@ -66,9 +68,9 @@ export class ProgramSearch {
   }
 
   /**
-   * Explores until the end, the limit, or the first state that the model lacks.
+   * Explores until the end, the limit, a `failure`, or the first state that the model lacks.
    *
-   * @throws InputError if the program throws, is not pure, or has a state that cannot be read
+   * @throws InputError if the program is not pure, or has a state that cannot be read
    */
   run(): ProjectedGraph {
     try {
@@ -80,7 +82,14 @@ export class ProgramSearch {
     let expanded = 0;
     while (expanded < this.states.length && !this.index.hasUnknown) {
       if (this.states.length > this.#limit || this.#growth > this.#limit * growthPerState) break;
-      this.#expand(expanded++);
+      try {
+        this.#expand(expanded);
+      } catch (error) {
+        if (!(error instanceof InputError) || error.code !== 'program-failed') throw error;
+        this.failure = error;
+        break;
+      }
+      expanded++;
     }
     return this.#projection(expanded);
   }
