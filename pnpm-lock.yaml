@@ -427,9 +427,6 @@ importers:
 
   packages/models:
     dependencies:
-      '@synod/checklist':
-        specifier: workspace:*
-        version: link:../shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../checker/compiler
@@ -457,6 +454,37 @@ importers:
       '@synod/voting':
         specifier: workspace:*
         version: link:../voting
+
+  packages/monitors:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../shared/checklist
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../models
+      '@synod/multipaxos':
+        specifier: workspace:*
+        version: link:../multipaxos
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../checker/state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../checker/trace-validation
+    devDependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../checker/conformance
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
 
   packages/multipaxos:
     dependencies:
@@ -503,18 +531,24 @@ importers:
       '@synod/checklist':
         specifier: workspace:*
         version: link:../shared/checklist
-      '@synod/conformance':
-        specifier: workspace:*
-        version: link:../checker/conformance
       '@synod/models':
         specifier: workspace:*
         version: link:../models
+      '@synod/monitors':
+        specifier: workspace:*
+        version: link:../monitors
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../checker/state-space
       '@synod/tla':
         specifier: workspace:*
         version: link:../checker/tla
       '@synod/tlc':
         specifier: workspace:*
         version: link:../checker/tlc
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../checker/trace-validation
 
   packages/voting:
     dependencies:
@@ -905,6 +939,9 @@ importers:
       '@synod/models':
         specifier: workspace:*
         version: link:../../packages/models
+      '@synod/monitors':
+        specifier: workspace:*
+        version: link:../../packages/monitors
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../packages/multipaxos

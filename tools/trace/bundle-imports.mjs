@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 const packages =
-  'conformance explorer model-testing models state-space tlc tlc-comparison trace-validation validate';
+  'conformance explorer model-testing models monitors state-space tlc tlc-comparison trace-validation validate';
 const entryPoint = `@synod/(?:${packages.replaceAll(' ', '|')})(?:/[^']*)?`;
 const staticImport = new RegExp(`^import \\{([^}]*)\\} from '(${entryPoint})';$`, 'gm');
 const dynamicImport = new RegExp(`const \\{([^}]*)\\} = await import\\('(${entryPoint})'\\)`, 'g');

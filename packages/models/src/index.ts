@@ -13,13 +13,8 @@ export {
   type LivenessModelEntry,
   openLivenessModel,
 } from './live.js';
-export { configurationNumber } from './log-runs/configuration.js';
-export { segmentName } from './log-runs/segments/format.js';
-export { validateSegments } from './log-runs/segments/validate.js';
-export { validateLog, validateLogs } from './log-runs/validate.js';
+export { majorities } from './majorities.js';
 export { constantTexts, type Model, openModel } from './model.js';
-export type { ObservedSource } from './observed/survey.js';
-export { validateObserved } from './observed/validate.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { reportTrace } from '@synod/conformance';
 import { openProject } from '@synod/models/internal';
+import { reportTrace } from '@synod/trace-validation/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createTargetChooser, type Target } from './choose-target.js';
 import { searchOptions } from './context.js';

@@ -1,14 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
-  getOrCreate,
-  headerConstants,
-  type Model,
-  type TlcModel,
-  type Trace,
-  type TraceValidator,
-} from '@synod/conformance/internal';
-import {
   chooseModels,
   folderOf,
   type ModelEntry,
@@ -18,7 +10,10 @@ import {
   type Project,
   restrictToBundled,
 } from '@synod/models/internal';
+import { getOrCreate, headerConstants, type Model } from '@synod/state-space/internal';
 import { InputError, key } from '@synod/tla';
+import type { Trace, TraceValidator } from '@synod/trace-validation/internal';
+import type { TlcModel } from '@synod/trace-validation/node/internal';
 import type { ValidationContext } from './context.js';
 import type { Settings } from './options.js';
 
@@ -99,7 +94,7 @@ export function createTargetChooser({
         target: await once(`model ${name}`, () => openTypeScript(entry.module, entry)),
       };
     const file = join(folderOf(project, entry), `${name}.tla`);
-    const { openSpecification } = await import('@synod/conformance');
+    const { openSpecification } = await import('@synod/state-space/node/internal');
     const target = await once(`spec ${name}`, () =>
       openSpecification({ spec: file, name, keep: host.cacheFor?.(name), expired }).then((model) =>
         restrictToBundled(model, entry),

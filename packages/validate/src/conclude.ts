@@ -1,6 +1,5 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
-import type { TraceReport } from '@synod/conformance';
-import { recordTrace } from '@synod/conformance/internal';
+import { recordTrace, type TraceReport } from '@synod/trace-validation/internal';
 import type { ShardReport, SkippedFile } from './result.js';
 
 /** The verdict on all executions. Without any, it is inconclusive, unless other shards have them. */

@@ -1,12 +1,11 @@
-import {
-  type Deadline,
-  deadlineAt,
-  type ModelValidation,
-  type ReportOptions,
-  type SearchOptions,
-  type TraceReport,
-} from '@synod/conformance/internal';
 import type { ModelCatalogue } from '@synod/models/internal';
+import { type Deadline, deadlineAt } from '@synod/state-space/internal';
+import type {
+  ModelValidation,
+  ReportOptions,
+  SearchOptions,
+  TraceReport,
+} from '@synod/trace-validation/internal';
 import type { Settings } from './options.js';
 
 /** What the command line adds to a validation. None of it affects the verdict. */

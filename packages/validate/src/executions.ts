@@ -1,17 +1,16 @@
+import type { Deadline } from '@synod/state-space/internal';
+import { graphBytes, standardInput } from '@synod/state-space/node/internal';
+import { describeFileError, InputError } from '@synod/tla';
+import { readText } from '@synod/tla/node';
 import {
-  type Deadline,
-  graphBytes,
   joinTraces,
-  type Mapping,
   readExecution,
-  standardInput,
   type Trace,
   type TraceSource,
   type TraceStream,
   unusedWarnings,
-} from '@synod/conformance/internal';
-import { describeFileError, InputError } from '@synod/tla';
-import { readText } from '@synod/tla/node';
+} from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import type { Settings } from './options.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
 import { untilAborted } from './until-aborted.js';
@@ -75,7 +74,7 @@ export async function* eachExecution(
       part: isPart,
     };
     if (mapping === undefined) return readExecution(source);
-    const { readMappedLog } = await import('@synod/conformance');
+    const { readMappedLog } = await import('@synod/trace-validation/internal');
     if (rotated === undefined) return readMappedLog(mapping, source);
     const archives = rotated.files
       .slice(0, -1)
@@ -164,7 +163,7 @@ export async function openTraceStream(
   mapping: Mapping | undefined,
   source: TraceSource,
 ): Promise<TraceStream> {
-  const { streamMappedLog, streamTrace } = await import('@synod/conformance/internal');
+  const { streamMappedLog, streamTrace } = await import('@synod/trace-validation/internal');
   return mapping === undefined ? streamTrace(source) : streamMappedLog(mapping, source);
 }
 
@@ -179,7 +178,7 @@ async function tryRead(files: readonly string[], read: () => Promise<Trace>): Pr
 
 /** Imports the mapping code lazily, because most traces do not need it. */
 export async function loadMapping(file: string): Promise<Mapping> {
-  const { readMapping } = await import('@synod/conformance');
+  const { readMapping } = await import('@synod/trace-validation/schemas/internal');
   return readMapping(await readOptionFile(file, 'mapping', 'cannot read the mapping'), file);
 }
 

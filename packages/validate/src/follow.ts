@@ -1,25 +1,23 @@
 import { waivers } from '@synod/checklist/internal';
+import { interruptible, type TraceHeader } from '@synod/state-space/internal';
+import { graphBytes, standardInput } from '@synod/state-space/node/internal';
+import { counted, InputError } from '@synod/tla';
 import {
   followTrace,
-  graphBytes,
   InstanceValidator,
-  interruptible,
-  type Mapping,
   type ReportOptions,
   reportTrace,
   type SearchOptions,
   type SkippedLines,
-  standardInput,
   type Trace,
   type TraceEvent,
-  type TraceHeader,
   type TraceReport,
   type TraceStream,
-  tail,
   validateAgainstModel,
   withoutViolations,
-} from '@synod/conformance/internal';
-import { counted, InputError } from '@synod/tla';
+} from '@synod/trace-validation/internal';
+import { tail } from '@synod/trace-validation/node/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { createTargetChooser, type Target } from './choose-target.js';
 import { finalDeadline, reportOptions, type ValidationContext, withGrace } from './context.js';
 import { openTraceStream } from './executions.js';

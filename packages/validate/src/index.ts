@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export type { TraceReport } from '@synod/conformance';
+export type { TraceReport } from '@synod/trace-validation/internal';
 export type { ValidateTracesOptions } from './options.js';
 export type { Shard, ShardReport, SkippedFile, ValidateTracesResult } from './result.js';
 export { validateTraces } from './validate-traces.js';

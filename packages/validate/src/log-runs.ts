@@ -1,5 +1,5 @@
-import type { TraceHeader } from '@synod/conformance/internal';
-import { configurationNumber } from '@synod/models/internal';
+import { configurationNumber } from '@synod/monitors/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
 import type { Settings } from './options.js';
 import { nonTraceReason, peekHeader } from './peek.js';
 import type { SkippedFile } from './result.js';

@@ -1,8 +1,10 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
-import type { TraceReport } from '@synod/conformance';
-import { type Mapping, standardInput, type TraceHeader, type TraceStream } from '@synod/conformance/internal';
-import type { ObservedSource } from '@synod/models/internal';
+import type { ObservedSource } from '@synod/monitors/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
+import { standardInput } from '@synod/state-space/node/internal';
+import type { TraceReport, TraceStream } from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import type { ValidationContext } from './context.js';
 import { bytesUntil, type Execution, openTraceStream } from './executions.js';
 import type { Settings } from './options.js';
@@ -107,6 +109,6 @@ async function validate(
   sources: readonly ObservedSource[],
   { options, search: { expired }, progress, host: { openProject } }: ValidationContext,
 ): Promise<TraceReport> {
-  const { validateObserved } = await import('@synod/models/internal');
+  const { validateObserved } = await import('@synod/monitors/internal');
   return validateObserved(spec, sources, options, { openProject, expired, progress });
 }

@@ -1,4 +1,5 @@
-import { type FileReference, oneOf, pathOf } from '@synod/conformance/internal';
+import { oneOf } from '@synod/state-space/internal';
+import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
 import type { Shard } from './result.js';
 

@@ -1,13 +1,13 @@
+import { standardInput } from '@synod/state-space/node/internal';
+import { InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import {
   InstanceValidator,
-  type Mapping,
-  standardInput,
   streamMappedLog,
   type TraceReport,
   type TraceSource,
-} from '@synod/conformance/internal';
-import { InputError } from '@synod/tla';
-import { rejectOptions } from '@synod/tla/internal';
+} from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { createTargetChooser, type Target } from './choose-target.js';
 import { finalDeadline, reportOptions, type ValidationContext } from './context.js';
 import { bytesUntil, nonTraceCodes } from './executions.js';

@@ -1,7 +1,8 @@
 // Looks at the start of a file, to choose its engine before it is read.
 
 import { statSync } from 'node:fs';
-import { graphBytes, type TraceHeader } from '@synod/conformance/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
+import { graphBytes } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { nonTraceCodes } from './executions.js';
 
@@ -20,7 +21,7 @@ export async function peekHeader(
   if (mapped !== undefined) return mapped;
   const prefix = await readPrefix(file).catch(() => '');
   if (!specs.some((spec) => prefix.includes(`"${spec}"`))) return undefined;
-  const { TraceLineReader, splitLines } = await import('@synod/conformance/internal');
+  const { TraceLineReader, splitLines } = await import('@synod/trace-validation/internal');
   const reader = new TraceLineReader({ file, part: true });
   try {
     for (const line of splitLines(file).push(prefix)) {
@@ -48,7 +49,7 @@ async function readPrefix(file: string): Promise<string> {
 
 /** Why a file is not a trace at all. Undefined if it is one, even an invalid one. */
 export async function nonTraceReason(file: string): Promise<string | undefined> {
-  const { detectTraceFormat } = await import('@synod/conformance/internal');
+  const { detectTraceFormat } = await import('@synod/trace-validation/internal');
   try {
     await detectTraceFormat(graphBytes(file), file);
     return undefined;

@@ -1,4 +1,4 @@
-import type { TraceReport } from '@synod/conformance';
+import type { TraceReport } from '@synod/trace-validation/internal';
 
 /** The result of `validateTraces`. */
 export interface ValidateTracesResult {

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
-import type { TraceReport } from '@synod/conformance';
 import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
+import type { TraceReport } from '@synod/trace-validation/internal';
 import type { ValidationContext } from './context.js';
-import { type Settings } from './options.js';
+import type { Settings } from './options.js';
 import { traceFiles } from './trace-files.js';
 import { untilStopped } from './until-stopped.js';
 
@@ -24,7 +24,7 @@ export async function validateRotatingTraces(
       'the traces of "synod serve" have their own specifications: omit --model, --graph, --spec, --map, --ballots, --engine and --invariants',
     );
   // Loaded on demand, because it imports the transcribed specifications.
-  const { validateSegments } = await import('@synod/models/internal');
+  const { validateSegments } = await import('@synod/monitors/internal');
   const common = { list: () => paths.flatMap(listFiles), progress };
   const reports = await (options.follow === true
     ? untilStopped(context, ({ signal }) =>

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { basename, sep } from 'node:path';
-import { segmentName } from '@synod/models/internal';
+import { segmentName } from '@synod/monitors/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { eachExecution, type ReadOptions } from './executions.js';

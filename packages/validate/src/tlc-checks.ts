@@ -1,24 +1,21 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
 
 import { join } from 'node:path';
-import { openSpecification } from '@synod/conformance';
+import { type ExtendedSpace, once } from '@synod/state-space/internal';
+import { openModule, openSpecification } from '@synod/state-space/node/internal';
+import { formatError, InputError } from '@synod/tla';
 import {
   checkSafety,
-  type ExtendedSpace,
   heldInvariants,
   type InvariantOptions,
   type ModelValidation,
-  once,
-  openModule,
   type SafetyResult,
   type SearchOptions,
-  type TlcModel,
-  type TlcTraceOutcome,
   type Trace,
   uncheckedInvariants,
   validateAgainstModel,
-} from '@synod/conformance/internal';
-import { formatError, InputError } from '@synod/tla';
+} from '@synod/trace-validation/internal';
+import type { TlcModel, TlcTraceOutcome } from '@synod/trace-validation/node/internal';
 
 export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
   /** Whether a trace that TLC rejects may have crossed a constraint, and the reason or a warning if so. */

@@ -1,27 +1,28 @@
+import { type Deadline, getOrCreate } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import { findTlc } from '@synod/tlc';
+import { tlcRunner } from '@synod/tlc/internal';
 import {
   concludeTrace,
   corruptLineReason,
-  type Deadline,
   divergenceOf,
-  explainWithTlc,
   gapReason,
-  getOrCreate,
   inconclusiveVerdict,
   lineOrderReason,
   type MatchReport,
   type ModelValidation,
   strictReasons,
-  type TlcModel,
-  type TlcRunner,
-  type TlcTraceOutcome,
   type TraceReport,
   traceReportFields,
   validateAgainstModel,
+} from '@synod/trace-validation/internal';
+import {
+  explainWithTlc,
+  type TlcModel,
+  type TlcRunner,
+  type TlcTraceOutcome,
   validateEachWithTlc,
-} from '@synod/conformance/internal';
-import { InputError } from '@synod/tla';
-import { findTlc } from '@synod/tlc';
-import { tlcRunner } from '@synod/tlc/internal';
+} from '@synod/trace-validation/node/internal';
 import type { Target } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import type { Execution } from './executions.js';

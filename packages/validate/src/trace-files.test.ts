@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { strictReasons } from '@synod/conformance/internal';
+import { strictReasons } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readExecutions } from './executions.js';
 import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';

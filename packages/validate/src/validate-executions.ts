@@ -1,13 +1,13 @@
-import type { TraceReport } from '@synod/conformance';
+import { InputError } from '@synod/tla';
 import {
   concludeTrace,
   eventCount,
   inconclusiveVerdict,
   type ModelValidation,
   reportTrace,
+  type TraceReport,
   traceReportFields,
-} from '@synod/conformance/internal';
-import { InputError } from '@synod/tla';
+} from '@synod/trace-validation/internal';
 import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import type { ReadResult } from './executions.js';

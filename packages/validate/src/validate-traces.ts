@@ -1,13 +1,10 @@
 import type { Conclusion } from '@synod/checklist/internal';
-import {
-  type FileReference,
-  type Mapping,
-  pathOf,
-  reportedVerdicts,
-  type TraceReport,
-} from '@synod/conformance/internal';
-import { openProject, segmentName } from '@synod/models/internal';
+import { openProject } from '@synod/models/internal';
+import { segmentName } from '@synod/monitors/internal';
+import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { rejectOptions } from '@synod/tla/internal';
+import { reportedVerdicts, type TraceReport } from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { concludeReports } from './conclude.js';
 import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
 import { loadMapping, readExecutions } from './executions.js';
@@ -127,7 +124,7 @@ async function validateFiles(
   const separated = await separateReplicatedLogRuns(observed.files, options, ambiguousFiles);
   const runs: TraceReport[] = hasSegments ? [...(await validateRotatingTraces(paths, context))] : [];
   if (separated.runs.length > 0) {
-    const { validateLogs } = await import('@synod/models/internal');
+    const { validateLogs } = await import('@synod/monitors/internal');
     runs.push(...(await validateLogs(host.openProject, separated.runs, options, { expired, progress })));
   }
   const logs = logsToStream(separated.files, mapping, options);

@@ -34,8 +34,9 @@ const allowedDependencies: Record<string, string> = {
   'packages/voting': 'tla spec consensus',
   'packages/paxos': 'tla spec voting',
   'packages/multipaxos': 'tla spec voting',
-  'packages/models': 'checklist tla spec compiler liveness conformance consensus voting paxos multipaxos',
-  'packages/validate': 'checklist tla tlc conformance models',
+  'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
+  'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
+  'packages/validate': 'checklist tla tlc state-space trace-validation models monitors',
   'packages/course': 'tla compiler explorer prover conformance',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
@@ -46,8 +47,8 @@ const allowedDependencies: Record<string, string> = {
 };
 
 /**
- * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models`, `validate` and
- * `course` are directly under `packages`.
+ * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models`, `monitors`,
+ * `validate` and `course` are directly under `packages`.
  */
 const allowedGroups: Record<string, RegExp> = {
   'packages/shared': /^packages\/shared$/,

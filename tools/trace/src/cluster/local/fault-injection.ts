@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { readTrace, reportTrace } from '@synod/conformance/internal';
 import { headline } from '@synod/conformance/text';
-import { openProject, typeScriptTarget, validateLog } from '@synod/models/internal';
+import { openProject, typeScriptTarget } from '@synod/models/internal';
+import { validateLog } from '@synod/monitors/internal';
 import {
   type CheckedTrace,
   type FaultTestHost,

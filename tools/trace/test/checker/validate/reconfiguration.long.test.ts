@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
-import { openProject, validateLogs } from '@synod/models/internal';
+import { openProject } from '@synod/models/internal';
+import { validateLogs } from '@synod/monitors/internal';
 import { separateReplicatedLogRuns, traceFiles } from '@synod/validate/internal';
 import { beforeAll, expect, it } from 'vitest';
 import { terminalProgress } from '../../../src/terminal/progress.js';

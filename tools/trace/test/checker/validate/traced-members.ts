@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { TraceReport } from '@synod/conformance';
 import { type LogOptions, memoryLogDisk, memoryNetwork, openLog, type ReplicatedLog } from '@synod/log';
-import { openProject, validateSegments } from '@synod/models/internal';
+import { openProject } from '@synod/models/internal';
+import { validateSegments } from '@synod/monitors/internal';
 import { onTestFinished } from 'vitest';
 
 export const ids = ['a1', 'a2', 'a3'];

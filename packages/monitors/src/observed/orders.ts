@@ -1,0 +1,118 @@
+// Decides how much of the order of a run's lines to trust, and checks the run in that order.
+
+import { formatError, InputError } from '@synod/tla';
+import type { TraceEvent, TraceReport } from '@synod/trace-validation/internal';
+import { EntryTable } from './entry-table.js';
+import { fileLane, serverLanes } from './lanes.js';
+import { type Failure, type Lane, type MergeResult, merge, type Precedes } from './merge.js';
+import type { Leniency } from './monitor.js';
+import type { Run } from './run.js';
+import type { Survey } from './survey.js';
+
+/** The result of one order of the lines. */
+export interface Attempt extends MergeResult {
+  readonly committedCount: number;
+  readonly order: TraceReport['order'];
+  /** Why the violation may be due to the input. */
+  readonly doubt?: string;
+  /** What was ignored to let the run conform. */
+  readonly warning?: string;
+  readonly skippedEntry: InputError | undefined;
+}
+
+const byClock: Precedes = (a, b) => {
+  const own = a.process === undefined ? undefined : a.clock?.get(a.process);
+  return own !== undefined && own > 0 && (b.clock?.get(a.process as string) ?? 0) >= own;
+};
+
+/** Rounding a long timestamp can only make two events concurrent. */
+const byTime: Precedes = ({ start, end = start }: TraceEvent, b) =>
+  end !== undefined && b.start !== undefined && end < b.start;
+
+/**
+ * Uses all that the trace says about the order of its lines. If the header does not vouch for that order, and a violation
+ * could be an artefact of it, the run is checked again with only each server's own order.
+ */
+export function checkInOrder(run: Run, together: boolean): Promise<Attempt> {
+  const { sources, streams, survey } = run;
+  const [{ header }] = streams;
+  const isDeclared = header.declaresTotalOrder === true;
+  if (survey === undefined || (isDeclared && sources.length === 1))
+    return attempt(run, [fileLane(run)], 'total');
+  if (header.order === 'total' && sources.length === 1 && !together) return inLineOrderByDefault(run, survey);
+  if (header.order === 'clock' || !survey.hasTimestamps) return inCausalOrder(run, survey);
+  return inTimeOrder(run, survey, header.order === 'interval' && header.byTime !== true);
+}
+
+function inCausalOrder(run: Run, survey: Survey): Promise<Attempt> {
+  return inPartialOrder(run, survey, 'clock', survey.hasClocks ? byClock : undefined);
+}
+
+export const askForOrder =
+  'Add timestamps from a shared clock and "order": "interval", or write all lines to one file with "order": "total"';
+
+/** The merge tries one position for each Configure line. A violation counts only if no other position avoids it. */
+async function inPartialOrder(
+  run: Run,
+  survey: Survey,
+  order: Attempt['order'],
+  precedes: Precedes | undefined,
+): Promise<Attempt> {
+  const first = await attempt(run, serverLanes(run, survey), order, precedes);
+  if (!dependsOnOrder(first.failure) || !first.hadChoice || survey.configurations.size === 0) return first;
+  const lenient = await attempt(run, serverLanes(run, survey), order, precedes, survey);
+  if (lenient.failure !== undefined) return lenient;
+  const doubt = `That depends on the order of a Configure line and the lines of other servers. ${askForOrder}`;
+  return { ...first, doubt };
+}
+
+async function inLineOrderByDefault(run: Run, survey: Survey): Promise<Attempt> {
+  const inLineOrder = await attempt(run, [fileLane(run)], 'total');
+  if (!dependsOnOrder(inLineOrder.failure)) return inLineOrder;
+  const causal = await inCausalOrder(run, survey);
+  if (causal.failure !== undefined && causal.doubt === undefined)
+    return causal.failure.line.index === inLineOrder.failure.line.index ? inLineOrder : causal;
+  const doubt =
+    'That is a violation only if the lines are in the order in which they happened. If they are, add "order": "total" to the header. If they were merged from several servers, pass --together';
+  return { ...inLineOrder, doubt };
+}
+
+async function inTimeOrder(run: Run, survey: Survey, hasSharedClock: boolean): Promise<Attempt> {
+  const timed = await inPartialOrder(run, survey, 'interval', byTime);
+  if (hasSharedClock || !dependsOnOrder(timed.failure)) return timed;
+  const causal = await inCausalOrder(run, survey);
+  const warning = `${failureText(timed.failure)}. This follows from the timestamps, which were then ignored. If the servers share a clock, use "order": "interval".`;
+  return causal.failure === undefined ? { ...causal, warning } : causal;
+}
+
+async function attempt(
+  run: Run,
+  lanes: readonly Lane[],
+  order: Attempt['order'],
+  precedes?: Precedes,
+  leniency?: Leniency,
+): Promise<Attempt> {
+  const table = new EntryTable();
+  try {
+    const monitor = run.specification.createMonitor(run.constants, table, leniency);
+    const result = await merge(lanes, monitor, precedes, run.onMatched);
+    return {
+      ...result,
+      committedCount: monitor.committedCount,
+      order,
+      skippedEntry: monitor.skippedEntry?.(),
+    };
+  } finally {
+    table.close();
+    for (const { lines } of lanes) await lines.return?.();
+  }
+}
+
+/** Whether lines of other servers could have prevented the failure. */
+export function dependsOnOrder(failure: Failure | undefined): failure is Failure {
+  return failure !== undefined && !failure.isFinal;
+}
+
+export function failureText({ line, rule, message }: Failure): string {
+  return formatError(new InputError('rule', `${rule}: ${message}`, line.step.place));
+}

@@ -1,0 +1,150 @@
+// The election rules of ObservedRaft.tla.
+
+import { getOrCreate } from '@synod/state-space/internal';
+import type { Place } from '@synod/tla';
+import { serverList, type Violation } from '../monitor.js';
+import { before, createBranch, isPrefix, isUpToDate } from './logs.js';
+import { pending, violated } from './rules.js';
+import {
+  type Ballot,
+  type Campaign,
+  type Candidate,
+  type Configuration,
+  configurationText,
+  election,
+  isQuorum,
+  type Leader,
+  lastVote,
+  type RaftState,
+  type Server,
+} from './state.js';
+
+/** A server's term and vote, and the line that saves them. */
+export interface HardState {
+  readonly term: number;
+  readonly vote: string | null;
+  readonly place: Place;
+}
+
+/** Whether the new state keeps the vote that the server has cast in the same term. */
+export function keepsVote({ currentTerm, votedFor }: Server, { term, vote }: HardState): boolean {
+  return term !== currentTerm || votedFor === null || votedFor === vote;
+}
+
+export function castVote(state: RaftState, server: Server, next: HardState): Violation | undefined {
+  const { name, currentTerm, votedFor } = server;
+  const { term, vote } = next;
+  if (term < currentTerm) {
+    return violated('TermNeverDecreases', () => ({
+      message: `${name} goes back from term ${currentTerm} to term ${term}`,
+      evidence: [lastVote(server)],
+    }));
+  }
+  if (keepsVote(server, next)) return saveVote(state, server, next);
+  return violated('OneVotePerTerm', () => ({
+    message: `${name} ${vote === null ? 'clears its vote' : `votes for ${vote}`} in term ${term}, in which it has voted for ${votedFor}`,
+    evidence: [lastVote(server)],
+  }));
+}
+
+export function saveVote(state: RaftState, server: Server, next: HardState): Violation | undefined {
+  const { term, vote, place } = next;
+  if (term === server.currentTerm && vote === server.votedFor) return undefined;
+  if (vote !== null) {
+    const log = before(server.log, term);
+    const known = state.candidates.get(term)?.get(vote);
+    const config = server.configs.at(-1) as Configuration;
+    const candidate: Candidate = {
+      ballots: [...(known?.ballots ?? []), { voter: server.name, log, place }],
+      campaign: vote === server.name ? { log, config, place, now: config, earlier: [] } : known?.campaign,
+    };
+    const violation = count(state, vote, candidate, next);
+    if (violation !== undefined) return violation;
+    getOrCreate(state.candidates, term, () => new Map<string, Candidate>()).set(vote, candidate);
+  }
+  server.currentTerm = term;
+  server.votedFor = vote;
+  server.votePlace = place;
+  return undefined;
+}
+
+/** Counts a candidate's votes after a new one, and makes it the leader if they are a quorum. */
+function count(
+  state: RaftState,
+  name: string,
+  { ballots, campaign }: Candidate,
+  { term, place }: HardState,
+): Violation | undefined {
+  if (campaign === undefined) return undefined;
+  const leader = state.leaders.get(term);
+  const better = ballots.find(({ log }) => !isUpToDate(campaign.log, log));
+  if (better !== undefined && (leader === undefined || leader.name === name))
+    return staleCandidate(state, name, term, campaign, better);
+  if (leader?.name === name) return undefined;
+  if (!isQuorum(campaign.config, (server) => ballots.some(({ voter }) => voter === server))) return undefined;
+  if (leader !== undefined) return secondLeader(leader, name);
+  const { committed, committedPlace } = state;
+  if (term > state.commitTerm && !isPrefix(committed, campaign.log)) {
+    return violated('LeaderCompleteness', () => ({
+      message: `${name} wins term ${term} without ${state.entryText(committed)}, which is committed`,
+      evidence: [
+        [committedPlace, `${state.entryText(committed)} is committed`],
+        [campaign.place, `${name} campaigns with a log that ends with ${state.entryText(campaign.log)}`],
+      ],
+    }));
+  }
+  state.addLeader({ name, campaign, branch: createBranch(term, campaign.log), place, acked: new Map() });
+  return undefined;
+}
+
+function staleCandidate(
+  state: RaftState,
+  name: string,
+  term: number,
+  campaign: Campaign,
+  { voter, log, place }: Ballot,
+): Violation {
+  return pending('ElectionRestriction', term, () => ({
+    message: `${voter} has ${state.entryText(log)}, but votes in term ${term} for ${name}, whose log ends with ${state.entryText(campaign.log)}`,
+    evidence: [
+      state.creation(log),
+      [campaign.place, `${name} campaigns in term ${term}`],
+      [place, `${voter} votes for ${name}`],
+    ],
+  }));
+}
+
+function secondLeader(leader: Leader, name: string): Violation {
+  return violated('ElectionSafety', () => ({
+    message: `${name} and ${leader.name} are both leaders of term ${leader.branch.term}`,
+    evidence: [election(leader)],
+  }));
+}
+
+export function lead(state: RaftState, { name }: Server, term: number): Violation | undefined {
+  const leader = state.leaders.get(term);
+  if (leader === undefined) return noLeader(state, term, `${name} leads term ${term}`);
+  return leader.name === name ? undefined : secondLeader(leader, name);
+}
+
+/** @param claim what a server does that requires the term to have a leader */
+export function noLeader(state: RaftState, term: number, claim: string): Violation {
+  return pending('LeaderHasMajority', term, () => {
+    const candidates = [...(state.candidates.get(term) ?? [])];
+    const tallies = candidates.map(([name, { ballots, campaign }]) =>
+      campaign === undefined
+        ? `${name} has not saved its own vote`
+        : `${name} has the votes of ${serverList(ballots.map(({ voter }) => voter))} out of ${configurationText(campaign.config)}`,
+    );
+    const advice =
+      state.leaders.size === 0
+        ? '. If the library writes its first entries without an election, set the constant FirstIndex to the index after them'
+        : '';
+    return {
+      message: `${claim}, but nobody has won that term: ${tallies.join('; ') || `it has no votes${advice}`}`,
+      evidence: candidates.flatMap(([name, { ballots }]) =>
+        ballots.map(({ voter, place }) => [place, `${voter} votes for ${name} in term ${term}`] as const),
+      ),
+    };
+  });
+}

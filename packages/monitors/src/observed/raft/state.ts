@@ -1,0 +1,192 @@
+// The variables of ObservedRaft.tla, with the line that last changed each.
+
+import { getOrCreate } from '@synod/state-space/internal';
+import type { Place } from '@synod/tla';
+import type { EntryTable } from '../entry-table.js';
+import { type Constants, type Explanation, isMajority, serverList } from '../monitor.js';
+import { type Branch, emptyLog, type Log, lastTerm } from './logs.js';
+
+export interface Configuration {
+  readonly slot: number;
+  /** One sorted set of voters, or two if the configuration is joint. */
+  readonly sets: readonly (readonly string[])[];
+  readonly place?: Place;
+}
+
+export interface Server {
+  readonly name: string;
+  currentTerm: number;
+  votedFor: string | null;
+  votePlace?: Place;
+  log: Log;
+  logPlace?: Place;
+  /** In ascending order of slots, starting with the initial configuration. */
+  readonly configs: Configuration[];
+}
+
+export interface Ballot {
+  readonly voter: string;
+  readonly log: Log;
+  readonly place: Place;
+}
+
+/** `campaign` and `counted` of one candidate in one term. */
+export interface Campaign {
+  readonly log: Log;
+  readonly config: Configuration;
+  readonly place: Place;
+  now: Configuration;
+  readonly earlier: { readonly config: Configuration; readonly until: number }[];
+}
+
+export interface Candidate {
+  ballots: readonly Ballot[];
+  /** Absent until the candidate has saved its own vote. */
+  campaign?: Campaign | undefined;
+}
+
+export interface Leader {
+  readonly name: string;
+  readonly campaign: Campaign;
+  readonly branch: Branch;
+  /** The vote that completed the quorum. */
+  readonly place: Place;
+  /** For each server, the last entry of this term that it has accepted. */
+  readonly acked: Map<string, { readonly slot: number; readonly place: Place }>;
+}
+
+export function isQuorum({ sets }: Configuration, has: (server: string) => boolean): boolean {
+  return sets.every((voters) => isMajority(voters, has));
+}
+
+export function configurationText({ sets }: Configuration): string {
+  return sets.map((voters) => `{${serverList(voters)}}`).join(' and ');
+}
+
+export function seenTerm({ currentTerm, log }: Server): number {
+  return Math.max(currentTerm, lastTerm(log));
+}
+
+export function dropConfigsAfter({ configs }: Server, slot: number): void {
+  while ((configs.at(-1) as Configuration).slot > slot) configs.pop();
+}
+
+export class RaftState {
+  readonly candidates: Map<number, Map<string, Candidate>> = new Map();
+  readonly leaders: Map<number, Leader> = new Map();
+  committed: Log = emptyLog;
+  committedPlace: Place | undefined;
+  commitTerm = 0;
+  /** For each term, the first entry before FirstIndex that a line mentions. */
+  readonly skipped: Map<number, { readonly index: number; readonly place: Place }> = new Map();
+  /** Only in a lenient check: the servers whose next line is a deferred Configure. */
+  readonly deferred: Set<Server> | undefined;
+  readonly entries: EntryTable;
+  readonly firstIndex: number;
+  readonly #initial: Configuration;
+  readonly #servers = new Map<string, Server>();
+  /** In ascending order of terms. */
+  readonly #leaderList: Leader[] = [];
+
+  constructor({ voters, firstIndex }: Constants, entries: EntryTable, isLenient: boolean) {
+    this.deferred = isLenient ? new Set() : undefined;
+    this.#initial = { slot: 0, sets: [voters] };
+    this.firstIndex = firstIndex;
+    this.entries = entries;
+  }
+
+  server(name: string): Server {
+    return getOrCreate(this.#servers, name, () => ({
+      name,
+      currentTerm: 0,
+      votedFor: null,
+      log: emptyLog,
+      configs: [this.#initial],
+    }));
+  }
+
+  slot(index: number): number {
+    return Math.max(0, index - this.firstIndex + 1);
+  }
+
+  /** Notes an entry that is not checked, if it comes before FirstIndex. */
+  skip(index: number, term: number, place: Place): void {
+    if (index < this.firstIndex) getOrCreate(this.skipped, term, () => ({ index, place }));
+  }
+
+  index(slot: number): number {
+    return slot + this.firstIndex - 1;
+  }
+
+  get highestLeaderTerm(): number {
+    return this.#leaderList.at(-1)?.branch.term ?? 0;
+  }
+
+  addLeader(leader: Leader): void {
+    this.leaders.set(leader.branch.term, leader);
+    this.#leaderList.splice(this.#position(leader.branch.term), 0, leader);
+  }
+
+  /** The leader of the latest term that the server has seen, if that is the server itself. */
+  leadership(server: Server): Leader | undefined {
+    const leader = this.leaders.get(seenTerm(server));
+    return leader?.name === server.name ? leader : undefined;
+  }
+
+  /** The first leader of `term` or a later one that satisfies the predicate. */
+  findLeaderFrom(term: number, predicate: (leader: Leader) => boolean): Leader | undefined {
+    for (let at = this.#position(term); at < this.#leaderList.length; at += 1) {
+      const leader = this.#leaderList[at] as Leader;
+      if (predicate(leader)) return leader;
+    }
+    return undefined;
+  }
+
+  /** The leaders of `term` and later ones, latest first. */
+  *leadersDownTo(term: number): Generator<Leader> {
+    const first = this.#position(term);
+    for (let at = this.#leaderList.length - 1; at >= first; at -= 1) yield this.#leaderList[at] as Leader;
+  }
+
+  /** Describes a log by its last entry. */
+  entryText(log: Log): string {
+    return log.length === 0 ? 'no entry' : `entry ${this.index(log.length)} of term ${lastTerm(log)}`;
+  }
+
+  /** The line that first stored a log's last entry. */
+  creation(log: Log): Explanation['evidence'][number] {
+    const place = log.length === 0 ? undefined : this.entries.place(lastTerm(log), log.length);
+    return [place, `${this.entryText(log)} is first stored`];
+  }
+
+  #position(term: number): number {
+    let [low, high] = [0, this.#leaderList.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#leaderList[middle] as Leader).branch.term < term) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+export function election({ name, branch, place }: Leader): Explanation['evidence'][number] {
+  return [place, `this vote makes ${name} the leader of term ${branch.term}`];
+}
+
+export function lastVote({
+  name,
+  votedFor,
+  currentTerm,
+  votePlace,
+}: Server): Explanation['evidence'][number] {
+  const action = votedFor === null ? 'enters' : `votes for ${votedFor} in`;
+  return [votePlace, `${name} ${action} term ${currentTerm}`];
+}
+
+export function lastWrite(
+  state: RaftState,
+  { name, log, logPlace }: Server,
+): Explanation['evidence'][number] {
+  return [logPlace, `the log of ${name} ends with ${state.entryText(log)}`];
+}

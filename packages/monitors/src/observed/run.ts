@@ -1,0 +1,65 @@
+import type { Project } from '@synod/models/internal';
+import { counted, InputError } from '@synod/tla';
+import type { TraceEvent, TraceStream } from '@synod/trace-validation/internal';
+import { assertSameRun, declaredConstants } from './header.js';
+import { observedLog } from './log/specification.js';
+import type { Constants, ObservedSpecification } from './monitor.js';
+import { observedRaft } from './raft/specification.js';
+import { type Step, stepReader } from './steps.js';
+import { inferVoters, type ObservedSource, type Survey, surveyRun } from './survey.js';
+
+export interface ObservedContext {
+  readonly openProject: () => Promise<Project>;
+  readonly expired: () => boolean;
+  readonly progress: (message: string) => void;
+}
+
+/** A run whose constants are known. */
+export interface Run {
+  readonly sources: readonly [ObservedSource, ...ObservedSource[]];
+  /** One per source. With a survey, they have been read to their ends. */
+  readonly streams: readonly [TraceStream, ...TraceStream[]];
+  readonly specification: ObservedSpecification;
+  readonly constants: Constants;
+  readonly readStep: (event: TraceEvent) => Step;
+  /** Absent for a trace that is followed. */
+  readonly survey: Survey | undefined;
+  /** Reports progress, and throws at the deadline. */
+  readonly onMatched: (events: number) => void;
+}
+
+/**
+ * @param follow the only source is still growing, so it is not read yet
+ * @throws InputError for invalid input, or if the voters are unknown
+ */
+export async function openRun(
+  spec: string,
+  sources: Run['sources'],
+  follow: boolean,
+  { expired, progress }: ObservedContext,
+): Promise<Run> {
+  const specification = spec === observedLog.name ? observedLog : observedRaft;
+  const opened = [];
+  for (const source of sources) opened.push({ source, stream: await source.open() });
+  const streams = opened.map(({ stream }) => stream) as [TraceStream, ...TraceStream[]];
+  const [[{ header }], [{ file }]] = [streams, sources];
+  assertSameRun(streams.map((stream) => stream.header));
+  for (const stream of streams) declaredConstants(stream.header);
+  const { voters, firstIndex } = declaredConstants(header);
+  const readStep = stepReader(spec, specification.signatures);
+  const reporter = (verb: string) => (events: number) => {
+    if (!follow && events % 1024 !== 0) return;
+    const status = `${counted(events, 'event')} ${verb}`;
+    progress(`${file}: ${status}`);
+    if (expired()) throw new InputError('limit', `timed out with ${status}: increase --timeout.`, { file });
+  };
+  const run = { sources, streams, specification, readStep, onMatched: reporter('matched') };
+  if (!follow) {
+    const survey = await surveyRun(opened, readStep, firstIndex, reporter('read'));
+    return { ...run, survey, constants: { voters: voters ?? inferVoters(survey, file), firstIndex } };
+  }
+  if (voters !== undefined && header.declaresTotalOrder === true)
+    return { ...run, survey: undefined, constants: { voters, firstIndex } };
+  const message = `to follow a trace of ${spec}, its header needs "order": "total" and the initial voters: "constants": {"Voters": [...]}.`;
+  throw new InputError('options', message, header.place);
+}

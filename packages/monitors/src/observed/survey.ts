@@ -1,0 +1,177 @@
+// The first of two passes over a run's files. It rejects invalid input, and finds the servers.
+
+import { getOrCreate } from '@synod/state-space/internal';
+import { InputError, type Place } from '@synod/tla';
+import { createSequenceChecker, type TraceEvent, type TraceStream } from '@synod/trace-validation/internal';
+import { type Leniency, serverList } from './monitor.js';
+import type { Step } from './steps.js';
+
+/** A trace file that can be read more than once. */
+export interface ObservedSource {
+  readonly file: string;
+  open(): Promise<TraceStream>;
+}
+
+/** The lines of one server in one file. */
+export interface Part {
+  readonly source: ObservedSource;
+  /** The number of events in earlier files. */
+  readonly offset: number;
+  readonly first: TraceEvent;
+  count: number;
+}
+
+export interface Survey extends Leniency {
+  readonly events: number;
+  /** The number of files that have only a header. */
+  readonly emptyFiles: number;
+  /** A process of which some clock has seen a later event than its last line. */
+  readonly truncatedProcess: string | undefined;
+  /** For each server that has lines, its parts in order. */
+  readonly servers: ReadonlyMap<string, readonly Part[]>;
+  /** The servers that received a vote. */
+  readonly candidates: ReadonlySet<string>;
+  /** The latest configurations from before FirstIndex. There is more than one if the servers disagree. */
+  readonly initialVoters: readonly (readonly string[])[];
+  readonly changesMembership: boolean;
+  readonly hasClocks: boolean;
+  readonly hasTimestamps: boolean;
+}
+
+/** Each server's lines are read separately, from a file that stays open. */
+const maxServers = 200;
+
+type AnyStep = Step & {
+  readonly candidate?: string | null;
+  readonly index?: number;
+  readonly voters?: readonly string[];
+};
+
+/**
+ * @param onEvent called with the number of events so far, so that it can throw at a deadline
+ * @throws InputError for an invalid line or sequence number
+ */
+export async function surveyRun(
+  opened: readonly { readonly source: ObservedSource; readonly stream: TraceStream }[],
+  readStep: (event: TraceEvent) => Step,
+  firstIndex: number,
+  onEvent: (events: number) => void,
+): Promise<Survey> {
+  const servers = new Map<string, Part[]>();
+  const candidates = new Set<string>();
+  const configurations = new Map<number, { readonly voters: readonly string[]; readonly place: Place }>();
+  const initial = { index: Number.NEGATIVE_INFINITY, voters: new Map<string, readonly string[]>() };
+  const found = {
+    events: 0,
+    emptyFiles: 0,
+    changesMembership: false,
+    hasClocks: false,
+    hasTimestamps: false,
+  };
+  const numbering = new Numbering();
+  for (const { source, stream } of opened) {
+    const offset = found.events;
+    try {
+      for await (const event of stream.events) {
+        const { server, candidate, voters, index = 0 }: AnyStep = readStep(event);
+        const parts = getOrCreate(servers, server, () => []);
+        if (servers.size > maxServers)
+          throw new InputError('limit', `a run can have at most ${maxServers} servers.`, event.place);
+        if (parts.at(-1)?.source !== source) parts.push({ source, offset, first: event, count: 0 });
+        (parts.at(-1) as Part).count += 1;
+        if (typeof candidate === 'string') candidates.add(candidate);
+        if (voters !== undefined) getOrCreate(configurations, index, () => ({ voters, place: event.place }));
+        if (voters !== undefined && index >= firstIndex) found.changesMembership = true;
+        else if (voters !== undefined && voters.length > 0 && index >= initial.index) {
+          if (index > initial.index) initial.voters.clear();
+          initial.index = index;
+          initial.voters.set(JSON.stringify(voters), voters);
+        }
+        numbering.add(event, source);
+        found.events += 1;
+        found.hasClocks ||= event.clock !== undefined;
+        found.hasTimestamps ||= event.start !== undefined;
+        onEvent(found.events);
+      }
+    } catch (error) {
+      const isEmpty = error instanceof InputError && error.code === 'no-events';
+      found.emptyFiles += 1;
+      if (!isEmpty || found.emptyFiles === opened.length) throw error;
+    }
+  }
+  for (const [server, parts] of servers) sortParts(server, parts);
+  const truncatedProcess = numbering.finish();
+  return {
+    ...found,
+    truncatedProcess,
+    servers,
+    candidates,
+    configurations,
+    initialVoters: [...initial.voters.values()],
+  };
+}
+
+/** Checks the optional sequence numbers and clocks, across files. */
+class Numbering {
+  readonly #checker = createSequenceChecker('interval');
+  readonly #last = new Map<string, { readonly source: ObservedSource; readonly seq: number }>();
+  /** For each process, its highest clock entry on its own lines and on any line. */
+  readonly #own = new Map<string, number>();
+  readonly #seen = new Map<string, number>();
+
+  add({ process: name, seq, clock, place }: TraceEvent, source: ObservedSource): void {
+    const process = name ?? source.file;
+    for (const [other, count] of clock ?? []) {
+      for (const counts of other === process ? [this.#own, this.#seen] : [this.#seen])
+        counts.set(other, Math.max(count, counts.get(other) ?? 0));
+    }
+    if (seq === undefined) return;
+    const last = this.#last.get(process);
+    if (last?.source === source && seq < last.seq)
+      throw new InputError(
+        'trace-seq',
+        `seq: ${seq} follows ${last.seq}. Sort the lines of each server.`,
+        place,
+      );
+    this.#last.set(process, { source, seq });
+    this.#checker.add({ process, seq, clock, place });
+  }
+
+  /** Returns a process whose last lines are missing. */
+  finish(): string | undefined {
+    this.#checker.finish();
+    return [...this.#seen].find(([process, count]) => count > (this.#own.get(process) ?? 0))?.[0];
+  }
+}
+
+/** Orders the files of a server that has several, by the timestamps or sequence numbers of their first lines. */
+function sortParts(server: string, parts: Part[]): void {
+  const field = (['start', 'seq'] as const).find(
+    (name) => new Set(parts.flatMap(({ first }) => first[name] ?? [])).size === parts.length,
+  );
+  if (field !== undefined) parts.sort((a, b) => (a.first[field] as number) - (b.first[field] as number));
+  else if (parts.length > 1) {
+    const message = `${server} also has lines in ${parts[0]?.source.file}, and nothing shows which come first. Let a restarted server append to its file, and validate separate runs without --together.`;
+    throw new InputError('together', message, parts[1]?.first.place);
+  }
+}
+
+/** @throws InputError if the trace does not show the initial voters */
+export function inferVoters(survey: Survey, file: string): readonly string[] {
+  const { servers, candidates, initialVoters, changesMembership } = survey;
+  const fail = (problem: string): never => {
+    const message = `${problem}. List the initial voters in the header: "constants": {"Voters": [...]}.`;
+    throw new InputError('no-constants', message, { file });
+  };
+  if (initialVoters.length > 1) fail('the servers report different initial configurations');
+  if (initialVoters[0] !== undefined) return initialVoters[0];
+  if (changesMembership) fail('the membership changes, so not every server may be an initial voter');
+  const names = [...new Set([...servers.keys(), ...candidates])].toSorted();
+  if (servers.size === 1)
+    fail(
+      `only ${serverList([...servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
+    );
+  if (survey.emptyFiles > names.length - servers.size)
+    fail('a file has only a header, so its server is unknown');
+  return names;
+}

@@ -1,0 +1,160 @@
+// The verdict on a run of any implementation against ObservedRaft.tla or ObservedLog.tla.
+
+import { formatError, InputError } from '@synod/tla';
+import {
+  concludeTrace,
+  corruptLineReason,
+  gapText,
+  type MatchReport,
+  strictReasons,
+  sumRecords,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
+import type { LogOptions } from '../replicated-log/validate.js';
+import { serverList } from './monitor.js';
+import { type Attempt, askForOrder, checkInOrder, dependsOnOrder, failureText } from './orders.js';
+import { divergenceReport } from './report.js';
+import { type ObservedContext, openRun, type Run } from './run.js';
+import type { ObservedSource } from './survey.js';
+
+export interface ObservedOptions extends LogOptions {
+  /** The only source is read once, in line order, and a violation is reported as soon as its line arrives. */
+  readonly follow?: boolean;
+}
+
+/**
+ * Invalid input yields an inconclusive report that gives the reason.
+ *
+ * @param sources the files of one run; at least one
+ */
+export async function validateObserved(
+  spec: string,
+  sources: readonly ObservedSource[],
+  options: ObservedOptions,
+  context: ObservedContext,
+): Promise<TraceReport> {
+  const started = performance.now();
+  const seconds = (): number => (performance.now() - started) / 1000;
+  const files = sources.map(({ file }) => file);
+  const base = {
+    files,
+    spec,
+    against: spec,
+    engine: 'window',
+    order: 'total',
+    events: 0,
+    matched: 0,
+  } as const;
+  try {
+    const run = await openRun(spec, sources as Run['sources'], options.follow === true, context);
+    const attempt = await checkInOrder(run, options.together === true);
+    const { order, matched, failure, warning } = attempt;
+    const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
+    const records = sumRecords(run.streams.map((stream) => stream.records));
+    const truncated = failure === undefined ? run.survey?.truncatedProcess : undefined;
+    const silent = failure === undefined ? serversWithoutFile(run) : [];
+    const uncompared = [
+      ...(warning === undefined ? [] : [warning]),
+      ...(truncated === undefined
+        ? []
+        : [`the clocks show that the last lines of ${truncated} are missing.`]),
+      ...(silent.length === 0
+        ? []
+        : [`there are no lines of ${serverList(silent)} to check. ${askForFiles}.`]),
+    ];
+    const match: MatchReport = {
+      ...base,
+      against: `voters ${serverList(run.constants.voters)}`,
+      order,
+      events: run.survey?.events ?? matched + (failure === undefined ? 0 : 1),
+      matched,
+      warnings: [
+        ...run.streams.flatMap(({ warnings }) => warnings),
+        ...uncompared,
+        ...ignoredOptions(attempt, options),
+      ],
+      ...(skippedLines.length === 0 ? {} : { skippedLines }),
+      ...(records && { records }),
+      ...(await verdictOf(run, attempt, context)),
+      seconds: seconds(),
+    };
+    const evidence = { uncompared: [...strictReasons({ leftOut: skippedLines }), ...uncompared] };
+    return withVacuity(concludeTrace(match, evidence, options), attempt);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const reason = formatError(error);
+    return concludeTrace({ ...base, verdict: 'could not tell', reason, warnings: [], seconds: seconds() });
+  }
+}
+
+async function verdictOf(
+  run: Run,
+  attempt: Attempt,
+  { openProject }: ObservedContext,
+): Promise<Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>> {
+  const { failure, repaired, skippedEntry } = attempt;
+  if (failure === undefined) {
+    if (skippedEntry !== undefined) return { verdict: 'could not tell', reason: formatError(skippedEntry) };
+    if (repaired === undefined) return { verdict: 'conforms' };
+    const reason = `${failureText(repaired)}. Later lines restore it, and without a common order it is unclear whether it was already decided. ${askForOrder}.`;
+    return { verdict: 'could not tell', reason };
+  }
+  const gap = run.streams.find(({ header }) => header.gap !== undefined)?.header.gap;
+  const doubt =
+    (dependsOnOrder(failure) ? missingLines(run) : undefined) ?? placeholderVote(run) ?? attempt.doubt;
+  const skipped = { leftOut: run.streams.flatMap(({ leftOut }) => leftOut), header: run.streams[0].header };
+  const reason =
+    (gap && gapText(gap)) ??
+    corruptLineReason({ outcome: { first: failure.line.event } }, skipped) ??
+    (doubt && `${failureText(failure)}. ${doubt}.`);
+  if (reason !== undefined) return { verdict: 'could not tell', reason };
+  const divergence = await divergenceReport(attempt, failure, run.specification, await openProject());
+  return { verdict: 'diverges', divergence };
+}
+
+/** Says which server's lines appear to be missing. They could have what a rejected line waits for. */
+function missingLines(run: Run): string | undefined {
+  const truncated = run.survey?.truncatedProcess;
+  if (truncated !== undefined) return `But the clocks show that the last lines of ${truncated} are missing`;
+  const silent = serversWithoutFile(run);
+  return silent.length === 0 ? undefined : `But there are no lines of ${serverList(silent)}. ${askForFiles}`;
+}
+
+const askForFiles =
+  'Pass the files of all servers with --together; that of a server that never ran needs only its header';
+
+/** The voters without lines, if each server has its own file and too few files are empty. */
+function serversWithoutFile({ survey, sources, constants }: Run): readonly string[] {
+  if (survey === undefined) return [];
+  const silent = constants.voters.filter((voter) => !survey.servers.has(voter));
+  const isSplit = sources.length > 1 || survey.servers.size === 1;
+  return isSplit && silent.length > survey.emptyFiles ? silent : [];
+}
+
+/** Libraries save "no vote" as one of these values. A real candidate would have logged its own vote. */
+function placeholderVote({ survey }: Run): string | undefined {
+  const name = ['0', '-1', 'null', 'nil'].find(
+    (id) => survey?.candidates.has(id) === true && !survey.servers.has(id),
+  );
+  return name && `But the candidate ${name} has no lines. If it stands for no vote, log "None" instead`;
+}
+
+function ignoredOptions({ failure }: Attempt, { shrink, suggestHidden }: ObservedOptions): readonly string[] {
+  const isRequested = failure !== undefined && (shrink === true || suggestHidden === true);
+  return isRequested
+    ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
+    : [];
+}
+
+/** A wrong FirstIndex, or a missing kind of line, could otherwise look like a full check. */
+function withVacuity(report: TraceReport, { committedCount }: Attempt): TraceReport {
+  if (report.verdict !== 'conforms' || committedCount > 0) return report;
+  const unchecked = {
+    kind: 'comparison',
+    name: 'the rules on committed entries',
+    status: 'waived',
+    waiver: 'nothing-to-check',
+    reason: 'no line commits an entry',
+  } as const;
+  return { ...report, unchecked: [...(report.unchecked ?? []), unchecked] };
+}

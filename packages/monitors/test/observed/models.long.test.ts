@@ -1,0 +1,82 @@
+// Model-checks ObservedRaft.tla and ObservedLog.tla. specs/README.md describes the models and lists the results.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { compileModel, exploreEngine } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
+import { parseConfig } from '@synod/tla';
+import { describe, expect, it } from 'vitest';
+import { root } from '../root.js';
+
+/** A model, and the lines that override its cfg file. */
+type Variant = readonly [model: string, overrides: string];
+
+const orderly = 'NEXT OrderlyNext';
+const constrained = 'ACTION_CONSTRAINT NoWastedVotes';
+
+/** Each with its number of states. */
+const smallModels: readonly (readonly [...Variant, number])[] = [
+  ['MCObservedRaft', '', 19_881],
+  ['MCObservedLog', '', 16_309],
+  ['MCRaftObserved', '', 43_144],
+];
+
+const largeModels: typeof smallModels = [
+  ['MCObservedRaft', `MaxLen = 2 ${orderly}`, 10_821],
+  ['MCObservedRaft', `MaxTerm = 4 ${orderly}`, 272_868],
+  ['MCRaftObserved', `MaxLen = 2 ${constrained}`, 108_408],
+  ['MCRaftObserved', `Term = {1, 2, 3} ${constrained}`, 582_687],
+];
+
+/** Each with a property that fails without the rule. */
+const mutants: readonly (readonly [...Variant, string])[] = [
+  ['MCObservedRaft', 'TermNeverDecreases <- Off2', 'OneLeaderPerTerm'],
+  ['MCObservedRaft', 'OneVotePerTerm <- Off3', 'OneLeaderPerTerm'],
+  ['MCObservedRaft', 'PersistentState <- Off4', 'OneLeaderPerTerm'],
+  ['MCObservedRaft', `ElectionRestriction <- Off4 ${orderly}`, 'LeadersAreComplete'],
+  ['MCObservedRaft', `LeaderHasMajority <- Off1 Command = {x, y} ${orderly}`, 'LogsMatch'],
+  ['MCObservedRaft', `LogMatching <- Off1 Command = {x, y} ${orderly}`, 'LogsMatch'],
+  ['MCObservedRaft', `LeaderAppendOnly <- Off2 ${orderly}`, 'LeadersOnlyAppend'],
+  ['MCObservedRaft', `TruncatesOnlyConflicts <- Off2 ${orderly}`, 'LeadersAreComplete'],
+  ['MCObservedRaft', `CommitRule <- Off1 ${orderly}`, 'LeadersAreComplete'],
+  ['MCObservedRaft', `CommitRule <- CountsAll MaxTerm = 4 ${orderly}`, 'StateMachinesAgree'],
+  ['MCObservedRaft', `RejectsStaleLeader <- Off2 ${orderly}`, 'LeadersOnlyAppend'],
+  ['MCObservedLog', 'DecidedOnMajority <- Off2', 'DecisionsAreFinal'],
+  ['MCObservedLog', 'DecidedEntrySurvives <- Off1', 'DecisionsAreFinal'],
+  ['MCObservedLog', 'ConfigurationAgreement <- Off2', 'DecisionsAreFinal'],
+];
+
+/** Only `npm run trials` runs the large models and the mutants. */
+const checksAll = process.env['SYNOD_MODELS'] === 'all';
+
+async function explore([model, overrides]: Variant, property?: string) {
+  const file = join(root, 'specs', model);
+  const { modules } = await loadSpecification(`${file}.tla`);
+  const base = parseConfig(readFileSync(`${file}.cfg`, 'utf8'), `${model}.cfg`);
+  const changes = parseConfig(`CONSTANTS ${overrides}`, 'overrides');
+  const isChecked = (name: string): boolean => name === (property ?? name);
+  const config = {
+    ...base,
+    constants: { ...base.constants, ...changes.constants },
+    substitutions: [...base.substitutions, ...changes.substitutions],
+    next: changes.next ?? base.next,
+    actionConstraints: changes.actionConstraints,
+    invariants: base.invariants.filter(isChecked),
+    properties: base.properties.filter(isChecked),
+  };
+  return exploreEngine(compileModel({ modules, root: model, config }).engine);
+}
+
+describe('the models of the observed specifications', { timeout: 1_800_000 }, () => {
+  it.each([...smallModels, ...(checksAll ? largeModels : [])])(
+    '%s %s has no violation in %i states',
+    async (model, overrides, distinct) => {
+      expect(await explore([model, overrides])).toMatchObject({ ending: { type: 'complete' }, distinct });
+    },
+  );
+
+  it.each(checksAll ? mutants : [])('%s with %s violates %s', async (model, overrides, name) => {
+    const { ending } = await explore([model, overrides], name);
+    expect(ending).toMatchObject({ name });
+  });
+});

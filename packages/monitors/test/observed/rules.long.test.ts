@@ -1,0 +1,77 @@
+// No rule is redundant: each has a trace in traces/executions that only it rejects.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Json } from '@synod/tla';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { observedLog } from '../../src/observed/log/specification.js';
+import { observedRaft } from '../../src/observed/raft/specification.js';
+import { root } from '../root.js';
+import { type CompiledModule, compileModule, type Line } from './module.js';
+import { validateTexts } from './validator.js';
+
+// Compiling a mutant per rule is slow. Instead, rule k is off once an extra server has logged a line that mentions k.
+const cluster = { servers: ['s1', 's2', 's3', 's4', 'switch'], voters: ['s1', 's2', 's3'], firstIndex: 1 };
+
+const cases = [
+  {
+    ...observedRaft,
+    directory: 'observed-raft',
+    isOff: (k: number) => `currentTerm["switch"] = ${k}`,
+    switchOff: (k: number): Line => ['Enter', 'switch', k],
+  },
+  {
+    ...observedLog,
+    directory: 'observed-log',
+    isOff: (k: number) => `${k} \\in DOMAIN disk["switch"]`,
+    switchOff: (k: number): Line => ['Write', 'switch', k, 'x'],
+  },
+];
+
+/** MCObservedLog shows that the other rules imply Agreement, so no trace violates it alone. */
+const alsoViolated = new Map([['Agreement', ['DecidedOnMajority']]]);
+
+describe.each(cases)('$name', ({ name: spec, rules, directory, isOff, switchOff }) => {
+  const names = Object.keys(rules);
+  const numberOf = (rule: string): number => names.indexOf(rule) + 1;
+  let module: CompiledModule;
+  beforeAll(async () => {
+    const definitions = new RegExp(`^(${names.join('|')})\\(.*?\\) ==`, 'gm');
+    // The body keeps its column, because indentation is significant.
+    module = await compileModule(spec, cluster, (text) =>
+      text.replaceAll(
+        definitions,
+        (head, rule: string) =>
+          `${head} IF ${isOff(numberOf(rule))} THEN TRUE ELSE\n${' '.repeat(head.length)}`,
+      ),
+    );
+  }, 120_000);
+
+  /** The number of lines that the module accepts with some rules switched off. */
+  function accepted(lines: readonly Line[], off: readonly string[]): number {
+    let state = module.initial;
+    for (const [at, line] of [...off.map((rule) => switchOff(numberOf(rule))), ...lines].entries()) {
+      const next = module.next(state, line);
+      if (next === undefined) return at - off.length;
+      state = next;
+    }
+    return lines.length;
+  }
+
+  it.each(names)('only %s rejects its trace, and the validator names it', async (rule) => {
+    const text = readFileSync(join(root, 'traces/executions', directory, `${rule}.ndjson`), 'utf8');
+    const [, ...events] = text.trim().split('\n');
+    const lines = events.map((event): Line => {
+      const { action, params } = JSON.parse(event) as { action: string; params: [string, ...Json[]] };
+      return [action, ...params];
+    });
+    const others = alsoViolated.get(rule) ?? [];
+    expect(accepted(lines, others)).toBe(lines.length - 1);
+    expect(accepted(lines, [rule, ...others])).toBe(lines.length);
+    expect(await validateTexts(spec, [text])).toMatchObject({
+      verdict: 'diverges',
+      matched: lines.length - 1,
+      divergence: { rule: { name: rule } },
+    });
+  });
+});
