@@ -10,7 +10,7 @@ export interface PatchLocation {
 
 /** A text replacement in compiled code. */
 export interface Patch extends PatchLocation {
-  /** The text to replace. It must occur exactly once in the file or function. */
+  /** The text to replace. It must occur exactly once in the file or function. All runs of whitespace are equal. */
   readonly find: string;
   readonly replace: string;
 }

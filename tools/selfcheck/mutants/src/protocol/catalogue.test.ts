@@ -67,6 +67,13 @@ describe('applyPatch', () => {
     expect(applyPatch('$&bal', { ...patch, replace: '$&' }, 'm')).toBe('$&$&');
   });
 
+  it('ignores indentation and line breaks, but does not join words', () => {
+    const guard = { ...patch, find: '  if (a[0])\n    return b;', replace: ';' };
+    expect(applyPatch('// c\nif (a[0]) return b;', guard, 'm')).toBe('// c\n;');
+    expect(applyPatch('\tif (a[0])\r\n\t\treturn b;', guard, 'm')).toBe('\t;');
+    expect(() => applyPatch('if (a[0]) returnb;', guard, 'm')).toThrow('does not occur');
+  });
+
   it('replaces text only within the named function', () => {
     const text = 'function a() {\n  bal;\n}\nfunction b() {\n  bal;\n}\n';
     expect(applyPatch(text, { ...patch, in: 'b' }, 'm')).toBe(

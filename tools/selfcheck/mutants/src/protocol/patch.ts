@@ -87,13 +87,19 @@ export function applyPatch(
   packageName: string = 'roles',
 ): string {
   const [start, end] = name === undefined ? [0, text.length] : functionRange(text, name);
-  const [before, after, ...more] = text.slice(start, end).split(find);
+  const [before, after, ...more] = text.slice(start, end).split(ignoringLayout(find));
   if (before !== undefined && after !== undefined && more.length === 0) {
     return text.slice(0, start) + before + replace + after + text.slice(end);
   }
   const occurrences = after === undefined ? 'does not occur' : `occurs ${more.length + 1} times`;
   const message = `the source has changed: "${find}" ${occurrences}; update the patch of the mutant ${id}`;
   throw new InputError('file-changed', message, { file: `${packageName}/dist/${file}` });
+}
+
+/** A pattern for `code` with any indentation and line breaks, which depend on the compiler and on enclosing blocks. */
+function ignoringLayout(code: string): RegExp {
+  const escaped = code.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
+  return new RegExp(escaped.trim().replaceAll(/\s+/g, String.raw`\s+`));
 }
 
 /** The offsets of a top-level function in a file. The range is empty if there is no such function. */

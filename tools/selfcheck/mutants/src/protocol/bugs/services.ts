@@ -130,10 +130,8 @@ store/snapshot-changes (snapshots): Modifies keys in place while a snapshot of t
 
 lock/token-does-not-grow (locks): Gives every holder of a lock the same fencing token.
 @ store/client/held-lock.js createHeldLock
-- token,
--
-+ token: 1,
-+
+- token, held,
++ token: 1, held,
 
 lock/waits-for-the-first (locks): Every waiter watches the holder's key, so a release wakes all of them.
 @ store/client/acquire-lock.js
