@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { forceNewCluster } from '@synod/log';
 import { frameHeaderLength, frameInPlace } from '@synod/roles';
 import { backUp, connectStore } from '@synod/services';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, type MockInstance, onTestFinished, test, vi } from 'vitest';
+import { SnapshotManager } from '../../../log/dist/snapshots/manager.js';
 import { createDialer, createMemberConnection } from '../../src/client/member-connection.js';
 import { encodeData } from '../../src/protocol/data.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
@@ -176,17 +177,33 @@ test('a quarantine survives restarts and membership changes, and ends when the m
   }
 });
 
-// A new member asks a1 for a snapshot first, but turns to a2 if a1 is slow. The scenario must then start again.
-test('if the wrong state was copied before anyone noticed, nobody is blamed and the last backup is kept', {
-  retry: 4,
-}, async () => {
+/** Makes members with the correct balance ignore requests for a snapshot, so that a new member must copy the wrong one. */
+function offerOnlyCorruptSnapshots(): MockInstance {
+  const offerIfCorrupt = async (manager: SnapshotManager, to: string): Promise<void> => {
+    const stored = await manager.open();
+    if (stored === undefined) return;
+    const bytes = Buffer.from(await stored.read(0, stored.size));
+    await stored.close();
+    if (bytes.includes('amount=900')) manager.transfers.offer(to);
+  };
+  return vi.spyOn(SnapshotManager.prototype, 'offer').mockImplementation(function (
+    this: SnapshotManager,
+    to,
+  ) {
+    void offerIfCorrupt(this, to);
+  });
+}
+
+test('if the wrong state was copied before anyone noticed, nobody is blamed and the last backup is kept', async () => {
   const store = await storeWithFault();
   const { member } = store;
+  const offers = offerOnlyCorruptSnapshots();
   await store.replace('a3');
   await until(
     () => member('a2').status().quarantined ?? member('a2').status().different?.members.length === 3,
   );
   expect(member('a2').status().quarantined).toBeUndefined();
+  offers.mockRestore();
   await store.restart('a3');
   for (const id of ids) {
     await until(() => member(id).status().different?.isDisputed);
