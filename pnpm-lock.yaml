@@ -70,6 +70,10 @@ importers:
       '@synod/tlc':
         specifier: workspace:*
         version: link:../tlc
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/conformance:
     dependencies:
@@ -97,6 +101,10 @@ importers:
       '@synod/trace-validation':
         specifier: workspace:*
         version: link:../trace-validation
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/explorer:
     dependencies:
@@ -121,6 +129,10 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/linearizable:
     dependencies:
@@ -215,6 +227,10 @@ importers:
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/tlc:
     dependencies:
@@ -224,6 +240,10 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/tlc-comparison:
     dependencies:
@@ -267,6 +287,9 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
     devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
       '@synod/tlc':
         specifier: workspace:*
         version: link:../tlc
@@ -286,6 +309,9 @@ importers:
         specifier: workspace:*
         version: link:../runtime
     devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -363,6 +389,9 @@ importers:
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -526,6 +555,8 @@ importers:
 
   packages/shared/signals: {}
 
+  packages/shared/testing: {}
+
   packages/validate:
     dependencies:
       '@synod/checklist':
@@ -601,6 +632,9 @@ importers:
       '@synod/linearizable':
         specifier: workspace:*
         version: link:../../../packages/checker/linearizable
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../../packages/shared/testing
       etcd3:
         specifier: 1.1.2
         version: 1.1.2
@@ -1039,6 +1073,9 @@ importers:
       '@hpcc-js/wasm-graphviz':
         specifier: 1.29.2
         version: 1.29.2
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../packages/shared/testing
       '@types/node':
         specifier: 20.19.25
         version: 20.19.25

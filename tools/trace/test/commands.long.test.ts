@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts } from '@synod/testing';
 import { afterAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../src/cluster/local/ports.js';
 import { program } from '../src/program.js';
 import { start, threeNodes } from './cluster/nodes.js';
 import { expectChecked } from './paxos/check-table.js';
@@ -120,21 +120,16 @@ describe('cluster commands', () => {
     const address = `127.0.0.1:${nodes.ports[0]}`;
     const config = nodes.writeConfig('one.json', { nodes: [{ id: 'a1', address }] });
     const { child, firstLine, exited } = start(nodes.args('a1', { config }));
-    try {
-      expect(await firstLine).toContain('is ready');
-      const flags = ['--instance', 'law', '--config', config];
-      const chosen = { status: 0, stdout: 'law: "A" is chosen\n', stderr: '' };
-      expect(await synod(['propose', 'A', ...flags])).toEqual(chosen);
-      expect(await synod(['query', ...flags])).toEqual(chosen);
-      child.kill('SIGTERM');
-      await exited;
-      const { status, stdout } = await synod(['ledger', join(nodes.dir, 'a1')]);
-      expect(stdout).toContain('law');
-      expect(status).toBe(0);
-    } finally {
-      child.kill('SIGKILL');
-      await nodes.stop();
-    }
+    expect(await firstLine).toContain('is ready');
+    const flags = ['--instance', 'law', '--config', config];
+    const chosen = { status: 0, stdout: 'law: "A" is chosen\n', stderr: '' };
+    expect(await synod(['propose', 'A', ...flags])).toEqual(chosen);
+    expect(await synod(['query', ...flags])).toEqual(chosen);
+    child.kill('SIGTERM');
+    await exited;
+    const { status, stdout } = await synod(['ledger', join(nodes.dir, 'a1')]);
+    expect(stdout).toContain('law');
+    expect(status).toBe(0);
   });
 
   it('synod cluster starts a cluster and chooses a value', async () => {

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { replicate, type ServiceMember, store } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import type { Command } from 'commander';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { program } from '../dist/program.js';
-import { freePorts } from '../src/cluster/local/ports.js';
 import { root, synod } from './synod.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));

@@ -1,8 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { fakeProgram, temporaryDir } from '../test/temporary-dir.js';
+import { fakeProgram } from '../test/fake-program.js';
 import { cacheDirectory } from './environment.js';
 import { type FindTlcOptions, findTlc } from './find.js';
 import { sha256 } from './model-sources.js';

@@ -2,8 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
-import { fakeProgram, temporaryDir } from '../test/temporary-dir.js';
+import { fakeProgram } from '../test/fake-program.js';
 import { exitMeaning, isViolation, passThrough, runTlc } from './run.js';
 
 /** A fake `java` that prints its arguments, creates a file in the metadir as TLC would, and exits with code 12. */

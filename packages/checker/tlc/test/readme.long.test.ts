@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { findTlc } from '../src/find.js';
-import { temporaryDir } from './temporary-dir.js';
 
 const tlc = await findTlc({ offline: true }).then(
   () => true,

@@ -1,5 +1,4 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -10,6 +9,7 @@ import {
   openLog,
   type ReplicatedLog,
 } from '@synod/log';
+import { freePorts } from '@synod/testing';
 import { expect, onTestFinished, test } from 'vitest';
 
 /** Members connected over TCP. The state of each is a string, to which commands are appended. */
@@ -100,20 +100,6 @@ async function createCluster(count: number): Promise<TestCluster> {
     },
   };
   return cluster;
-}
-
-/** Finds free local ports, holding each until all are found so that they are distinct. */
-async function freePorts(count: number): Promise<readonly number[]> {
-  const listen = (): Promise<Server> =>
-    new Promise((resolve) => {
-      const server = createServer().listen(0, '127.0.0.1', () => resolve(server));
-    });
-  const servers = await Promise.all(Array.from({ length: count }, listen));
-  return servers.map((server) => {
-    const { port } = server.address() as { port: number };
-    server.close();
-    return port;
-  });
 }
 
 test('a lost disk is replaced with an empty one; then a majority is lost, and one member forces a new cluster', async () => {

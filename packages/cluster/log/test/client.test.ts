@@ -1,20 +1,11 @@
-import { type AddressInfo, createServer } from 'node:net';
 import { connectLog, openLog } from '@synod/log';
 import { clusterOf } from '@synod/roles';
 import { connect, memoryDisk, openLedger, startNode, tcpTransport } from '@synod/runtime';
+import { freePorts } from '@synod/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-/** A local port that is currently free. */
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => void server.close(resolve));
-  return port;
-}
-
 test('a client proposes commands over TCP, and responses are matched to their requests', async () => {
-  const port = await freePort();
+  const [port = 0] = await freePorts(1);
   const address = `127.0.0.1:${port}`;
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const log = await openLog({ id: 'a1', members: { a1: address }, tick: 10 });
@@ -53,7 +44,7 @@ test('a timeout that is not a number is rejected, because it would expire immedi
 });
 
 test('connecting to a single-decree node fails with not-a-log', async () => {
-  const port = await freePort();
+  const [port = 0] = await freePorts(1);
   const cluster = clusterOf(['a1'], { name: 'log' });
   const ledger = await openLedger('a1', { cluster: 'log', node: 'a1', disk: memoryDisk() });
   const transport = tcpTransport({ id: 'a1', cluster, addresses: { a1: { host: '127.0.0.1', port } } });

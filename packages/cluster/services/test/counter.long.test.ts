@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts } from '@synod/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const page = readFileSync(new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url), 'utf8');
@@ -25,14 +25,6 @@ async function kill(id: string): Promise<void> {
   const child = processes.get(id);
   child?.kill('SIGKILL');
   if (child?.exitCode === null && child.signalCode === null) await once(child, 'exit');
-}
-
-async function freePorts(count: number): Promise<readonly number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => (server.address() as AddressInfo).port);
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
 }
 
 beforeAll(async () => {

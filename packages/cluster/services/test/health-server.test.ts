@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork } from '@synod/log';
+import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { replicate } from '../src/index.js';
 import type { ServiceStatus } from '../src/protocol/status.js';
@@ -28,14 +28,6 @@ const healthy: ServiceStatus = {
 };
 
 const noop = (): void => undefined;
-
-async function freeAddress(): Promise<string> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return `127.0.0.1:${port}`;
-}
 
 it('serves health, readiness and metrics', async () => {
   const http = await freeAddress();

@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePorts, type Scope, type TestProcess, temporaryDir } from '@synod/testing';
 import { vi } from 'vitest';
-import { type SynodProcess, start } from '../../../trace/test/cluster/nodes.js';
+import { start } from '../../../trace/test/cluster/nodes.js';
 import { makeCertificates } from '../src/cluster/certificates.js';
 import { findGo } from '../src/cluster/go-program.js';
-import { freePorts } from '../src/cluster/target.js';
 
 export const hasGo: boolean = findGo() !== undefined;
 
@@ -37,15 +36,18 @@ export interface TestCluster {
   start(info: MemberInfo, overrides?: object): Promise<void>;
   kill(info: MemberInfo): Promise<void>;
   /**
-   * Kills all members and removes their files.
+   * Kills all members.
    *
    * @throws Error if a member had exited with an error
    */
   stop(): Promise<void>;
 }
 
-export async function startEtcdCluster(count: number, { isSecure = false } = {}): Promise<TestCluster> {
-  const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
+export async function startEtcdCluster(
+  count: number,
+  { isSecure = false, scope }: { readonly isSecure?: boolean; readonly scope?: Scope } = {},
+): Promise<TestCluster> {
+  const dir = temporaryDir(scope);
   if (isSecure) makeCertificates(dir);
   const tls = isSecure ? { ca: 'ca.pem', cert: 'cert.pem', key: 'key.pem' } : undefined;
   const free = (await freePorts(3 * (count + 3))).map((port) => `127.0.0.1:${port}`);
@@ -54,7 +56,7 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
     return { id: `a${at + 1}`, address, etcd, http };
   });
   const initial = all.slice(0, count);
-  const running = new Map<string, SynodProcess>();
+  const running = new Map<string, TestProcess>();
   const members: TestCluster = {
     dir,
     initial,
@@ -77,36 +79,24 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
     },
     async start(info, overrides) {
       const config = members.configure(info, overrides);
-      const member = start([
-        'serve',
-        '--config',
-        config,
-        '--id',
-        info.id,
-        '--etcd',
-        info.etcd,
-        '--log-level',
-        'error',
-      ]);
+      const member = start(
+        ['serve', '--config', config, '--id', info.id, '--etcd', info.etcd, '--log-level', 'error'],
+        { scope },
+      );
       running.set(info.id, member);
       if ((await member.firstLine) === '') throw new Error((await member.exited).stderr);
     },
     async kill(info) {
       const member = running.get(info.id);
       running.delete(info.id);
-      member?.child.kill('SIGKILL');
-      const ended = await member?.exited;
+      const ended = await member?.stop();
       if (ended?.status) throw new Error(`${info.id} exited unexpectedly: ${ended.stderr}`);
     },
-    stop: () =>
-      Promise.all(all.map((info) => members.kill(info))).then(() =>
-        rmSync(dir, { recursive: true, force: true }),
-      ),
+    async stop() {
+      await Promise.all(all.map((info) => members.kill(info)));
+    },
   };
-  await Promise.all(initial.map((info) => members.start(info))).catch(async (error: unknown) => {
-    await members.stop();
-    throw error;
-  });
+  await Promise.all(initial.map((info) => members.start(info)));
   return members;
 }
 

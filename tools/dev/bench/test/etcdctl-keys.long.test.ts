@@ -1,3 +1,4 @@
+import { suiteScope } from '@synod/testing';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { findLeader, goSuffix, hasGo, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
 import { type Etcdctl, etcdctlAt, expectPrinted } from './etcdctl.js';
@@ -8,8 +9,9 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
   /** Clients of the two followers. */
   let ctl: Etcdctl;
   let other: Etcdctl;
+  const scope = suiteScope();
   beforeAll(async () => {
-    members = await startEtcdCluster(3);
+    members = await startEtcdCluster(3, { scope });
     const leader = await findLeader(members.initial);
     [ctl, other] = members.initial
       .filter((member) => member !== leader)

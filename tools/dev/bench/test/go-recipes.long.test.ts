@@ -12,6 +12,7 @@ import {
   register,
   store,
 } from '@synod/linearizable';
+import { suiteScope } from '@synod/testing';
 import { afterAll, assert, beforeAll, describe, expect, it, vi } from 'vitest';
 import { buildGoProgram } from '../src/cluster/go-program.js';
 import {
@@ -111,9 +112,10 @@ const changesOf = (name: string): readonly Kv[] =>
 describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}`, () => {
   const cleanups: (() => unknown)[] = [];
   afterAll(() => Promise.all(cleanups.map((cleanup) => cleanup())));
+  const scope = suiteScope();
   beforeAll(async () => {
     const program = buildGoProgram('recipes');
-    const members = await startEtcdCluster(3);
+    const members = await startEtcdCluster(3, { scope });
     const clients = spawn(
       program,
       members.initial.map(({ etcd }) => etcd),

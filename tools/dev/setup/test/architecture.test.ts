@@ -15,6 +15,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/shared/checklist': '',
   'packages/shared/options': '',
   'packages/shared/signals': '',
+  'packages/shared/testing': '',
   'packages/shared/recorder': 'options',
   'packages/checker/tla': 'options',
   'packages/checker/spec': 'tla',
@@ -162,9 +163,13 @@ describe('packages', () => {
     expect(listed(imports.filter(({ target }) => target.startsWith('tools/')))).toEqual([]);
   });
 
-  it('are private if and only if they are under tools/dev', () => {
+  it('are private if and only if they are test support or under tools/dev', () => {
     const privateFolders = dirs.filter((dir) => manifests.get(dir).private === true);
-    expect(privateFolders).toEqual(dirs.filter((dir) => dir.startsWith('tools/dev/')));
+    expect(privateFolders).toEqual([
+      'packages/shared/testing',
+      ...dirs.filter((dir) => dir.startsWith('tools/dev/')),
+    ]);
+    expect(dirs.flatMap(dependenciesOf).filter((dir) => privateFolders.includes(dir))).toEqual([]);
   });
 
   it('each have a README', () => {

@@ -1,11 +1,10 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { startMachines } from './operations.js';
 
 const config = '--config /etc/synod/synod.json';
 
 it('after a restore, the commands that members and "synod status" suggest work verbatim', async () => {
   const cluster = await startMachines();
-  onTestFinished(() => cluster.stop());
   const run = async (line: string, on?: string): Promise<string> => {
     const { output } = await cluster.run({ type: 'command', line, on, shown: undefined });
     return output;

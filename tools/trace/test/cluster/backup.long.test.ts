@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectLog } from '@synod/log';
 import { connectStore, replicate, type StoreClient, type StoreMember, store } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { synod } from '../synod.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-backup-'));

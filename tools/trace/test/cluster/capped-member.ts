@@ -1,10 +1,9 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
 import { onTestFinished } from 'vitest';
 import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
 import { encodeData } from '../../../../packages/cluster/services/src/protocol/data.js';
@@ -12,12 +11,11 @@ import {
   encodeServiceRequest,
   type ServiceRequest,
 } from '../../../../packages/cluster/services/src/protocol/messages.js';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { main } from '../synod.js';
 
 /** A `synod serve` process that is killed if it exceeds a memory cap. */
 export interface CappedMember {
-  readonly child: ChildProcessWithoutNullStreams;
+  readonly child: TestProcess['child'];
   readonly config: string;
   readonly address: string;
   readonly ports: Readonly<Record<'native' | 'metrics' | 'etcd', number>>;
@@ -34,13 +32,13 @@ export interface CappedOptions {
   readonly lacksQuorum?: boolean;
   readonly settings?: object;
   /** Called before the process has written anything. */
-  readonly onSpawn?: (child: ChildProcessWithoutNullStreams) => void;
+  readonly onSpawn?: (child: TestProcess['child']) => void;
 }
 
 const capMegabytes = 1000;
 
 export async function cappedMember(options: CappedOptions = {}): Promise<CappedMember> {
-  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-capped-'));
+  const dir = temporaryDir();
   const [native = 0, metrics = 0, etcd = 0, absent = 0] = await freePorts(4);
   const localAddress = (port: number): string => `127.0.0.1:${port}`;
   const members = {
@@ -59,11 +57,8 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
   writeFileSync(config, JSON.stringify(fields));
   const limit = options.descriptors === undefined ? '' : `ulimit -n ${options.descriptors};`;
   const command = [process.execPath, main, 'serve', '--config', config, '--id', 'a1'];
-  const child = spawn('sh', ['-c', `${limit} exec "$@"`, 'sh', ...command]);
-  let reason = '';
-  child.stderr.on('data', (text: Buffer) => {
-    reason = `${reason}${String(text)}`.slice(-1000);
-  });
+  const { child, exited } = startProcess('sh', ['-c', `${limit} exec "$@"`, 'sh', ...command]);
+  let reason: string | undefined;
   options.onSpawn?.(child);
   const sampler = setInterval(() => {
     const [, kilobytes] = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8')) ?? [];
@@ -71,14 +66,12 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
     reason = `it exceeded ${capMegabytes} MB`;
     child.kill('SIGKILL');
   }, 50);
-  const exited = once(child, 'exit').finally(() => clearInterval(sampler));
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await exited;
-    rmSync(dir, { recursive: true });
-  });
-  const rejectOnExit = <T>(work: Promise<T>): Promise<T> =>
-    Promise.race([work, exited.then(() => Promise.reject(new Error(`the member exited: ${reason}`)))]);
+  child.once('exit', () => clearInterval(sampler));
+  const failure = async (): Promise<never> => {
+    const { stderr } = await exited;
+    throw new Error(`the member exited: ${reason ?? stderr.slice(-1000)}`);
+  };
+  const rejectOnExit = <T>(work: Promise<T>): Promise<T> => Promise.race([work, failure()]);
   const metricsText = async (): Promise<string> =>
     (await fetch(`http://${localAddress(metrics)}/metrics`)).text();
   // This metric appears when the member serves clients.

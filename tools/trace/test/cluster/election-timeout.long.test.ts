@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { getMemberStatuses, type ServiceStatus } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { run, start } from './nodes.js';
 
 it('keeps a paused leader if the election timeout is long', async () => {

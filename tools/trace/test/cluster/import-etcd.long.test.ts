@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serveStore } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { synod } from '../synod.js';
 
 it('import-etcd applies the limits of the configuration, and prints the next steps', async () => {

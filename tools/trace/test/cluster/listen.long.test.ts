@@ -3,8 +3,8 @@ import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '@synod/runtime';
+import { freePorts } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { start } from './nodes.js';
 
 it('a node can listen on an address other than its advertised one', async () => {

@@ -1,27 +1,24 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLedger } from '@synod/runtime';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
+import { freePorts, suiteScope, type TestProcess } from '@synod/testing';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { type Run, synod } from '../synod.js';
-import { type Nodes, run, type SynodProcess, threeNodes } from './nodes.js';
+import { type Nodes, run, threeNodes } from './nodes.js';
 
+const scope = suiteScope();
 let nodes: Nodes;
-let started: readonly SynodProcess[];
+let started: readonly TestProcess[];
 let metricsPort: number;
 
 beforeAll(async () => {
-  nodes = await threeNodes();
+  nodes = await threeNodes(scope);
   metricsPort = nodes.ports[3] as number;
   started = await Promise.all([
     nodes.start('a1', '--metrics', String(metricsPort)),
     nodes.start('a2'),
     nodes.start('a3'),
   ]);
-});
-
-afterAll(async () => {
-  await nodes.stop();
 });
 
 const propose = (value: string, ...extraArgs: readonly string[]): Promise<Run> =>
@@ -189,7 +186,6 @@ describe('invalid setups and requests', () => {
 
 it('stops a node that runs with --with-parent when its standard input closes', async () => {
   const cluster = await threeNodes();
-  onTestFinished(cluster.stop);
   // The node's standard input is /dev/null, so it is at its end from the start.
   const node = await cluster.start('a1', '--with-parent');
   expect(await node.firstLine).toContain('is ready');

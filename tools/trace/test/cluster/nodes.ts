@@ -1,41 +1,18 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../../src/cluster/local/ports.js';
+import {
+  freePorts,
+  type ProcessOptions,
+  type Scope,
+  startProcess,
+  type TestProcess,
+  temporaryDir,
+} from '@synod/testing';
 import { main, type Run, root } from '../synod.js';
 
-/** A `synod` command running in a child process. */
-export interface SynodProcess {
-  readonly child: ChildProcess;
-  /** Resolves to the first line of standard output, or to an empty string if there is none. */
-  readonly firstLine: Promise<string>;
-  readonly exited: Promise<Run>;
-}
-
 /** Spawns the bundled CLI without waiting for it. */
-export function start(args: readonly string[], cwd: string = root): SynodProcess {
-  const child = spawn(process.execPath, [main, ...args], { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
-  let stdout = '';
-  let stderr = '';
-  let resolveFirstLine: (line: string) => void = () => {};
-  const firstLine = new Promise<string>((resolve) => {
-    resolveFirstLine = resolve;
-  });
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    stdout += text;
-    if (stdout.includes('\n')) resolveFirstLine(stdout.slice(0, stdout.indexOf('\n')));
-  });
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr += text;
-  });
-  const exited = new Promise<Run>((resolve) => {
-    child.once('close', (status) => {
-      resolveFirstLine('');
-      resolve({ status, stdout, stderr });
-    });
-  });
-  return { child, firstLine, exited };
+export function start(args: readonly string[], options: ProcessOptions = {}): TestProcess {
+  return startProcess(process.execPath, [main, ...args], { cwd: root, ...options });
 }
 
 /** Runs a command to completion without blocking the event loop. */
@@ -53,14 +30,13 @@ export interface Nodes {
     id: string,
     overrides?: { readonly config?: string; readonly data?: string },
   ) => readonly string[];
-  readonly start: (id: string, ...extraArgs: readonly string[]) => Promise<SynodProcess>;
+  readonly start: (id: string, ...extraArgs: readonly string[]) => Promise<TestProcess>;
   /** Writes another configuration file in the same directory, and returns its path. */
   readonly writeConfig: (file: string, overrides: object) => string;
-  readonly stop: () => Promise<void>;
 }
 
-export async function threeNodes(): Promise<Nodes> {
-  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+export async function threeNodes(scope?: Scope): Promise<Nodes> {
+  const dir = temporaryDir(scope);
   const ports = await freePorts(4);
   const nodes = ['a1', 'a2', 'a3'].map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
   const writeConfig: Nodes['writeConfig'] = (file, overrides) => {
@@ -68,7 +44,6 @@ export async function threeNodes(): Promise<Nodes> {
     return join(dir, file);
   };
   const config = writeConfig('cluster.json', {});
-  const started: SynodProcess[] = [];
   const traces = join(dir, 'traces');
   const args: Nodes['args'] = (id, { config: file = config, data = join(dir, id) } = {}) =>
     `node --config ${file} --id ${id} --data ${data} --trace ${traces} --log-level warn`.split(' ');
@@ -79,15 +54,9 @@ export async function threeNodes(): Promise<Nodes> {
     args,
     writeConfig,
     async start(id, ...extraArgs) {
-      const node = start([...args(id), ...extraArgs]);
-      started.push(node);
+      const node = start([...args(id), ...extraArgs], { scope });
       await node.firstLine;
       return node;
-    },
-    async stop() {
-      for (const { child } of started) child.kill('SIGTERM');
-      await Promise.all(started.map(({ exited }) => exited));
-      rmSync(dir, { recursive: true, force: true });
     },
   };
 }

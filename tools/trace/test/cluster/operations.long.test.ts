@@ -15,7 +15,6 @@ describe(`the commands in ${page} work as documented`, () => {
 
   it.each(sections.map(({ heading, steps }) => [heading, steps] as const))('%s', async (_, steps) => {
     const cluster = await startMachines();
-    onTestFinished(() => cluster.stop());
     for (const step of steps) {
       const result = await cluster.run(step);
       expect(actualTranscript(step, result)).toEqual(expectedTranscript(step));

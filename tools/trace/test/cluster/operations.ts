@@ -1,11 +1,8 @@
-import { spawn } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../../src/cluster/local/ports.js';
+import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
 import { baseEnv, main, type Run, synod } from '../synod.js';
-import { type SynodProcess, start } from './nodes.js';
+import { start } from './nodes.js';
 
 /** A section of docs/operations.md ("the page"), with its steps in order. */
 export interface Section {
@@ -70,25 +67,20 @@ export interface StepResult {
 export interface Machines {
   /** Runs a step. @returns its output, translated to the page's addresses */
   run(step: Step): Promise<StepResult>;
-  stop(): Promise<void>;
 }
 
 /** Starts the page's three members, and reserves ports for a fourth at 10.0.0.4:7501. */
 export async function startMachines(): Promise<Machines> {
-  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-operations-'));
-  const ports = await findMemberPorts(4);
+  const dir = temporaryDir();
+  // A member serves health and metrics 100 above its own port.
+  const ports = await freePorts(4, [100]);
   const address = (id: string): string => `127.0.0.1:${ports[Number(id.slice(1)) - 1]}`;
   const members = Object.fromEntries(['a1', 'a2', 'a3'].map((id) => [id, address(id)]));
   const config = join(dir, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
-  const running = new Map<string, SynodProcess>();
-  const stopMember = async (id: string, signal: NodeJS.Signals): Promise<void> => {
-    running.get(id)?.child.kill(signal);
-    await running.get(id)?.exited;
-    running.delete(id);
-  };
+  const running = new Map<string, TestProcess>();
   const serve = async (id: string, args: readonly string[]): Promise<string> => {
-    const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], dir);
+    const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], { cwd: dir });
     running.set(id, member);
     const firstLine = await member.firstLine;
     if (firstLine === '') throw new Error((await member.exited).stderr);
@@ -125,7 +117,7 @@ export async function startMachines(): Promise<Machines> {
     async run(step) {
       if (step.type === 'lost') {
         for (const id of step.members) {
-          await stopMember(id, 'SIGKILL');
+          await running.get(id)?.stop();
           rmSync(join(dir, 'data', id), { recursive: true, force: true });
         }
         return { status: 0, output: '' };
@@ -134,7 +126,7 @@ export async function startMachines(): Promise<Machines> {
       const line = toLocal(step.line).replace(/^sudo /, '');
       const [, verb] = /^systemctl (start|stop|restart) synod$/.exec(line) ?? [];
       if (verb !== undefined) {
-        if (verb !== 'start') await stopMember(on, 'SIGTERM');
+        if (verb !== 'start') await running.get(on)?.stop('SIGTERM');
         return { status: 0, output: verb === 'stop' ? '' : toPage(await serve(on, configArgs)) };
       }
       const [, args] = /^synod serve (.*)$/.exec(line) ?? [];
@@ -146,10 +138,6 @@ export async function startMachines(): Promise<Machines> {
       const { status, output } = await shell(line, dir, Object.keys(members).map(address));
       return { status, output: toPage(output) };
     },
-    async stop() {
-      await Promise.all(Array.from(running.keys(), (id) => stopMember(id, 'SIGTERM')));
-      rmSync(dir, { recursive: true, force: true });
-    },
   };
 }
 
@@ -160,38 +148,13 @@ function shell(line: string, cwd: string, endpoints: readonly string[]): Promise
   // The line needs no shell, so run it in this process, which is faster than spawning one.
   if (words !== undefined)
     return synod(words.trim().split(/\s+/), { cwd, env: clientEnv }).then(toStepResult);
-  const env = { ...process.env, ...baseEnv, ...clientEnv };
+  const env = { ...baseEnv, ...clientEnv };
   const script = `exec 2>&1\nsynod() { "${process.execPath}" "${main}" "$@"; }\n${line}`;
-  const child = spawn('sh', ['-c', script], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    output += text;
-  });
-  return new Promise((resolve, reject) => {
-    child.once('error', reject).once('close', (status) => resolve({ status: status ?? -1, output }));
-  });
+  return startProcess('sh', ['-c', script], { cwd, env }).exited.then(toStepResult);
 }
 
 function toStepResult({ status, stdout, stderr }: Run): StepResult {
   return { status: status ?? -1, output: `${stdout}${stderr}` };
-}
-
-/** Finds free member ports whose health and metrics ports, 100 higher, are also free. */
-async function findMemberPorts(count: number): Promise<readonly number[]> {
-  const ports: number[] = [];
-  while (ports.length < count) {
-    const [port = 0] = await freePorts(1);
-    const isInUse = ports.some((other) => [port - 100, port, port + 100].includes(other));
-    if (!isInUse && port < 65_436 && (await isFree(port + 100))) ports.push(port);
-  }
-  return ports;
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer().once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-  });
 }
 
 /** Normalizes the parts of the output that vary between runs: numbers, units and column widths. */

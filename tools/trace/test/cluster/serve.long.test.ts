@@ -1,17 +1,16 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect as connectSecurely } from 'node:tls';
 import { clientConfiguration, connectStore, readServerConfiguration } from '@synod/services';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { freePorts, type Scope, suiteScope, type TestProcess, temporaryDir } from '@synod/testing';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../../packages/cluster/runtime/test/certificates.js';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { main } from '../synod.js';
-import { run, type SynodProcess, start } from './nodes.js';
+import { run, start } from './nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 
@@ -27,8 +26,8 @@ interface Servers {
   stop(): Promise<readonly (number | null)[]>;
 }
 
-async function createServers(): Promise<Servers> {
-  const ca = authority(mkdtempSync(join(realpathSync(tmpdir()), 'synod-serve-')));
+async function createServers(scope: Scope): Promise<Servers> {
+  const ca = authority(temporaryDir(scope));
   const ports = await freePorts(6);
   const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]));
   const http = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[3 + index]}`]));
@@ -39,19 +38,20 @@ async function createServers(): Promise<Servers> {
       configFile(id),
       JSON.stringify({ cluster: 'shop', members, data: '{id}', tls, http: http[id] }),
     );
-  const running = new Map<string, SynodProcess>();
+  const running = new Map<string, TestProcess>();
   return {
     ca,
     config: configFile('a1'),
     addresses: members,
     async start(id) {
-      const server = start(['serve', '--config', configFile(id), '--id', id, '--log-level', 'error']);
+      const server = start(['serve', '--config', configFile(id), '--id', id, '--log-level', 'error'], {
+        scope,
+      });
       running.set(id, server);
       return server.firstLine;
     },
     async kill(id) {
-      running.get(id)?.child.kill('SIGKILL');
-      await running.get(id)?.exited;
+      await running.get(id)?.stop();
       running.delete(id);
     },
     async get(id, path) {
@@ -73,11 +73,7 @@ async function waitUntilReady(cluster: Servers, id: string): Promise<void> {
 }
 
 describe('a store of three servers', async () => {
-  const cluster = await createServers();
-  afterAll(async () => {
-    await cluster.stop();
-    rmSync(cluster.ca.dir, { recursive: true });
-  });
+  const cluster = await createServers(suiteScope());
 
   it('tolerates the loss of any one server over TLS, and keeps all acknowledged writes', async () => {
     expect(await Promise.all(ids.map((id) => cluster.start(id)))).toEqual(

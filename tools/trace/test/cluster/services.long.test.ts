@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectStore, replicate, type ServiceMember, store } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { program } from '../../src/program.js';
 import { root } from '../synod.js';
 

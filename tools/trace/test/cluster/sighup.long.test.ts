@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type TlsFiles } from '@synod/runtime';
 import { connectStore } from '@synod/services';
+import { freePorts } from '@synod/testing';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../../packages/cluster/runtime/test/certificates.js';
-import { freePorts } from '../../src/cluster/local/ports.js';
 import { root } from '../synod.js';
 import { start } from './nodes.js';
 

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { freeAddress } from '@synod/testing';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { expectOneLine, main, synod, withFolder } from '../synod.js';
@@ -61,14 +61,6 @@ function start(dir: string, args: readonly string[]): Started {
     expect(output[stream]).toMatch(text);
   };
   return { child, output, exit, until, kill };
-}
-
-async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
 }
 
 it.each([

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
-import { writeFiles } from '../../test/write-files.js';
 import { loadSpecification } from './load.js';
 
 /** A `tlc2.overrides.TLCOverrides` that lists `acme.Fast`, which has `@TLAPlusOperator(identifier = "Bucket", module = "Hashing")`. */

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Checklist } from '@synod/checklist/internal';
+import { writeFiles } from '@synod/testing';
 import { findTlc } from '@synod/tlc';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { writeFiles } from '../../test/write-files.js';
 import { listTranslations } from '../checklist/translation.js';
 import { loadModules } from '../resolve/load-modules.js';
 import { type LoadOptions, loadSpecification } from './load.js';

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished, vi } from 'vitest';
+import { temporaryDir } from '@synod/testing';
+import { vi } from 'vitest';
 
 /** Writes M.tla with its cfg file and other modules, and silences the list of what was not checked. */
 export function writeModule(body: string, cfg = '', others: Record<string, string> = {}): string {
-  const dir = mkdtempSync(join(tmpdir(), 'synod-equivalence-'));
-  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const dir = temporaryDir();
   vi.spyOn(console, 'warn').mockReturnValue();
   for (const [name, text] of Object.entries({ M: body, ...others }))
     writeFileSync(

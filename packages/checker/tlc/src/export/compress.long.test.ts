@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { temporaryDir } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
-import { temporaryDir } from '../../test/temporary-dir.js';
 import { sha256 } from '../model-sources.js';
 import { compressFile } from './compress.js';
 import { dotCounter, stateCounter } from './count-lines.js';

@@ -1,11 +1,11 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { temporaryDir } from '@synod/testing';
 import { InputError } from '@synod/tla';
 import { verifyManifest } from '@synod/tla/node';
 import { describe, expect, it } from 'vitest';
 import { consensusPlan, paxosPlan, specsFolder } from '../../test/plans.js';
-import { temporaryDir } from '../../test/temporary-dir.js';
 import { findTlc, type Tlc } from '../find.js';
 import { exportModel } from './model.js';
 import type { ExportPlan } from './plan.js';

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { temporaryDir } from '../../test/temporary-dir.js';
 import { replaceDirectory } from './replace-directory.js';
 
 it('creates a directory, and then replaces it', async () => {

@@ -1,10 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
-import { onTestFinished } from 'vitest';
 import { readTrace } from '../../src/read/parser.js';
 import type { TlcModel } from '../../src/tlc/model.js';
 import type { TlcRunner } from '../../src/tlc/validate.js';
@@ -23,9 +21,7 @@ export async function installedTlc(): Promise<TlcRunner | undefined> {
 
 /** Writes a model to a temporary directory that is removed after the test. */
 export function modelOf(module: string, texts: { readonly [file: string]: string }): TlcModel {
-  const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
-  for (const [file, text] of Object.entries(texts)) writeFileSync(join(dir, file), text);
+  const dir = writeFiles(texts);
   return { dir, module, cfg: join(dir, `${module}.cfg`) };
 }
 

@@ -1,6 +1,7 @@
 import type { NodeLogLine } from '@synod/runtime';
+import { freeAddress } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { eventually, freeAddress, servedMembers } from './served-members.js';
+import { eventually, servedMembers } from './served-members.js';
 
 it('reports alarms in the status, log and metrics of every member, even after a restart', async () => {
   const { initialMembers, start } = await servedMembers('a1', 'a2');

@@ -4,6 +4,7 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectionLimiter } from '@synod/runtime/internal';
+import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { authority } from '../../../runtime/test/certificates.js';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
@@ -17,7 +18,7 @@ import {
   statusOf,
   unfinishedMessage,
 } from './raw-clients.js';
-import { eventually, freeAddress, servedMembers } from './served-members.js';
+import { eventually, servedMembers } from './served-members.js';
 
 const key = Buffer.from('k');
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };

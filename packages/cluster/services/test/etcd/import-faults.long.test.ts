@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
+import { freeAddress } from '@synod/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { copyStore } from '../../src/etcd/import/copy-store.js';
 import type { EtcdImportProgress } from '../../src/etcd/import/progress.js';
@@ -8,7 +9,7 @@ import { RetryingClient, type RetryingClientOptions } from '../../src/etcd/impor
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { grpcMethods } from '../../src/etcd/wire/methods.js';
 import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
-import { freeAddress, type ServedMember, servedMembers } from './served-members.js';
+import { type ServedMember, servedMembers } from './served-members.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 const user = { name: 'root', password: 'example' };

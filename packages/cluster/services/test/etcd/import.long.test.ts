@@ -4,11 +4,12 @@ import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { connectStore, importEtcd } from '@synod/services';
+import { freeAddress } from '@synod/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { EtcdClient } from '../../src/etcd/import/client.js';
 import { copyStore } from '../../src/etcd/import/copy-store.js';
 import type { Source } from '../../src/etcd/import/read-source.js';
-import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
+import { eventually, type ServedMember, servedMembers } from './served-members.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 const all = { key: bytes('\0'), range_end: bytes('\0') };

@@ -4,9 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
-import { eventually, freeAddress, grpcClient } from './served-members.js';
+import { eventually, grpcClient } from './served-members.js';
 
 const mebibyte = 1024 * 1024;
 const keyAt = (i: number) => Buffer.from(`key/${String(i).padStart(6, '0')}`);

@@ -1,5 +1,6 @@
+import { freeAddress } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
+import { eventually, type ServedMember, servedMembers } from './served-members.js';
 
 const key = Buffer.from('key');
 

@@ -1,50 +1,23 @@
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:http2';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeLog } from '@synod/runtime';
 import { type ServedStore, serveStore } from '@synod/services';
+import { freeAddress, temporaryDir } from '@synod/testing';
 import { onTestFinished, vi } from 'vitest';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { grpcMethods } from '../../src/etcd/wire/methods.js';
 import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
 
-const portsPerWorker = 500;
-let nextOffset = process.pid;
-
-/**
- * Returns a free address from this worker's own range of ports. The range is below the ephemeral ports, because an outgoing
- * connection could take one of those before the member listens, or while it restarts.
- */
-export async function freeAddress(): Promise<string> {
-  const firstPort = 20_000 + (Number(process.env['VITEST_POOL_ID'] ?? 0) % 24) * portsPerWorker;
-  for (let attempt = 1; ; attempt += 1) {
-    const port = firstPort + (nextOffset++ % portsPerWorker);
-    const server = createServer().listen(port, '127.0.0.1');
-    try {
-      await once(server, 'listening');
-    } catch (error) {
-      if (attempt === portsPerWorker) throw error;
-      continue;
-    }
-    await once(server.close(), 'close');
-    return `127.0.0.1:${port}`;
-  }
-}
-
 export type ServedMember = ServedStore & { readonly call: ReturnType<typeof grpcClient> };
 
 /** Members of a store in this process, with real disks and sockets. `start` restarts one or starts a new one. */
 export async function servedMembers(...ids: readonly string[]) {
-  const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
+  const dir = temporaryDir();
   const members: Record<string, string> = {};
   for (const id of ids) members[id] = await freeAddress();
   const running: ServedStore[] = [];
   onTestFinished(async () => {
     await Promise.allSettled(running.map((member) => member.stop()));
-    rmSync(dir, { recursive: true, force: true });
   });
   const start = async (id: string, overrides: object = {}, log: NodeLog = () => {}) => {
     const options = {

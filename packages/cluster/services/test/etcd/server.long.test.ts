@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, restoreBackup, store } from '@synod/services';
+import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
-import { eventually, freeAddress, grpcClient, type ServedMember, servedMembers } from './served-members.js';
+import { eventually, grpcClient, type ServedMember, servedMembers } from './served-members.js';
 
 const b = (text: string) => Buffer.from(text);
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { backUp, connectStore, restoreBackup, type StoreSettings, store } from '@synod/services';
+import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { eventually, freeAddress, type ServedMember, servedMembers } from './served-members.js';
+import { eventually, type ServedMember, servedMembers } from './served-members.js';
 
 const b = (text: string): Buffer => Buffer.from(text);
 

@@ -1,7 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { suiteScope, temporaryDir } from '@synod/testing';
 import { type Run, root, synod } from '../../synod.js';
 
 export const twoPhaseExport: string = join(root, 'examples/two-phase-commit/export');
@@ -16,8 +15,7 @@ export interface GenerateFixture {
 }
 
 export function createGenerateFixture(): GenerateFixture {
-  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-generate-'));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = temporaryDir(suiteScope());
   return {
     dir,
     write: (name, content) => writeFileSync(join(dir, name), content),

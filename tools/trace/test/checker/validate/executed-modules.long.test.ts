@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';
 import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { root, withFolder } from '../../synod.js';
+import { root } from '../../synod.js';
 
 /** Returns this repository's modules in which a function ran, using V8 coverage of the unbundled program. */
 function executedModules(args: readonly string[], dir: string, run: string): readonly string[] {
@@ -25,12 +26,14 @@ function executedModules(args: readonly string[], dir: string, run: string): rea
   return [...new Set(urls)];
 }
 
-it('executes fewer than 230 JavaScript modules to validate a trace, and skips the TLA+ parser on the second run', () =>
-  withFolder(async (dir) => {
-    const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
-    const parser = expect.stringContaining('/parse/module.js');
-    const first = executedModules(args, dir, 'first');
-    expect(first.length).toBeLessThan(230);
-    expect(first).toContainEqual(parser);
-    expect(executedModules(args, dir, 'second')).not.toContainEqual(parser);
-  }));
+it('validates a trace without running the prover or the cluster, and skips the TLA+ parser on the second run', () => {
+  const dir = temporaryDir();
+  const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
+  const parser = expect.stringContaining('/parse/module.js');
+  const first = executedModules(args, dir, 'first');
+  expect(
+    first.filter((url) => /\/(?:checker\/prover|packages\/cluster|tools\/selfcheck)\//.test(url)),
+  ).toEqual([]);
+  expect(first).toContainEqual(parser);
+  expect(executedModules(args, dir, 'second')).not.toContainEqual(parser);
+});

@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { suiteScope, temporaryDir } from '@synod/testing';
 import { type Run, type RunOptions, root, synod } from '../../synod.js';
 
 /** A run takes about a second, and longer on a loaded machine. */
@@ -35,8 +34,7 @@ export interface ValidateFixture {
 }
 
 export function createFixture(): ValidateFixture {
-  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-validate-'));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = temporaryDir(suiteScope());
   return {
     dir,
     write(name, content) {

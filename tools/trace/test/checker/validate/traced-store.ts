@@ -1,11 +1,11 @@
-import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore } from '@synod/services';
-import { expect, onTestFinished } from 'vitest';
-import { freePorts } from '../../../src/cluster/local/ports.js';
+import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
+import { expect } from 'vitest';
+import { start } from '../../cluster/nodes.js';
 
 const dist = join(import.meta.dirname, '../../../dist');
 
@@ -39,7 +39,7 @@ export interface TracedStore {
 
 /** `synod serve` processes that record traces in the directory `traces`. */
 export async function tracedStore(ids: readonly string[]): Promise<TracedStore> {
-  const cwd = mkdtempSync(join(tmpdir(), 'synod-served-'));
+  const cwd = temporaryDir();
   const free = (await freePorts(3 * ids.length)).map((port) => `127.0.0.1:${port}`);
   const addressOf = (id: string, port: 0 | 1 | 2): string => free[3 * ids.indexOf(id) + port] as string;
   const members = Object.fromEntries(ids.map((id) => [id, addressOf(id, 0)]));
@@ -48,42 +48,34 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
     const configuration = { cluster: 'traced', members, data: id, ...ports, trace: 'traces' };
     writeFileSync(join(cwd, `${id}.json`), JSON.stringify(configuration));
   }
-  const children = new Map<string, ChildProcess>();
+  const running = new Map<string, TestProcess>();
   const kill = async (id: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> => {
-    const child = children.get(id);
+    const child = running.get(id)?.child;
+    // Like a supervisor, this does not wait for the member's trace writer.
     if (child?.kill(signal) === true) await once(child, 'exit');
   };
-  onTestFinished(async () => {
-    await Promise.all(ids.map((id) => kill(id)));
-    rmSync(cwd, { recursive: true, force: true });
-  });
   const connect = (): Promise<StoreClient> => connectStore(Object.values(members), { cluster: 'traced' });
   return {
     kill,
     async killWithWriter(id) {
       const writer = Number(
-        execFileSync('pgrep', ['-P', String(children.get(id)?.pid)], { encoding: 'utf8' }),
+        execFileSync('pgrep', ['-P', String(running.get(id)?.child.pid)], { encoding: 'utf8' }),
       );
       const exited = kill(id);
       process.kill(writer, 'SIGKILL');
       await exited;
     },
     connect,
-    async exitCode(id) {
-      const child = children.get(id) as ChildProcess;
-      if (child.exitCode === null) await once(child, 'exit');
-      return child.exitCode;
-    },
+    exitCode: async (id) => (await (running.get(id) as TestProcess).exited).status,
     async start(id, ...patches) {
       const loader = ['--import', new URL('seeded-bug-loader.mjs', import.meta.url).href];
       const program =
         patches.length === 0 ? [join(dist, 'bundle/main.js')] : [...loader, join(dist, 'main.js')];
       const args = [...program, 'serve', '--config', `${id}.json`, '--id', id, '--log-level', 'error'];
-      const env = { ...process.env, SYNOD_PATCHES: JSON.stringify(patches) };
-      const child = spawn(process.execPath, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-      children.set(id, child);
-      const [ready] = (await Promise.race([once(child.stdout, 'data'), once(child, 'exit')])) as [unknown];
-      expect(String(ready)).toContain('is ready');
+      const env = { SYNOD_PATCHES: JSON.stringify(patches) };
+      const member = startProcess(process.execPath, args, { cwd, env });
+      running.set(id, member);
+      expect((await member.firstLine) || (await member.exited).stderr).toContain('is ready');
     },
     async use() {
       const client = await connect();
@@ -104,11 +96,9 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
       readdirSync(join(cwd, 'traces'))
         .map((name) => readFileSync(join(cwd, 'traces', name), 'utf8'))
         .join(''),
-    synod: (...args) =>
-      new Promise((resolve) => {
-        execFile(process.execPath, [join(dist, 'bundle/main.js'), ...args], { cwd }, (error, stdout) =>
-          resolve({ code: Number(error?.code ?? 0), stdout }),
-        );
-      }),
+    async synod(...args) {
+      const { status, stdout } = await start(args, { cwd }).exited;
+      return { code: status ?? -1, stdout };
+    },
   };
 }

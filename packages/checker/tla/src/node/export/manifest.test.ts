@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { manifest, writeExport } from '../../../test/export.js';
-import { temporaryDir } from '../../../test/temporary-dir.js';
 import { InputError } from '../../index.js';
 import { type Manifest, manifestText, parseManifest, readManifest } from './manifest.js';
 

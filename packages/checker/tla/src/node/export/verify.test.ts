@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { temporaryDir } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
 import { manifest, states, steps, writeExport } from '../../../test/export.js';
-import { temporaryDir } from '../../../test/temporary-dir.js';
 import { readExportFile, verifyManifest, verifySources } from './verify.js';
 
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {

@@ -1,0 +1,4 @@
+export { temporaryDir, writeFiles } from './files.js';
+export { freeAddress, freePorts } from './ports.js';
+export { type ProcessOptions, startProcess, type TestProcess } from './process.js';
+export { type Scope, suiteScope } from './scope.js';
