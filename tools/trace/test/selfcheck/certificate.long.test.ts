@@ -26,6 +26,9 @@ function withCertificate(action: (dir: string, file: string) => Promise<void>): 
 describe('synod certificate', () => {
   it('accepts the certified code, and detects code whose reachable states differ', slow, async () => {
     await withCertificate(async (project) => {
+      // As Git for Windows checks it out.
+      const module = join(project, 'specs/Paxos.tla');
+      writeFileSync(module, readFileSync(module, 'utf8').replaceAll('\n', '\r\n'));
       const { status, stdout, stderr } = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(status, stderr).toBe(0);
       expect(stdout).toMatch(

@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 
+export { matchesSourceHash } from './export/line-endings.js';
 export { readArchive } from './zip.js';

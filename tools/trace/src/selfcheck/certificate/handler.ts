@@ -20,6 +20,7 @@ import {
 import { explore } from '@synod/spec';
 import { InputError, thousands } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
+import { matchesSourceHash } from '@synod/tla/node/internal';
 import { sourcesOf } from '@synod/tlc';
 import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import { certifyWithTlc } from '../../checker/open/tlc-export.js';
@@ -194,10 +195,11 @@ async function readCertificate(project: Project, entry: ModelEntry): Promise<Com
     );
   }
   const specs = folderOf(project, entry);
-  for (const { name, sha256 } of await sourcesOf(entry.name, specs)) {
-    if (certificate.sources[name] === sha256) continue;
+  for (const { name } of await sourcesOf(entry.name, specs)) {
+    const source = specFile(specs, name);
+    if (matchesSourceHash(await readFile(source), certificate.sources[name] ?? '')) continue;
     const message = `modified since the certificate of ${entry.name} was written: ${advice}, or revert the change`;
-    throw new InputError('stale-export', message, { file: specFile(specs, name) });
+    throw new InputError('stale-export', message, { file: source });
   }
   return certificate;
 }

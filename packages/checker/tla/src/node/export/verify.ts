@@ -1,16 +1,18 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, readFileSync } from 'node:fs';
-import { access } from 'node:fs/promises';
+import { access, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { InputError } from '../../error.js';
 import { specFile } from '../find-modules.js';
 import { fileError } from '../read-file.js';
+import { type LineEnding, matchesSourceHash, withLineEnding } from './line-endings.js';
 import { type ExportFile, exportFiles, type FileDigest, type Manifest, readManifest } from './manifest.js';
 
 /**
- * Checks that an exported state graph is up to date with its specification. This only hashes a few small files.
+ * Checks that an exported state graph is up to date with its specification, apart from line endings. This only hashes a
+ * few small files.
  *
  * @param specsDir the directory of the model's modules and cfg file
  * @param exportCommand the command that regenerates the export, for the error message
@@ -23,12 +25,9 @@ export async function verifySources(
 ): Promise<void> {
   for (const [name, expected] of Object.entries(manifest.sources)) {
     const file = specFile(specsDir, name);
-    const actual = await sha256OfFile(file).catch((error: unknown) => {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-      throw error;
-    });
-    if (actual === expected) continue;
-    const problem = actual === undefined ? 'has been removed' : 'has changed';
+    const bytes = readIfExists(file);
+    if (bytes !== undefined && matchesSourceHash(bytes, expected)) continue;
+    const problem = bytes === undefined ? 'has been removed' : 'has changed';
     const message = `${problem} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
     throw new InputError('stale-export', message, { file });
   }
@@ -51,17 +50,31 @@ export async function* readExportFile(
     const message = `missing from the export of ${manifest.model}: restore the file, or export again`;
     throw new InputError('missing-file', message, { file: compressed });
   }
+  const expected = manifest.files[name];
+  // The read below reports any error.
+  const ending =
+    file === compressed ? undefined : await lineEndingToRestore(file, expected).catch(() => undefined);
   const source = createReadStream(file, { highWaterMark: 1 << 18 });
   // Pipeline errors surface on the last stream, which is consumed below.
   const content =
     file === compressed ? pipeline(source, createGunzip({ chunkSize: 1 << 18 }), () => {}) : source;
   try {
-    yield* verifyChunks(content, manifest.files[name], file);
+    yield* verifyChunks(ending === undefined ? content : withLineEnding(content, ending), expected, file);
   } catch (error) {
     throw toInputError(error, file);
   } finally {
     source.destroy();
   }
+}
+
+/** The line ending with which an uncompressed file was exported, if that and nothing else has changed since. */
+async function lineEndingToRestore(file: string, expected: FileDigest): Promise<LineEnding | undefined> {
+  const stats = await stat(file);
+  if (!stats.isFile() || stats.size === expected.bytes || stats.size > 2 * expected.bytes) return undefined;
+  const ending = stats.size > expected.bytes ? '\n' : '\r\n';
+  const hash = createHash('sha256');
+  for await (const chunk of withLineEnding(createReadStream(file), ending)) hash.update(chunk);
+  return hash.digest('hex') === expected.sha256 ? ending : undefined;
 }
 
 /**
@@ -134,8 +147,13 @@ function toInputError(error: unknown, file: string): unknown {
   return fileError(error, file);
 }
 
-async function sha256OfFile(file: string): Promise<string> {
-  return createHash('sha256').update(readFileSync(file)).digest('hex');
+function readIfExists(file: string): Buffer | undefined {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
 }
 
 async function exists(file: string): Promise<boolean> {
