@@ -1,6 +1,8 @@
 // Rewrites uses of `import.meta.url`, so that paths relative to a module still resolve after bundling.
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+
+const relativeUrl = (from, to) => relative(from, to).replaceAll(sep, '/');
 
 /**
  * Returns a transform that replaces `import.meta.url` with the URL of the compiled file, wherever its package is
@@ -15,9 +17,9 @@ export function createUrlRewriter({ workspace, bundle, entries, dependencies }) 
 
   function urlOf(file) {
     const [, dir, pathInPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
-      relative(workspace, file),
+      relativeUrl(workspace, file),
     );
-    if (join(workspace, dir) === import.meta.dirname) return ['import.meta.url', relative(bundle, file)];
+    if (join(workspace, dir) === import.meta.dirname) return ['import.meta.url', relativeUrl(bundle, file)];
     const { name } = JSON.parse(readFileSync(join(workspace, dir, 'package.json'), 'utf8'));
     if (!Object.hasOwn(dependencies, name)) {
       throw new Error(

@@ -2,12 +2,24 @@
 // Plain JavaScript without dependencies, because it runs before any are installed.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { removeStaleOutputs } from './stale-outputs.mjs';
 import { beginBuild, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
 
 export const root = resolve(import.meta.dirname, '../../..');
 const binaries = join(root, 'node_modules/.bin');
+
+// On Windows, the commands `tsc`, `turbo` and `npm` are `.cmd` files, which need a shell. Node can run their scripts directly.
+const tsc = [process.execPath, join(root, 'node_modules/typescript/bin/tsc')];
+const turbo = [process.execPath, join(root, 'node_modules/turbo/bin/turbo')];
+const npm = process.platform === 'win32' ? [process.execPath, npmScriptOnWindows()] : ['npm'];
+
+/** The npm that started this process, or else the one that comes with Node. */
+function npmScriptOnWindows() {
+  const caller = process.env.npm_execpath;
+  if (caller?.endsWith('npm-cli.js')) return caller;
+  return join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js');
+}
 
 /** A step of the bootstrap failed. Its output has been printed. */
 export class BootstrapError extends Error {}
@@ -24,7 +36,7 @@ export function install(scope) {
   if (scope === 'cli') options.push('--filter', '@synod/trace...');
   // Deleting this file makes pnpm restore the links that npm has removed.
   rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
-  runQuietly('the installation', 'npm', [...pnpm, 'install', ...options]);
+  runQuietly('the installation', [...npm, ...pnpm, 'install', ...options]);
   markInstalled(root);
 }
 
@@ -43,7 +55,7 @@ export function installSolver() {
   if (!existsSync(join(dir, 'node_modules/.package-lock.json'))) {
     console.error('synod: installing the Z3 solver …');
     const options = ['--prefix', dir, '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
-    runQuietly('the installation of Z3', 'npm', ['install', ...options, `z3-solver@${version}`]);
+    runQuietly('the installation of Z3', [...npm, 'install', ...options, `z3-solver@${version}`]);
   }
   return { NODE_PATH: join(dir, 'node_modules') };
 }
@@ -56,7 +68,7 @@ export function build(scope) {
   const hasTurbo = isInstalled(root, 'workspace');
   const markBuilt = beginBuild(root, hasTurbo ? 'workspace' : 'cli');
   removeStaleOutputs(root);
-  if (hasTurbo) runQuietly('the build', 'turbo', ['run', 'build', '--output-logs=errors-only']);
+  if (hasTurbo) runQuietly('the build', [...turbo, 'run', 'build', '--output-logs=errors-only']);
   else buildCli();
   markBuilt();
 }
@@ -67,9 +79,9 @@ export function build(scope) {
  */
 function buildCli() {
   // The TypeScript specifications are type-checked, because users edit them.
-  runQuietly('the build', 'tsc', ['-b', 'packages/paxos']);
-  runQuietly('the build', 'tsc', ['-b', '--noCheck', 'tools/trace']);
-  for (const script of buildScripts) runQuietly('the build', process.execPath, [script]);
+  runQuietly('the build', [...tsc, '-b', 'packages/paxos']);
+  runQuietly('the build', [...tsc, '-b', '--noCheck', 'tools/trace']);
+  for (const script of buildScripts) runQuietly('the build', [process.execPath, script]);
 }
 
 /** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */
@@ -81,7 +93,7 @@ const buildScripts = [
 ];
 
 /** Runs a command, and prints its output only if it fails. */
-function runQuietly(step, command, args) {
+function runQuietly(step, [command, ...args]) {
   // npm exports its configuration to scripts, which would change the behaviour of a nested npm or pnpm.
   const inherited = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
   const env = {

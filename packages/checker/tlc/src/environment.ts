@@ -15,9 +15,14 @@ export function cacheDirectory(environment: Environment): string {
 
 /** Finds an executable on `PATH`. Resolves to undefined if there is none. */
 export async function findOnPath(name: string, environment: Environment): Promise<string | undefined> {
-  for (const dir of (environment['PATH'] ?? '').split(delimiter)) {
+  const isWindows = process.platform === 'win32';
+  // The other extensions of PATHEXT, such as `.cmd`, cannot be started without a shell.
+  const fileName = isWindows ? `${name}.exe` : name;
+  // Windows spells it `Path`, and a copy of `process.env` is case-sensitive.
+  const path = environment['PATH'] ?? (isWindows ? environment['Path'] : undefined);
+  for (const dir of (path ?? '').split(delimiter)) {
     // A shell treats an empty entry as the current directory. Skip it, to avoid running an untrusted file.
-    const file = resolve(dir, name);
+    const file = resolve(dir, fileName);
     if (dir !== '' && (await isExecutable(file))) return file;
   }
   return undefined;

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryDir } from '@synod/testing';
 import { InputError } from '@synod/tla';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { fakeProgram } from '../test/fake-program.js';
-import { cacheDirectory } from './environment.js';
+import { cacheDirectory, findOnPath } from './environment.js';
 import { type FindTlcOptions, findTlc } from './find.js';
 import { sha256 } from './model-sources.js';
 
@@ -46,6 +46,13 @@ describe('Java', () => {
     expect(error.code).toBe('no-java');
     expect(error.message).toContain('JAVA_HOME is not set, java is not on PATH');
     expect(error.message).toContain('install Java 11 or later, or set JAVA_HOME');
+  });
+
+  it.each(['PATH', 'Path'])('is java.exe in %s on Windows', async (variable) => {
+    const bin = join(machine().dir, 'bin');
+    const java = fakeProgram(join(bin, 'java.exe'), 'exit 0');
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+    expect(await findOnPath('java', { [variable]: bin }).finally(() => platform.mockRestore())).toBe(java);
   });
 
   it('comes from JAVA_HOME if its executable runs, and otherwise from PATH', async () => {

@@ -21,3 +21,11 @@ it('the only binary files are TLC exports and pictures for the docs', () => {
   expect(binary).not.toEqual([]);
   expect(binary.filter((file) => !allowed.test(file))).toEqual([]);
 });
+
+it('every path can be checked out on Windows and macOS', () => {
+  const files = repositoryFiles(/./);
+  const invalid = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)|[<>:"\\|?*]|[. ]$/i;
+  expect(files.filter((file) => file.split('/').some((name) => invalid.test(name)))).toEqual([]);
+  const byLowerCase = new Map(files.map((file) => [file.toLowerCase(), file]));
+  expect(files.filter((file) => byLowerCase.get(file.toLowerCase()) !== file)).toEqual([]);
+});

@@ -176,6 +176,7 @@ async function withBackupErrors<T>(file: string, work: () => Promise<T>): Promis
   try {
     return await work();
   } catch (error) {
+    if (error instanceof RuntimeError && error.code === 'unsupported-platform') throw error;
     const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     const { code = cause.message } = cause;
     const isFull = code === 'ENOSPC' || code === 'EDQUOT';
