@@ -62,16 +62,36 @@ const installFingerprint = (root) =>
 
 const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerprint(root)}`;
 
-/** Hashes the build inputs listed in turbo.json. A spurious change costs only one fully cached Turborepo run. */
+/** The entries of a package's directory that no build reads: outputs, caches, tests and pages. */
+const nonInputs = /^(?:node_modules|dist|\.turbo|\.cache|test|fixtures|api|LICENSE)$|\.(?:md|tgz|log)$/;
+
+/**
+ * Hashes every file of every package, except known non-inputs, and the other inputs that Turborepo is told of. The rest of
+ * the clone is left out, because users write traces and data there. A spurious change costs one fully cached Turborepo run.
+ */
 function sourceFingerprint(root) {
-  const inPackages = packageDirs(root).flatMap((dir) =>
+  const dirs = packageDirs(root);
+  const inPackages = dirs.flatMap((dir) =>
     readdirSync(join(root, dir))
-      .filter((name) => /^(?:src|library)$|\.(?:[cm]js|json)$/.test(name))
+      .filter((name) => !nonInputs.test(name))
       .map((name) => join(dir, name)),
   );
-  const shared = ['package.json', 'pnpm-lock.yaml', 'turbo.json', 'tsconfig.base.json'];
-  const paths = [...shared, 'specs', 'traces/executions', ...inPackages];
-  return statDigest(paths.flatMap((path) => filesUnder(join(root, path), /\.test\.ts$/)));
+  const manifests = ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', 'turbo.json'];
+  const declared = ['.', ...dirs].flatMap((dir) => declaredInputs(join(root, dir, 'turbo.json')));
+  const paths = [...new Set([...manifests, ...declared, ...inPackages])].map((path) => join(root, path));
+  return statDigest(
+    paths.filter((path) => existsSync(path)).flatMap((path) => filesUnder(path, /\.test\.ts$/)),
+  );
+}
+
+/** The files and directories that a turbo.json names from the root. A glob stands for the whole directory that it starts in. */
+function declaredInputs(file) {
+  const { globalDependencies = [], tasks } = JSON.parse(read(file) || '{}');
+  const inputs = tasks?.build?.inputs ?? [];
+  const fromRoot = inputs.flatMap((input) => /^\$TURBO_ROOT\$\/(.*)/.exec(input)?.[1] ?? []);
+  return [...globalDependencies, ...fromRoot]
+    .filter((glob) => !/^(?:packages|tools)\/.*\/src\//.test(glob)) // The packages' sources are hashed anyway.
+    .map((glob) => glob.replace(/\/[^/]*[*?{[].*/, ''));
 }
 
 /** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */

@@ -43,7 +43,9 @@ describe('in a copy of the repository', () => {
 
   beforeAll(() => {
     copy = mkdtempSync(join(tmpdir(), 'synod-turbo-'));
-    for (const file of repositoryFiles(/^(?!traces\/tlc\/|docs\/|examples\/|.*\/(?:test|fixtures)\/)/))
+    for (const file of repositoryFiles(
+      /^(?!traces\/tlc\/|docs\/(?!learn\/)|examples\/|.*\/(?:test|fixtures)\/)/,
+    ))
       cpSync(join(root, file), join(copy, file));
   });
   afterAll(() => rmSync(copy, { recursive: true, force: true }));
@@ -60,6 +62,8 @@ describe('in a copy of the repository', () => {
   it.each([
     ['specs/Paxos.tla', 'course page setup trace'],
     ['specs/study/study.json', 'course page setup trace'],
+    ['packages/course/exercises/consensus.ts', 'course page setup trace'],
+    ['docs/learn/README.md', 'course page setup trace'],
     ['traces/executions/paxos-forgotten-promise.ndjson', 'page setup trace'],
     ['tools/page/conjunct-descriptions.json', 'page setup trace'],
     ['packages/paxos/src/Phase2b.ts', /\bpage paxos\b.* trace\b/],
@@ -78,6 +82,14 @@ describe('in a copy of the repository', () => {
       .join(' ');
     expect(names).toMatch(typeof expected === 'string' ? new RegExp(`^${expected}$`) : expected);
     expect(isBuilt(copy, 'cli')).toBe(expected === '');
+  });
+
+  it("an unknown file invalidates the stamp in a package, but not in the root, where a user's output goes", () => {
+    beginBuild(copy, 'workspace')();
+    writeFileSync(join(copy, 'run.ndjson'), '');
+    expect(isBuilt(copy, 'cli')).toBe(true);
+    writeFileSync(join(copy, 'packages/paxos/table.csv'), '');
+    expect(isBuilt(copy, 'cli')).toBe(false);
   });
 
   it('stale outputs are removed, and so is build info that would hide a change', () => {
