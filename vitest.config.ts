@@ -1,11 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { packageDirs } from './tools/dev/setup/packages.mjs';
+import { areaOf, areasOfMode, isLongTest } from './tools/dev/setup/vitest/areas.js';
 import { filesToIsolate } from './tools/dev/setup/vitest/isolation.js';
+import { findTestFiles } from './tools/dev/setup/vitest/test-files.js';
 
 const root = import.meta.dirname;
 const support = './tools/dev/setup/vitest';
@@ -30,21 +29,18 @@ for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete pro
 const { values } = parseArgs({ strict: false, options: { exclude: { type: 'string', multiple: true } } });
 const excluded = (values.exclude ?? []).map(String);
 
-const testFiles = packageDirs(root)
-  .flatMap((dir) => [`${dir}/src`, `${dir}/test`])
-  .filter((dir) => existsSync(join(root, dir)))
-  .flatMap((dir) =>
-    readdirSync(join(root, dir), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.test.ts'))
-      .map((file) => `${dir}/${file.replaceAll('\\', '/')}`),
-  );
+const testFiles = findTestFiles(root);
 
 // A `*.long.test.ts` file runs if it is named on the command line, with `--mode all`, or with `--mode long`, which skips the quick tests.
+// `--mode long:checker,prover` also skips the long tests of the other areas.
 export default defineConfig(({ mode }) => {
+  const skipsQuickTests = mode === 'long' || mode.startsWith('long:');
   const runsLongTests =
-    mode === 'all' || mode === 'long' || process.argv.some((argument) => argument.includes('.long.test'));
+    mode === 'all' || skipsQuickTests || process.argv.some((argument) => argument.includes('.long.test'));
+  const areas = areasOfMode(mode);
+  const inOtherAreas = testFiles.filter((file) => isLongTest(file) && !areas.includes(areaOf(file)));
   const isSelected = (file: string): boolean =>
-    file.endsWith('.long.test.ts') ? runsLongTests : mode !== 'long';
+    isLongTest(file) ? runsLongTests && !inOtherAreas.includes(file) : !skipsQuickTests;
   const isolated = [...filesToIsolate(root, testFiles.filter(isSelected))];
   const common = {
     setupFiles: [`${support}/seed.mjs`, `${support}/restore-process.ts`],
@@ -70,11 +66,12 @@ export default defineConfig(({ mode }) => {
           test: {
             ...common,
             name: 'shared',
-            include: [`{packages,tools}/{*,*/*}/{src,test}/**/${mode === 'long' ? '*.long' : '*'}.test.ts`],
+            include: [`{packages,tools}/{*,*/*}/{src,test}/**/${skipsQuickTests ? '*.long' : '*'}.test.ts`],
             exclude: [
               '**/node_modules/**',
               ...excluded,
               ...isolated,
+              ...inOtherAreas,
               ...(runsLongTests ? [] : ['**/*.long.test.ts']),
             ],
             // Starting a process takes longer than most files' tests.

@@ -6,14 +6,19 @@
 #   prerequisite NAME ADVICE                 and a function has_NAME, for each prerequisite
 #   prepare                                  a function that runs before everything else
 #   install_prerequisites NAME…              a function that tries to install the missing ones
+#   unaffected_stages NAME…                  a function that reads changed paths, each terminated by a zero byte, and
+#                                            prints on one line the stages that they cannot affect
 #
-# It then calls `main "$@"`. Exit code 1: a stage failed. 2: bad usage, or a missing prerequisite.
+# Stages named GROUP:PART share one job, which calls `stage_GROUP PART,…` with the selected parts.
+#
+# The script then calls `main "$@"`. Exit code 1: a stage failed. 2: bad usage, or a missing prerequisite.
 # Lists are strings or indexed arrays, because macOS has bash 3.2.
 set -euo pipefail
 
 stages=() stage_needs=() stage_descriptions=() background_stages=''
 prerequisites=() prerequisite_advice=()
 selected='' allowed_missing='' missing='' running='' job_directory=''
+since='' unaffected='' keep_going='' exit_code=0
 
 stage() { stages+=("$1") stage_needs+=("$2") stage_descriptions+=("$3"); }
 background_stage() { stage "$@" && background_stages+=" $1"; }
@@ -26,9 +31,11 @@ usage_error() { echo "synod: $*" >&2 && exit 2; }
 
 usage() {
   cat <<END
-usage: .ci/run [--allow-missing NAME,…] [STAGE…]
+usage: .ci/run [--since REV] [--keep-going] [--allow-missing NAME,…] [STAGE…]
 
-  STAGE…                  run only these stages (default: all)
+  STAGE…                  run only these stages (default: all); "long" stands for every long:AREA
+  --since REV             skip the stages that the differences between REV and the working tree cannot affect
+  --keep-going            run the remaining stages after one has failed
   --allow-missing NAME,…  continue without these prerequisites, and skip what needs them
   --list                  list the stages and their prerequisites
 END
@@ -37,7 +44,7 @@ END
 list_stages() {
   local i
   for i in "${!stages[@]}"; do
-    printf '%-12s %s%s\n' "${stages[i]}" "${stage_descriptions[i]}" "${stage_needs[i]:+ (needs ${stage_needs[i]// /, })}"
+    printf '%-15s %s%s\n' "${stages[i]}" "${stage_descriptions[i]}" "${stage_needs[i]:+ (needs ${stage_needs[i]// /, })}"
   done
 }
 
@@ -51,24 +58,51 @@ allow_missing() {
   done
 }
 
+set_since() {
+  [ -n "$1" ] || usage_error '--since needs a revision'
+  since=$(git rev-parse --quiet --verify --end-of-options "$1^{commit}" 2>/dev/null) || usage_error "unknown revision \"$1\""
+}
+
+select_stages() {
+  local name matching=''
+  for name in "${stages[@]}"; do
+    if [ "$1" = "$name" ] || [ "$1" = "${name%:*}" ]; then matching+=" $name"; fi
+  done
+  [ -n "$matching" ] || usage_error "unknown stage \"$1\"; expected one of: ${stages[*]}"
+  selected+=$matching
+}
+
 parse_arguments() {
   local action=''
   while [ $# -gt 0 ]; do
     case $1 in
       --list) action=list_stages ;;
       -h | --help) action=usage ;;
+      --since) set_since "${2-}" && shift ;;
+      --since=*) set_since "${1#*=}" ;;
+      --keep-going) keep_going=true ;;
       --allow-missing) allow_missing "${2-}" && shift ;;
       --allow-missing=*) allow_missing "${1#*=}" ;;
       -*) usage_error "unknown option \"$1\"; see .ci/run --help" ;;
-      *)
-        contains "${stages[*]}" "$1" || usage_error "unknown stage \"$1\"; expected one of: ${stages[*]}"
-        selected+=" $1"
-        ;;
+      *) select_stages "$1" ;;
     esac
     shift
   done
   if [ -n "$action" ]; then "$action" && exit 0; fi
   selected=${selected:-${stages[*]}}
+}
+
+# Without --no-renames, Git would omit the old path of a moved file.
+changed_paths() { git diff --name-only --no-renames -z "$since" -- && git ls-files --others --exclude-standard -z; }
+
+# shellcheck disable=SC2086
+deselect_unaffected() {
+  local name found affected=''
+  found=$(changed_paths | unaffected_stages $selected) || usage_error 'cannot tell which stages are affected; run without --since'
+  unaffected=$found
+  for name in $selected; do contains "$unaffected" "$name" || affected+=" $name"; done
+  selected=$affected
+  heading "selected:${selected:- none}"
 }
 
 # start_job NAME COMMAND…: each job has its own process group, so that `finish` can stop its descendants too.
@@ -146,21 +180,46 @@ check_prerequisites() {
   export SYNOD_CI_MISSING=${missing// /,}
 }
 
+has_started() { grep -qx "$1" "$job_directory/started"; }
+
+# Prints the selected parts of a group, separated by commas.
+selected_parts() {
+  local name parts=''
+  for name in "${stages[@]}"; do
+    if [[ $name == "$1":* ]] && contains "$selected" "$name"; then parts+=",${name#*:}"; fi
+  done
+  echo "${parts#,}"
+}
+
+wait_for_stage() {
+  if wait_for_job "$1"; then return; fi
+  exit_code=1
+  [ -n "$keep_going" ] || exit 1
+}
+
 run_stages() {
-  local i name
+  local i name parts
   for i in "${!stages[@]}"; do
-    name=${stages[i]}
-    contains "$selected" "$name" || continue
+    name=${stages[i]%:*}
+    if ! contains "$selected" "${stages[i]}" || has_started "$name"; then continue; fi
     if contains "$background_stages" "$name" && [ "$selected" != " $name" ]; then
       heading "$name: ${stage_descriptions[i]} (in the background)"
       start_job "$name" "stage_$name" >"$job_directory/$name.log" 2>&1
     else
-      heading "$name: ${stage_descriptions[i]}"
-      start_job "$name" "stage_$name"
-      wait_for_job "$name" || exit 1
+      parts=$(selected_parts "$name")
+      heading "$name: ${parts:-${stage_descriptions[i]}}"
+      start_job "$name" "stage_$name" "$parts"
+      wait_for_stage "$name"
     fi
   done
-  for name in $running; do wait_for_job "$name" || exit 1; done
+  for name in $running; do wait_for_stage "$name"; done
+}
+
+print_stages_not_run() {
+  local name unreached=''
+  for name in $selected; do has_started "${name%:*}" || unreached+=" $name"; done
+  if [ -n "$unaffected" ]; then echo "not run, because no change affects them: $unaffected"; fi
+  if [ -n "$unreached" ]; then echo "not run, because the run ended early:$unreached"; fi
 }
 
 print_times() {
@@ -185,6 +244,7 @@ finish() {
     if [ -s "$job_directory/$name.log" ]; then heading "$name: output so far" && cat "$job_directory/$name.log"; fi
   done
   print_times
+  print_stages_not_run
   rm -rf "$job_directory"
   exit "$status"
 }
@@ -198,6 +258,8 @@ main() {
   trap 'exit 143' TERM
   start_job prepare prepare
   wait_for_job prepare || exit 1
+  if [ -n "$since" ]; then deselect_unaffected; fi
   check_prerequisites
   run_stages
+  exit "$exit_code"
 }

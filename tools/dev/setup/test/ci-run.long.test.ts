@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,11 +15,15 @@ has_free() { [ -e free ]; }
 prerequisite rare 'advice on rare'
 has_rare() { [ -e rare ]; }
 install_prerequisites() { touch free; false; }
+unaffected_stages() { source ./unaffected.sh; }
 
 stage first 'free' 'the first stage'
 stage_first() { echo "ran first, missing [$SYNOD_CI_MISSING]"; }
 stage second 'free rare' 'the second stage'
 stage_second() { echo "ran second, missing [$SYNOD_CI_MISSING]"; }
+stage group:a '' 'a part of a group'
+stage group:b 'rare' 'another part'
+stage_group() { echo "ran group $1"; [ ! -e broken-group ]; }
 background_stage side '' 'a background stage'
 stage_side() { source ./side.sh; }
 stage last '' 'the last stage'
@@ -65,20 +69,47 @@ describe('the stages', () => {
     const result = await ci();
     expect([result.status, ran(result)]).toEqual([
       0,
-      ['first, missing []', 'second, missing []', 'last', 'side'],
+      ['first, missing []', 'second, missing []', 'group a,b', 'last', 'side'],
     ]);
     expect(result.output.match(/^\w+(?= +\d+ s {2}passed$)/gm)).toEqual([
       'prepare',
       'first',
       'second',
+      'group',
       'side',
       'last',
     ]);
   });
 
+  it.each([
+    [['group'], 'group a,b'],
+    [['group:b', 'group:a'], 'group a,b'],
+    [['group:b'], 'group b'],
+  ])('of a group share one job: %j', async (args, expected) => {
+    write('rare');
+    expect(ran(await ci(...args))).toEqual([expected]);
+  });
+
+  it('after a failure are named, or run with --keep-going', async () => {
+    write('broken-group');
+    const stopped = await ci('group:a', 'side', 'last');
+    expect([stopped.status, ran(stopped)]).toEqual([1, ['group a']]);
+    expect(stopped.output).toMatch(/^not run, because the run ended early: side last$/m);
+    const continued = await ci('--keep-going', 'group:a', 'side', 'last');
+    expect([continued.status, ran(continued)]).toEqual([1, ['group a', 'last', 'side']]);
+  });
+
+  it.each([
+    ['true', 0],
+    ['false; true', 1],
+  ])('in the background count with --keep-going: `%s`', async (command, status) => {
+    write('side.sh', command);
+    expect((await ci('--keep-going', 'side', 'last')).status).toBe(status);
+  });
+
   it('do not run if the build fails', async () => {
     write('broken-build');
-    const result = await ci('last');
+    const result = await ci('--keep-going', 'last');
     expect([result.status, ran(result)]).toEqual([1, []]);
   });
 
@@ -98,6 +129,44 @@ describe('the stages', () => {
   it('can handle SIGINT, which a plain background job would ignore', async () => {
     write('last.sh', `sh -c 'kill -INT $$; echo ran on' || true`);
     expect(ran(await ci('last'))).toEqual([]);
+  });
+});
+
+describe('--since', () => {
+  const git = (...args: string[]): void =>
+    void execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...args], {
+      cwd: dir,
+    });
+
+  beforeEach(() => {
+    write('.gitignore', 'changed\nunaffected.sh\n');
+    for (const name of ['edited', 'deleted', 'old']) write(name, name);
+    git('-c', 'init.defaultBranch=main', 'init');
+    git('add', '.');
+    git('commit', '--no-gpg-sign', '-m', 'Start');
+  });
+
+  it('considers moved, edited, deleted and untracked files', async () => {
+    git('mv', 'old', 'new');
+    git('commit', '--no-gpg-sign', '-m', 'Move');
+    write('edited');
+    write('untracked "file"');
+    rmSync(join(dir, 'deleted'));
+    write('unaffected.sh', 'cat >changed');
+    expect(ran(await ci('--since=HEAD~', 'last'))).toEqual(['last']);
+    expect(readFileSync(join(dir, 'changed'), 'utf8')).toBe('deleted\0edited\0new\0old\0untracked "file"\0');
+  });
+
+  it('skips the unaffected stages and their prerequisites, and names them', async () => {
+    write('unaffected.sh', 'echo second group:b side');
+    const result = await ci('--since', 'HEAD');
+    expect([result.status, ran(result)]).toEqual([0, ['first, missing []', 'group a', 'last']]);
+    expect(result.output).toMatch(/^not run, because no change affects them: second group:b side$/m);
+  });
+
+  it('fails if the selection does', async () => {
+    write('unaffected.sh', 'echo last; false');
+    expect((await ci('--since', 'HEAD', 'last')).status).toBe(2);
   });
 });
 
@@ -137,8 +206,14 @@ describe('.ci/run', () => {
     const { status, output } = await run('bash', ['.ci/run', '--list']);
     expect(status).toBe(0);
     const defined = readFileSync(join(root, '.ci/run'), 'utf8').match(/(?<=^stage_)\w+/gm);
-    expect(output.match(/^\w+/gm)).toEqual(defined);
+    expect([...new Set(output.match(/^\w+/gm))]).toEqual(defined);
     expect(defined).toEqual(expect.arrayContaining(['lint', 'tests', 'long']));
+  });
+
+  it('skips a stage only if none of the changed paths affects it', () => {
+    const args = ['--import', 'tsx', 'tools/dev/setup/ci/unaffected-stages.ts', 'lint', 'proofs', 'models'];
+    const input = 'README.md\0packages/checker/prover/src/prove.ts\0';
+    expect(execFileSync(process.execPath, args, { cwd: root, input, encoding: 'utf8' })).toBe('models\n');
   });
 
   // With --list, a check that wrongly accepts the arguments does not start a run.
@@ -146,6 +221,10 @@ describe('.ci/run', () => {
     [['lnt'], 'unknown stage "lnt"'],
     [['lint tests'], 'unknown stage "lint tests"'],
     [[''], 'unknown stage ""'],
+    [['long:chekcer'], 'unknown stage "long:chekcer"'],
+    [['--since', 'no-such-revision'], 'unknown revision "no-such-revision"'],
+    [['--since', '--keep-going'], 'unknown revision "--keep-going"'],
+    [['--since'], '--since needs'],
     [['--lits'], 'unknown option "--lits"'],
     [['--allow-missing', 'tlc,rust'], 'unknown prerequisite "rust"'],
     [['--allow-missing'], '--allow-missing needs'],

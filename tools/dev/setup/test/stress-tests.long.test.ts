@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { repositoryFiles } from './repository-files.js';
 
 const script = resolve(import.meta.dirname, '../stress-tests.mjs');
 
@@ -34,13 +33,4 @@ it('a stress test whose program is missing is reported as skipped, and does not 
   expect(stdout).toContain('skipped: etcd is not on PATH');
   expect(stdout).toMatch(/^import from etcd +skipped /m);
   expect(status).toBe(2);
-});
-
-// Vitest passes as long as one filter matches, so a stale filter would go unnoticed.
-it('every test filter of a stress test selects a file', () => {
-  const commands = runScript('--list').stdout.matchAll(/vitest run --mode all (.*)/g);
-  const filters = [...commands].flatMap(([, names = '']) => names.split(' '));
-  const tests = repositoryFiles(/\.test\.ts$/);
-  expect(filters).not.toEqual([]);
-  expect(filters.filter((filter) => !tests.some((file) => file.includes(filter)))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { packageDirs } from '../packages.mjs';
 import { isFileNamed, listedSkips, skipsWithout } from '../vitest/expected-skips.js';
 import { repositoryFiles } from './repository-files.js';
-import { root } from './run.js';
+import { root, run } from './run.js';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const testFiles = repositoryFiles(/^(?:packages|tools)\/(?:[^/]+\/){1,2}(?:src|test)\/.*\.test\.ts$/);
@@ -44,9 +44,19 @@ it('.ci/run can check every prerequisite that a stage or a skip names', () => {
   const captures = (pattern: RegExp): string[] =>
     Array.from(script.matchAll(pattern), ([, text = '']) => text);
   const needed = new Set(
-    captures(/^(?:background_)?stage \w+ '([^']+)' /gm).flatMap((names) => names.split(' ')),
+    captures(/^(?:background_)?stage \S+ '([^']+)' /gm).flatMap((names) => names.split(' ')),
   );
   expect(new Set(captures(/^prerequisite (\w+)/gm))).toEqual(needed);
   expect(new Set(captures(/^has_(\w+)\(\)/gm))).toEqual(needed);
   expect(Object.keys(skipsWithout).filter((name) => !needed.has(name))).toEqual([]);
+});
+
+// Vitest passes as long as one filter matches, so a stale filter would go unnoticed.
+it('every test filter of a stress test selects a file', async () => {
+  const { output } = await run(process.execPath, ['tools/dev/setup/stress-tests.mjs', '--list']);
+  const commands = output.matchAll(/vitest run --mode all (.*)/g);
+  const filters = [...commands].flatMap(([, names = '']) => names.split(' '));
+  const tests = repositoryFiles(/\.test\.ts$/);
+  expect(filters).not.toEqual([]);
+  expect(filters.filter((filter) => !tests.some((file) => file.includes(filter)))).toEqual([]);
 });

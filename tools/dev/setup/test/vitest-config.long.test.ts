@@ -101,3 +101,13 @@ it('in CI, a skip fails the run unless it is listed or its prerequisite is missi
   }
   for (const missing of ['tlc,go,', undefined]) expect((await runWithMissing(missing)).status).toBe(0);
 });
+
+it('a mode with areas runs their long tests, and no others', async () => {
+  const { output } = await project({
+    'unassigned.long.test.ts': `it('runs', () => {});`,
+    'quick.test.ts': `it('is quick', () => expect.unreachable());`,
+    'readme.long.test.ts': `it('is in the area docs', () => expect.unreachable());`,
+    'example.long.test.ts': `vi.resetModules(); it('is isolated too', () => expect.unreachable());`,
+  })('--mode', 'long:prover,other');
+  expect(output).toMatch(/^1 passed, 0 failed$/m);
+});

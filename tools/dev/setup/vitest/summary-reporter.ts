@@ -1,10 +1,11 @@
 import type { Reporter, TestModule } from 'vitest/node';
+import { areaOf, areas, isLongTest } from './areas.js';
 import { isExpectedSkip } from './expected-skips.js';
 
 const slowestCount = 10;
 
 /**
- * Ends a run with the slowest files and the line `N passed, N failed`.
+ * Ends a run with the time of each area, the slowest files and the line `N passed, N failed`.
  *
  * `.ci/run` sets `SYNOD_CI_MISSING` to the prerequisites that it was allowed to run without, usually none. If the
  * variable is set, an unexpected skip fails the run.
@@ -19,6 +20,7 @@ export default class SummaryReporter implements Reporter {
     const failed = count('failed') + errors.length + unexpected.length;
     const skipped = count('skipped') - unexpected.length;
     const lines = [
+      ...section('Long tests by area, summed over the workers:', areaTimes(modules)),
       ...section('Slowest files:', slowestFiles(modules)),
       ...section('Unexpected skips (see tools/dev/setup/vitest/expected-skips.ts):', unexpected),
       `${count('passed')} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
@@ -32,16 +34,27 @@ const section = (heading: string, lines: readonly string[]): readonly string[] =
   lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`), ''];
 
 /** A file's time includes its imports, except those that an earlier file in the same process has loaded. */
+function secondsOf(module: TestModule): number {
+  const { collectDuration, duration } = module.diagnostic();
+  return (collectDuration + duration) / 1000;
+}
+
+function areaTimes(modules: readonly TestModule[]): readonly string[] {
+  const long = modules.filter((module) => isLongTest(module.relativeModuleId));
+  if (long.length < 2) return [];
+  return areas.flatMap((area) => {
+    const times = long.filter((module) => areaOf(module.relativeModuleId) === area).map(secondsOf);
+    const seconds = times.reduce((sum, time) => sum + time, 0);
+    return times.length === 0 ? [] : [`${seconds.toFixed(0).padStart(5)} s  ${area}`];
+  });
+}
+
 function slowestFiles(modules: readonly TestModule[]): readonly string[] {
   if (modules.length < 2) return [];
   return modules
-    .map((module) => {
-      const { collectDuration, duration } = module.diagnostic();
-      return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1000 };
-    })
-    .sort((a, b) => b.seconds - a.seconds)
+    .toSorted((a, b) => secondsOf(b) - secondsOf(a))
     .slice(0, slowestCount)
-    .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(5)} s  ${file}`);
+    .map((module) => `${secondsOf(module).toFixed(1).padStart(5)} s  ${module.relativeModuleId}`);
 }
 
 function unexpectedSkips(

@@ -1,0 +1,44 @@
+// The areas of the long tests. `vitest --mode long:AREA,…` runs some of them, and each is a stage of `.ci/run`.
+
+/** A file belongs to the first area that has a pattern for it. */
+const patterns: Readonly<Record<string, readonly RegExp[]>> = {
+  packaging: [/^tools\/dev\/setup\//],
+  docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\.long\./],
+  selfcheck: [/^tools\/selfcheck\/(?:mutants|specrefs)\//, /^tools\/trace\/test\/selfcheck\//],
+  cluster: [
+    /^(?:packages\/cluster|tools\/selfcheck\/trials|tools\/dev\/bench)\//,
+    /^tools\/trace\/(?:src|test)\/(?:cluster\/|pid-1\.)/,
+    // These validate the traces of a running store.
+    /\/validate\/(?:(?:copied|rotating|served)-traces|late-trace|trace-writer|seeded-store-bugs)\./,
+    /\/validate\/(?:failed-command|killed-members|lease-restarts|library|reconfiguration)\./,
+  ],
+  prover: [/^packages\/checker\/prover\//, /^tools\/trace\/test\/checker\/prove\./],
+  study: [/^(?:packages\/course|tools\/page|tools\/trace\/test\/paxos)\//],
+  traces: [
+    /^packages\/(?:models|monitors|validate)\//,
+    /^packages\/checker\/(?:conformance|linearizable|model-testing|trace-validation)\//,
+    /^tools\/trace\/test\/checker\//,
+  ],
+  checker: [
+    /^packages\/checker\/(?:compiler|explorer|liveness|spec|state-space|tla|tlc|tlc-comparison)\//,
+    /^tools\/trace\/test\/explore\//,
+  ],
+};
+
+export const areas: readonly string[] = [...Object.keys(patterns), 'other'];
+
+export const isLongTest = (file: string): boolean => file.endsWith('.long.test.ts');
+
+/** @param file a path relative to the root */
+export const areaOf = (file: string): string =>
+  areas.find((area) => patterns[area]?.some((pattern) => pattern.test(file))) ?? 'other';
+
+/** The areas that a mode of vitest names, or all of them if it names none. */
+export function areasOfMode(mode: string): readonly string[] {
+  if (!mode.startsWith('long:')) return areas;
+  const named = mode.slice('long:'.length).split(',');
+  const unknown = named.find((area) => !areas.includes(area));
+  if (unknown !== undefined)
+    throw new Error(`unknown area "${unknown}"; expected one of: ${areas.join(' ')}`);
+  return named;
+}
