@@ -87,6 +87,7 @@ function buildCli() {
 /** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */
 const buildScripts = [
   'packages/checker/compiler/embed-library.mjs',
+  'packages/cluster/log/embed-writer.mjs',
   'packages/course/embed-content.mjs',
   'tools/page/build.mjs',
   'tools/trace/bundle.mjs',
