@@ -14,10 +14,11 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --list    list the tests and their commands without running them
   --seed    base seed for all randomized tests (default: random)`;
 
+const synod = './synod';
+const interop = 'node tools/dev/bench/dist/interop/main.js';
+
 /** Randomized tests get their seed on the command line, so that the command alone reproduces a run. */
 const testCommands = (seed) => {
-  const synod = './synod';
-  const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
     // Checks that the tests detect the seeded bugs in faults.json.
     ['faults', 'node tools/dev/setup/faults.mjs'],
@@ -47,6 +48,7 @@ const testCommands = (seed) => {
       `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
     ],
     ['specification mutants', `${synod} mutants`],
+    ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
     ['protocol mutants', `${synod} mutants --protocol`],
     [
       'compiler vs. TLC',

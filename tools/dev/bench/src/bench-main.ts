@@ -16,6 +16,7 @@ import {
   type Markers,
   partitionMarkers,
   raftMarkers,
+  reducerMarkers,
   replaceTable,
 } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
@@ -120,6 +121,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
 /** The table of docs/performance.md that a result belongs in. */
 function markersOf({ benchmark }: BenchmarkResult): Markers {
   if (benchmark.group === 'raft') return raftMarkers;
+  if (benchmark.group === 'reducer') return reducerMarkers;
   return benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
 }
 

@@ -22,6 +22,11 @@ export const raftMarkers: Markers = {
   end: '<!-- end: npm run bench raft -->',
 };
 
+export const reducerMarkers: Markers = {
+  begin: '<!-- begin: npm run bench reducer -->',
+  end: '<!-- end: npm run bench reducer -->',
+};
+
 export const corpusMarkers: Markers = {
   begin: '<!-- begin: npm run bench corpus -->',
   end: '<!-- end: npm run bench corpus -->',
@@ -36,6 +41,8 @@ export const servicesMarkers: Markers = {
   begin: '<!-- begin: npm run bench services -->',
   end: '<!-- end: npm run bench services -->',
 };
+
+export const mutantMarkers: Markers = { begin: '<!-- mutants -->', end: '<!-- /mutants -->' };
 
 export const libraryMarkers: Markers = { begin: '<!-- libraries -->', end: '<!-- /libraries -->' };
 

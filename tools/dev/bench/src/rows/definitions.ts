@@ -6,6 +6,7 @@ import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/larg
 import { type ModelFiles, type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
+import { reducerBenchmark } from './reducer.js';
 import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
 import {
   exploreVariant,
@@ -29,6 +30,7 @@ export async function createBenchmarks(
     validate: () => validateBenchmarks(bench),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
+    reducer: () => Promise.resolve([reducerBenchmark(bench)]),
     partition: () => partitionBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
   };

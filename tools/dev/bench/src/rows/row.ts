@@ -34,6 +34,7 @@ export const groups = [
   'prove',
   'partition',
   'raft',
+  'reducer',
   'growth',
 ] as const;
 
