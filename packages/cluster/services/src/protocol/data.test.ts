@@ -47,7 +47,7 @@ test.each([Zoned, Page, Bits, Bare])('rejects an instance of $name, which resemb
 
 test('accepts plain data from another realm, and objects without a prototype', () => {
   const value: unknown = runInNewContext('[{ a: [1] }, Object.create(null), { constructor: 1 }]');
-  expect(decodeData(encodeRequest(value))).toEqual([{ a: [1] }, {}, { constructor: 1 }]);
+  expect(decodeData(encodeRequest(value))).toEqual<unknown>([{ a: [1] }, {}, { constructor: 1 }]);
 });
 
 test.each(['x', '€', '\uFEFF'])('a leading U+FEFF survives before any number of %j', (character) => {
