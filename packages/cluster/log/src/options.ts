@@ -61,6 +61,11 @@ export interface LogOptions {
    */
   readonly snapshotAside?: boolean;
   /**
+   * While it returns true, `stop` waits until the application has applied all entries, and takes a snapshot, so that a
+   * restart replays nothing. It must return false if the loop over `entries` itself waits for `stop`.
+   */
+  readonly snapshotOnStop?: () => boolean;
+  /**
    * Handles requests from the application's own clients, which share the member's port. These requests, and their
    * responses, start with the byte `applicationRequestTag`.
    */
@@ -116,7 +121,7 @@ export interface LogOptions {
 }
 
 const optionNames = namesOf<LogOptions>()(
-  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
+  'id members cluster data snapshot snapshotAside snapshotOnStop onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
 );
 
 const timingNames = namesOf<TimingOptions>()(

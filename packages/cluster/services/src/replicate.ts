@@ -28,6 +28,7 @@ import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
 import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
+import { withInitialSwitch } from './server/version-switch.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from './state/machine.js';
@@ -66,6 +67,7 @@ export interface ServiceMember<Command, Result, Query, Reply> {
    * Starts a snapshot now, for example before the data directory is copied. `status().snapshot` shows when it is done.
    */
   takeSnapshot(): void;
+  /** Transfers leadership, takes a snapshot (see `snapshotOnStop`), and shuts down. */
   stop(): Promise<void>;
   /** Resolves when the member has stopped. Rejects with the cause if it has failed. */
   readonly stopped: Promise<void>;
@@ -119,6 +121,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const { state, application, snapshot, onRestored } = await createMachine(create, options, reporter, trace);
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
+  let wantsFinalSnapshot: (() => boolean) | undefined;
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
@@ -131,12 +134,8 @@ export async function openMember<Command, Result, Query, Reply>(
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
     snapshotAside: true,
-    onLeader(leader) {
-      monitor.onLeaderChange();
-      reporter.onLeaderChange(leader);
-      metrics?.onLeaderChange(leader);
-      if (leader !== undefined) clients.notifyLeaderChange();
-    },
+    snapshotOnStop: () => wantsFinalSnapshot?.() === true,
+    onLeader: createLeaderListener([monitor, reporter, metrics], clients),
     onRequest: (request, respond, disconnected, flow) => {
       clients.register(respond, disconnected);
       if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
@@ -162,18 +161,29 @@ export async function openMember<Command, Result, Query, Reply>(
     quarantine,
     reporter,
     onStateDigest: tracing.onStateDigest,
+    application,
     health: monitor.health,
     onRestored: () => onRestored().then(started.resolve),
   });
-  const admitting = withAdmission(baseService, quotaPolicyOf(application), options);
+  wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
+  const admitting = withAdmission(withInitialSwitch(baseService), quotaPolicyOf(application), options);
   const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
-  const instrumented = healthServer?.instrument(extended) ?? extended;
-  service = instrumented;
+  service = healthServer?.instrument(extended) ?? extended;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   applyLoop.stopped.then(started.resolve, () => started.resolve());
   if (state.index === undefined) await started.promise;
-  const parts = { service: instrumented, log, applyLoop, lifecycle, clients, events };
-  return { member: createMemberApi(parts, options), service: instrumented, log };
+  const parts = { service, log, applyLoop, lifecycle, clients, events };
+  return { member: createMemberApi(parts, options), service, log };
+}
+
+function createLeaderListener(
+  observers: readonly (Pick<EventReporter, 'onLeaderChange'> | undefined)[],
+  clients: ConnectedClients,
+): EventReporter['onLeaderChange'] {
+  return (leader) => {
+    for (const observer of observers) observer?.onLeaderChange(leader);
+    if (leader !== undefined) clients.notifyLeaderChange();
+  };
 }
 
 /** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
@@ -244,15 +254,18 @@ function createMemberApi<Command, Result, Query, Reply>(
 function startService(
   context: Omit<ApplyLoopOptions, 'send' | 'consistency'> &
     Pick<ConsistencyScheduleOptions, 'onStateDigest'> &
-    Pick<ServiceOptions, 'health'> & { readonly reporter: EventReporter },
+    Pick<ServiceOptions, 'health'> & { readonly reporter: EventReporter; readonly application: StateMachine },
 ): { readonly baseService: Service; readonly applyLoop: ApplyLoop } {
   const { state, log, options, quarantine, reporter, health, trace } = context;
-  const consistency = new ConsistencySchedule(context);
+  // Only the key-value store has a quota.
+  const hasFixedWording = quotaPolicyOf(context.application) !== undefined;
+  const consistency = new ConsistencySchedule({ ...context, hasFixedWording });
   const leaseRecorder = trace && createLeaseRecorder(state, trace);
   const baseService = createService(state, log, {
     ...options,
     quarantine,
     verifyState: () => consistency.verifyState(),
+    onReadIndex: (index) => consistency.onReadIndex(index),
     currentDivergence: () => quarantine.divergence() ?? reporter.localDivergence,
     health,
     leaseRecorder,

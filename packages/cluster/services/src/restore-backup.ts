@@ -21,7 +21,7 @@ const optionNames = namesOf<RestoreOptions>()('id data address cluster');
 /** The result of `restoreBackup`. */
 export interface RestoreResult {
   /** The cluster that the backup came from, the index of its last command, and when it was taken. */
-  readonly from: Pick<Backup, 'cluster' | 'index' | 'taken'>;
+  readonly from: Pick<Backup, 'cluster' | 'index' | 'taken' | 'isUnverified'>;
   /** The identity of the new cluster. */
   readonly identity: string;
   /** The number of the new cluster's first membership configuration. */
@@ -72,9 +72,14 @@ async function loadBackup(
     index += 1;
     state.apply(index, encodeEntry({ type: 'close', session }));
   }
-  const { cluster: oldCluster, taken } = backup;
+  const { cluster: oldCluster, taken, isUnverified } = backup;
   return {
-    from: { cluster: oldCluster, index: backup.index, ...(taken !== undefined && { taken }) },
+    from: {
+      cluster: oldCluster,
+      index: backup.index,
+      ...(taken !== undefined && { taken }),
+      ...(isUnverified && { isUnverified }),
+    },
     machine: state,
     sessions: openSessions.length,
   };

@@ -90,6 +90,9 @@ async function startStore(
     gauges: () => gaugesOf(service),
     check: false,
     stopOnError: true,
+    // Every release replays the store's commands alike.
+    snapshotOnStop: false,
+    checkReplay: false,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
   const trace = createTraceRecords(options, ['watches'], digestState);

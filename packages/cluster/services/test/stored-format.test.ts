@@ -86,8 +86,29 @@ test('restores a snapshot of version 1, and continues its sessions', async () =>
     answer: { type: 'put', revision: 3 },
   });
   const later = Buffer.from(snapshot, 'base64');
-  later[12] = 3;
-  await expect(restoreFrom(later)).rejects.toThrow('the state on disk has format version 3');
+  later[12] = 4;
+  await expect(restoreFrom(later)).rejects.toThrow('the state on disk has format version 4');
+});
+
+test('reports and switches of the version keep their encoding', () => {
+  const numbers = {
+    member: 1,
+    checkpoint: 2,
+    version: 3,
+    supported: 4,
+    legacyResults: 5,
+    results: 0,
+    legacyState: 6,
+  };
+  const samples: readonly (readonly [tag: string, numbers: readonly number[], Entry])[] = [
+    ['16', [1, 2, 3, 4, 5, 1, 0, 7, 8], { type: 'report', ...numbers, origins: [8] }],
+    ['17', [2], { type: 'switch-version', version: 2 }],
+  ];
+  for (const [tag, stored, entry] of samples) {
+    const hex = tag + stored.map((number) => String(number).padStart(12, '0')).join('');
+    expect(Buffer.from(encodeEntry(entry)).toString('hex')).toBe(hex);
+    expect(decodeEntry(Buffer.from(hex, 'hex'))).toEqual(entry);
+  }
 });
 
 test('a restored state produces the same snapshot bytes as the other members', async () => {

@@ -57,6 +57,13 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   const file = join(dir, 'shop.backup');
   const endpoints = ['--endpoints', address];
   expect(await synod(['backup', file, ...endpoints])).toMatchObject({ status: 0, stderr: '' });
+  const unverified = ['--unverified-from', 'a1', ...endpoints];
+  expect(await synod(['backup', file, ...unverified])).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('replaces no file'),
+  });
+  expect((await synod(['backup', `${file}.a1`, ...unverified])).stdout).toContain('from a1 (unverified)');
+  expect((await synod(['ledger', `${file}.a1`])).stdout).toContain('unverified: ');
   const after = [...acknowledged];
   load.isStopped = true;
   await Promise.all(writing);

@@ -120,6 +120,11 @@ export class ApplyStream {
     return this.#queue.isFull;
   }
 
+  /** Whether the application is iterating over the entries. */
+  get hasReader(): boolean {
+    return this.#hasReader;
+  }
+
   /** The index of the last applied command. */
   get index(): number {
     return this.#appliedIndex;

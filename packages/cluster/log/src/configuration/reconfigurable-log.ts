@@ -25,7 +25,7 @@ export interface ReconfigurableLog {
   transferLeadership(to?: string): Promise<void>;
   /**
    * After a leadership transfer, waits (with a timeout) for the new leader to answer this member's pending requests, and
-   * then waits until all writes are durable.
+   * then waits until all writes are durable, including the snapshot of `snapshotOnStop`.
    */
   idle(): Promise<void>;
   stop(failure?: { readonly error: unknown }): Promise<void>;
@@ -92,6 +92,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     async idle() {
       const { member } = state.current;
       await waitUntil(() => !member.isBusy || !hasOtherLeader(member.replica), shutdownTimeoutMs.requests);
+      await member.takeFinalSnapshot();
       await member.idle();
     },
     async stop(failure) {

@@ -102,6 +102,11 @@ export class Host {
     return Promise.race([done, this.#synced]);
   }
 
+  /** True after `stop`, and after a failure. */
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
   /** No effect runs after this call. */
   stop(): void {
     this.#isStopped = true;

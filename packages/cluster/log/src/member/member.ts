@@ -3,6 +3,7 @@ import type { NodeId } from '@synod/roles';
 import type { BallotPosition, MemberStatus } from '../status.js';
 import { timingOf } from '../timing.js';
 import { type Components, createComponents, hasState, resume } from './components.js';
+import { FinalSnapshot } from './final-snapshot.js';
 import type { ExternalEffect } from './host.js';
 import type { MemberOptions } from './options.js';
 import { isQuarantined } from './quarantine.js';
@@ -39,6 +40,8 @@ export interface Member {
   readonly ballotPosition: BallotPosition | undefined;
   /** Resolves when all work in progress is finished and durable. */
   idle(): Promise<void>;
+  /** Withdraws from the protocol and takes a snapshot, if `snapshotOnStop` asks for one. Only `stop` may follow. */
+  takeFinalSnapshot(): Promise<void>;
   /**
    * Stops the member and completes all pending requests.
    *
@@ -80,15 +83,17 @@ export function startMember(context: MemberOptions): Member {
     runEffect(context, components, effect),
   );
   resume(context, components, start);
-  const { recorder, host, requests, filter, versions } = components;
+  const { recorder, replica, host, requests, filter, versions } = components;
   const { transfers } = components.snapshots;
   const { id } = context.options;
   const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   const updateEligibility = trackEligibility(context, components);
   const tickTrace = createTraceTicker(context, components, peerIds);
+  const finalSnapshot = new FinalSnapshot(context, components);
   let now = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
+    if (finalSnapshot.isDetached) return;
     updateEligibility();
     filter.tick();
     tickTrace();
@@ -97,12 +102,8 @@ export function startMember(context: MemberOptions): Member {
     now += 1;
     if (now % diskCheckTicks === 0) void components.diskSpace.check();
     const shouldNotLead = components.diskSpace.isPausedForSpace || isQuarantined(context, id);
-    if (shouldNotLead && components.replica.status.role === 'leading')
-      transferLeadership(context, components);
-    if (!hasState(components) && transfers.incoming === undefined && now % snapshotRequestTicks === 1) {
-      const peer = peerIds[Math.floor(now / snapshotRequestTicks) % peerIds.length];
-      if (peer !== undefined) components.peers.send(peer, { type: 'want' });
-    }
+    if (shouldNotLead && replica.status.role === 'leading') transferLeadership(context, components);
+    requestInitialSnapshot(components, peerIds, now);
   }, timingOf(context.options).tickMs);
   return {
     submit(command, settle, isStop) {
@@ -127,15 +128,17 @@ export function startMember(context: MemberOptions): Member {
     versions,
     receive(from, bytes) {
       const message = components.peers.read(from, bytes);
-      if (message !== undefined) handlePeerMessage(context, components, from, message);
+      if (message !== undefined && finalSnapshot.admit(message))
+        handlePeerMessage(context, components, from, message);
     },
     get status() {
       return statusOf(context, components);
     },
     get ballotPosition() {
-      return ballotPositionOf(context, components);
+      return finalSnapshot.isDetached ? undefined : ballotPositionOf(context, components);
     },
     idle: () => host.flush(),
+    takeFinalSnapshot: () => finalSnapshot.take(),
     async stop(failure) {
       clearInterval(ticker);
       host.stop();
@@ -144,6 +147,15 @@ export function startMember(context: MemberOptions): Member {
       if (failure === undefined || context.options.rotatingTrace !== undefined) recorder.close();
     },
   };
+}
+
+/** Asks the peers in turn, for as long as this member has no state. */
+function requestInitialSnapshot(components: Components, peerIds: readonly NodeId[], now: number): void {
+  const { snapshots, peers } = components;
+  if (hasState(components) || snapshots.transfers.incoming !== undefined || now % snapshotRequestTicks !== 1)
+    return;
+  const peer = peerIds[Math.floor(now / snapshotRequestTicks) % peerIds.length];
+  if (peer !== undefined) peers.send(peer, { type: 'want' });
 }
 
 /** Returns a function that bars the replica from leadership while this member is quarantined. */

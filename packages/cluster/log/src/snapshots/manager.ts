@@ -56,6 +56,7 @@ export class SnapshotManager {
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
   #backpressure: SnapshotBackpressure | undefined;
+  #isFinishing = false;
   #isStopped = false;
 
   constructor(options: SnapshotOptions) {
@@ -107,7 +108,8 @@ export class SnapshotManager {
    */
   async maybeSnapshot(meta: SnapshotMeta, bytes: number): Promise<boolean> {
     const { serialize, isConcurrent, staggerFactor, thresholdBytes, fail } = this.#options;
-    if (serialize === undefined || this.#inProgress !== undefined || this.#isStopped) return false;
+    if (serialize === undefined || this.#inProgress !== undefined || this.#isFinishing || this.#isStopped)
+      return false;
     // Snapshots of a large state are staggered less, because a delayed snapshot keeps more of the log in memory.
     if (
       bytes <
@@ -126,6 +128,14 @@ export class SnapshotManager {
     if (!isConcurrent) return this.#inProgress;
     this.#inProgress.catch(fail);
     return true;
+  }
+
+  /** Takes a snapshot at full speed, unless the latest one is up to date. No command may be applied meanwhile. */
+  async takeLast(meta: SnapshotMeta): Promise<void> {
+    const { serialize } = this.#options;
+    this.#isFinishing = true;
+    await this.#inProgress;
+    if (serialize !== undefined && meta.slot > this.#latestSlot) await this.#take(meta, serialize());
   }
 
   /** Must be called for each executed batch, so that a snapshot in progress keeps pace with the log. */
@@ -151,7 +161,10 @@ export class SnapshotManager {
     try {
       return await this.#take(
         meta,
-        throttleChunks(chunks, { areCopied: true, isUrgent: () => backpressure.isUrgent }),
+        throttleChunks(chunks, {
+          areCopied: true,
+          isUrgent: () => this.#isFinishing || backpressure.isUrgent,
+        }),
         backpressure,
       );
     } finally {

@@ -12,6 +12,8 @@ export interface BackupHeader extends Pick<LogOwner, 'cluster' | 'node' | 'confi
   readonly index: number;
   /** When the backup was taken, in ISO 8601. */
   readonly taken?: string;
+  /** Set if the state was not compared with that of the other members, and so may be wrong or out of date. */
+  readonly isUnverified?: true;
 }
 
 export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'read' | 'close'> {

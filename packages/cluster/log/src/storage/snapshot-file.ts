@@ -13,6 +13,8 @@ export interface SnapshotHeader extends LogOwner, SnapshotMeta {
   readonly snapshot: number;
   /** The time at which a backup was taken. */
   readonly taken?: string;
+  /** See `BackupHeader`. */
+  readonly isUnverified?: true;
 }
 
 /**
@@ -169,7 +171,7 @@ async function readHeader(
   const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
   const parsed = frameAt(bytes, lengthWithoutTrailingZeros(bytes), 0);
   if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
-  const { snapshot, slot, index, taken, ...rest } = parseJson(parsed.payload);
+  const { snapshot, slot, index, taken, isUnverified, ...rest } = parseJson(parsed.payload);
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
@@ -182,7 +184,14 @@ async function readHeader(
   if (snapshot !== snapshotVersion || owner === undefined || !isCount(slot) || !isCount(index)) {
     throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
-  const header = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
+  const header = {
+    snapshot,
+    ...owner,
+    slot,
+    index,
+    ...(typeof taken === 'string' && { taken }),
+    ...(isUnverified === true && { isUnverified: true as const }),
+  };
   return { header, dataOffset: parsed.next };
 }
 

@@ -100,6 +100,10 @@ const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => stri
   'application-threw': (id, { index, detail }) =>
     `the state machine on ${id} threw an error at command ${index}: ${detail}`,
   different: (_, { detail }) => `replica states have diverged: ${detail}`,
+  'different-results': (_, { detail }) => String(detail),
+  'quarantine-ended': (_, { detail }) => `a quarantine has ended: ${detail}`,
+  'machine-version': (id, { index, version }) =>
+    `${id} switched to version ${version} of the state machine at index ${index}`,
   'check-ended': (id, { detail }) =>
     `${id} disabled the determinism check, which runs each command twice: ${detail}`,
 };

@@ -3,11 +3,11 @@ import { crc32 } from 'node:zlib';
 import { createBackup, openBackup, type SnapshotWriter } from '@synod/log';
 import { type ChannelOptions, RuntimeError } from '@synod/runtime';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
-import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
+import { type BackupInfo, type BackupMessage, unverifiedFlag } from '../protocol/backup.js';
 import { ServiceError } from '../protocol/errors.js';
 import type { ServiceResponse } from '../protocol/messages.js';
 import type { ServiceStatus } from '../protocol/status.js';
-import { unlessAborted } from '../util/async.js';
+import { unlessAborted, withTimeout } from '../util/async.js';
 import { connectToCluster } from './cluster-connection.js';
 import {
   createDialer,
@@ -25,11 +25,17 @@ export interface BackupOptions extends Omit<ChannelOptions, 'limits' | 'admin'> 
   readonly timeout?: number;
   /** Cancels the backup, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
+  /**
+   * Takes the state of this member as it is, even during a dispute, in quarantine or without a quorum. It may be wrong or
+   * out of date, so the backup is marked as unverified, and never replaces another backup.
+   */
+  readonly unverifiedFrom?: string;
 }
 
 const optionKinds: OptionKinds<BackupOptions> = {
   timeout: 'durationMs',
   signal: 'signal',
+  unverifiedFrom: 'string',
   cluster: 'string',
   connectTimeout: 'durationMs',
   tls: 'object',
@@ -57,13 +63,55 @@ export async function backUp(
 ): Promise<BackupResult> {
   checkAddresses(addresses);
   checkOptions(options, optionKinds, 'backUp');
-  const { timeout = 30_000, signal, ...channel } = options;
+  const { timeout = 30_000, signal, unverifiedFrom, ...channel } = options;
   const target = { file: await resolveBackupPath(file), timeout, ...(signal && { signal }) };
-  return { ...(await backUpFromAny(addresses, createDialer(channel), target)), file };
+  const dial = createDialer(channel);
+  if (unverifiedFrom === undefined) return { ...(await backUpFromAny(addresses, dial, target)), file };
+  await requireUnused(file);
+  const address = await findMember(unverifiedFrom, addresses, dial, target);
+  return { ...(await download(address, dial, { ...target, isUnverified: true }, [])), file };
 }
 
 interface BackupTarget extends Required<Pick<BackupOptions, 'timeout'>>, Pick<BackupOptions, 'signal'> {
   readonly file: string;
+  readonly isUnverified?: true;
+}
+
+/** Finds the address of a member. It needs no leader, and only that member has to be running if its address is given. */
+async function findMember(
+  id: string,
+  addresses: readonly string[],
+  dial: Dial,
+  { signal, timeout }: BackupTarget,
+): Promise<string> {
+  const candidates = new Set(addresses);
+  for (const address of candidates) {
+    const channel = await dial(address, signal).catch(() => signal?.throwIfAborted());
+    if (channel === undefined) continue;
+    const connection = createMemberConnection(channel);
+    const status = await unlessAborted(
+      signal,
+      withTimeout(timeout, requestStatus(connection), () => undefined).catch(() => undefined),
+    ).finally(() => connection.close());
+    // A node that is waiting for its state would send an empty one.
+    if (status?.member === id && status.joining === undefined) return address;
+    if (status !== undefined && Object.hasOwn(status.addresses, id))
+      candidates.add(status.addresses[id] as string);
+  }
+  throw new ServiceError(
+    'no-backup',
+    `no backup was taken: ${id} is unreachable, has no state, or is not a member. Run "synod status".`,
+  );
+}
+
+/** Even another unverified backup may hold the only correct state. */
+async function requireUnused(file: string): Promise<void> {
+  const stats = await stat(file).catch(() => undefined);
+  if (stats === undefined || stats.size === 0) return;
+  throw new ServiceError(
+    'no-backup',
+    `${file} already exists, and an unverified backup replaces no file. Choose another file name.`,
+  );
 }
 
 /** Tries the members in turn. The leader comes last, because it is the busiest. */
@@ -110,7 +158,7 @@ function divergedMembers({ quarantined = [], different }: ServiceStatus): readon
 async function download(
   address: string,
   dial: Dial,
-  { file, timeout, signal }: BackupTarget,
+  { file, timeout, signal, isUnverified }: BackupTarget,
   diverged: readonly string[],
 ): Promise<BackupResult> {
   const channel = await dial(address, signal);
@@ -129,7 +177,11 @@ async function download(
       lastResponse = response?.type ?? 'disconnected';
       onResponse(response);
     };
-    const stream = connection.stream(new Uint8Array(), onMessage, 'backup');
+    const stream = connection.stream(
+      Uint8Array.from(isUnverified ? [unverifiedFlag] : []),
+      onMessage,
+      'backup',
+    );
     // Responses arrive in order. If the status response comes first, the member runs an older version that
     // ignored the backup request.
     const detectOlderVersion = async (): Promise<void> => {
@@ -141,7 +193,7 @@ async function download(
     void detectOlderVersion();
     return stream;
   };
-  const output = createBackupWriter(file);
+  const output = createBackupWriter(file, isUnverified);
   try {
     const stopSignal =
       signal === undefined ? timeoutController.signal : AbortSignal.any([signal, timeoutController.signal]);
@@ -161,7 +213,10 @@ async function download(
 }
 
 /** Writes the messages of a backup stream to a file. */
-function createBackupWriter(file: string): {
+function createBackupWriter(
+  file: string,
+  isUnverified: true | undefined,
+): {
   /**
    * Handles one message. After the last one, returns the result once the file is durable.
    *
@@ -181,12 +236,14 @@ function createBackupWriter(file: string): {
         checksum = crc32(message, checksum);
         await writer?.write(message);
       } else if (message !== null && 'index' in message) {
-        info = message;
-        const { member: node, ...rest } = message;
+        info = { ...message, ...(isUnverified && { isUnverified }) };
+        const { member: node, ...rest } = info;
         writer = await createBackup(file, { ...rest, node, taken: new Date().toISOString() });
       } else if (message !== null && info !== undefined) {
         if (message.bytes !== bytes || message.checksum !== checksum)
           throw backupError(info.member, 'result');
+        // A regular backup may have been written meanwhile.
+        if (isUnverified) await requireUnused(file);
         await writer?.commit();
         writer = undefined;
         return { ...info, file, bytes };

@@ -6,7 +6,12 @@ export interface BackupInfo {
   readonly configuration: number;
   /** The index of the last command that the backup includes. */
   readonly index: number;
+  /** Set if the state was not compared with that of the other members, and so may be wrong or out of date. */
+  readonly isUnverified?: true;
 }
+
+/** The first byte of a request for an unverified backup. Other backup requests are empty. */
+export const unverifiedFlag = 1;
 
 /** The end of a backup: its length and CRC-32. */
 export interface BackupTrailer {

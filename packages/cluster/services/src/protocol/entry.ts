@@ -24,9 +24,10 @@ export type Entry =
   /** Garbage-collects these ended sessions, whose last sequence numbers were retained for deduplication. */
   | { readonly type: 'forget'; readonly sessions: readonly number[] }
   | LeaseCheckpoint
-  /** Starts a consistency check: each member reports the digest of all results so far, and optionally of its state. */
+  /** Starts a consistency check: each member reports a digest of its results, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
-  /** A member's digests after the entry at index `checkpoint`. `member` is a hash of the member's id (see `memberNumber`). */
+  | MemberReport
+  /** The report of releases up to 1.0.0, with the digests that `MemberReport` calls legacy. */
   | {
       readonly type: 'digest';
       readonly member: number;
@@ -54,7 +55,7 @@ export type Entry =
       readonly isFirst: boolean;
       readonly isStateOnly: boolean;
     }
-  /** A member's cumulative digest of the command results, one per entry, starting at index `from`. */
+  /** A member's digest of results after each entry, starting at index `from`. */
   | {
       readonly type: 'digests';
       readonly member: number;
@@ -64,7 +65,28 @@ export type Entry =
   /** Enters or leaves the low-disk mode, in which commands that could grow the state are rejected. */
   | { readonly type: 'low-disk'; readonly isLowDisk: boolean }
   /** All members support WAL record version 3. From here on, commands that earlier versions reject are executed. */
-  | { readonly type: 'upgrade' };
+  | { readonly type: 'upgrade' }
+  /** All members support this version of the state machine. It is in force from here on. */
+  | { readonly type: 'switch-version'; readonly version: number };
+
+/** A member's digests after the `compare` entry at index `checkpoint`. */
+export interface MemberReport {
+  readonly type: 'report';
+  /** A hash of the member's id (see `memberNumber`). */
+  readonly member: number;
+  readonly checkpoint: number;
+  /** The version of the state machine that is in force, and the highest one that the member supports. */
+  readonly version: number;
+  readonly supported: number;
+  /** See `ResultDigests`. */
+  readonly results?: number | undefined;
+  readonly legacyResults: number;
+  /** See `StateDigests`. */
+  readonly state?: number | undefined;
+  readonly legacyState?: number | undefined;
+  /** The members of which its state is an unverified copy (see `replicaNumber`). */
+  readonly origins: readonly number[];
+}
 
 /** A session, and the log index of its last activity as observed by the leader. */
 export interface ExpiryCandidate {
@@ -125,26 +147,45 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     ({ member, from, digests }) => [member, from, ...digests],
     ([member = 0, from = 0, ...digests]) => ({ member, from, digests }),
   ],
-  // The state digest is stored plus one, so that 0 can stand for none.
   'copy-digest': [
     20,
     4,
     Infinity,
-    ({ member, checkpoint, results, state = -1, origins }) => [
+    ({ member, checkpoint, results, state, origins }) => [
       member,
       checkpoint,
       results,
-      state + 1,
+      writeOptional(state),
       ...origins,
     ],
     ([member = 0, checkpoint = 0, results = 0, state = 0, ...origins]) => ({
       member,
       checkpoint,
       results,
-      state: state === 0 ? undefined : state - 1,
+      state: readOptional(state),
       origins,
     }),
   ],
+  report: [
+    22,
+    8,
+    Infinity,
+    ({ member, checkpoint, version, supported, legacyResults, results, state, legacyState, origins }) => [
+      member,
+      checkpoint,
+      version,
+      supported,
+      legacyResults,
+      ...[results, state, legacyState].map(writeOptional),
+      ...origins,
+    ],
+    ([member = 0, checkpoint = 0, version = 0, supported = 0, legacyResults = 0, ...rest]) => {
+      const [results, state, legacyState] = rest.slice(0, 3).map(readOptional);
+      const origins = rest.slice(3);
+      return { member, checkpoint, version, supported, legacyResults, results, state, legacyState, origins };
+    },
+  ],
+  'switch-version': [23, 1, 1, ({ version }) => [version], ([version = 0]) => ({ version })],
   quarantine: [
     21,
     4,
@@ -230,6 +271,15 @@ export function decodeEntry(input: Uint8Array): Entry | undefined {
   if (count < minCount || count > maxCount || (kind === codecs.expire[0] && count % 2 > 0)) return undefined;
   const numbers = Array.from({ length: count }, (_, i) => number(i));
   return { type, ...read(numbers) } as Entry;
+}
+
+/** An optional number is stored plus one, so that 0 can stand for none. */
+function writeOptional(value: number | undefined): number {
+  return value === undefined ? 0 : value + 1;
+}
+
+function readOptional(stored: number): number | undefined {
+  return stored === 0 ? undefined : stored - 1;
 }
 
 function toPairs(numbers: readonly number[]): readonly (readonly [number, number])[] {

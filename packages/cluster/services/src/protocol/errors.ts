@@ -86,7 +86,7 @@ export function isNewCluster(error: unknown): boolean {
 
 /**
  * Thrown by an application to reject a command or query. The client receives a `ServiceError` with the same code. A
- * rejection is a result like any other, so it must be identical on all members.
+ * rejection is a result like any other, so its code must be identical on all members. Its message may change.
  */
 export class CommandRejectedError extends Error {
   /** The class's former name, kept because callers may compare `error.name` with it. */

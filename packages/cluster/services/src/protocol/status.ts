@@ -5,7 +5,13 @@ export interface ServiceStatus extends LogStatus, MemberHealth {
   readonly sessions: number;
   /** Set if replicas have diverged. */
   readonly different?: Divergence;
-  /** The members that differ from a clear majority, if any. They only vote, until they are replaced. */
+  /** Set for a minute after members have returned different results, unless `different` shows that their states differ too. */
+  readonly differentResults?: Divergence;
+  /** The version of the state machine that is in force at this member's applied index. Earlier releases omit it. */
+  readonly machineVersion?: number;
+  /** The highest version of the state machine that this member's code supports. */
+  readonly supportedMachineVersion?: number;
+  /** The members whose state differs from a clear majority, if any. They only vote, until it agrees or they are replaced. */
   readonly quarantined?: readonly string[];
   readonly addresses: Readonly<Record<string, string>>;
   /**

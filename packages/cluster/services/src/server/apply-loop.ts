@@ -1,7 +1,8 @@
 import type { ReplicatedLog } from '@synod/log';
-import { decodeEntryOf, type Entry, encodeEntry } from '../protocol/entry.js';
+import { decodeCheckEntry, type Entry, encodeEntry } from '../protocol/entry.js';
 import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
+import { ReplayCheck } from '../state/replay-check.js';
 import type { ConsistencySchedule } from './consistency-schedule.js';
 import { deriveTimeouts } from './election-timing.js';
 import type { LeaseRecorder } from './lease-recorder.js';
@@ -26,6 +27,8 @@ export interface ApplyLoopOptions {
 
 /** The loop that applies the log to the state machine. */
 export interface ApplyLoop {
+  /** Whether a stop should take a snapshot. A state in doubt gets none, so that a replay with the previous code can repair it. */
+  wantsFinalSnapshot(): boolean;
   stop(): Promise<void>;
   /** Rejects if the log fails or an entry cannot be applied. */
   readonly stopped: Promise<void>;
@@ -90,6 +93,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   const stopped = end();
   stopped.catch(() => {});
   return {
+    wantsFinalSnapshot: () => wantsFinalSnapshot(context),
     async stop() {
       await log.stop();
       await applying;
@@ -98,35 +102,59 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   };
 }
 
+function wantsFinalSnapshot({ options, consistency, quarantine }: ApplyLoopOptions): boolean {
+  if (options.snapshotOnStop === false || options.data === undefined) return false;
+  return consistency.hasReplayed && !quarantine.isActive && !quarantine.isDisputed;
+}
+
 async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise<void> {
-  const { state, log, quarantine, onRestored, leaseRecorder } = context;
-  const { check } = context.consistency;
+  const { state, log, quarantine, onRestored, consistency } = context;
+  const apply = createEntryHandler(context, leases);
   for await (const entry of log.entries({ skipped: (count) => skip(context, count) })) {
     if (entry.type === 'command') {
-      const { isUpgraded } = state;
-      const recordExpiry = leaseRecorder?.beforeApply(entry.index, entry.command);
       try {
-        state.apply(entry.index, entry.command);
+        apply(entry.index, entry.command);
       } catch (error) {
+        state.abandon(error);
         // Stop before leaving the loop, which would count the entry as applied.
         await log.stop().catch(() => {});
         throw error;
       }
-      // Take a snapshot right after an upgrade entry. Earlier versions reject that snapshot, which stops them from
-      // replaying later commands with different results.
-      if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
-      recordExpiry?.();
-      const checkpoint = decodeEntryOf('lease-checkpoint', entry.command);
-      if (checkpoint !== undefined) leases.onCheckpoint(checkpoint);
-      check.onApplied(entry.index, state.digest, entry.command);
     } else {
       await restoreMachine(state, entry.chunks, entry.index, (stored) =>
         quarantine.onRestore(stored, entry.index),
       );
-      check.restart(entry.index, state.digest);
+      consistency.check.restart(entry.index, state);
       await onRestored?.();
     }
   }
+}
+
+/** Returns a function that applies an entry, and throws if the member must stop. */
+function createEntryHandler(
+  { state, log, quarantine, consistency, leaseRecorder, options }: ApplyLoopOptions,
+  leases: LeaseExpiry,
+): (index: number, bytes: Uint8Array) => void {
+  const replay = new ReplayCheck(options.id, () => quarantine.record.quarantined.has(quarantine.self));
+  return (index, bytes) => {
+    const { isUpgraded, version } = state;
+    const recordExpiry = leaseRecorder?.beforeApply(index, bytes);
+    state.apply(index, bytes);
+    // Take a snapshot right after an upgrade or a switch. Earlier releases reject that snapshot, which stops them from
+    // replaying later commands with different results.
+    if (state.isUpgraded !== isUpgraded || state.version !== version) log.takeSnapshot();
+    if (state.version !== version)
+      options.log?.({ level: 'info', event: 'machine-version', fields: { index, version: state.version } });
+    recordExpiry?.();
+    const entry = decodeCheckEntry(bytes);
+    if (entry?.type === 'lease-checkpoint') leases.onCheckpoint(entry);
+    consistency.check.onApplied(index, entry, state);
+    if (entry !== undefined && options.checkReplay !== false) replay.onApplied(index, entry, state);
+    if (entry?.type === 'compare') state.recentDigest = 0;
+    const error = replay.hasDoubt && index >= log.status().index ? replay.conclude() : undefined;
+    quarantine.isWithheld = replay.hasDoubt;
+    if (error !== undefined) throw error;
+  };
 }
 
 /**
@@ -135,6 +163,6 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
  */
 function skip({ state, consistency, quarantine }: ApplyLoopOptions, count: number): void {
   state.skip(count, 'force');
-  consistency.check.restart(state.index ?? 0, state.digest);
+  consistency.check.restart(state.index ?? 0, state);
   quarantine.onForced();
 }

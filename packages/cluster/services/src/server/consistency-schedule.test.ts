@@ -1,7 +1,9 @@
 import type { LogStatus } from '@synod/log';
 import { expect, test } from 'vitest';
-import { decodeEntry, type Entry, encodeEntry } from '../protocol/entry.js';
+import { listApplication } from '../../test/applications.js';
+import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { replicaNumber } from '../state/divergence-record.js';
+import { createStateMachine } from '../state/machine.js';
 import { ConsistencySchedule } from './consistency-schedule.js';
 import { Quarantine } from './quarantine.js';
 
@@ -20,14 +22,22 @@ function idleMember(role: string) {
     applied: 5,
     index: 5,
   };
-  const state = { digest: 0, index: 5, async *snapshot() {} };
+  const state = Object.assign(createStateMachine(listApplication()), { index: 5 });
   const log = {
     status: () => status as unknown as LogStatus,
     propose: async (entry: Uint8Array | string) => sent.push(decodeEntry(entry as Uint8Array)),
+    barrier: async () => 5,
     takeSnapshot() {},
   };
-  const quarantine = new Quarantine(log, { onDivergence() {}, report() {} });
-  const schedule = new ConsistencySchedule({ state, log, quarantine, options: { id: 'a1' } });
+  const quarantine = new Quarantine(log, { onDivergence() {}, onDifferentResults() {}, report() {} });
+  const schedule = new ConsistencySchedule({
+    state,
+    log,
+    quarantine,
+    options: { id: 'a1' },
+    hasFixedWording: false,
+  });
+  schedule.onReadIndex(5);
   const pass = (ms: number): unknown[] => {
     for (let time = 0; time < ms; time += 100) schedule.tick(log.status(), 100);
     return sent.splice(0);
@@ -57,20 +67,23 @@ test('a member that has received a snapshot requests comparisons of states until
   expect(pass(30_000)).toEqual([]);
 });
 
-test('checks continue in an idle cluster while a member is quarantined, in case that member does not know it', () => {
+test('checks continue in an idle cluster while a member is quarantined, so that the quarantine can end', () => {
   const { quarantine, pass } = idleMember('leading');
   expect(pass(30_000)).toEqual([]);
   quarantine.record.quarantine(replicaNumber('a2', 'd'), { in: 'state', index: 3 });
-  expect(pass(100)).toEqual([{ type: 'compare', state: false }]);
+  expect(pass(100)).toEqual([{ type: 'compare', state: true }]);
 });
 
 test('a backup waits for a running member that was too busy to report its state, although a copy agrees', async () => {
-  const { log, schedule } = idleMember('follower');
+  const { log, schedule, state } = idleMember('follower');
   let index = 5;
-  const apply = (entry: Entry): void => schedule.check.onApplied(++index, 0, encodeEntry(entry));
+  const apply = (entry: Entry): void => schedule.check.onApplied(++index, entry, state);
   const statesOfA2 = [undefined, 2];
-  log.propose = async () => {
-    const checkpoint = ++index;
+  log.propose = async (bytes) => {
+    const entry = decodeEntry(bytes as Uint8Array);
+    if (entry?.type !== 'compare') return index;
+    apply(entry);
+    const checkpoint = index;
     const report = { checkpoint, results: 0, state: 1 };
     apply({ type: 'digest', member: 0, ...report });
     apply({ type: 'digest', member: 1, ...report, state: statesOfA2.shift() });

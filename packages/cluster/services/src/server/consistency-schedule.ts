@@ -1,26 +1,35 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { crc32 } from 'node:zlib';
-import { type LogStatus, type ReplicatedLog, throttleChunks } from '@synod/log';
-import { encodeEntry } from '../protocol/entry.js';
+import type { LogStatus, ReplicatedLog } from '@synod/log';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
 import { type Agreement, ConsistencyCheck, maxEntriesBetweenChecks } from '../state/consistency-check.js';
 import type { SessionStateMachine } from '../state/machine.js';
+import { digestState, type StateDigests } from '../state/state-digest.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
+import { VersionSwitch } from './version-switch.js';
 
 export interface ConsistencyScheduleOptions {
-  readonly state: Pick<SessionStateMachine, 'digest' | 'index' | 'snapshot'>;
-  readonly log: Pick<ReplicatedLog, 'propose' | 'status'>;
+  readonly state: SessionStateMachine;
+  readonly log: Pick<ReplicatedLog, 'propose' | 'status' | 'barrier'>;
   readonly quarantine: Quarantine;
-  readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace'>;
+  readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace' | 'checkReplay'>;
+  /** See `ConsistencyCheckOptions`. */
+  readonly hasFixedWording: boolean;
   readonly onStateDigest?: (index: number, digest: number) => void;
 }
 
+/** The defaults of `compareEvery`. A replay is checked only up to the last comparison, so that needs frequent ones. */
+const intervalMs = { usual: 10_000, forReplays: 1000 };
+
 /**
- * Every 60th consistency check also compares state digests; while a trace is recorded, every check does. State digests
+ * States are compared after 60 usual intervals, or after each one while a trace is recorded. State digests
  * are computed less often if they would otherwise take more than 1/1000 of the elapsed time.
  */
 const checksPerStateDigest = 60;
 const stateDigestCostFactor = 1000;
+
+/** While a quarantine, a dispute, a copy or a different result waits for a comparison, digests may take 1/100 of the time. */
+const unsettledCostFactor = 100;
 
 /** `verifyState` waits this long for the other members' digests, plus a multiple of the time that its own has taken. */
 const reportWait = { ms: 5000, factor: 4 };
@@ -38,49 +47,109 @@ export class ConsistencySchedule {
   readonly #elapsedMs = { results: 0, state: 0 };
   /** The digest of results and the applied index when this member last started a check. */
   #checked: { readonly digest: number; readonly index: number };
-  /** The origins for which this member has last requested a comparison. Each snapshot brings a new array. */
-  #checkedOrigins: readonly number[] | undefined;
+  /** The reasons for which this member has last requested a comparison. Each snapshot brings a new array of origins. */
+  #requested: { readonly origins?: readonly number[]; readonly differences: number } = { differences: 0 };
+  readonly #versions: VersionSwitch;
+  #isAwaitingBarrier = false;
+  #isStarting = true;
 
   constructor(context: ConsistencyScheduleOptions) {
-    const { state, log, quarantine, options } = context;
+    const { state, log, quarantine, options, hasFixedWording } = context;
     this.#context = context;
     this.#checked = { digest: state.digest, index: log.status().applied };
     this.check = new ConsistencyCheck({
       id: options.id,
       self: quarantine.self,
       record: quarantine.record,
+      supported: state.supportedVersion,
+      hasFixedWording,
       membership: () => quarantine.membership(),
-      propose: (entry) => void log.propose(encodeEntry(entry)).catch(() => {}),
-      stateDigest: () => this.#computeStateDigest(),
+      propose: (entry) => void this.#propose(entry).catch(() => {}),
+      stateDigests: () => this.#computeStateDigests(),
       onChange: () => quarantine.onChange(),
     });
+    this.#versions = new VersionSwitch(state, log, this.check);
+    void this.#findEndOfReplay();
+  }
+
+  /** Whether this member has applied every entry that was chosen before it started. */
+  get hasReplayed(): boolean {
+    return (this.#context.state.index ?? -1) >= this.check.freshAfter;
   }
 
   /** Starts a check if one is due. */
-  tick({ role, leader, applied, index }: LogStatus, tickMs: number): void {
-    const { state, quarantine, options } = this.#context;
-    const { compareEvery = 10_000 } = options;
-    const { origins, dispute } = quarantine.record;
+  tick(status: LogStatus, tickMs: number): void {
+    const { role, leader, applied, index } = status;
+    const { state, options } = this.#context;
+    const { compareEvery = intervalMs.usual } = options;
     const elapsedMs = this.#elapsedMs;
     elapsedMs.results += tickMs;
     elapsedMs.state += tickMs;
-    if (leader === undefined || quarantine.isActive) return;
-    const isAffordable = elapsedMs.state >= stateDigestCostFactor * this.#stateDigestMs;
-    // Only a comparison of states confirms a copy or ends a dispute, so neither waits for a write.
-    const isNewCopy = origins.length > 0 && origins !== this.#checkedOrigins;
-    const isUnsettled = origins.length > 0 || dispute !== undefined;
-    const isCaughtUp = index - applied < maxEntriesBetweenChecks && state.index !== undefined;
-    if (isAffordable && isCaughtUp && (isNewCopy || (isUnsettled && elapsedMs.state >= compareEvery))) {
-      this.#checkedOrigins = origins;
+    void this.#findEndOfReplay();
+    if (leader === undefined || !this.hasReplayed) return;
+    this.#versions.tick(status);
+    const isStarting = this.#isStarting;
+    this.#isStarting = false;
+    if (index - applied < maxEntriesBetweenChecks && this.#needsStates(isStarting))
       return this.#start(applied, true);
-    }
-    const isDue =
-      elapsedMs.results >= compareEvery || applied - this.#checked.index >= maxEntriesBetweenChecks;
-    if (!isDue || role !== 'leading') return;
-    // A member that ran an earlier version hears of its quarantine only when it next reports, so keep asking.
-    if (this.#checked.digest === state.digest && quarantine.members().length === 0) return;
+    // The member may have come back with other code.
+    if (isStarting && (state.recentDigest !== 0 || this.#versions.isPending))
+      return this.#start(applied, false);
+    if (role !== 'leading' || !this.#areResultsDue(applied)) return;
     const stateIntervalMs = (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
-    this.#start(applied, isAffordable && elapsedMs.state >= stateIntervalMs);
+    this.#start(
+      applied,
+      elapsedMs.state >= Math.max(stateIntervalMs, stateDigestCostFactor * this.#stateDigestMs),
+    );
+  }
+
+  /** Only a comparison of states settles these matters, so none of them waits for a write. */
+  #needsStates(isStarting: boolean): boolean {
+    const { quarantine, options } = this.#context;
+    const { compareEvery = intervalMs.usual } = options;
+    const { origins, dispute } = quarantine.record;
+    const { doubtfulIndex, differences, isComputing } = this.check;
+    const isSettled = origins.length === 0 && doubtfulIndex === 0 && dispute === undefined;
+    if (isComputing || (isSettled && quarantine.members().length === 0)) return false;
+    const isNewCopy = origins.length > 0 && origins !== this.#requested.origins;
+    const isNew = isStarting || isNewCopy || differences > this.#requested.differences;
+    this.#requested = { origins, differences };
+    return (
+      isNew || this.#elapsedMs.state >= Math.max(compareEvery, unsettledCostFactor * this.#stateDigestMs)
+    );
+  }
+
+  #areResultsDue(applied: number): boolean {
+    const { state, quarantine, options } = this.#context;
+    const { compareEvery, checkReplay = true } = options;
+    const { results: elapsedMs } = this.#elapsedMs;
+    if (this.#checked.digest !== state.digest) {
+      const dueMs = compareEvery ?? (checkReplay ? intervalMs.forReplays : intervalMs.usual);
+      return elapsedMs >= dueMs || applied - this.#checked.index >= maxEntriesBetweenChecks;
+    }
+    // A member that ran an earlier release hears of its quarantine only when it next reports, so keep asking.
+    const isPolling = this.#versions.isPending || quarantine.members().length > 0;
+    return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, intervalMs.usual);
+  }
+
+  async #findEndOfReplay(): Promise<void> {
+    if (this.#isAwaitingBarrier || this.check.freshAfter < Infinity) return;
+    this.#isAwaitingBarrier = true;
+    this.onReadIndex(await this.#context.log.barrier().catch(() => Infinity));
+    this.#isAwaitingBarrier = false;
+  }
+
+  /** Call it with each read index. It may come before the one that this class has requested. */
+  onReadIndex(index: number): void {
+    this.check.freshAfter = Math.min(this.check.freshAfter, index);
+  }
+
+  async #propose(entry: Entry): Promise<void> {
+    const { log, options } = this.#context;
+    await log.propose(encodeEntry(entry));
+    // The disk shows that an entry was chosen only once another follows it. A replay needs the report even without a quorum.
+    if (entry.type === 'report' && entry.results !== 0 && options.checkReplay !== false)
+      await log.propose(encodeEntry({ type: 'renew', sessions: [] }));
   }
 
   /**
@@ -128,20 +197,22 @@ export class ConsistencySchedule {
     this.#checked = { digest: state.digest, index: applied };
     this.#elapsedMs.results = 0;
     if (withState) this.#elapsedMs.state = 0;
-    void log.propose(encodeEntry({ type: 'compare', state: withState })).catch(() => {});
+    const startedAt = performance.now();
+    log.propose(encodeEntry({ type: 'compare', state: withState })).then(
+      (checkpoint) => this.#versions.onPoll(checkpoint, startedAt),
+      () => {},
+    );
   }
 
-  async #computeStateDigest(): Promise<number> {
+  async #computeStateDigests(): Promise<StateDigests> {
     const { state, onStateDigest } = this.#context;
     const startedAt = performance.now();
     const { index = 0 } = state;
-    let digest = 0;
-    for await (const chunk of throttleChunks(state.snapshot(), { areCopied: true }))
-      digest = crc32(chunk, digest);
-    onStateDigest?.(index, digest);
+    const digests = await digestState(state);
+    onStateDigest?.(index, digests.legacyState);
     this.#stateDigestMs = performance.now() - startedAt;
     // A check that another member has started counts too, or every member in a dispute would start its own.
     if (this.#context.log.status().role !== 'leading') this.#elapsedMs.state = 0;
-    return digest;
+    return digests;
   }
 }

@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import { type NodeLog, RuntimeError } from '@synod/runtime';
-import { ServiceError } from '../protocol/errors.js';
+import { hasCode, ServiceError } from '../protocol/errors.js';
 import type { Divergence } from '../protocol/status.js';
 import type { Observer } from '../state/machine.js';
 import type { ServiceEvents } from './options.js';
@@ -12,8 +12,11 @@ export interface EventReporter extends Required<Observer> {
   /** Reports that the member has failed. @returns the error with which all later requests are rejected */
   readonly onFailure: (error: unknown) => ServiceError;
   readonly onDivergence: (divergence: Divergence) => void;
+  readonly onDifferentResults: (divergence: Divergence) => void;
   /** The last divergence that the determinism check has found within this member, if any. */
   localDivergence: Divergence | undefined;
+  /** Whether the determinism check has found that a snapshot would not bring the state back. */
+  hasLossySnapshots: boolean;
 }
 
 function describeDivergence({ in: kind, index, isFirst }: Divergence): string {
@@ -37,8 +40,13 @@ function adviceFor({ in: kind, isDisputed }: Divergence): string {
   const consequence =
     isDisputed === true
       ? 'no clear majority shows which state is correct, so keep every data directory'
-      : 'they differ from the majority, and are quarantined until they are replaced';
-  return `${consequence}. The cause is faulty hardware or a bug: ${cause}`;
+      : 'they differ from the majority, and are quarantined until their state agrees again or they are replaced';
+  return `${consequence}. The cause is a change of the rules or the snapshot format without a new "machineVersion", faulty hardware, or a bug: ${cause}`;
+}
+
+/** Whether a deployment has brought code that must not run on this state. That is logged in any case. */
+function isWrongCode(error: unknown): error is ServiceError {
+  return hasCode(error, 'replay-mismatch') || hasCode(error, 'unsupported-version');
 }
 
 /** Removal from the cluster is not a failure. */
@@ -72,10 +80,14 @@ export function createEventReporter(
   const defer = (emit: () => void): void =>
     started === undefined ? process.nextTick(emit) : void started.then(() => process.nextTick(emit));
   const { log = createWarningLogger() } = options;
-  const report: EventReporter['report'] = (level, event, detail) => log({ level, event, fields: { detail } });
-  const reported = { local: '', cluster: '' };
+  const report: EventReporter['report'] = (level, event, detail) => {
+    if (event === 'no-snapshot') reporter.hasLossySnapshots = true;
+    log({ level, event, fields: { detail } });
+  };
+  const reported = { local: '', cluster: '', results: '' };
   const reporter: EventReporter = {
     localDivergence: undefined,
+    hasLossySnapshots: false,
     report,
     onLeaderChange: (leader) => defer(() => events.emit('leader', leader)),
     onSessionEnded: (session) => defer(() => events.emit('ended', session)),
@@ -87,14 +99,30 @@ export function createEventReporter(
       const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;
       // A caller that passes a logger is expected to watch the member's `stopped` promise too. Without this report,
       // a caller with no logger would only see an unresponsive process.
-      if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
+      if (isWrongCode(error)) report('error', error.code, detail);
+      else if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
       return new ServiceError('not-executed', detail);
+    },
+    onDifferentResults(divergence) {
+      if (reported.results === JSON.stringify(divergence)) return;
+      reported.results = JSON.stringify(divergence);
+      const { index, members } = divergence;
+      const detail =
+        `${describeDivergence(divergence)} (${members.join(', ')}): the members run different code, or "apply" is ` +
+        'not deterministic. They keep serving unless their states differ too';
+      log({
+        level: 'error',
+        event: 'different-results',
+        fields: { index, members: members.join(' '), detail },
+      });
+      defer(() => events.emit('different', divergence));
     },
     onDivergence(divergence) {
       const scope = divergence.in === 'repetition' || divergence.in === 'snapshot' ? 'local' : 'cluster';
       if (reported[scope] === JSON.stringify(divergence)) return;
       reported[scope] = JSON.stringify(divergence);
       if (scope === 'local') reporter.localDivergence = divergence;
+      if (divergence.in === 'snapshot') reporter.hasLossySnapshots = true;
       const { index, members } = divergence;
       const detail = `${describeDivergence(divergence)} (${members.join(', ')}): ${adviceFor(divergence)}`;
       log({ level: 'error', event: 'different', fields: { index, members: members.join(' '), detail } });

@@ -69,6 +69,7 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
     instrument(service) {
       updaters.service(service);
       registerWatchMetrics(registry, service.watches);
+      registerDeploymentMetrics(registry, service);
       return {
         ...service,
         async send(entry, connection) {
@@ -266,6 +267,27 @@ function registerWatchMetrics(registry: Registry, watches: WatchLimit): void {
       },
     }),
   );
+}
+
+function registerDeploymentMetrics(registry: Registry, { machine, status }: Service): void {
+  const gauges = [
+    computedGauge(
+      'synod_machine_version',
+      'The version of the state machine that is in force.',
+      () => machine.version,
+    ),
+    computedGauge(
+      'synod_machine_version_supported',
+      'The highest version of the state machine that this member supports.',
+      () => machine.supportedVersion,
+    ),
+    computedGauge(
+      'synod_results_different',
+      'Whether members have returned different results in the last minute (1) or not (0).',
+      () => Number(status().differentResults !== undefined),
+    ),
+  ];
+  for (const gauge of gauges) registry.registerMetric(gauge);
 }
 
 function computedGauge(name: string, help: string, read: () => number): Gauge {

@@ -1,5 +1,5 @@
 import type { LogOptions } from '@synod/log';
-import { namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
+import { checkOptions, namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
 import type { Divergence } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
 import type { Gauges } from './metrics.js';
@@ -8,7 +8,7 @@ import type { Gauges } from './metrics.js';
 export interface ReplicateOptions
   extends Omit<
     LogOptions,
-    'snapshot' | 'snapshotAside' | 'onRequest' | 'onLeader' | 'quarantined' | 'metrics'
+    'snapshot' | 'snapshotAside' | 'snapshotOnStop' | 'onRequest' | 'onLeader' | 'quarantined' | 'metrics'
   > {
   /** The version of the program. `status()` reports it, which shows the progress of a rolling upgrade. */
   readonly program?: string;
@@ -34,11 +34,18 @@ export interface ReplicateOptions
    */
   readonly stopOnError?: boolean;
   /**
-   * The interval between consistency checks, in milliseconds (default 10000). Members compare checksums of their
-   * command results, unless no command has run since the last check. They compare checksums of their entire state at a
-   * longer interval.
+   * The interval between consistency checks, in milliseconds (default 1000, or 10000 without `checkReplay`). Members
+   * compare checksums of their command results, unless no command has run since the last check. They compare checksums
+   * of their entire state at 60 times this interval (default: ten minutes).
    */
   readonly compareEvery?: number;
+  /** Whether `stop` takes a snapshot, so that the next start, perhaps of other code, replays no commands (default true). */
+  readonly snapshotOnStop?: boolean;
+  /**
+   * Whether the member stops with `replay-mismatch` if replayed commands give other results than it recorded before its
+   * restart (default true). With false, it accepts the new results and the state that comes with them.
+   */
+  readonly checkReplay?: boolean;
   /** How long the last sequence number of an ended session is retained, in milliseconds (default: one hour). */
   readonly sessionRetentionMs?: number;
   /** The maximum number of watches that clients have open on this member (default 200000). */
@@ -49,18 +56,27 @@ export interface ReplicateOptions
   readonly remember?: number;
 }
 
+/** The log's `snapshotOnStop` is a function. */
+type SharedName = Exclude<keyof ReplicateOptions & keyof LogOptions, 'snapshotOnStop'>;
+
 /** The options that are passed to the log, and those that only `replicate` has. */
-const logOptionNames = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & keyof LogOptions>>()(
+const logOptionNames = namesOf<Pick<ReplicateOptions, SharedName>>()(
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
 );
-const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
-  'program timeout http gauges check stopOnError compareEvery sessionRetentionMs maxWatches figures remember',
+const serviceOptionNames = namesOf<Omit<ReplicateOptions, SharedName>>()(
+  'program timeout http gauges check stopOnError compareEvery snapshotOnStop checkReplay sessionRetentionMs maxWatches figures remember',
 );
 
 /** Validates the options and extracts the log options. @throws RuntimeError `unknown-option` or `bad-option` */
 export function toLogOptions(options: ReplicateOptions): LogOptions {
   requireOptions(options, 'replicate');
   rejectUnknownOptions(options, { ...logOptionNames, ...serviceOptionNames }, 'replicate');
+  const { snapshotOnStop, checkReplay } = options;
+  checkOptions(
+    { snapshotOnStop, checkReplay },
+    { snapshotOnStop: 'boolean', checkReplay: 'boolean' },
+    'replicate',
+  );
   if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
   return Object.fromEntries(
     Object.entries(options).filter(([name]) => !Object.hasOwn(serviceOptionNames, name)),
@@ -73,7 +89,7 @@ export interface ServiceEvents {
   leader: [leader: string | undefined];
   /** A session was closed by its client, or has expired. */
   ended: [session: number];
-  /** Replicas have diverged. */
+  /** Replicas have diverged, or have returned different results. */
   different: [divergence: Divergence];
 }
 

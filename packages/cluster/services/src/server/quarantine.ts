@@ -11,7 +11,8 @@ import {
 
 interface Reporter {
   readonly onDivergence: (divergence: Divergence) => void;
-  readonly report: (level: 'error', event: string, detail: string) => void;
+  readonly onDifferentResults: (divergence: Divergence) => void;
+  readonly report: (level: 'info' | 'error', event: string, detail: string) => void;
 }
 
 /**
@@ -20,11 +21,16 @@ interface Reporter {
  */
 const settleMs = { onset: 1000, dispute: 3000 };
 
+/** Different results stay in the status for this long after the last mismatch, so that monitoring sees them. */
+const resultsShownMs = 60_000;
+
 /** Applies a member's `DivergenceRecord` to the current membership: who is quarantined, and what is reported. */
 export class Quarantine {
   readonly record: DivergenceRecord = new DivergenceRecord();
   /** This member's `replicaNumber`. */
   readonly self: number;
+  /** Set while a replay is in doubt. The member then serves nothing, as if it were quarantined. */
+  isWithheld = false;
   readonly #log: Pick<ReplicatedLog, 'status' | 'takeSnapshot'>;
   readonly #reporter: Reporter;
   readonly #listeners: (() => void)[] = [];
@@ -32,8 +38,10 @@ export class Quarantine {
   readonly #recoveredIndex: number;
   #membership: Membership | undefined;
   #wasActive = false;
-  #storedCount = 0;
-  #ageMs = { onset: 0, dispute: 0 };
+  /** The quarantined replicas at the last change of the record. */
+  #known: readonly number[] = [];
+  #lastDifference: DivergenceRecord['resultDifference'];
+  readonly #ageMs = { onset: 0, dispute: 0, results: 0, lastMismatch: 0 };
 
   constructor(log: Pick<ReplicatedLog, 'status' | 'takeSnapshot'>, reporter: Reporter) {
     const { member, disk = '', joining, index } = log.status();
@@ -43,9 +51,9 @@ export class Quarantine {
     this.#recoveredIndex = joining === undefined ? index : -1;
   }
 
-  /** Whether this member is quarantined. */
+  /** Whether this member must not serve its state. */
   get isActive(): boolean {
-    return this.record.quarantined.has(this.self);
+    return this.isWithheld || this.record.quarantined.has(this.self);
   }
 
   get isDisputed(): boolean {
@@ -84,6 +92,17 @@ export class Quarantine {
     return { ...onsets.reduce((a: Onset, b) => earlierOnset(a, b)), members };
   }
 
+  /** Recent different results, unless the states of those members are known to differ too. */
+  differentResults(): Divergence | undefined {
+    const { resultDifference: difference, quarantined } = this.record;
+    if (difference === undefined || this.#ageMs.results < settleMs.onset || this.isDisputed) return undefined;
+    const members = this.#namesOf(
+      (replica) => difference.replicas.includes(replica) && !quarantined.has(replica),
+    );
+    if (members.length === 0) return undefined;
+    return { ...difference.onset, members, ...(difference.isDisputed && { isDisputed: true }) };
+  }
+
   /** Calls the listener when this member is quarantined, before it applies another entry. */
   onActive(listener: () => void): void {
     this.#listeners.push(listener);
@@ -91,10 +110,19 @@ export class Quarantine {
 
   /** Call it after the record has changed. */
   onChange(): void {
-    const { size } = this.record.quarantined;
-    // The log has the quarantine too, but after a crash the member may not know yet that those entries were chosen.
-    if (size > this.#storedCount) this.#log.takeSnapshot();
-    this.#storedCount = size;
+    const { quarantined } = this.record;
+    const released = this.#known.filter((replica) => !quarantined.has(replica));
+    const hasChanged = released.length > 0 || quarantined.size !== this.#known.length;
+    this.#known = [...quarantined.keys()];
+    // The log has the change too, but after a crash the member may not know yet that those entries were chosen. A
+    // quarantined member keeps its log instead: a replay, perhaps with the previous code, may give it the right state.
+    if (hasChanged && !this.isActive) this.#log.takeSnapshot();
+    for (const id of this.#namesOf((replica) => released.includes(replica)))
+      this.#reporter.report(
+        'info',
+        'quarantine-ended',
+        `the state of ${id} agrees with that of the majority again`,
+      );
     const isNew = this.isActive && !this.#wasActive;
     this.#wasActive = this.isActive;
     if (isNew) for (const listener of this.#listeners) listener();
@@ -102,7 +130,7 @@ export class Quarantine {
 
   onRestore(stored: StoredDivergenceRecord | undefined, index: number): void {
     this.record.restore(this.self, stored, index > this.#recoveredIndex);
-    this.#storedCount = stored?.quarantined.length ?? 0;
+    this.#known = stored?.quarantined.map(([replica]) => replica) ?? [];
     this.onChange();
   }
 
@@ -112,18 +140,29 @@ export class Quarantine {
       'this member was quarantined, and a new cluster was forced from its state, which may be wrong';
     if (this.isActive) this.#reporter.report('error', 'quarantine-lifted', detail);
     this.record.clear();
+    this.#known = [];
     this.onChange();
   }
 
   tick(tickMs: number): void {
     const { onset, dispute } = this.#ageMs;
     const divergence = this.divergence();
-    this.#ageMs = {
-      onset: divergence === undefined ? 0 : onset + tickMs,
-      dispute: this.isDisputed ? dispute + tickMs : 0,
-    };
+    this.#ageMs.onset = divergence === undefined ? 0 : onset + tickMs;
+    this.#ageMs.dispute = this.isDisputed ? dispute + tickMs : 0;
     const isLocating = divergence?.in === 'answers' && divergence.isFirst === false && onset < settleMs.onset;
     if (divergence !== undefined && !isLocating) this.#reporter.onDivergence(divergence);
+    this.#tickResults(tickMs);
+  }
+
+  #tickResults(tickMs: number): void {
+    const { resultDifference: difference } = this.record;
+    const ageMs = this.#ageMs;
+    ageMs.results = difference === undefined ? 0 : ageMs.results + tickMs;
+    ageMs.lastMismatch = difference === this.#lastDifference ? ageMs.lastMismatch + tickMs : 0;
+    this.#lastDifference = difference;
+    if (ageMs.lastMismatch > resultsShownMs) this.record.resultDifference = undefined;
+    const different = this.differentResults();
+    if (different !== undefined) this.#reporter.onDifferentResults(different);
   }
 
   /** The members in a dispute. It ends when an operator has removed or replaced all but one. */

@@ -1,6 +1,7 @@
 import type { BallotPosition } from '@synod/log';
 import type { ClientFlowControl } from '@synod/runtime';
 import { structureProblem } from '@synod/runtime/internal';
+import { unverifiedFlag } from '../protocol/backup.js';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError } from '../protocol/errors.js';
@@ -125,7 +126,9 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
     case 'backup':
       // Stop any earlier stream with this id, because it could not be cancelled once the id is reused.
       stream?.stop();
-      return type === 'subscribe' ? admitWatch(service, client, request) : streamBackup(service, client, id);
+      return type === 'subscribe'
+        ? admitWatch(service, client, request)
+        : streamBackup(service, client, request);
     case 'send':
     case 'read':
     case 'stale-read':
@@ -303,9 +306,12 @@ function streamEvents(
 
 function noop(): void {}
 
-function streamBackup(service: Service, { respond, streams }: Client, id: number): void {
-  const { acknowledge, stop, done } = sendBackup(service, (body) =>
-    respond(body === undefined ? { type: 'unavailable', id } : { type: 'result', id, body }),
+function streamBackup(service: Service, { respond, streams }: Client, request: ServiceRequest): void {
+  const { id } = request;
+  const { acknowledge, stop, done } = sendBackup(
+    service,
+    (body) => respond(body === undefined ? { type: 'unavailable', id } : { type: 'result', id, body }),
+    request.body[0] === unverifiedFlag,
   );
   const backup: OpenStream = { acknowledge: (count) => acknowledge(decodeByteCount(count)), stop };
   streams.set(id, backup);

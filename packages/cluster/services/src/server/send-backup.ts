@@ -36,10 +36,12 @@ const activeBackups = new WeakMap<object, number>();
  * sent no faster than the client consumes them, and take at most half of the event loop's time.
  *
  * @param respond called with each encoded `Result`, or with undefined if the member cannot provide a snapshot now
+ * @param isUnverified sends the state as it is, without a quorum or a comparison, and even from a quarantined member
  */
 export function sendBackup(
   source: BackupSource,
   respond: (result: Uint8Array | undefined) => void,
+  isUnverified = false,
 ): BackupStream {
   const { machine } = source;
   const flow = { unackedBytes: 0, isStopped: false, wake: noop };
@@ -59,7 +61,7 @@ export function sendBackup(
   const streamSnapshot = async (): Promise<void> => {
     // The first message only tells the client that this member supports backups.
     await send(null);
-    await verify(source, () => sendResult({ answer: null }));
+    if (!isUnverified) await verify(source, () => sendResult({ answer: null }));
     const { index } = machine;
     if (index === undefined) throw new Error('the state is being replaced by a snapshot');
     const { cluster, member, configuration } = source.status();
@@ -75,15 +77,14 @@ export function sendBackup(
         await send(part);
       }
     }
-    checkNoNewFinding(source, member);
+    if (!isUnverified) checkNoNewFinding(source, member);
     await send({ bytes, checksum });
   };
   const count = activeBackups.get(machine) ?? 0;
   const run = async (): Promise<void> => {
     if (count >= maxConcurrentBackups) {
       const message = `this member is already sending ${count} backups. Try again later.`;
-      sendResult({ refused: { code: 'busy', message } });
-      return;
+      return sendResult({ refused: { code: 'busy', message } });
     }
     activeBackups.set(machine, count + 1);
     try {

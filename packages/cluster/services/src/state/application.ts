@@ -1,12 +1,20 @@
 import { RuntimeError } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
 
+/** The version of every new cluster, and of a state machine that declares none. */
+export const firstVersion = 1;
+
+/** `migrate` is called for every version up to the new one, so a date or a timestamp would not do. */
+const maxVersion = 65_535;
+
 /** The position of a command in the log, and the session that sent it. */
 export interface CommandContext {
   /** The log index of the command. It increases with each command. */
   readonly index: number;
   /** The id of the client's session. */
   readonly session: number;
+  /** The version in force for this command (see `machineVersion`). Members always set it. */
+  readonly version?: number;
   /** Whether a session is open. Use it for state that is tied to a session, such as leases. */
   readonly isOpen: (session: number) => boolean;
   /**
@@ -31,6 +39,8 @@ export interface DetachedSessions {
 export interface QueryContext {
   /** The approximate time in milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   readonly timeToLive: (session: number) => number | undefined;
+  /** The version of the state (see `machineVersion`). Members always set it. */
+  readonly version?: number;
 }
 
 /** What the server tells the key-value store beyond the public interface. */
@@ -45,6 +55,14 @@ export interface ExtendedQueryContext extends QueryContext {
  * `Reply` that of a read-only `Query`.
  */
 export interface StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> {
+  /**
+   * The highest version of its rules and snapshot format that this code supports (default 1). It must support all lower
+   * ones too. A cluster starts at version 1, and switches at one log index once every member supports a higher one.
+   * If this is set, `snapshot`, `restore` and `ended` receive the version in force.
+   */
+  readonly machineVersion?: number;
+  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
+  migrate?(version: number): void;
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
@@ -53,9 +71,9 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
    */
-  snapshot(): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
   /** Replaces the state with a snapshot. The chunk boundaries may differ from those of `snapshot`. */
-  restore(chunks: AsyncIterable<Uint8Array>): Promise<void> | void;
+  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
   /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
@@ -68,7 +86,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
-  ended?(session: number, index: number): void;
+  ended?(session: number, index: number, version?: number): void;
   /**
    * Called when the state is carried over to a new cluster, after a restore from a backup or a forced recovery from one
    * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
@@ -96,11 +114,18 @@ export function createApplication(create: () => StateMachine): StateMachine {
   if (typeof create !== 'function')
     throw new RuntimeError('bad-option', 'Expected a factory function that creates the state machine.');
   const application = create();
-  if (typeof Object(application).apply === 'function') return application;
-  throw new RuntimeError(
-    'bad-option',
-    `The state machine factory must return { apply, query, snapshot, restore }, got ${formatValue(application)}.`,
-  );
+  if (typeof Object(application).apply !== 'function')
+    throw new RuntimeError(
+      'bad-option',
+      `The state machine factory must return { apply, query, snapshot, restore }, got ${formatValue(application)}.`,
+    );
+  const { machineVersion = firstVersion } = application;
+  if (!Number.isInteger(machineVersion) || machineVersion < firstVersion || machineVersion > maxVersion)
+    throw new RuntimeError(
+      'bad-option',
+      `"machineVersion" must be an integer from ${firstVersion} to ${maxVersion}, got ${formatValue(machineVersion)}.`,
+    );
+  return application;
 }
 
 /**

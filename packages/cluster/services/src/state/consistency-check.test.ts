@@ -1,35 +1,54 @@
 import type { LogStatus } from '@synod/log';
 import { expect, test } from 'vitest';
-import { decodeEntry, encodeEntry } from '../protocol/entry.js';
+import { decodeCheckEntry, decodeEntry, encodeEntry } from '../protocol/entry.js';
 import { Quarantine } from '../server/quarantine.js';
 import { ConsistencyCheck } from './consistency-check.js';
+import { memberNumber } from './reports.js';
 
-type Digests = (member: string, index: number) => { readonly results: number; readonly state?: number };
+type Digests = (
+  member: string,
+  index: number,
+) => { readonly results: number; readonly state?: number; readonly version?: number };
 
 const command = encodeEntry({ type: 'renew', sessions: [] });
 const compare = encodeEntry({ type: 'compare', state: true });
 
-/** Members that apply the same log. `digests` returns a member's digests after an entry. */
+/** Members that apply the same log. `digests` returns a member's digests after an entry; by default, its state follows its results. */
 function createCluster(running: readonly string[], digests: Digests, ids = ['a1', 'a2', 'a3']) {
   const log: Uint8Array[] = [];
   const proposed: Uint8Array[] = [];
   const disks = Object.fromEntries(ids.map((id) => [id, { disk: 'first' }]));
   const cluster = { configuration: 1, startIndex: 0, members: disks };
+  const stateAt = (id: string, index: number) => {
+    const { results, version = 1 } = digests(id, index);
+    return { version, digest: results, recentDigest: results };
+  };
   const start = (id: string) => {
     const status = () =>
       ({ ...cluster, member: id, disk: disks[id]?.disk, index: 0 }) as unknown as LogStatus;
-    const quarantine = new Quarantine({ status, takeSnapshot() {} }, { onDivergence() {}, report() {} });
+    const quarantine = new Quarantine(
+      { status, takeSnapshot() {} },
+      { onDivergence() {}, onDifferentResults() {}, report() {} },
+    );
     const check = new ConsistencyCheck({
       id,
       self: quarantine.self,
       record: quarantine.record,
       membership: () => quarantine.membership(),
       propose: (entry) => proposed.push(encodeEntry(entry)),
-      stateDigest: async () => digests(id, log.length).state ?? 0,
+      supported: 1,
+      hasFixedWording: false,
+      async stateDigests() {
+        const { results, state = results } = digests(id, log.length);
+        return { state, legacyState: 100 + state };
+      },
       onChange: () => quarantine.onChange(),
       retainedDigests: 200,
     });
-    return { quarantine, check };
+    check.freshAfter = log.length;
+    const apply = (index: number, entry: Uint8Array) =>
+      check.onApplied(index, decodeCheckEntry(entry), stateAt(id, index));
+    return { quarantine, check, apply };
   };
   const members = new Map(running.map((id) => [id, start(id)]));
   const member = (id: string) => members.get(id) as ReturnType<typeof start>;
@@ -39,9 +58,8 @@ function createCluster(running: readonly string[], digests: Digests, ids = ['a1'
     const stored = quarantine.record.store(quarantine.self);
     members.set(id, start(id));
     member(id).quarantine.onRestore(stored, index);
-    member(id).check.restart(index, digests(id, index).results);
-    for (const [i, entry] of log.slice(index).entries())
-      member(id).check.onApplied(index + i + 1, digests(id, index + i + 1).results, entry);
+    member(id).check.restart(index, stateAt(id, index));
+    for (const [i, entry] of log.slice(index).entries()) member(id).apply(index + i + 1, entry);
   };
   return {
     log,
@@ -57,8 +75,7 @@ function createCluster(running: readonly string[], digests: Digests, ids = ['a1'
     append: async (entry: Uint8Array): Promise<void> => {
       for (let next: Uint8Array | undefined = entry; next !== undefined; next = proposed.shift()) {
         log.push(next);
-        for (const [id, { check }] of members)
-          check.onApplied(log.length, digests(id, log.length).results, next);
+        for (const { apply } of members.values()) apply(log.length, next);
         if (next !== command) for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
       }
     },
@@ -135,11 +152,11 @@ test('a quarantine survives restarts and the replacement of others, and ends wit
   expect(finding()).toEqual({ quarantined: [] });
 });
 
-test('a member that has missed its quarantine is told again', async () => {
+test('a member that has missed its quarantine learns of it at the next comparison', async () => {
   const { append, start, member } = createCluster(all, statesOf(['a1']));
   await append(compare);
   start('a1');
-  await append(encodeEntry({ type: 'compare', state: false }));
+  await append(compare);
   expect(member('a1').quarantine.isActive).toBe(true);
 });
 
@@ -180,11 +197,10 @@ test('a copy becomes an independent witness once a comparison has confirmed it',
   const { append, finding, replace, log } = createCluster(all, statesOf(wrong));
   replace('a3', 'a1');
   await append(compare);
-  expect(log.map((entry) => decodeEntry(entry)?.type)).toEqual([
-    'compare',
-    'digest',
-    'digest',
-    'copy-digest',
+  expect(log.slice(1).map(decodeEntry)).toMatchObject([
+    { origins: [] },
+    { origins: [] },
+    { origins: [expect.any(Number)] },
   ]);
   wrong.push('a2');
   await append(compare);
@@ -214,7 +230,7 @@ test('a member that replays its old log while it joins a later configuration doe
   // a3 has missed the change, so it does not know at which index the new configuration starts.
   Object.assign(cluster, { startIndex: 0, joining: {} });
   start('a3');
-  for (const [i, entry] of log.entries()) member('a3').check.onApplied(i + 1, i + 1, entry);
+  for (const [i, entry] of log.entries()) member('a3').apply(i + 1, entry);
   expect(member('a3').quarantine.members()).toEqual([]);
 });
 
@@ -229,4 +245,60 @@ test('a snapshot that records a quarantine settles the dispute of a lagging memb
   const { record, self } = member('a2').quarantine;
   lagging.onRestore(record.store(self), log.length);
   expect([lagging.members(), lagging.isDisputed]).toEqual([['a1'], false]);
+});
+
+test('a quarantine ends when independent witnesses agree, and a late announcement does not renew it', async () => {
+  const wrong = ['a1'];
+  const { append, finding, restart, log } = createCluster(all, statesOf(wrong));
+  await append(compare);
+  const announcement = log.find((entry) => decodeEntry(entry)?.type === 'quarantine') as Uint8Array;
+  for (const id of all) restart(id);
+  wrong.pop();
+  await append(encodeEntry({ type: 'compare', state: false }));
+  expect(finding()).toMatchObject({ quarantined: ['a1'] });
+  await append(compare);
+  await append(announcement);
+  expect(finding()).toEqual({ quarantined: [] });
+});
+
+test('a copy of a quarantined state does not end the quarantine', async () => {
+  const wrong = ['a1'];
+  const { append, finding, replace } = createCluster(all, statesOf(wrong));
+  await append(compare);
+  wrong.push('a3');
+  replace('a3', 'a1');
+  await append(compare);
+  expect(finding()).toMatchObject({ quarantined: ['a1'], isDisputed: true });
+});
+
+test('a member that was down does not add its report to an old comparison', async () => {
+  const newFormat: string[] = [];
+  const { append, finding, start, restart } = createCluster(['a1', 'a2'], statesOf(newFormat));
+  await append(compare);
+  newFormat.push(...all);
+  start('a3');
+  for (const id of all) restart(id, { index: 0 });
+  await append(encodeEntry({ type: 'compare', state: false }));
+  expect(finding()).toEqual({ quarantined: [] });
+});
+
+test('a member of 1.0.0 that has ignored a switch of the version is quarantined', async () => {
+  const { append, finding } = createCluster(['a1', 'a2'], () => ({ results: 1, version: 2 }));
+  await append(compare);
+  await append(
+    encodeEntry({ type: 'digest', member: memberNumber('a3'), checkpoint: 1, results: 2, state: 5 }),
+  );
+  expect(finding()).toMatchObject({ quarantined: ['a3'] });
+});
+
+test.each([
+  ['agrees gets witnesses', { results: 1, state: 106 }, [], 2],
+  ['has another state is quarantined', { results: 1, state: 105 }, ['a3'], 0],
+  ['may only have another wording is left alone', { results: 2, state: 105 }, [], 0],
+])('a member of 1.0.0 that %s', async (_, digests, quarantined, echoes) => {
+  const { append, finding, log } = createCluster(['a1', 'a2'], statesOf([]));
+  await append(compare);
+  await append(encodeEntry({ type: 'digest', member: memberNumber('a3'), checkpoint: 1, ...digests }));
+  expect(finding()).toMatchObject({ quarantined });
+  expect(log.filter((entry) => decodeEntry(entry)?.type === 'digest')).toHaveLength(1 + echoes);
 });

@@ -1,8 +1,19 @@
-import { createHash } from 'node:crypto';
-import { decodeCheckEntry, type Entry } from '../protocol/entry.js';
-import { createDigestHistory, type DigestHistory, type DigestSeries, findOnset } from './digest-history.js';
-import { type DivergenceRecord, earlierOnset, type Onset } from './divergence-record.js';
-import { majorityDigest, type Witness } from './witnesses.js';
+import type { Entry } from '../protocol/entry.js';
+import type { DivergenceRecord } from './divergence-record.js';
+import {
+  comparableResults,
+  comparableState,
+  maxCheckpoints,
+  memberNumber,
+  type Report,
+  reportIn,
+  toLegacyEntry,
+} from './reports.js';
+import { type Interval, ResultComparison } from './result-comparison.js';
+import type { ResultDigests, SessionState } from './sessions.js';
+import type { StateDigests } from './state-digest.js';
+import { judgeStates, majorityState } from './state-verdict.js';
+import { hasMismatch, type Witness } from './witnesses.js';
 
 /** The members of the current configuration. */
 export interface Membership {
@@ -20,9 +31,12 @@ export interface ConsistencyCheckOptions {
   readonly membership: () => Membership;
   /** Receives the findings. */
   readonly record: DivergenceRecord;
+  /** The highest version of the state machine that this member supports. */
+  readonly supported: number;
+  /** Whether every release of the state machine words its rejections alike, as the key-value store does. */
+  readonly hasFixedWording: boolean;
   readonly propose: (entry: Entry) => void;
-  /** Computes the checksum of the current state. It may take a while, and commands continue meanwhile. */
-  readonly stateDigest: () => Promise<number>;
+  readonly stateDigests: () => Promise<StateDigests>;
   /** Called after an entry that may have changed the record. */
   readonly onChange: () => void;
   /** The number of recent entries whose digests are retained (default 65536). */
@@ -31,7 +45,7 @@ export interface ConsistencyCheckOptions {
 
 /** How this member's state compares with that of the others at a checkpoint. */
 export interface Agreement {
-  /** Whether all members that are not quarantined have reported. */
+  /** Whether all members that could decide the matter have reported. */
   readonly isComplete: boolean;
   /** Whether a clear majority, or every member, has this member's state. */
   readonly isConfirmed: boolean;
@@ -46,38 +60,41 @@ export interface Agreement {
  */
 export const maxEntriesBetweenChecks = 30_000;
 
-/**
- * The number of checkpoints to retain. Under heavy load, many checkpoints pass while the digest of a large state is
- * computed.
- */
-const maxCheckpoints = 64;
+interface Checkpoint extends Interval {
+  /** The version in force, and this member's digest of results. */
+  readonly version: number;
+  readonly results: number | undefined;
+  /** By replica. */
+  readonly reports: Map<number, Report>;
+  hasEchoed?: true;
+}
 
-type Report = Entry & { readonly type: 'digest' | 'copy-digest' };
+type AppliedState = ResultDigests & Pick<SessionState, 'version'>;
 
 /**
- * Detects divergence between replicas through the log. A `compare` entry marks a checkpoint, and each member proposes
- * a digest of all command results up to that index and, on request, a digest of its state there. A member that differs
- * from a clear majority is quarantined. If the result digests differ, each member also proposes its digest history (one
- * digest per recent entry), which locates the first entry that diverged.
+ * Detects divergence between replicas through the log. A `compare` entry marks a checkpoint, and each member reports
+ * a digest of the results since the previous one and, on request, a digest of its state. Only states decide a quarantine.
+ * Different results are a reason to compare them.
  */
 export class ConsistencyCheck {
+  /**
+   * The entries up to this index were chosen before this member started. It reports only at later checkpoints, because
+   * the other reports at earlier ones may come from code that no member runs any more.
+   */
+  freshAfter: number = Infinity;
+  /** The last checkpoint with different results, or 0 if this member's state has been confirmed since. */
+  doubtfulIndex = 0;
+  /** How often results have begun to differ. */
+  differences = 0;
   readonly #options: ConsistencyCheckOptions;
-  readonly #history: DigestHistory;
-  /** The reports at each checkpoint, and the digest histories, by replica. */
-  readonly #checkpoints = new Map<number, Map<number, Report>>();
-  readonly #histories = new Map<number, DigestSeries>();
-  #configuration: number | undefined;
-  /** The last checkpoint at which all members agreed. */
-  #lastAgreedIndex = 0;
-  #hasSentHistory = false;
+  readonly #results: ResultComparison;
+  readonly #checkpoints = new Map<number, Checkpoint>();
+  #lastCheckpoint = 0;
   #isComputing = false;
-  /** The last digest of the current state. A report of this member in the log may describe one that it has replaced. */
-  #computed: { readonly checkpoint: number; readonly state: number | undefined } | undefined;
-  #restoredIndex = 0;
 
   constructor(options: ConsistencyCheckOptions) {
     this.#options = options;
-    this.#history = createDigestHistory(options.retainedDigests ?? 65_536);
+    this.#results = new ResultComparison(options.record, options.retainedDigests ?? 65_536);
   }
 
   /** Whether a digest of the state is being computed. */
@@ -85,156 +102,170 @@ export class ConsistencyCheck {
     return this.#isComputing;
   }
 
-  /** Call it after each applied entry, with the running digest of all results. */
-  onApplied(index: number, digest: number, bytes: Uint8Array): void {
-    this.#history.add(index, digest);
-    const entry = decodeCheckEntry(bytes);
+  /** Call it after each applied entry. @param entry the result of `decodeCheckEntry` */
+  onApplied(index: number, entry: Entry | undefined, state: AppliedState): void {
+    this.#results.history.add(index, state.recentDigest ?? 0);
     if (entry === undefined) return;
-    if (entry.type === 'compare') return void this.#report(index, digest, entry.state);
-    if (entry.type === 'quarantine') {
-      const { replica, isStateOnly, isFirst } = entry;
-      const onset = { index: entry.index, ...(!isFirst && { isFirst }) };
-      this.#quarantine(replica, { in: isStateOnly ? 'state' : 'answers', ...onset });
-    } else if (entry.type === 'digest' || entry.type === 'copy-digest' || entry.type === 'digests') {
-      const replica = this.#senderOf(entry.member, index);
-      if (replica === undefined) return;
-      if (entry.type === 'digests') this.#locate(replica, entry);
-      else this.#compare(replica, entry);
+    if (entry.type === 'compare') return this.#onCheckpoint(index, entry.state, state);
+    if (entry.type === 'quarantine') this.#onAnnouncement(entry);
+    else if ('member' in entry) {
+      const sender = this.#senderOf(entry.member, index);
+      if (sender === undefined) return;
+      if (entry.type === 'digests') this.#results.locate(sender, entry);
+      else this.#onReport(sender, reportIn(entry) as Report);
     } else return;
     this.#options.onChange();
   }
 
-  /** Call it when a snapshot at this index has replaced the state. Earlier digests are unknown from then on. */
-  restart(index: number, digest: number): void {
-    this.#history.restart(index, digest);
-    this.#restoredIndex = index;
+  /** Call it when a snapshot at this index has replaced the state. Earlier checkpoints say nothing about the new one. */
+  restart(index: number, { recentDigest = 0 }: ResultDigests): void {
+    this.#results.history.restart(index, recentDigest);
+    this.#checkpoints.clear();
   }
 
   agreementAt(checkpoint: number): Agreement {
+    const { record, self } = this.#options;
     const states = this.#witnesses(checkpoint, 'state');
     const results = this.#witnesses(checkpoint, 'results');
-    const own = states.find(({ replica }) => replica === this.#options.self)?.digest;
-    const agreeing = own === undefined ? 0 : states.filter(({ digest }) => digest === own).length;
+    const trusted = record.trusted(states);
+    const own = states.find(({ replica }) => replica === self)?.digest;
+    const agreeing = own === undefined ? 0 : trusted.filter(({ digest }) => digest === own).length;
+    const awaited = hasMismatch(trusted) ? results : record.trusted(results);
     return {
-      isComplete: results.every(({ digest }) => digest !== undefined),
-      isConfirmed: agreeing > 0 && (agreeing === states.length || majorityDigest(states) === own),
-      hasMismatch: hasMismatch(results) || hasMismatch(states),
+      isComplete: awaited.every(({ digest }) => digest !== undefined),
+      isConfirmed: agreeing > 0 && (agreeing === trusted.length || majorityState(record, states) === own),
+      hasMismatch: hasMismatch(trusted),
       agreeing,
     };
   }
 
-  /** Proposes this member's digests at a checkpoint. Omits the state digest if an earlier one is still being computed. */
-  async #report(checkpoint: number, results: number, wantsState: boolean): Promise<void> {
-    const { id, self, record, propose, stateDigest } = this.#options;
-    if (record.quarantined.has(self)) return;
+  /** The highest version that all members supported at a checkpoint, or 0 if one has not reported. */
+  commonVersionAt(checkpoint: number): number {
+    const reports = this.#checkpoints.get(checkpoint)?.reports;
+    const { membership, supported } = this.#options;
+    const replicas = [...membership().replicas.values()];
+    return Math.min(supported, ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0));
+  }
+
+  #onCheckpoint(index: number, wantsState: boolean, state: AppliedState): void {
+    const { version, recentDigest: results } = state;
+    this.#checkpoints.set(index, {
+      index,
+      previous: this.#lastCheckpoint,
+      version,
+      results,
+      reports: new Map(),
+    });
+    this.#lastCheckpoint = index;
+    const [oldest = 0] = this.#checkpoints.size > maxCheckpoints ? this.#checkpoints.keys() : [];
+    this.#checkpoints.delete(oldest);
+    if (index > this.freshAfter) void this.#report(index, wantsState, state);
+  }
+
+  /** Proposes this member's digests at a checkpoint. Omits those of the state if earlier ones are still being computed. */
+  async #report(
+    checkpoint: number,
+    wantsState: boolean,
+    { version, recentDigest: results, digest: legacyResults }: AppliedState,
+  ): Promise<void> {
+    const { id, record, supported, propose, stateDigests } = this.#options;
     // Read the origins first: a snapshot may replace the state while its digest is computed.
     const { origins } = record;
-    let state: number | undefined;
+    let digests: StateDigests | undefined;
     if (wantsState && !this.#isComputing) {
       this.#isComputing = true;
       // Ignore serialization errors here: they are reported when a snapshot is taken.
-      state = await stateDigest().catch(() => undefined);
+      digests = await stateDigests().catch(() => undefined);
       this.#isComputing = false;
-      this.#computed = { checkpoint, state };
     }
-    const report = { member: memberNumber(id), checkpoint, results, state };
-    propose(
-      origins.length === 0 ? { type: 'digest', ...report } : { type: 'copy-digest', ...report, origins },
-    );
+    const member = memberNumber(id);
+    propose({
+      type: 'report',
+      member,
+      checkpoint,
+      version,
+      supported,
+      results,
+      legacyResults,
+      ...digests,
+      origins,
+    });
   }
 
   /** The replica that proposed the entry at `index`, if it is a member of the current configuration. */
   #senderOf(member: number, index: number): number | undefined {
-    const { configuration, startIndex, replicas } = this.#options.membership();
-    if (configuration !== this.#configuration) {
-      this.#configuration = configuration;
-      this.#histories.clear();
-      this.#hasSentHistory = false;
-    }
+    const { startIndex, replicas } = this.#options.membership();
     if (index <= startIndex) return undefined;
     return [...replicas].find(([id], i) => member === memberNumber(id) || member === i)?.[1];
   }
 
-  /** The members that are not quarantined, with what they have reported at a checkpoint. */
+  /** All members, with what they have reported at a checkpoint. */
   #witnesses(checkpoint: number, kind: 'results' | 'state'): readonly Witness[] {
-    const { membership, record } = this.#options;
-    return [...membership().replicas.values()]
-      .filter((replica) => !record.quarantined.has(replica))
-      .map((replica) => {
-        const report = this.#checkpoints.get(checkpoint)?.get(replica);
-        return {
-          replica,
-          origins: report?.type === 'copy-digest' ? report.origins : [],
-          digest: report?.[kind],
-        };
-      });
-  }
-
-  #compare(sender: number, report: Report): void {
-    const { record } = this.#options;
-    const { checkpoint } = report;
-    // A quarantined member stops reporting, so this one has not heard of its quarantine.
-    if (record.quarantined.has(sender)) return this.#announce(sender);
-    const reports = this.#checkpoints.get(checkpoint) ?? new Map<number, Report>();
-    this.#checkpoints.set(checkpoint, reports.set(sender, report));
-    for (const old of this.#checkpoints.keys())
-      if (this.#checkpoints.size > maxCheckpoints) this.#checkpoints.delete(old);
-    const results = this.#witnesses(checkpoint, 'results');
-    const states = this.#witnesses(checkpoint, 'state');
-    if (hasMismatch(results)) {
-      this.#assignBlame(results, { in: 'answers', index: checkpoint, isFirst: false });
-      this.#proposeHistory();
-    } else if (hasMismatch(states))
-      this.#assignBlame(states, { in: 'state', index: checkpoint, isFirst: false });
-    else if (results.every(({ digest }) => digest !== undefined)) {
-      this.#lastAgreedIndex = Math.max(this.#lastAgreedIndex, checkpoint);
-      const hasAllStates = states.every(({ digest }) => digest !== undefined);
-      if (hasAllStates && checkpoint > (record.dispute?.onset.index ?? Infinity)) record.dispute = undefined;
-    }
-    this.#confirmCopy(checkpoint, states);
-  }
-
-  /** Makes this member an independent witness once the others have confirmed the state that it copied. */
-  #confirmCopy(checkpoint: number, states: readonly Witness[]): void {
-    const { record, self } = this.#options;
-    const own = states.find(({ replica }) => replica === self)?.digest;
-    const isCurrent =
-      checkpoint > this.#restoredIndex &&
-      this.#computed?.checkpoint === checkpoint &&
-      this.#computed.state === own;
-    if (record.origins.length > 0 && isCurrent && this.agreementAt(checkpoint).isConfirmed)
-      record.origins = [];
-  }
-
-  #assignBlame(witnesses: readonly Witness[], onset: Onset): void {
-    const { record } = this.#options;
-    const majority = majorityDigest(witnesses);
-    const dissenters = witnesses.filter(({ digest }) => digest !== undefined && digest !== majority);
-    const replicas = dissenters.map(({ replica }) => replica);
-    if (majority === undefined) {
-      const known = record.dispute;
-      record.dispute = {
-        onset: earlierOnset(known?.onset, onset),
-        replicas: [...new Set([...(known?.replicas ?? []), ...replicas])],
+    const { membership, hasFixedWording } = this.#options;
+    const reports = this.#checkpoints.get(checkpoint)?.reports;
+    const all = [...(reports?.values() ?? [])];
+    const digestOf = kind === 'results' ? comparableResults : comparableState;
+    return [...membership().replicas.values()].map((replica) => {
+      const report = reports?.get(replica);
+      return {
+        replica,
+        origins: report?.origins ?? [],
+        digest: report && digestOf(report, all, hasFixedWording),
       };
-      return;
-    }
-    for (const replica of replicas) {
-      this.#quarantine(replica, onset);
-      this.#announce(replica);
-    }
+    });
   }
 
-  /** Quarantines a replica, which settles a dispute that it was part of. */
-  #quarantine(replica: number, onset: Onset): void {
+  #onReport(sender: number, report: Report): void {
     const { record } = this.#options;
-    const { dispute } = record;
-    const settles = dispute?.replicas.includes(replica) === true;
-    record.quarantine(
-      replica,
-      settles && dispute.onset.in === onset.in ? earlierOnset(dispute.onset, onset) : onset,
-    );
-    if (settles) record.dispute = undefined;
+    const checkpoint = this.#checkpoints.get(report.checkpoint);
+    // A second report is an echo, or comes from a replay in an earlier release.
+    if (checkpoint === undefined || checkpoint.reports.has(sender)) return;
+    const { index } = checkpoint;
+    checkpoint.reports.set(sender, report);
+    this.#compareResults(checkpoint, sender, report);
+    const states = this.#witnesses(index, 'state');
+    const blamed = judgeStates(record, index, states);
+    if (index <= this.freshAfter) return;
+    // In earlier releases a quarantined member stops reporting, so this one has not heard of its quarantine.
+    for (const replica of new Set(report.isLegacy ? [sender, ...blamed] : blamed)) this.#announce(replica);
+    this.#echo(checkpoint);
+    if (!this.agreementAt(index).isConfirmed) return;
+    // The others have confirmed this member's state. If it was a copy, it is an independent witness from now on.
+    if (record.origins.length > 0) record.origins = [];
+    if (index >= this.doubtfulIndex) this.doubtfulIndex = 0;
+  }
+
+  #compareResults(checkpoint: Checkpoint, sender: number, report: Report): void {
+    const { id, record, propose } = this.#options;
+    const { index, version, results, reports } = checkpoint;
+    const outcome =
+      index > this.freshAfter ? this.#results.compare(index, this.#witnesses(index, 'results')) : 'equal';
+    if (outcome === 'new') {
+      this.differences += 1;
+      if ([...reports.values()].every((other) => other.results !== undefined))
+        propose({ type: 'digests', member: memberNumber(id), ...this.#results.seriesOf(checkpoint) });
+    }
+    // This member's own report is missing if it was down at that time, or if the report was lost.
+    const differsFromOwn =
+      report.version !== version || (results !== undefined && (report.results ?? results) !== results);
+    if (outcome !== 'equal' || (differsFromOwn && !record.quarantined.has(sender)))
+      this.doubtfulIndex = Math.max(this.doubtfulIndex, index);
+  }
+
+  /**
+   * Repeats this member's report for a member of an earlier release, which needs witnesses for its backups. Only a report
+   * that agrees is repeated, because that member would take another wording of an error for corruption.
+   */
+  #echo(checkpoint: Checkpoint): void {
+    const own = checkpoint.reports.get(this.#options.self);
+    if (own === undefined || checkpoint.hasEchoed) return;
+    const agrees = ({ isLegacy, legacyResults, legacyState }: Report): boolean =>
+      isLegacy &&
+      legacyResults === own.legacyResults &&
+      (legacyState === undefined || (own.legacyState ?? legacyState) === legacyState);
+    if (![...checkpoint.reports.values()].some(agrees)) return;
+    checkpoint.hasEchoed = true;
+    this.#options.propose(toLegacyEntry(own));
   }
 
   /** Replicates a quarantine, for members that have missed the reports that led to it. */
@@ -245,47 +276,14 @@ export class ConsistencyCheck {
     this.#options.propose({ type: 'quarantine', replica, index, isFirst, isStateOnly: onset.in === 'state' });
   }
 
-  #proposeHistory(): void {
-    if (this.#hasSentHistory) return;
-    this.#hasSentHistory = true;
-    const { id, propose } = this.#options;
-    // Include the last agreed checkpoint, which shows that the divergence started after it.
-    propose({ type: 'digests', member: memberNumber(id), ...this.#history.since(this.#lastAgreedIndex) });
-  }
-
-  /** Moves the onset of each finding back to the first entry at which the digest histories differ. */
-  #locate(sender: number, history: DigestSeries): void {
+  #onAnnouncement({ replica, index, isFirst, isStateOnly }: Entry & { readonly type: 'quarantine' }): void {
     const { record } = this.#options;
-    this.#proposeHistory();
-    // Keep a member's first history: a second one comes after a restart, and is shorter.
-    if (!this.#histories.has(sender)) this.#histories.set(sender, history);
-    const onsetWith = (quarantined: number | undefined): Onset | undefined =>
-      findOnset(
-        [...this.#histories]
-          .filter(([replica]) => replica === quarantined || !record.quarantined.has(replica))
-          .map(([, series]) => series),
-      );
-    for (const replica of record.quarantined.keys()) {
-      const onset = this.#histories.has(replica) ? onsetWith(replica) : undefined;
-      if (onset !== undefined) record.quarantine(replica, onset);
-    }
-    const onset = onsetWith(undefined);
-    if (record.dispute !== undefined && onset !== undefined)
-      record.dispute = { ...record.dispute, onset: earlierOnset(record.dispute.onset, onset) };
+    const hasAgreedSince = !record.quarantined.has(replica) && (record.judgedAt.get(replica) ?? -1) >= index;
+    if (!hasAgreedSince)
+      record.quarantine(replica, {
+        in: isStateOnly ? 'state' : 'answers',
+        index,
+        ...(!isFirst && { isFirst }),
+      });
   }
-}
-
-/**
- * The number that identifies a member in entries. It depends only on the id, because the membership may change after an
- * entry is proposed. Earlier releases use the member's index in the sorted ids, which is always below
- * `minMemberNumber`.
- */
-function memberNumber(id: string): number {
-  return minMemberNumber + (createHash('sha256').update(id).digest().readUIntBE(0, 6) % minMemberNumber);
-}
-
-const minMemberNumber = 2 ** 47;
-
-function hasMismatch(witnesses: readonly Witness[]): boolean {
-  return new Set(witnesses.flatMap(({ digest }) => digest ?? [])).size > 1;
 }

@@ -2,11 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { deepCopy } from '../util/deep-copy.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
-import { optionalMethods } from './application.js';
+import { firstVersion, optionalMethods } from './application.js';
 import { attempt, capture } from './completion.js';
 import { quotaPolicy, quotaPolicyOf, type WithQuota } from './quota.js';
 import { SnapshotAudit, type SnapshotDefect } from './snapshot-audit.js';
-import { copyState, snapshotOf } from './snapshot-round-trip.js';
+import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
   readonly create: () => StateMachine;
@@ -43,6 +43,7 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
   const recentQueries = createRecentQueries();
   const audit = new SnapshotAudit(options.onSnapshotDefect);
   let isRestored = false;
+  let version = firstVersion;
   const diverge = (index: number, afterRestore: boolean): void => {
     shadow.stop();
     onDivergence(index, afterRestore);
@@ -52,7 +53,8 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
     nextRestoreAt = commandCount + Math.min(Math.max(commandCount, 1), maxCommandsBetweenRestores);
     const index = lastIndex;
     const isUnchanged = await shadow.replace(create, async (replacement, outgoing) => {
-      const chunks = await copyState(application, replacement, maxStateBytes).finally(() =>
+      const copied = version;
+      const chunks = await copyState(application, replacement, maxStateBytes, copied).finally(() =>
         audit.checkIsolation(),
       );
       if (chunks === undefined) {
@@ -61,8 +63,8 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
         return true;
       }
       const replayed = isUpToDate ? outgoing : undefined;
-      await audit.checkStability({ chunks, restored: replacement, replayed, commandCount, snapshotOf });
-      return !isUpToDate || recentQueries.haveSameReplies(outgoing, replacement);
+      await audit.checkStability({ chunks, restored: replacement, replayed, commandCount, version: copied });
+      return !isUpToDate || recentQueries.haveSameReplies(outgoing, replacement, copied);
     });
     isRestored = true;
     if (!isUnchanged) diverge(index, true);
@@ -87,34 +89,58 @@ export function withShadowInstance(options: DeterminismCheckOptions): StateMachi
       if (!shadow.isStopped) recentQueries.add(query);
       return application.query(query, context);
     },
-    snapshot: () => application.snapshot(),
-    async restore(chunks) {
+    snapshot: (...args) => application.snapshot(...args),
+    async restore(...args) {
       nextRestoreAt = Infinity;
-      await application.restore(chunks);
+      await application.restore(...args);
+      version = args[1] ?? firstVersion;
       if (!shadow.isStopped) await restoreShadow(false).catch(fail);
+    },
+    ...repeatedMethods(application, shadow, (next) => {
+      version = next;
+      // Test the new snapshot format at once.
+      nextRestoreAt = commandCount;
+    }),
+    ...readOnlyMethods(application),
+  };
+}
+
+/** The methods that change the state without a result to compare. */
+function repeatedMethods(
+  application: StateMachine,
+  shadow: ShadowInstance,
+  onSwitch: (version: number) => void,
+): Pick<StateMachine, 'migrate' | 'renumber' | 'ended'> {
+  return {
+    migrate(version) {
+      // The caller rejects a promise.
+      const result = application.migrate?.(version);
+      onSwitch(version);
+      shadow.enqueue((instance) => void attempt(() => instance.migrate?.(version)));
+      return result;
     },
     renumber(offset, cause) {
       application.renumber?.(offset, cause);
       shadow.enqueue((instance) => instance.renumber?.(offset, cause));
     },
-    ended(session, index) {
+    ended(...args) {
       try {
-        application.ended?.(session, index);
+        application.ended?.(...args);
       } finally {
         // The primary instance throws the same error, and that one is reported.
-        shadow.enqueue((instance) => void attempt(() => instance.ended?.(session, index)));
+        shadow.enqueue((instance) => void attempt(() => instance.ended?.(...args)));
       }
     },
-    ...readOnlyMethods(application),
   };
 }
 
 /** The read-only methods, which are not replayed. */
 function readOnlyMethods(
   application: StateMachine,
-): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe'> & WithQuota {
+): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe' | 'machineVersion'> & WithQuota {
   return {
     ...optionalMethods(application),
+    ...(application.machineVersion !== undefined && { machineVersion: application.machineVersion }),
     [quotaPolicy]: quotaPolicyOf(application),
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
   };
@@ -158,7 +184,7 @@ const maxRecentQueries = 16;
 /** The most recent queries. Two instances with the same state must reply to them identically. */
 function createRecentQueries(): {
   readonly add: (query: unknown) => void;
-  readonly haveSameReplies: (a: StateMachine, b: StateMachine) => boolean;
+  readonly haveSameReplies: (a: StateMachine, b: StateMachine, version: number) => boolean;
 } {
   const queries = new Map<string, unknown>();
   return {
@@ -172,10 +198,11 @@ function createRecentQueries(): {
       const [oldest = ''] = queries.size > maxRecentQueries ? queries.keys() : [];
       queries.delete(oldest);
     },
-    haveSameReplies(a, b) {
+    haveSameReplies(a, b, version) {
+      const context = { version, timeToLive: () => undefined };
       return [...queries.values()].every((query) => {
         const run = (instance: StateMachine): unknown =>
-          capture(attempt(() => instance.query(deepCopy(query))));
+          capture(attempt(() => instance.query(deepCopy(query), context)));
         const reply = run(a);
         // A reply may depend on more than the state. In that case the same instance gives two different replies.
         return isDeepStrictEqual(reply, run(b)) || !isDeepStrictEqual(reply, run(a));

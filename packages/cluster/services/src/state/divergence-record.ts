@@ -13,6 +13,14 @@ interface Dispute {
   readonly replicas: readonly number[];
 }
 
+/** Different results. They are no evidence against a member. */
+interface ResultDifference {
+  readonly onset: Onset;
+  /** The replicas that differ from a clear majority or, if `isDisputed`, all that were compared. */
+  readonly replicas: readonly number[];
+  readonly isDisputed: boolean;
+}
+
 /** A `DivergenceRecord` in a snapshot. Its property names are part of the stored format. */
 export interface StoredDivergenceRecord {
   /** The replica that wrote the snapshot, followed by those of which its state was an unverified copy. */
@@ -38,10 +46,40 @@ export class DivergenceRecord {
   dispute: Dispute | undefined;
   /** The replicas of which this member's state is a copy, until a comparison of states has confirmed it. */
   origins: readonly number[] = [];
+  /** Not stored. It is a new object after every mismatch. */
+  resultDifference: ResultDifference | undefined;
+  /** Not stored: the last checkpoint at which each replica's state was compared with that of a clear majority. */
+  readonly judgedAt: Map<number, number> = new Map();
 
-  /** Quarantines a replica, or moves the onset of its divergence back. */
+  /** Quarantines a replica, which settles a dispute that it was part of, or moves the onset of its divergence back. */
   quarantine(replica: number, onset: Onset): void {
-    this.quarantined.set(replica, earlierOnset(this.quarantined.get(replica), onset));
+    const { dispute } = this;
+    let known = this.quarantined.get(replica);
+    if (known === undefined && dispute?.replicas.includes(replica) === true) {
+      if (dispute.onset.in === onset.in) known = dispute.onset;
+      this.dispute = undefined;
+    }
+    this.quarantined.set(replica, earlierOnset(known, onset));
+  }
+
+  /** Ends a quarantine that began before this checkpoint. */
+  release(replica: number, checkpoint: number): void {
+    if (checkpoint <= (this.quarantined.get(replica)?.index ?? Infinity)) return;
+    this.quarantined.delete(replica);
+    if (this.resultDifference?.replicas.includes(replica) === true) this.resultDifference = undefined;
+  }
+
+  addDispute(replicas: readonly number[], onset: Onset): void {
+    const known = this.dispute;
+    this.dispute = {
+      onset: earlierOnset(known?.onset, onset),
+      replicas: [...new Set([...(known?.replicas ?? []), ...replicas])],
+    };
+  }
+
+  /** The witnesses that are not quarantined. */
+  trusted<T extends { readonly replica: number }>(witnesses: readonly T[]): readonly T[] {
+    return witnesses.filter(({ replica }) => !this.quarantined.has(replica));
   }
 
   store(self: number): StoredDivergenceRecord {
@@ -58,12 +96,7 @@ export class DivergenceRecord {
   restore(self: number, stored: StoredDivergenceRecord | undefined, wasReceived: boolean): void {
     const origins = stored?.origins ?? (wasReceived ? [unknownOrigin] : []);
     this.origins = origins.filter((origin) => origin !== self);
-    for (const [replica, onset] of stored?.quarantined ?? []) {
-      // The snapshot skips the entries that settled this member's dispute.
-      if (!this.quarantined.has(replica) && this.dispute?.replicas.includes(replica) === true)
-        this.dispute = undefined;
-      this.quarantine(replica, onset);
-    }
+    for (const [replica, onset] of stored?.quarantined ?? []) this.quarantine(replica, onset);
     this.dispute ??= stored?.dispute;
   }
 

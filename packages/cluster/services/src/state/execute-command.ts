@@ -12,7 +12,7 @@ export interface ErrorPolicy {
 }
 
 /**
- * Executes a command. Members compare checksums of their results, so every message that can appear in a result must
+ * Executes a command. Traces and earlier releases compare checksums of whole results, so every message that can appear in a result must
  * keep its exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence.
  * `rejectionText` rewords these messages for clients.
  *

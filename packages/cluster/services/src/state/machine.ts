@@ -10,18 +10,30 @@ import { ApplyFailedError } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import { type ErrorPolicy, executeCommand, isFatal } from './execute-command.js';
 import { chargedSessionBytes, quotaPolicyOf } from './quota.js';
-import { type Session, type SessionState, SessionTable } from './sessions.js';
+import { addResult } from './result-digest.js';
+import { initialSessionState, type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
+import {
+  requireVersion,
+  supportedVersion,
+  switchVersion,
+  UnsupportedVersionError,
+  versionArgument,
+} from './versions.js';
 
 /** The whole replicated state: an application and the sessions of its clients. It does no I/O. */
 export interface SessionStateMachine extends SessionState {
-  /** Applies the next log entry. @throws ApplyFailedError */
+  /** Applies the next log entry. @throws ApplyFailedError or UnsupportedVersionError */
   apply(index: number, entry: Uint8Array): void;
   /**
    * Aborted, before `apply` throws, if an entry fails to apply. From then on, every method that would read or change
    * the state throws the signal's reason, and subscribers get no events.
    */
   readonly failed: AbortSignal;
+  /** Aborts `failed`, because the state must not be used. */
+  abandon(reason: unknown): void;
+  /** The highest version that the application supports. */
+  readonly supportedVersion: number;
   /**
    * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
    * have used them.
@@ -91,23 +103,22 @@ export function createStateMachine(
   const { signal: failed } = failure;
   const subscribers = createSubscribers(application, failed, options);
   const fail = (error: unknown, index: number): never => {
-    const reason = new ApplyFailedError(error, index);
-    state.index = undefined;
-    failure.abort(reason);
-    options.onError?.(index, reason.cause);
+    const reason = error instanceof UnsupportedVersionError ? error : new ApplyFailedError(error, index);
+    state.abandon(reason);
+    if (reason instanceof ApplyFailedError) options.onError?.(index, reason.cause);
     throw reason;
   };
   const sessionBytes = (): number =>
     chargedSessionBytes(state, quotaPolicyOf(application)?.usage().detachedLeases ?? 0);
   const state: SessionStateMachine = {
-    sessions: new Map(),
-    ended: new Map(),
-    cached: { count: 0, bytes: 0 },
-    digest: 0,
-    isLowDisk: false,
-    isUpgraded: false,
+    ...initialSessionState(),
+    supportedVersion: supportedVersion(application),
     index: 0,
     failed,
+    abandon(reason) {
+      state.index = undefined;
+      failure.abort(reason);
+    },
     apply(index, entry) {
       failed.throwIfAborted();
       try {
@@ -123,7 +134,8 @@ export function createStateMachine(
     },
     query(query) {
       failed.throwIfAborted();
-      const context: ExtendedQueryContext = { timeToLive: state.timeToLive, sessionBytes };
+      const { timeToLive, version } = state;
+      const context: ExtendedQueryContext = { timeToLive, version, sessionBytes };
       return application.query(query, context);
     },
     timeToLive: (session) => state.sessions.get(session)?.ttl,
@@ -135,13 +147,14 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      return snapshotChunks(encodeSessions(state, divergence), application);
+      return snapshotChunks(encodeSessions(state, divergence), application, state.version, failed);
     },
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
       const { sessionTable, rest } = await splitSnapshot(chunks);
       onDivergenceRecord(decodeSessions(sessionTable, state));
-      await application.restore(rest);
+      requireVersion(application, state.version);
+      await application.restore(rest, ...versionArgument(application, state.version));
       state.index = index;
       subscribers.end();
     },
@@ -172,7 +185,8 @@ function createApplier(
 
   const end = (session: number, index: number): void => {
     try {
-      if (table.close(session)) application.ended?.(session, index);
+      if (table.close(session))
+        application.ended?.(session, index, ...versionArgument(application, state.version));
     } catch (error) {
       if (isFatal(error, observer, true)) throw error;
       observer.onError?.(index, error);
@@ -208,9 +222,13 @@ function createApplier(
       case 'upgrade':
         state.isUpgraded = true;
         return;
+      case 'switch-version':
+        switchVersion(state, application, entry.version);
+        return;
       // These entries do not change the state. They belong to lease expiry and to the consistency check.
       case 'lease-checkpoint':
       case 'compare':
+      case 'report':
       case 'digest':
       case 'digests':
       case 'copy-digest':
@@ -239,8 +257,15 @@ function createRunner(
     if (sequence <= record.lastSequence) onCommand?.(index, session, sequence, false);
     const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
     if (sequence !== record.lastSequence + 1 || isCacheFull) return;
-    const { isUpgraded, isLowDisk } = state;
-    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
+    const { isUpgraded, isLowDisk, version } = state;
+    const context = {
+      index,
+      session,
+      version,
+      isOpen,
+      isOld: !isUpgraded,
+      sessions: isUpgraded ? table : undefined,
+    };
     onCommand?.(index, session, sequence, true);
     const result = executeCommand(application, command, { context, isLowDisk }, observer);
     record.lastSequence = sequence;
@@ -249,6 +274,7 @@ function createRunner(
     state.cached.count += 1;
     state.cached.bytes += result.length;
     state.digest = crc32(result, state.digest);
+    if (state.recentDigest !== undefined) state.recentDigest = addResult(state.recentDigest, result);
   };
 }
 

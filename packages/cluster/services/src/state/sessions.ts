@@ -1,4 +1,4 @@
-import type { DetachedSessions } from './application.js';
+import { type DetachedSessions, firstVersion } from './application.js';
 
 /** The replicated state of a session. */
 export interface Session {
@@ -13,18 +13,41 @@ export interface Session {
   resultBytes: number;
 }
 
-export interface SessionState {
+export interface ResultDigests {
+  /** The running checksum of all results, with the wording of rejections. Traces record it, and releases up to 1.0.0 compare it. */
+  digest: number;
+  /**
+   * The checksum of the results since the last consistency check, without that wording. It is unknown between a snapshot
+   * that lacks it and the next check.
+   */
+  recentDigest: number | undefined;
+}
+
+export interface SessionState extends ResultDigests {
   readonly sessions: Map<number, Session>;
   /** Ended sessions with their last sequence numbers, in the order in which they ended. */
   readonly ended: Map<number, number>;
   /** The number and the total size of the cached results of all sessions. */
   readonly cached: { count: number; bytes: number };
-  /** The running checksum of all results, in order. */
-  digest: number;
+  /** The version of the state machine that is in force. */
+  version: number;
   /** Whether commands that could grow the state are rejected, because disk space is low. */
   isLowDisk: boolean;
   /** Whether the cluster has upgraded, which enables the commands that earlier versions reject. */
   isUpgraded: boolean;
+}
+
+export function initialSessionState(): SessionState {
+  return {
+    sessions: new Map(),
+    ended: new Map(),
+    cached: { count: 0, bytes: 0 },
+    digest: 0,
+    recentDigest: 0,
+    version: firstVersion,
+    isLowDisk: false,
+    isUpgraded: false,
+  };
 }
 
 /** The number of ended sessions whose last sequence numbers are retained. */

@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { StateMachine } from './application.js';
+import { snapshotOf } from './snapshot-round-trip.js';
 
 /** The defects of `snapshot` that results do not reveal, by the name of their log event. */
 export type SnapshotDefect = 'unstable-snapshot' | 'snapshot-not-isolated';
@@ -28,8 +29,8 @@ interface Replacement {
   /** An instance that has reached the same state by applying commands. */
   readonly replayed: StateMachine | undefined;
   readonly commandCount: number;
-  /** Starts a snapshot as the primary's was started. */
-  readonly snapshotOf: (instance: StateMachine) => Chunks;
+  /** The version of the state machine that is in force. */
+  readonly version: number;
 }
 
 /**
@@ -68,14 +69,15 @@ export class SnapshotAudit {
   }
 
   /** @throws ServiceError if a snapshot cannot be taken */
-  async checkStability({ chunks, restored, replayed, commandCount, snapshotOf }: Replacement): Promise<void> {
+  async checkStability({ chunks, restored, replayed, commandCount, version }: Replacement): Promise<void> {
     const isSmall = chunks.reduce((sum, { length }) => sum + length, 0) <= smallStateBytes;
     if (this.#hasReported || (!isSmall && commandCount < this.#nextAuditAt)) return;
     this.#nextAuditAt = 2 * commandCount;
     const checksum = await checksumOf(chunks);
     for (const instance of replayed === undefined ? [restored] : [restored, replayed])
-      if ((await checksumOf(snapshotOf(instance))) !== checksum) return this.#report('unstable-snapshot');
-    this.#probe = { checksum, start: () => snapshotOf(restored) };
+      if ((await checksumOf(snapshotOf(instance, version))) !== checksum)
+        return this.#report('unstable-snapshot');
+    this.#probe = { checksum, start: () => snapshotOf(restored, version) };
   }
 
   #report(defect: SnapshotDefect): void {

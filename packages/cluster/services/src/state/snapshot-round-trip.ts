@@ -1,6 +1,6 @@
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
-import type { StateMachine } from './application.js';
+import { firstVersion, type StateMachine } from './application.js';
 import { createStateMachine, restoreMachine } from './machine.js';
 
 /** The initial state is small, so this is ample. */
@@ -22,8 +22,10 @@ export async function checkSnapshotRoundTrip(create: () => StateMachine): Promis
 }
 
 /** Starts a snapshot as a member does. @throws ServiceError */
-export function snapshotOf(instance: StateMachine): AsyncIterable<Uint8Array | string> {
-  return createStateMachine(instance).snapshot();
+export function snapshotOf(instance: StateMachine, version: number): AsyncIterable<Uint8Array | string> {
+  const machine = createStateMachine(instance);
+  machine.version = version;
+  return machine.snapshot();
 }
 
 /**
@@ -36,10 +38,11 @@ export async function copyState(
   from: StateMachine,
   to: StateMachine,
   maxBytes: number = Infinity,
+  version: number = firstVersion,
 ): Promise<readonly Uint8Array[] | undefined> {
   const buffered: Uint8Array[] = [];
   let size = 0;
-  for await (const chunk of snapshotOf(from)) {
+  for await (const chunk of snapshotOf(from, version)) {
     size += chunk.length;
     if (size > maxBytes) return undefined;
     // Copy each chunk, as a disk would: both instances may reuse its memory.

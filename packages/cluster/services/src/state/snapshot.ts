@@ -1,9 +1,10 @@
 import { bytesOf } from '@synod/log/internal';
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
-import type { StateMachine } from './application.js';
+import { firstVersion, type StateMachine } from './application.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
 import type { SessionState } from './sessions.js';
+import { versionArgument } from './versions.js';
 
 /** The session table at the start of a snapshot. Its property names are part of the stored format. */
 interface StoredSessions {
@@ -21,18 +22,22 @@ interface StoredSessions {
   readonly digest: number;
   /** Whether low-disk mode is on (`SessionState.isLowDisk`). */
   readonly isShort?: true;
-  /** Only in the snapshots of a data directory. Earlier versions ignore it. */
+  /** Only in format 3, in which the format number no longer implies them. */
+  readonly version?: number;
+  readonly isUpgraded?: boolean;
+  /** Only in the snapshots of a data directory. Earlier versions ignore them. */
   readonly divergence?: StoredDivergenceRecord;
+  readonly recentDigest?: number | undefined;
 }
 
 /**
- * Both format versions have the same layout. Version 2 is written after a cluster upgrade, so that earlier releases
- * refuse to open the state.
+ * All formats have the same layout. Format 2 is written after a cluster upgrade, and format 3 after a switch of the
+ * state machine's version, so that earlier releases refuse to open the state.
  */
-const formats = { first: 1, upgraded: 2 };
+const formats = { first: 1, upgraded: 2, versioned: 3 };
 
 export function encodeSessions(
-  { sessions, ended, digest, isLowDisk, isUpgraded }: SessionState,
+  { sessions, ended, digest, recentDigest, isLowDisk, isUpgraded, version }: SessionState,
   divergence?: StoredDivergenceRecord,
 ): Uint8Array {
   const stored: StoredSessions = {
@@ -47,7 +52,8 @@ export function encodeSessions(
     ended: [...ended],
     digest,
     ...(isLowDisk && { isShort: true }),
-    ...(divergence && { divergence }),
+    ...(version > firstVersion && { format: formats.versioned, version, isUpgraded }),
+    ...(divergence && { divergence, recentDigest }),
   };
   return encodeData(stored);
 }
@@ -60,11 +66,11 @@ export function encodeSessions(
  */
 export function decodeSessions(bytes: Uint8Array, to: SessionState): StoredDivergenceRecord | undefined {
   const stored = decodeData(bytes) as Partial<StoredSessions>;
-  if (stored.format !== formats.first && stored.format !== formats.upgraded)
+  if (!Object.values(formats).includes(stored.format ?? 0))
     throw new ServiceError(
       'unknown-format',
       `the state on disk has format version ${String(stored.format)}, ` +
-        `but only versions up to ${formats.upgraded} are supported. ` +
+        `but only versions up to ${formats.versioned} are supported. ` +
         'Use the version of Synod that wrote it.',
     );
   const { sessions = [], ended = [], digest = 0, isShort: isLowDisk = false } = stored;
@@ -73,7 +79,9 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): StoredDiver
   Object.assign(to.cached, { count: 0, bytes: 0 });
   to.digest = digest;
   to.isLowDisk = isLowDisk;
-  to.isUpgraded = stored.format === formats.upgraded;
+  to.recentDigest = stored.recentDigest;
+  to.version = stored.version ?? firstVersion;
+  to.isUpgraded = stored.isUpgraded ?? stored.format === formats.upgraded;
   for (const [id, ttl, activity, lastSequence, storedResults] of sessions) {
     // Copy the results, because they are views that would keep the snapshot's buffer in memory.
     const results = new Map(storedResults.map(([sequence, result]) => [sequence, Uint8Array.from(result)]));
@@ -91,14 +99,18 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): StoredDiver
  *
  * The application's iterator is started immediately, so that whatever a generator copies before its first `yield` is
  * the current state.
+ *
+ * @param failed fails the snapshot, because a replay may turn out to be wrong after its snapshot has begun
  */
 export function snapshotChunks(
   sessionTable: Uint8Array,
   application: StateMachine,
+  version: number,
+  failed: AbortSignal,
 ): AsyncIterable<Uint8Array | string> {
   const length = Buffer.alloc(4);
   length.writeUInt32BE(sessionTable.length);
-  const iterator = startSnapshot(application);
+  const iterator = startSnapshot(application, version);
   const read = async (): Promise<IteratorResult<Uint8Array | string>> => iterator.next();
   const first = read();
   // The first chunk may fail before the snapshot is read. The reader gets the error later.
@@ -113,6 +125,7 @@ export function snapshotChunks(
         const chunk = typeof next.value === 'string' ? next.value : bytesOf(next.value, 'A snapshot chunk');
         next = await iterator.next(yield chunk);
       }
+      failed.throwIfAborted();
     } catch (error) {
       throw snapshotError(error);
     } finally {
@@ -124,9 +137,10 @@ export function snapshotChunks(
 
 function startSnapshot(
   application: StateMachine,
+  version: number,
 ): Iterator<Uint8Array | string> | AsyncIterator<Uint8Array | string> {
   try {
-    const chunks = application.snapshot();
+    const chunks = application.snapshot(...versionArgument(application, version));
     if (!isIterable(chunks)) throw new TypeError(badChunksMessage);
     return Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
   } catch (error) {

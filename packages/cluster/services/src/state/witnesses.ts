@@ -27,6 +27,10 @@ export function majorityDigest(witnesses: readonly Witness[]): number | undefine
   return majorities.length === 1 ? majorities[0] : undefined;
 }
 
+export function hasMismatch(witnesses: readonly Witness[]): boolean {
+  return new Set(witnesses.flatMap(({ digest }) => digest ?? [])).size > 1;
+}
+
 /** The number of groups that share no origin. */
 function countIndependent(witnesses: readonly Witness[]): number {
   let groups: (readonly number[])[] = [];

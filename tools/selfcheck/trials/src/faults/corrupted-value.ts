@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type { ServiceStatus, store } from '@synod/services';
 
 type Store = ReturnType<typeof store>;
@@ -23,6 +25,14 @@ export function withCorruption(machine: Store, disk: () => string | undefined): 
       target ??= Buffer.from(corruptibleValue(disk() ?? ''));
       if (command.type === 'put' && target.equals(command.value)) command.value[0] = (target[0] ?? 0) ^ 0x20;
       return machine.apply(command, context);
+    },
+    // Otherwise a snapshot from another member would repair the state, and rightly end the quarantine.
+    async restore(chunks) {
+      const bytes = await buffer(chunks);
+      const ownDisk = disk();
+      const offset = ownDisk === undefined ? -1 : bytes.indexOf(corruptibleValue(ownDisk));
+      if (offset >= 0) bytes[offset] = (bytes[offset] ?? 0) ^ 0x20;
+      await machine.restore(Readable.from([bytes]));
     },
   };
 }

@@ -3,13 +3,17 @@ import { InputError, thousands } from '@synod/tla';
 import { printResult } from '../../terminal/json-result.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 
+export interface BackupCommandOptions extends StoreOptions {
+  readonly unverifiedFrom?: string;
+}
+
 /**
  * Runs `synod backup`.
  *
  * @returns the exit code
  * @throws InputError if no backup was written
  */
-export function backupCommand(file: string, options: StoreOptions): Promise<0> {
+export function backupCommand(file: string, options: BackupCommandOptions): Promise<0> {
   if (file === '-') {
     const message =
       'cannot write a backup to standard output, because a truncated backup would go unnoticed. Specify a file name.';
@@ -18,10 +22,15 @@ export function backupCommand(file: string, options: StoreOptions): Promise<0> {
   return withMembers(options, (addresses, clientOptions) =>
     untilInterrupted<0>(async (signal) => {
       const { backUp } = await import('@synod/services');
-      const backup = await backUp(addresses, file, { ...clientOptions, signal });
+      const { unverifiedFrom } = options;
+      const backup = await backUp(addresses, file, {
+        ...clientOptions,
+        signal,
+        ...(unverifiedFrom !== undefined && { unverifiedFrom }),
+      });
       const { cluster, member, index, bytes } = backup;
       const text = `backed up ${cluster} at index ${thousands(index)} to ${file}: ${thousands(bytes)} bytes from ${member}`;
-      return printResult(options.json, 0, backup, text);
+      return printResult(options.json, 0, backup, backup.isUnverified ? `${text} (unverified)` : text);
     }),
   );
 }

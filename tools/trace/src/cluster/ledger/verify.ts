@@ -50,12 +50,15 @@ async function verifyBackup(file: string): Promise<Verification> {
   let backup: Backup | undefined;
   try {
     backup = await openBackup(file);
-    const { cluster, node, configuration, index, taken: takenAt, size, length } = backup;
-    const json = { backup: { file, cluster, node, configuration, index, taken: takenAt, size, length } };
+    const { cluster, node, configuration, index, taken: takenAt, size, length, isUnverified } = backup;
+    const json = {
+      backup: { file, cluster, node, configuration, index, taken: takenAt, size, length, isUnverified },
+    };
     const timeNote = takenAt === undefined ? '' : `, taken at ${takenAt}`;
     const lines = [
       `${file}: backup of ${formatName(cluster)} from ${formatName(node)}${timeNote}`,
       `state at index ${thousands(index)}: ${counted(size, 'byte')}`,
+      ...(isUnverified ? ['unverified: the state was not compared with that of the other members'] : []),
     ];
     const corruptions = await collectCorruption(async () => {
       for (let offset = 0; offset < size; offset += chunkBytes) await backup?.read(offset, chunkBytes);

@@ -28,6 +28,9 @@ export function restoreCommand(file: string, { config, id, json }: RestoreComman
       });
     const text = [
       `Restored ${restored.from.cluster} at index ${thousands(restored.from.index)} into ${data}, as a new cluster.`,
+      ...(restored.from.isUnverified
+        ? ['The backup is unverified, so check the data before you rely on it.']
+        : []),
       'Start its first member:',
       ...startInstructions(config, memberId, members),
     ].join('\n');

@@ -30,11 +30,21 @@ export function divergenceProblems(all: readonly ServiceStatus[], flags: string)
   ];
 }
 
+/** Reports different results of members whose states are not known to differ. */
+export function resultProblems(statuses: readonly ServiceStatus[]): readonly Problem[] {
+  const [different] = statuses.flatMap(({ differentResults }) => differentResults ?? []);
+  if (different === undefined) return [];
+  const text =
+    `${different.members.join(' and ')} returned different results in the last minute, first at or before index ` +
+    `${thousands(different.index)}: the members run different code, or the state machine is not deterministic`;
+  return [{ key: 'results', text, resolved: 'the members return the same results again' }];
+}
+
 function quarantineAdvice(id: string, statuses: readonly ServiceStatus[], flags: string): string {
   const size = Math.max(...statuses.map(({ addresses }) => Object.keys(addresses).length));
   const otherVoters = statuses.filter(({ member, joining }) => member !== id && joining === undefined);
   return 2 * otherVoters.length > size
-    ? `stop it, move its data directory aside, start it again, and run "synod member replace ${id}${flags}"`
+    ? `if a deployment caused this, roll it back. Otherwise stop it, move its data directory aside, start it again, and run "synod member replace ${id}${flags}"`
     : 'keep it running for now, because the quorum needs its vote. First start, replace or add another member';
 }
 

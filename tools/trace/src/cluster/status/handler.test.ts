@@ -162,7 +162,7 @@ it('advises deleting data only for a quarantined member', () => {
   const alarms = ['CORRUPT'] as const;
   expect(problemTexts([member('a1', { different, quarantined: ['a3'], alarms }), member('a2')])).toEqual([
     'the state of a3 diverged at index 7,000',
-    'a3 is quarantined: stop it, move its data directory aside, start it again, and run "synod member replace a3"',
+    'a3 is quarantined: if a deployment caused this, roll it back. Otherwise stop it, move its data directory aside, start it again, and run "synod member replace a3"',
     'alarm CORRUPT is raised: the members named above reject key requests from etcd clients',
   ]);
   const disputed = { ...different, isFirst: false, members: ['a1', 'a2'], isDisputed: true } as const;
@@ -187,7 +187,14 @@ it('does not advise stopping a quarantined member whose vote the quorum needs', 
   } as const;
   const running = [member('a1', status), member('a2', status)];
   expect(problemTexts([...running, unreachable]).join()).toContain('a1 is quarantined: keep it running');
-  expect(problemTexts([...running, member('a3', status)]).join()).toContain('a1 is quarantined: stop it');
+  expect(problemTexts([...running, member('a3', status)]).join()).toContain('Otherwise stop it');
+});
+
+it('reports different results without advising a repair', () => {
+  const differentResults = { in: 'answers', index: 7, members: ['a1'] } as const;
+  expect(problemTexts([member('a1', { differentResults }), member('a2')])).toEqual([
+    expect.stringMatching(/^a1 returned different results .* index 7: /),
+  ]);
 });
 
 it('trusts the higher ballot if two members claim to be the leader', () => {

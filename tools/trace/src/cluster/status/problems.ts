@@ -1,5 +1,5 @@
 import type { AlarmType, MemberReport, HealthWarning as Trouble } from '@synod/services';
-import { divergenceProblems } from './divergence.js';
+import { divergenceProblems, resultProblems } from './divergence.js';
 import type { Problem } from './problem.js';
 
 /** The health of a store, derived from its members' reports. */
@@ -48,6 +48,7 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
     ...members.flatMap((member) => memberProblems(member, authoritative?.addresses ?? {}, flags)),
     ...clusterProblems(members),
     ...divergence,
+    ...resultProblems(statuses),
     // The advice on a divergence explains its alarm.
     ...alarms.map((alarm) => alarmProblem(alarm, divergence.length > 0, flags)),
   ];

@@ -22,8 +22,20 @@ export function statusText(health: ClusterHealth, paint: Colours, now: Date = ne
   return [
     `${paint.bold(cluster)}: ${leaderText(health, now)}.`,
     plainTable(headers, rows, paint, process.stdout.columns || 100),
+    ...machineVersionText(members),
     summary,
   ].join('\n\n');
+}
+
+/** Formats the versions of the state machine, once any member declares a second one. */
+function machineVersionText(members: readonly MemberReport[]): readonly string[] {
+  const statuses = members.flatMap(({ status }) => status ?? []);
+  if (statuses.every(({ supportedMachineVersion = 1 }) => supportedMachineVersion === 1)) return [];
+  const inForce = Math.max(...statuses.map(({ machineVersion = 1 }) => machineVersion));
+  const supported = statuses.map(
+    ({ member, supportedMachineVersion = 1 }) => `${member} supports ${supportedMachineVersion}`,
+  );
+  return [`state machine version ${inForce} is in force: ${supported.join(', ')}.`];
 }
 
 /** Formats the leader, such as `a2 is the leader (since 10:23:05)`. */

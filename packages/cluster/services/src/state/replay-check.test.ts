@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import type { Entry } from '../protocol/entry.js';
+import { ReplayCheck } from './replay-check.js';
+import { memberNumber } from './reports.js';
+
+const computed = { digest: 7, recentDigest: 7 };
+
+function report(id: string, results: number): Entry {
+  const member = memberNumber(id);
+  return {
+    type: 'report',
+    member,
+    checkpoint: 1,
+    version: 1,
+    supported: 1,
+    results,
+    legacyResults: 9,
+    origins: [],
+  };
+}
+
+function legacy(id: string, results: number): Entry {
+  return { type: 'digest', member: memberNumber(id), checkpoint: 1, results };
+}
+
+test.each([
+  ['it has recorded other results', [report('a1', 8)], true],
+  ['a majority shared its recorded results', [report('a1', 8), report('a2', 8), report('a3', 7)], true],
+  ['it has recorded other results under 1.0.0', [legacy('a1', 8), legacy('a2', 8)], true],
+  ['only the wording differs', [report('a1', 7), legacy('a1', 9)], false],
+  ['it was down at that time', [report('a2', 8), report('a3', 8)], false],
+  ['its recorded results were the wrong ones', [report('a1', 8), report('a2', 7)], false],
+  ['it has replayed with this code under 1.0.0', [legacy('a1', 8), legacy('a1', 7)], false],
+])('whether a1 stops if %s', (_, reports, stops) => {
+  const check = new ReplayCheck('a1', () => false);
+  check.onApplied(1, { type: 'compare', state: false }, computed);
+  for (const [i, entry] of reports.entries()) check.onApplied(i + 2, entry, computed);
+  expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
+});

@@ -1,0 +1,82 @@
+import type { Entry } from '../protocol/entry.js';
+import { ServiceError } from '../protocol/errors.js';
+import { maxCheckpoints, memberNumber, type Report, reportIn } from './reports.js';
+import type { ResultDigests } from './sessions.js';
+
+interface Checkpoint {
+  readonly index: number;
+  /** What this process has computed. */
+  readonly computed: ResultDigests;
+  /** What the log has recorded, by member number. */
+  readonly reports: Map<number, Report>;
+}
+
+/**
+ * Compares the results of a replay with those that this member reported before its restart. If they differ, the code has
+ * changed the meaning of commands that may have been acknowledged.
+ */
+export class ReplayCheck {
+  readonly #member: number;
+  readonly #isQuarantined: () => boolean;
+  readonly #checkpoints = new Map<number, Checkpoint>();
+  readonly #suspects = new Set<Checkpoint>();
+
+  constructor(id: string, isQuarantined: () => boolean) {
+    this.#member = memberNumber(id);
+    this.#isQuarantined = isQuarantined;
+  }
+
+  /** Whether `conclude` has a difference to judge. Until then, the state must not be served. */
+  get hasDoubt(): boolean {
+    return this.#suspects.size > 0;
+  }
+
+  onApplied(index: number, entry: Entry, { digest, recentDigest }: ResultDigests): void {
+    if (entry.type === 'compare') {
+      this.#checkpoints.set(index, { index, computed: { digest, recentDigest }, reports: new Map() });
+      const [oldest = 0] = this.#checkpoints.size > maxCheckpoints ? this.#checkpoints.keys() : [];
+      this.#checkpoints.delete(oldest);
+    }
+    const report = reportIn(entry);
+    const checkpoint = report && this.#checkpoints.get(report.checkpoint);
+    if (report === undefined || checkpoint === undefined) return;
+    if (checkpoint.reports.get(report.member)?.isLegacy === false) return;
+    checkpoint.reports.set(report.member, report);
+    if (report.member !== this.#member) return;
+    // A legacy digest covers all earlier results, so the latest one says what this member last served.
+    if (report.isLegacy) this.#suspects.clear();
+    if (contradicts(checkpoint.computed, report)) this.#suspects.add(checkpoint);
+  }
+
+  /**
+   * Call it when all available entries are applied, so that the reports of the other members are known too.
+   *
+   * @returns the error with which the member must stop, if any
+   */
+  conclude(): ServiceError | undefined {
+    const contradicted = [...this.#suspects].find((checkpoint) => this.#wasAgreed(checkpoint));
+    this.#suspects.clear();
+    // A quarantined member serves nothing until its state agrees with that of the others.
+    if (contradicted === undefined || this.#isQuarantined()) return undefined;
+    return new ServiceError(
+      'replay-mismatch',
+      `this code gives other results than the log has recorded for the commands before index ${contradicted.index}, ` +
+        'so it would change what clients were told. Nothing is lost: start the previous code, let it serve a read, ' +
+        'stop it with stop(), and deploy again. To change the rules of "apply", declare a "machineVersion".',
+    );
+  }
+
+  /** If the members never agreed on the recorded results, the replay may be the one that is right. */
+  #wasAgreed({ reports }: Checkpoint): boolean {
+    const own = reports.get(this.#member) as Report;
+    const recorded = { digest: own.legacyResults, recentDigest: own.results };
+    const dissenters = [...reports.values()].filter((other) => contradicts(recorded, other));
+    return 2 * dissenters.length < reports.size;
+  }
+}
+
+function contradicts({ digest, recentDigest }: ResultDigests, { results, legacyResults }: Report): boolean {
+  return results === undefined || recentDigest === undefined
+    ? legacyResults !== digest
+    : results !== recentDigest;
+}

@@ -1,0 +1,93 @@
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import {
+  type BackupOptions,
+  backUp,
+  CommandRejectedError,
+  type ReplicateOptions,
+  replicate,
+  type ServiceMember,
+  type StateMachine,
+} from '@synod/services';
+import { freeAddress, temporaryDir } from '@synod/testing';
+import { expect, onTestFinished } from 'vitest';
+import { eventually } from './etcd/served-members.js';
+
+export type Code = () => StateMachine<number, unknown, void>;
+
+/** An account. Each option is a change that a deployment might bring. */
+export function account({ limit = 1000, wording = 'over the limit', padding = '', unit = '' } = {}): Code {
+  return () => {
+    let balance = 0;
+    return {
+      apply(amount) {
+        if (amount > limit) throw new CommandRejectedError('too-much', wording);
+        balance += amount;
+        return `${balance}${unit}`;
+      },
+      query: () => balance,
+      snapshot: () => [`${balance}${padding}`],
+      async restore(chunks) {
+        balance = Number(await text(chunks));
+      },
+    };
+  };
+}
+
+export function until(condition: () => unknown): Promise<void> {
+  return eventually(async () => expect(await condition()).toBeTruthy());
+}
+
+/** Members in this process, with real disks and sockets, whose code can be exchanged. */
+export async function deployedCluster(
+  initial: Code,
+  common: Partial<ReplicateOptions> = {},
+  ids = ['a1', 'a2', 'a3'],
+) {
+  type Member = ServiceMember<number, unknown, void, unknown>;
+  const dir = temporaryDir();
+  const members: Record<string, string> = {};
+  const http: Record<string, string> = {};
+  for (const id of ids) {
+    members[id] = await freeAddress();
+    http[id] = await freeAddress();
+  }
+  const running = new Map<string, Member>();
+  const errors: string[] = [];
+  const member = (id: string) => running.get(id) as Member;
+  const stop = async (...which: readonly string[]): Promise<void> => {
+    await Promise.all(which.map(async (id) => running.get(id)?.stop()));
+  };
+  /** Stops these members, and starts them with the code. */
+  const deploy = async (code: Code, which = ids, options: Partial<ReplicateOptions> = {}): Promise<void> => {
+    await stop(...which);
+    const log: ReplicateOptions['log'] = ({ level, event }) => void (level === 'error' && errors.push(event));
+    const shared = { members, log, tick: 20, compareEvery: 200, timeout: 120_000, ...common, ...options };
+    const start = (id: string) =>
+      replicate(code, { id, data: join(dir, id), http: http[id] ?? '', ...shared });
+    await Promise.all(which.map(async (id) => running.set(id, await start(id))));
+  };
+  const get = (id: string, path: string) =>
+    fetch(`http://${http[id]}${path}`, { headers: { connection: 'close' } });
+  const expectServing = async (value: unknown, which = ids): Promise<void> => {
+    for (const id of which) {
+      expect(await eventually(() => member(id).read())).toEqual(value);
+      await until(async () => (await get(id, '/ready')).ok);
+    }
+  };
+  onTestFinished(() => stop(...ids));
+  await deploy(initial);
+  await expectServing(initial().query());
+  return {
+    ids,
+    dir,
+    errors,
+    member,
+    stop,
+    deploy,
+    expectServing,
+    metrics: async (id: string) => (await get(id, '/metrics')).text(),
+    backUp: (name = 'backup', options: BackupOptions = {}) =>
+      backUp(Object.values(members), join(dir, name), options),
+  };
+}
