@@ -35,6 +35,7 @@ const testCommands = (seed) => {
       'upgrades',
       `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
     ],
+    ['deployments', `${synod} cluster --deployments --rounds 50 --seed ${seed}`],
     ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
     ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.long'],
     ['ledger', `${synod} ledger --crash-test --every-value`],

@@ -13,6 +13,7 @@ export type {
 export type { FaultTestOptions, FaultTestResult } from './report.js';
 export { type StorageTestResult, storageText } from './storage/recovery.js';
 export { runStorageTests } from './storage/run.js';
+export { runDeploymentTest } from './suites/deployments.js';
 export { type LifecycleTestOptions, runLifecycleTest } from './suites/lifecycle.js';
 export { type LogTestOptions, runLogTest } from './suites/replicated-log.js';
 export { runServicesTest, type ServicesTestOptions } from './suites/services.js';

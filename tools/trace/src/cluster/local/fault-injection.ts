@@ -9,6 +9,7 @@ import {
   type CheckedTrace,
   type FaultTestHost,
   type FaultTestResult,
+  runDeploymentTest,
   runLifecycleTest,
   runLogTest,
   runServicesTest,
@@ -38,6 +39,7 @@ export async function runFaultInjection(
     if (options.soak !== undefined) return runSoakTest({ ...common, quotaBytes: options.soak * 2 ** 20 });
     if (lifecycle !== undefined)
       return runLifecycleTest({ ...common, minutes: lifecycle, earlier: upgradeFrom });
+    if (options.deployments === true) return runDeploymentTest({ ...common, rounds: rounds ?? 20 });
     if (options.services === true)
       return runServicesTest({ ...common, rounds: rounds ?? 20, keep: data !== undefined });
     if (options.log === true) return runLogTest({ ...common, nodes, commands });

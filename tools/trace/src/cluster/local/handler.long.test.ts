@@ -9,7 +9,8 @@ it.each([
   [{ services: true, nodes: 5 }, /3 nodes: omit --nodes/],
   [{ services: true, rounds: 0 }, /--rounds must be at least 1/],
   [{ lifecycle: 1, upgradeFrom: '/nowhere' }, /nowhere is not a built clone of synod/],
-  [{ seed: 1 }, /--seed requires --rounds, --log, --services, --lifecycle or --soak/],
+  [{ seed: 1 }, /--seed requires --rounds, --log, --services, --lifecycle, --deployments or --soak/],
+  [{ deployments: true, services: true }, /--deployments is a separate test/],
 ])('synod cluster rejects %j and says what to do', async (options, message) => {
   await expect(clusterCommand({ ...defaults, ...options })).rejects.toThrow(message);
 });

@@ -18,6 +18,7 @@ import type { LogLine } from './processes.js';
 export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
   validateOptions(options);
   validateSoakOptions(options);
+  validateDeploymentOptions(options);
   return withUserErrors(() => untilInterrupted((signal) => runInDataDir(options, signal)));
 }
 
@@ -47,8 +48,17 @@ async function run(dir: string, options: ClusterCommandOptions, signal: AbortSig
 }
 
 /** Whether the options select a fault-injection test rather than a plain cluster. */
-function isFaultInjection({ rounds, log, services, lifecycle, soak }: ClusterCommandOptions): boolean {
-  return (rounds ?? lifecycle ?? soak) !== undefined || log === true || services === true;
+function isFaultInjection({
+  rounds,
+  log,
+  services,
+  lifecycle,
+  soak,
+  deployments,
+}: ClusterCommandOptions): boolean {
+  return (
+    (rounds ?? lifecycle ?? soak) !== undefined || log === true || services === true || deployments === true
+  );
 }
 
 function parseProposals(text: string): readonly string[] {
@@ -56,6 +66,18 @@ function parseProposals(text: string): readonly string[] {
   if (values.includes(''))
     throw new InputError('options', '--propose contains an empty value; expected a list such as A,B');
   return values;
+}
+
+function validateDeploymentOptions(options: ClusterCommandOptions): void {
+  const { deployments, services, log, propose, lifecycle, soak, nodes } = options;
+  if (
+    deployments === true &&
+    ((services ?? log ?? propose ?? lifecycle ?? soak) !== undefined || nodes !== 3)
+  )
+    throw new InputError(
+      'options',
+      '--deployments is a separate test with 3 nodes, and takes only --rounds, --seed and --data',
+    );
 }
 
 function validateOptions(options: ClusterCommandOptions): void {
@@ -86,7 +108,7 @@ function validateOptions(options: ClusterCommandOptions): void {
   if (seed !== undefined && !isFaultInjection(options))
     throw new InputError(
       'options',
-      '--seed requires --rounds, --log, --services, --lifecycle or --soak: the other modes are not randomized',
+      '--seed requires --rounds, --log, --services, --lifecycle, --deployments or --soak: the other modes are not randomized',
     );
   if (rounds === 0) throw new InputError('options', '--rounds must be at least 1');
 }
@@ -114,6 +136,7 @@ export interface ClusterCommandOptions {
   readonly log?: boolean;
   readonly commands?: number;
   readonly services?: boolean;
+  readonly deployments?: boolean;
   readonly lifecycle?: number;
   readonly upgradeFrom?: string;
   readonly soak?: number;

@@ -1,0 +1,95 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Processes } from '../processes.js';
+import type { Random } from '../random.js';
+import type { Release } from '../workload/journal.js';
+
+export interface DeploymentContext {
+  readonly members: Processes<Release>;
+  /** In a random order. */
+  readonly ids: readonly string[];
+  readonly random: Random;
+  readonly timeoutMs: number;
+  /** Waits for more commands, and checks that every member serves all acknowledged ones under this release's version. */
+  readonly verify: (release: Release) => Promise<void>;
+}
+
+/** @returns the release that all members run afterwards */
+type Deployment = (context: DeploymentContext, current: Release) => Promise<Release>;
+
+export const deployments: Readonly<Record<string, Deployment>> = {
+  async 'new wording'(context, current) {
+    const next = { ...current, wording: `${current.wording}!` };
+    await roll(context, context.ids, next);
+    return next;
+  },
+  async rollback(context, current) {
+    const some = context.ids.slice(1);
+    await roll(context, some, nextVersion(current));
+    await context.verify(current);
+    await roll(context, some, current);
+    return current;
+  },
+  async 'new version'(context, current) {
+    const { members, ids, verify } = context;
+    const [victim = ''] = ids;
+    const next = nextVersion(current);
+    await roll(context, ids, next);
+    await verify(next);
+    await members.end(victim);
+    await expectRefusal(context, victim, current, 'unsupported-version');
+    await members.start(victim, next);
+    return next;
+  },
+  async 'full stop with a new rule'({ members, ids, random }, current) {
+    if (random() < 0.5) await Promise.all(ids.map((id) => members.end(id, 'SIGTERM')));
+    else for (const id of ids) await members.end(id, 'SIGTERM');
+    const next = { ...current, bonus: current.bonus + 1 };
+    for (const id of ids) await members.start(id, next);
+    return next;
+  },
+  async 'full crash with a new rule'(context, current) {
+    const { members, ids, verify } = context;
+    // Each member needs commands and a report after its last snapshot, or there is nothing to contradict.
+    await verify(current);
+    await verify(current);
+    await Promise.all(ids.map((id) => members.end(id)));
+    const next = { ...current, bonus: current.bonus + 1 };
+    await Promise.all(ids.map((id) => expectRefusal(context, id, next, 'replay-mismatch')));
+    await Promise.all(ids.map((id) => members.start(id, current)));
+    return current;
+  },
+};
+
+function nextVersion(release: Release): Release {
+  return { ...release, machineVersion: release.machineVersion + 1 };
+}
+
+/** Restarts members one at a time. Each is stopped, killed, or killed while it stops. */
+async function roll(
+  { members, random }: DeploymentContext,
+  ids: readonly string[],
+  release: Release,
+): Promise<void> {
+  for (const id of ids) {
+    const choice = random();
+    if (choice < 1 / 3) {
+      members.signal(id, 'SIGTERM');
+      await delay(100 * random());
+    }
+    await members.end(id, choice < 2 / 3 ? undefined : 'SIGTERM');
+    await members.start(id, release);
+    await delay(500 * random());
+  }
+}
+
+async function expectRefusal(
+  { members, timeoutMs }: DeploymentContext,
+  id: string,
+  release: Release,
+  code: string,
+): Promise<void> {
+  members.start(id, release).catch(() => {});
+  const exit = await Promise.race([members.untilEnded(id), delay(timeoutMs, undefined, { ref: false })]);
+  if (exit?.lastWords.startsWith(code) !== true)
+    throw new Error(`${id} did not stop with ${code}: ${exit?.lastWords ?? 'it keeps running'}`);
+}
