@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export type { ObservedSource } from './observed/survey.js';
 export { validateObserved } from './observed/validate.js';
 export { configurationNumber } from './replicated-log/configuration.js';
 export { validateLog, validateLogs } from './replicated-log/validate.js';

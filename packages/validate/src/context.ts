@@ -6,7 +6,9 @@ import type {
   SearchOptions,
   TraceReport,
 } from '@synod/trace-validation/internal';
+import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import type { Settings } from './options.js';
+import type { ValidateTracesResult } from './result.js';
 
 /** What the command line adds to a validation. None of it affects the verdict. */
 export interface ValidationHost extends ModelCatalogue {
@@ -24,6 +26,23 @@ export interface ValidationContext {
   readonly progress: (status: string) => void;
   readonly host: ValidationHost;
 }
+
+/** What an engine is given besides its inputs. */
+export interface EngineContext extends ValidationContext {
+  /** The files and directories as the user gave them. */
+  readonly paths: readonly string[];
+  readonly mapping: Mapping | undefined;
+  /** Files that are skipped if they turn out not to be traces. */
+  readonly ambiguousFiles: ReadonlySet<string>;
+}
+
+/** Connects an engine to the reader of a growing trace. */
+export interface Following {
+  readonly hooks: { onIdle?: () => void };
+  readonly stop: AbortController;
+}
+
+export type Findings = Pick<ValidateTracesResult, 'executions' | 'skippedFiles' | 'shard'>;
 
 /** Returns the search limits. The timeout starts now. */
 export function searchOptions({

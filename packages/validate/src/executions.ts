@@ -1,7 +1,7 @@
 import type { Deadline } from '@synod/state-space/internal';
-import { graphBytes, standardInput } from '@synod/state-space/node/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
+import { type Input, openInput } from '@synod/tla/node/internal';
 import {
   joinTraces,
   readExecution,
@@ -11,9 +11,9 @@ import {
   unusedWarnings,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
+import { nonTraceCodes, withDeadline } from './inputs.js';
 import type { Settings } from './options.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
-import { untilAborted } from './until-aborted.js';
 
 /** An execution to validate: its files and the trace read from them. */
 export interface Execution {
@@ -38,14 +38,9 @@ export interface ReadOptions extends Pick<Settings, 'map' | 'together'> {
   /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
   readonly ambiguousFiles?: ReadonlySet<string>;
   readonly expired?: Deadline;
+  /** Returns the input of a path, if the caller has opened it already. */
+  readonly open?: (path: string) => Input;
 }
-
-/** The error codes that mean that a file is not a trace at all. */
-export const nonTraceCodes: ReadonlySet<string> = new Set([
-  'unknown-format',
-  'empty',
-  'mapping-fits-nothing',
-]);
 
 /** Reads traces, separately or as one execution. */
 export async function readExecutions(
@@ -60,7 +55,14 @@ export async function readExecutions(
 /** Reads executions lazily, one at a time. */
 export async function* eachExecution(
   files: readonly string[],
-  { map, mapping: loaded, together, ambiguousFiles, expired }: ReadOptions,
+  {
+    map,
+    mapping: loaded,
+    together,
+    ambiguousFiles,
+    expired,
+    open = (path) => withDeadline(openInput(path), expired),
+  }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const mapping = loaded ?? (map === undefined ? undefined : await loadMapping(map));
   const isPart = together === true;
@@ -68,17 +70,19 @@ export async function* eachExecution(
   const counts = new Map<string, number>();
   const usedRules = new Set<string>();
   const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
-    const source = {
-      chunks: bytesUntil(expired, file),
-      file: file === '-' ? standardInput : file,
-      part: isPart,
-    };
+    const inputs = (rotated?.files ?? [file]).map(open);
+    try {
+      return await readInputs(inputs, rotated);
+    } finally {
+      for (const input of inputs) input.close();
+    }
+  };
+  const readInputs = async (inputs: readonly Input[], rotated?: RotatedLog): Promise<Trace> => {
+    const source = { ...sourceOf(inputs.at(-1) as Input), part: isPart };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/trace-validation/internal');
     if (rotated === undefined) return readMappedLog(mapping, source);
-    const archives = rotated.files
-      .slice(0, -1)
-      .map((name) => ({ chunks: bytesUntil(expired, name), file: name }));
+    const archives = inputs.slice(0, -1).map(sourceOf);
     const trace = await readMappedLog(mapping, { ...source, counts, usedRules, archives });
     return rotated.warning === undefined
       ? trace
@@ -112,18 +116,8 @@ export async function* eachExecution(
   yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
 }
 
-/** Streams a file or standard input. @throws InputError `limit` at the deadline, even while no data arrives */
-export async function* bytesUntil(expired: Deadline | undefined, file: string): AsyncGenerator<Uint8Array> {
-  const remainingMs = Math.ceil((expired?.at ?? Number.POSITIVE_INFINITY) - performance.now());
-  // Timers cannot wait longer than this.
-  if (remainingMs >= 2 ** 31) return yield* graphBytes(file);
-  const signal = AbortSignal.timeout(Math.max(0, remainingMs));
-  yield* untilAborted(graphBytes(file), signal);
-  if (!signal.aborted) return;
-  if (file === '-') process.stdin.destroy();
-  throw new InputError('limit', 'timed out while reading the trace. Increase --timeout.', {
-    file: file === '-' ? standardInput : file,
-  });
+export function sourceOf({ name, chunks }: Input): TraceSource {
+  return { file: name, chunks: chunks() };
 }
 
 /** Warns about mapping rules that match in none of the logs. A single process usually performs only some actions. */

@@ -1,180 +1,48 @@
 import { waivers } from '@synod/checklist/internal';
-import { interruptible, type TraceHeader } from '@synod/state-space/internal';
-import { graphBytes, standardInput } from '@synod/state-space/node/internal';
-import { counted, InputError } from '@synod/tla';
-import {
-  followTrace,
-  InstanceValidator,
-  type ReportOptions,
-  reportTrace,
-  type SearchOptions,
-  type SkippedLines,
-  type Trace,
-  type TraceEvent,
-  type TraceReport,
-  type TraceStream,
-  validateAgainstModel,
-  withoutViolations,
-} from '@synod/trace-validation/internal';
+import { counted } from '@synod/tla';
+import { type Input, openInput, streamInput } from '@synod/tla/node/internal';
+import type { TraceReport } from '@synod/trace-validation/internal';
 import { tail } from '@synod/trace-validation/node/internal';
-import type { Mapping } from '@synod/trace-validation/schemas/internal';
-import { createTargetChooser, type Target } from './choose-target.js';
-import { finalDeadline, reportOptions, type ValidationContext, withGrace } from './context.js';
-import { openTraceStream } from './executions.js';
-import { followObserved, isObserved } from './observed-runs.js';
+import type { EngineContext, Following } from './context.js';
+import { followInput } from './engines.js';
+import { classify, peekStart } from './inputs.js';
 import type { Settings } from './options.js';
 import { untilAborted } from './until-aborted.js';
 import { untilStopped } from './until-stopped.js';
 
 /**
- * Validates a trace while it is being written, until it diverges, the timeout expires or the signal is aborted. Standard
- * input is read to its end.
+ * Validates a trace while it is being written, until it diverges, the timeout expires or the signal is aborted. A pipe or a
+ * compressed file is read to its end.
  *
  * @returns after the signal, the verdict so far
  */
-export async function followFile(
-  file: string,
-  mapping: Mapping | undefined,
-  context: ValidationContext,
-): Promise<TraceReport> {
-  try {
-    return await untilStopped(context, (stop) => follow(file, mapping, context, stop));
-  } finally {
-    // The writing process may still hold standard input open.
-    if (file === '-') process.stdin.destroy();
-  }
-}
-
-/** Validates events as they arrive, until one is rejected or `stop` is aborted. */
-async function follow(
-  file: string,
-  mapping: Mapping | undefined,
-  context: ValidationContext,
-  stop: AbortController,
-): Promise<TraceReport> {
-  const { options } = context;
-  const hooks: { onIdle?: () => void } = {};
-  const dataLossWarnings = new Set<string>();
-  const listener = {
-    onIdle: () => hooks.onIdle?.(),
-    onLoss: (message: string) => void dataLossWarnings.add(message),
-  };
-  const chunks =
-    file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
-  const name = file === '-' ? standardInput : file;
-  const stream = await openTraceStream(mapping, { chunks, file: name });
-  const finish = (report: TraceReport): TraceReport => {
-    const timeout = `${name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
-    const isLate = stop.signal.reason === 'timeout';
-    return withUnreadLines(report, isLate ? timeout : undefined, [...dataLossWarnings], options);
-  };
-  if (isObserved(stream.header, options)) return finish(await followObserved(file, stream, context));
-  const { header } = stream;
-  const { target, engine } = await createTargetChooser(context)({ header, events: [], warnings: [] });
-  if (target === undefined)
-    throw new InputError('options', '--follow requires a state graph or a model: specify one');
-  const followEvents = header.partition === undefined ? followRun : followInstances;
-  const report = await followEvents({ file, name, stream, target, engine, hooks, stop }, context);
-  return finish({ ...report, warnings: [...dataLossWarnings, ...report.warnings] });
-}
-
-interface FollowedLog {
-  readonly file: string;
-  /** The file's name in messages. */
-  readonly name: string;
-  readonly stream: TraceStream;
-  readonly target: Target;
-  readonly engine: TraceReport['engine'];
-  readonly hooks: { onIdle?: () => void };
-  readonly stop: AbortController;
-}
-
-async function followRun(
-  { file, name, stream, target, engine, hooks, stop }: FollowedLog,
-  { options, search, progress }: ValidationContext,
-): Promise<TraceReport> {
-  const { header, events, warnings, leftOut: skippedLines } = stream;
-  const received: TraceEvent[] = [];
-  let isRejected = false;
-  const trace = (): Trace => ({
-    header,
-    events: received,
-    warnings,
-    leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
-    records: stream.records,
-  });
-  const validateEvent = createEventValidator(header, target, search);
-  const finalOptions = { ...reportOptions(options, withGrace(search)), engine };
-  const reportNow = (): TraceReport => reportTrace(trace(), target, [file], finalOptions);
-  let satisfiesInvariants = createInvariantValidator(header, target, reportOptions(options, search));
-  let validatedEvents = 0;
-  hooks.onIdle = () => {
-    // In a partial order, events from a lagging process may still enable a step that is disabled now.
-    if (validateEvent !== undefined || header.order !== 'total' || validatedEvents === received.length)
-      return;
-    validatedEvents = received.length;
-    const { outcome } = validateAgainstModel(target, trace(), search).validation;
-    if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
-      stop.abort();
-  };
-  for await (const event of events) {
-    received.push(event);
-    isRejected = validateEvent !== undefined && !validateEvent(event);
-    if (isRejected) break;
-    if (satisfiesInvariants?.(event) === false) {
-      satisfiesInvariants = undefined;
-      const { verdict, invariants = [] } = reportNow();
-      if (verdict === 'diverges') break;
-      for (const { message } of invariants) options.onWarning?.(message);
+export function followFile(path: string, context: EngineContext): Promise<TraceReport> {
+  return untilStopped(context, async (stop) => {
+    const following: Following = { hooks: {}, stop };
+    const losses = new Set<string>();
+    const input = await openGrowing(path, following, (message) => void losses.add(message));
+    try {
+      const found = await followInput(await classify(input, context.mapping, true), context, following);
+      const report = { ...found, warnings: [...losses, ...found.warnings] };
+      const timeout = `${input.name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
+      const isLate = stop.signal.reason === 'timeout';
+      return withUnreadLines(report, isLate ? timeout : undefined, [...losses], context.options);
+    } finally {
+      input.close();
     }
-    progress(`${name}: ${received.length} events conform so far; waiting for more`);
-    // After an interrupt, drain everything already written. After a timeout, stop immediately, unless the events were
-    // held back to be sorted: they have all been read by now.
-    if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
-  }
-  return reportNow();
+  });
 }
 
-/** Validates the instances of a partitioned log as their events arrive, until one is rejected or `stop` is aborted. */
-async function followInstances(
-  { file, name, stream, target, engine, hooks, stop }: FollowedLog,
-  { options, search, progress }: ValidationContext,
-): Promise<TraceReport> {
-  // Events that are held back to be sorted arrive only after the timeout, when they have all been read.
-  const isHeldBack = stream.header.byTime === true;
-  let current: TraceEvent | undefined;
-  // Inherits the stream's other fields, which change as it is read.
-  const log = Object.create(stream, {
-    leftOut: {
-      get: () => (current === undefined ? stream.leftOut : markRotatedLines(current, stream.leftOut)),
-    },
-  }) as TraceStream;
-  const validator = new InstanceValidator({
-    log,
-    model: target,
-    files: [file],
-    options: { ...reportOptions(options, isHeldBack ? withGrace(search) : search), engine },
-    onWarning: (message) => options.onWarning?.(message),
-  });
-  hooks.onIdle = () => {
-    validator.checkPending();
-    if (validator.hasRejection) stop.abort();
-  };
-  let error: InputError | undefined;
-  try {
-    for await (const event of stream.events) {
-      current = event;
-      validator.push(event);
-      if (validator.hasRejection) break;
-      current = undefined;
-      progress(`${name}: ${validator.events} events in ${validator.instances} instances; waiting for more`);
-      if (stop.signal.reason === 'timeout' && !isHeldBack) break;
-    }
-  } catch (caught) {
-    if (!(caught instanceof InputError)) throw caught;
-    error = caught;
-  }
-  return validator.finish(error, isHeldBack ? undefined : finalDeadline(search)).report;
+async function openGrowing(
+  path: string,
+  { hooks, stop }: Following,
+  onLoss: (message: string) => void,
+): Promise<Input> {
+  const input = openInput(path);
+  if (!input.canReopen) return streamInput(input, untilAborted(input.chunks(), stop.signal));
+  await peekStart(input);
+  if (input.isGzipFile()) return input;
+  return streamInput(input, tail(path, stop.signal, { onIdle: () => hooks.onIdle?.(), onLoss }));
 }
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */
@@ -195,62 +63,4 @@ function withUnreadLines(
     reason: waivers['not-strict'],
   } as const;
   return { ...report, unchecked: [...(report.unchecked ?? []), lost] };
-}
-
-/**
- * Labels skipped lines that date from before a log rotation. Reading stops at the rejected event, so a corrupt line with
- * a higher line number must belong to an earlier file.
- */
-function markRotatedLines(
-  { place: { line = 0 } }: TraceEvent,
-  skippedLines: readonly SkippedLines[],
-): readonly SkippedLines[] {
-  return skippedLines.map((lines) =>
-    (lines.damaged ?? -1) < line ? lines : { ...lines, file: `${lines.file} (before rotation)` },
-  );
-}
-
-/**
- * Returns an incremental validator, if the trace is totally ordered and the state space does not depend on the trace.
- */
-function createEventValidator(
-  header: TraceHeader,
-  target: Target,
-  search: SearchOptions,
-): ((event: TraceEvent) => boolean) | undefined {
-  // A target with its own validation function (`judge`) builds its state space from the whole trace.
-  if (header.order !== 'total' || 'judge' in target) return undefined;
-  // Throws if the header does not match the model.
-  target.checkHeader?.({ header });
-  // Prefer the state space that is explored on demand, if there is one.
-  const follower = interruptible(search.expired, () =>
-    followTrace(header, (target.onDemand ?? target).space, search),
-  );
-  return (event) => interruptible(search.expired, () => follower.push(event));
-}
-
-/**
- * Like {@link createEventValidator}, but rejects the first event that cannot be matched without violating an invariant
- * or an enforced property.
- */
-function createInvariantValidator(
-  header: TraceHeader,
-  target: Target,
-  options: ReportOptions,
-): ((event: TraceEvent) => boolean) | undefined {
-  if (options.invariants === false || header.order !== 'total' || 'judge' in target) return undefined;
-  const { expired } = options;
-  const space = interruptible(expired, () => withoutViolations((target.onDemand ?? target).space, options));
-  if (space === undefined) return undefined;
-  const follower = followTrace(header, space, options);
-  const push = (event: TraceEvent): boolean => {
-    try {
-      return follower.push(event);
-    } catch (error) {
-      // A search limit was reached. The caller's report will mention it.
-      if (error instanceof InputError) return false;
-      throw error;
-    }
-  };
-  return (event) => interruptible(expired, () => push(event));
 }

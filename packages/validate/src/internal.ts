@@ -7,7 +7,6 @@
 export { concludeReports, uncheckedOf } from './conclude.js';
 export { searchOptions } from './context.js';
 export { type Execution, eachExecution, readOptionFile } from './executions.js';
-export { separateReplicatedLogRuns } from './log-runs.js';
 export type { SkippedFile } from './result.js';
 export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';

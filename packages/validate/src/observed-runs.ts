@@ -1,114 +1,49 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
-import type { ObservedSource } from '@synod/monitors/internal';
-import type { TraceHeader } from '@synod/state-space/internal';
-import { standardInput } from '@synod/state-space/node/internal';
-import type { TraceReport, TraceStream } from '@synod/trace-validation/internal';
-import type { Mapping } from '@synod/trace-validation/schemas/internal';
-import type { ValidationContext } from './context.js';
-import { bytesUntil, type Execution, openTraceStream } from './executions.js';
-import type { Settings } from './options.js';
-import { nonTraceReason, peekHeader } from './peek.js';
-import type { SkippedFile } from './result.js';
+import { rejectOptions } from '@synod/tla/internal';
+import type { TraceReport } from '@synod/trace-validation/internal';
+import type { EngineContext, Findings } from './context.js';
+import { openTraceStream } from './executions.js';
+import type { ClassifiedInput } from './inputs.js';
 
-const observedSpecs = ['ObservedRaft', 'ObservedLog'];
+export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
-/** Whether the trace is of one of these specifications, and the options select no other model or engine for it. */
-export function isObserved(header: TraceHeader | undefined, options: Settings): boolean {
-  const { engine = 'window', model, graph, spec, ballots } = options;
-  const isDefault = engine === 'window' && (model ?? graph ?? spec ?? ballots ?? header?.model) === undefined;
-  return isDefault && observedSpecs.includes(header?.spec ?? '');
+export async function validateObservedRuns(
+  inputs: readonly ClassifiedInput[],
+  context: EngineContext,
+): Promise<Findings> {
+  // The monitor reads a complete trace several times, so a pipe is kept in memory.
+  const rereadable = inputs.map((input) => (input.canReopen ? input : { ...input, chunks: input.peek }));
+  const runs = context.options.together === true ? [rereadable] : rereadable.map((input) => [input]);
+  const executions: TraceReport[] = [];
+  for (const run of runs) executions.push(await validateRun(run, context));
+  return { executions, skippedFiles: [] };
 }
 
-export interface ObservedRuns {
-  readonly reports: readonly TraceReport[];
-  /** The files of other specifications. */
-  readonly files: readonly string[];
-  readonly skipped: readonly SkippedFile[];
+export function followObservedRun(input: ClassifiedInput, context: EngineContext): Promise<TraceReport> {
+  return validateRun([input], context);
 }
 
-/** Validates those files that are traces of these specifications, streaming them from disk. */
-export async function validateObservedFiles(
-  files: readonly string[],
-  mapping: Mapping | undefined,
-  ambiguousFiles: ReadonlySet<string>,
-  context: ValidationContext,
-): Promise<ObservedRuns> {
-  const { options } = context;
-  const specs = new Map<string, string>();
-  for (const file of files) {
-    const header = await peekHeader(file, observedSpecs, mapping?.header);
-    if (isObserved(header, options)) specs.set(file, header?.spec as string);
-  }
-  const [spec] = specs.values();
-  if (spec === undefined || options.together !== true) {
-    const reports: TraceReport[] = [];
-    for (const [file, name] of specs) reports.push(await validateFiles(name, [file], mapping, context));
-    return { reports, files: files.filter((file) => !specs.has(file)), skipped: [] };
-  }
-  const skipped: SkippedFile[] = [];
-  const parts: string[] = [];
-  for (const file of files) {
-    const reason = ambiguousFiles.has(file) && !specs.has(file) ? await nonTraceReason(file) : undefined;
-    if (reason === undefined) parts.push(file);
-    else skipped.push({ file, reason });
-  }
-  return { reports: [await validateFiles(spec, parts, mapping, context)], files: [], skipped };
-}
-
-async function validateFiles(
-  spec: string,
-  files: readonly string[],
-  mapping: Mapping | undefined,
-  context: ValidationContext,
+async function validateRun(
+  run: readonly ClassifiedInput[],
+  { options, mapping, search: { expired }, progress, host: { openProject } }: EngineContext,
 ): Promise<TraceReport> {
-  const { options, search } = context;
-  const readers: AsyncGenerator<Uint8Array>[] = [];
-  const open = (file: string): Promise<TraceStream> => {
-    const chunks = bytesUntil(search.expired, file);
-    readers.push(chunks);
-    return openTraceStream(mapping, { chunks, file, part: options.together });
-  };
-  try {
-    return await validate(
-      spec,
-      files.map((file) => ({ file, open: () => open(file) })),
-      context,
+  const spec = run
+    .map(({ header }) => header?.spec ?? '')
+    .find((name) => observedSpecs.includes(name)) as string;
+  if (mapping?.header.partition !== undefined)
+    rejectOptions(
+      `the validator of ${spec} does not support "partitionBy" in a mapping: select one group with "when", and ignore the others`,
     );
+  const sources = run.map(({ path, name, chunks }) => ({
+    file: path,
+    open: () => openTraceStream(mapping, { chunks: chunks(), file: name, part: options.together }),
+  }));
+  const { validateObserved } = await import('@synod/monitors/internal');
+  try {
+    return await validateObserved(spec, sources, options, { openProject, expired, progress });
   } finally {
     // A stream that is abandoned after its header does not close its file.
-    for (const reader of readers) await reader.return(undefined);
+    for (const input of run) input.close();
   }
-}
-
-/** Validates a trace that is in memory because it can be read only once, as from a pipe. */
-export function validateObservedTrace(
-  { files, trace }: Execution,
-  context: ValidationContext,
-): Promise<TraceReport> {
-  // oxlint-disable-next-line typescript/require-await -- a stream's events are asynchronous
-  async function* events(): TraceStream['events'] {
-    yield* trace.events;
-  }
-  const open = (): Promise<TraceStream> =>
-    Promise.resolve({ ...trace, leftOut: trace.leftOut ?? [], events: events() });
-  return validate(trace.header.spec as string, [{ file: files[0] ?? standardInput, open }], context);
-}
-
-/** Validates the lines of a growing trace as they arrive. */
-export function followObserved(
-  file: string,
-  stream: TraceStream,
-  context: ValidationContext,
-): Promise<TraceReport> {
-  return validate(stream.header.spec as string, [{ file, open: () => Promise.resolve(stream) }], context);
-}
-
-async function validate(
-  spec: string,
-  sources: readonly ObservedSource[],
-  { options, search: { expired }, progress, host: { openProject } }: ValidationContext,
-): Promise<TraceReport> {
-  const { validateObserved } = await import('@synod/monitors/internal');
-  return validateObserved(spec, sources, options, { openProject, expired, progress });
 }

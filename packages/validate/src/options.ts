@@ -148,8 +148,6 @@ export function assertValidOptions(files: readonly string[], options: Settings):
     rejectOptions('--follow requires exactly one trace');
   if (engine === 'window' && (model ?? graph ?? spec ?? map) !== undefined)
     rejectOptions('--engine window always uses ReplicatedLog: omit --model, --graph, --spec and --map');
-  if (follow === true && engine === 'window')
-    rejectOptions('--follow cannot be used with --engine window, which validates only complete runs');
   if (follow === true && engine === 'tlc')
     rejectOptions('--follow requires --engine graph, model or spec: TLC validates only complete traces');
 }

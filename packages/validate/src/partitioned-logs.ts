@@ -1,6 +1,6 @@
-import { standardInput } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
+import type { Input } from '@synod/tla/node/internal';
 import {
   InstanceValidator,
   streamMappedLog,
@@ -9,9 +9,15 @@ import {
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
 import { createTargetChooser, type Target } from './choose-target.js';
-import { finalDeadline, reportOptions, type ValidationContext } from './context.js';
-import { bytesUntil, nonTraceCodes } from './executions.js';
-import { isObserved } from './observed-runs.js';
+import {
+  type EngineContext,
+  type Findings,
+  finalDeadline,
+  reportOptions,
+  type ValidationContext,
+} from './context.js';
+import { sourceOf } from './executions.js';
+import { inputFinder, nonTraceCodes } from './inputs.js';
 import type { Settings } from './options.js';
 import type { SkippedFile } from './result.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
@@ -24,20 +30,16 @@ export function assertSupportsPartition(mapping: Mapping | undefined, options: S
   if (mapping?.header.partition === undefined) return;
   if (options.engine === 'tlc')
     rejectOptions('--engine tlc does not support "partitionBy" in a mapping: use --engine spec or graph');
-  if (isObserved(mapping.header, options))
-    rejectOptions(
-      `the validator of ${mapping.header.spec} does not support "partitionBy" in a mapping: select one group with "when", and ignore the others`,
-    );
 }
 
 /** The partitioned logs that can be validated one by one. The logs of several processes are joined in memory instead. */
 export function logsToStream(
-  files: readonly string[],
-  mapping: Mapping | undefined,
-  { together }: Settings,
+  inputs: readonly Input[],
+  { mapping, options }: EngineContext,
 ): readonly RotatedLog[] {
   if (mapping?.header.partition === undefined) return [];
-  if (together !== true) return files.map((file) => ({ files: [file] }));
+  const files = inputs.map(({ path }) => path);
+  if (options.together !== true) return files.map((file) => ({ files: [file] }));
   const logs = groupRotatedLogs(files);
   return logs.length === 1 ? logs : [];
 }
@@ -45,22 +47,22 @@ export function logsToStream(
 /**
  * Validates logs whose mapping has `partitionBy`, each while it is read, so that only the open instances are in memory.
  *
- * @param ambiguousFiles files that are skipped if they turn out not to be logs
  * @throws InputError if the specification cannot be opened
  */
 export async function validatePartitionedLogs(
-  logs: readonly RotatedLog[],
-  mapping: Mapping,
-  ambiguousFiles: ReadonlySet<string>,
-  context: ValidationContext,
-): Promise<{ readonly executions: readonly TraceReport[]; readonly skipped: readonly SkippedFile[] }> {
+  inputs: readonly Input[],
+  context: EngineContext,
+): Promise<Findings> {
+  const mapping = context.mapping as Mapping;
+  const inputAt = inputFinder(inputs);
   const choice = await createTargetChooser(context)({ header: mapping.header, events: [], warnings: [] });
   const all: TraceReport[] = [];
   const executions: TraceReport[] = [];
   const skipped: SkippedFile[] = [];
-  for (const log of logs) {
+  for (const log of logsToStream(inputs, context)) {
     const { report, error } = await validateLog(
       log,
+      log.files.map(inputAt),
       mapping,
       choice.target as Target,
       choice.engine,
@@ -68,25 +70,25 @@ export async function validatePartitionedLogs(
     );
     const [file = ''] = log.files;
     all.push(report);
-    if (error !== undefined && nonTraceCodes.has(error.code) && ambiguousFiles.has(file))
-      skipped.push({ file, reason: error.message });
+    if (error !== undefined && nonTraceCodes.has(error.code) && context.ambiguousFiles.has(file))
+      skipped.push(...log.files.map((part) => ({ file: part, reason: error.message })));
     else executions.push(report);
   }
   // If no file is a log, their reports say why.
-  return executions.length === 0 ? { executions: all, skipped: [] } : { executions, skipped };
+  return executions.length === 0
+    ? { executions: all, skippedFiles: [] }
+    : { executions, skippedFiles: skipped };
 }
 
 async function validateLog(
   { files, warning }: RotatedLog,
+  inputs: readonly Input[],
   mapping: Mapping,
   model: Target,
   engine: TraceReport['engine'],
   { options, search, progress, host }: ValidationContext,
 ): Promise<{ readonly report: TraceReport; readonly error: InputError | undefined }> {
-  const sources = files.map((file) => ({
-    chunks: bytesUntil(search.expired, file),
-    file: file === '-' ? standardInput : file,
-  }));
+  const sources = inputs.map(sourceOf);
   const current = sources.at(-1) as TraceSource;
   const stream = streamMappedLog(mapping, { ...current, archives: sources.slice(0, -1) });
   const validator = new InstanceValidator({

@@ -22,7 +22,7 @@ export function assertDivisible(files: readonly string[], options: Settings): vo
   if (files.includes('-')) rejectOptions('--shard cannot divide standard input');
   for (const file of [...files, spec, cfg, map, graph, tlcOutput]) {
     try {
-      if (file !== undefined) statSync(file);
+      if (file !== undefined) statSync(file, { bigint: true });
     } catch (cause) {
       throw new InputError(
         'no-file',

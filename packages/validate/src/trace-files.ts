@@ -1,4 +1,4 @@
-import { type Dirent, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
+import { type BigIntStats, type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describeFileError, InputError } from '@synod/tla';
 import type { ReadResult } from './executions.js';
@@ -21,6 +21,10 @@ const [traceExtension, ambiguousExtension] = [
   /\.(?:ndjson|jsonl)(?:\.gz)?$/i,
   /\.(?:json|log|txt)(?:\.gz)?$/i,
 ];
+
+export function hasTraceExtension(file: string): boolean {
+  return traceExtension.test(file);
+}
 
 /** Metadata files of operating systems and tools, which are ignored silently. */
 const ignoredFiles = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
@@ -55,10 +59,10 @@ export function traceFiles(
     for (const file of walkFiles(name, new Set(excluded))) {
       // A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block.
       const isFile = tryStat(file)?.isFile() ?? true;
-      const isTrace = isFile && (traceExtension.test(file) || ambiguousExtension.test(file));
+      const isTrace = isFile && (hasTraceExtension(file) || ambiguousExtension.test(file));
       (isTrace ? files : skipped).push(file);
       if (!namesInDirectory.has(file)) namesInDirectory.set(file, relative(name, file));
-      if (isTrace && !traceExtension.test(file)) ambiguousFiles.add(file);
+      if (isTrace && !hasTraceExtension(file)) ambiguousFiles.add(file);
     }
     if (files.length > before) continue;
     const message =
@@ -106,9 +110,10 @@ function readSortedEntries(dir: string): readonly Dirent[] {
   }
 }
 
-function tryStat(path: string): Stats | undefined {
+function tryStat(path: string): BigIntStats | undefined {
   try {
-    return statSync(path, { throwIfNoEntry: false });
+    // After a stat of a pipe without `bigint`, Node 20 stops resolving the symlinks to modules.
+    return statSync(path, { bigint: true, throwIfNoEntry: false });
   } catch {
     // A symlink loop, for example. Reading the file reports the error.
     return undefined;

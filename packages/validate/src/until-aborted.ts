@@ -4,12 +4,16 @@ export async function* untilAborted(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const iterator = chunks[Symbol.asyncIterator]();
-  const aborted = new Promise<undefined>((resolve) => {
-    if (signal.aborted) resolve(undefined);
-    else signal.addEventListener('abort', () => resolve(undefined), { once: true });
-  });
-  for (;;) {
-    const next = await Promise.race([iterator.next(), aborted]);
+  let stopWaiting: ((result: undefined) => void) | undefined;
+  signal.addEventListener('abort', () => stopWaiting?.(undefined), { once: true });
+  // Racing each chunk against one promise for the signal would keep all chunks in memory.
+  const nextChunk = (): Promise<IteratorResult<Uint8Array> | undefined> =>
+    new Promise((resolve, reject) => {
+      stopWaiting = resolve;
+      iterator.next().then(resolve, reject);
+    });
+  while (!signal.aborted) {
+    const next = await nextChunk();
     if (next === undefined || next.done === true) return;
     yield next.value;
   }

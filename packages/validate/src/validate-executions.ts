@@ -9,11 +9,30 @@ import {
   traceReportFields,
 } from '@synod/trace-validation/internal';
 import { createTargetChooser, type EngineChoice } from './choose-target.js';
-import { reportOptions, type ValidationContext } from './context.js';
-import type { ReadResult } from './executions.js';
-import { isObserved, validateObservedTrace } from './observed-runs.js';
+import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
+import { type ReadResult, readExecutions } from './executions.js';
+import { type ClassifiedInput, inputFinder } from './inputs.js';
 import type { Settings } from './options.js';
 import type { TlcCase } from './tlc-engine.js';
+import { separateNonTraces } from './trace-files.js';
+
+/** The general engine: reads the inputs into memory, and searches for a behaviour that matches each execution. */
+export async function searchExecutions(
+  inputs: readonly ClassifiedInput[],
+  context: EngineContext,
+): Promise<Findings> {
+  const { options, mapping, ambiguousFiles, host } = context;
+  const files = inputs.map(({ path }) => path);
+  const results = await readExecutions(files, {
+    ...options,
+    mapping,
+    ambiguousFiles,
+    open: inputFinder(inputs),
+  });
+  const { executions, skipped } = separateNonTraces(results);
+  host.beforeMatching?.();
+  return { executions: await validateExecutions(executions, context), skippedFiles: skipped };
+}
 
 /**
  * Validates each execution against the specification or state graph that the options and its header select.
@@ -21,7 +40,7 @@ import type { TlcCase } from './tlc-engine.js';
  *
  * @throws InputError if the specification or state graph cannot be opened
  */
-export async function validateExecutions(
+async function validateExecutions(
   inputTraces: readonly ReadResult[],
   context: ValidationContext,
 ): Promise<readonly TraceReport[]> {
@@ -36,10 +55,6 @@ export async function validateExecutions(
       continue;
     }
     progress(`${input.files.join(', ')}: ${eventCount(input.trace)} events`);
-    if (isObserved(input.trace.header, options)) {
-      reports[index] = await validateObservedTrace(input, context);
-      continue;
-    }
     const choice = await tryChoose(() => choose(input.trace), options);
     if (choice instanceof InputError) {
       const { files, trace } = input;
@@ -81,7 +96,7 @@ async function tryChoose(
 }
 
 /** Creates the report for an execution that could not be read. */
-function unreadableReport(
+export function unreadableReport(
   known: Pick<TraceReport, 'files'>,
   error: InputError,
   engine: TraceReport['engine'],

@@ -3,20 +3,25 @@ import { openProject } from '@synod/models/internal';
 import { segmentName } from '@synod/monitors/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { rejectOptions } from '@synod/tla/internal';
-import { reportedVerdicts, type TraceReport } from '@synod/trace-validation/internal';
-import type { Mapping } from '@synod/trace-validation/schemas/internal';
+import { type Input, openInput } from '@synod/tla/node/internal';
+import { reportedVerdicts } from '@synod/trace-validation/internal';
 import { concludeReports } from './conclude.js';
-import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
-import { loadMapping, readExecutions } from './executions.js';
-import { separateReplicatedLogRuns } from './log-runs.js';
-import { validateObservedFiles } from './observed-runs.js';
+import {
+  type EngineContext,
+  type Findings,
+  searchOptions,
+  type ValidationContext,
+  type ValidationHost,
+} from './context.js';
+import { validateInputs } from './engines.js';
+import { loadMapping } from './executions.js';
+import { type ClassifiedInput, classify, withDeadline } from './inputs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
-import { assertSupportsPartition, logsToStream, validatePartitionedLogs } from './partitioned-logs.js';
+import { assertSupportsPartition } from './partitioned-logs.js';
 import type { Shard, ValidateTracesResult } from './result.js';
-import { followsDirectories, validateRotatingTraces } from './segments.js';
+import { followDirectories, followsDirectories, rejectFollowedSegment } from './segments.js';
 import { asSkipped, assertDivisible, filesOfShard } from './shard.js';
-import { separateNonTraces, skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
-import { validateExecutions } from './validate-executions.js';
+import { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 
 /**
  * Does what `synod validate` does, without printing: finds the traces, chooses an engine for each, and validates them.
@@ -33,8 +38,6 @@ export async function validateTraces(
   const { conclusion, ...found } = await concludeTraces(paths, options);
   return { verdict: reportedVerdicts[conclusion.verdict], ...found, unchecked: conclusion.unchecked };
 }
-
-type Findings = Pick<ValidateTracesResult, 'executions' | 'skippedFiles' | 'shard'>;
 
 /** The reports of a validation, and the conclusion that follows from them. */
 export interface ConcludedTraces extends Findings {
@@ -69,37 +72,35 @@ function isPath(path: unknown): boolean {
 async function validatePaths(paths: readonly string[], context: ValidationContext): Promise<Findings> {
   const { options } = context;
   if (options.shard !== undefined) assertDivisible(paths, options);
-  if (followsDirectories(paths, options))
-    return { executions: await validateRotatingTraces(paths, context), skippedFiles: [] };
+  if (followsDirectories(paths, options)) return followDirectories(paths, context);
   const { map, graph, spec, cfg, tlcOutput, exclude = [] } = options;
   const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, ...exclude.map(pathOf)]);
   const files = inputs.files.filter((file) => segmentName(file) === undefined);
-  if (files.length < inputs.files.length && options.follow === true)
-    rejectOptions('to follow the traces of "synod serve", pass their directory with --together');
+  if (files.length < inputs.files.length && options.follow === true) rejectFollowedSegment();
   assertValidOptions(files, options);
   const mapping = map === undefined ? undefined : await loadMapping(map);
   assertSupportsPartition(mapping, options);
+  const engineContext = { ...context, paths, mapping, ambiguousFiles: inputs.ambiguousFiles };
   if (options.follow === true) {
     const { followFile } = await import('./follow.js');
-    return { executions: [await followFile(files[0] as string, mapping, context)], skippedFiles: [] };
+    return { executions: [await followFile(files[0] as string, engineContext)], skippedFiles: [] };
   }
   return options.shard === undefined
-    ? validateFiles(paths, inputs, mapping, context)
-    : validateShard(options.shard, paths, inputs, mapping, context);
+    ? validateFiles(inputs, engineContext)
+    : validateShard(options.shard, inputs, engineContext);
 }
 
 async function validateShard(
   { index, count }: Shard,
-  paths: readonly string[],
   inputs: TraceFiles,
-  mapping: Mapping | undefined,
-  context: ValidationContext,
+  context: EngineContext,
 ): Promise<Findings> {
   const files = filesOfShard(inputs, { index, count });
   const shard = { index, count, selected: files.length, total: inputs.files.length };
   if (files.length === 0) return { executions: [], skippedFiles: skippedByName(inputs), shard };
-  const found = await validateFiles(paths, { ...inputs, files }, mapping, context);
-  const readOptions = { mapping, ambiguousFiles: inputs.ambiguousFiles, expired: context.search.expired };
+  const found = await validateFiles({ ...inputs, files }, context);
+  const { mapping, ambiguousFiles, search } = context;
+  const readOptions = { mapping, ambiguousFiles, expired: search.expired };
   const isUnread = found.executions.every(
     ({ verdict, events }) => verdict === 'could not tell' && events === 0,
   );
@@ -108,41 +109,22 @@ async function validateShard(
   return { executions: [], skippedFiles: [...skippedByName(inputs), ...skipped], shard };
 }
 
-async function validateFiles(
-  paths: readonly string[],
-  inputs: TraceFiles,
-  mapping: Mapping | undefined,
-  context: ValidationContext,
-): Promise<Findings> {
-  const { options, search, progress, host } = context;
-  const { ambiguousFiles } = inputs;
-  const files = inputs.files.filter((file) => segmentName(file) === undefined);
-  const hasSegments = files.length < inputs.files.length;
-  host.beforeReading?.(files);
-  const { expired } = search;
-  const observed = await validateObservedFiles(files, mapping, ambiguousFiles, context);
-  const separated = await separateReplicatedLogRuns(observed.files, options, ambiguousFiles);
-  const runs: TraceReport[] = hasSegments ? [...(await validateRotatingTraces(paths, context))] : [];
-  if (separated.runs.length > 0) {
-    const { validateLogs } = await import('@synod/monitors/internal');
-    runs.push(...(await validateLogs(host.openProject, separated.runs, options, { expired, progress })));
+async function validateFiles(found: TraceFiles, context: EngineContext): Promise<Findings> {
+  context.host.beforeReading?.(found.files.filter((file) => segmentName(file) === undefined));
+  const inputs = found.files.map((file) => withDeadline(openInput(file), context.search.expired));
+  try {
+    assertPipesAreDistinct(inputs);
+    const classified: ClassifiedInput[] = [];
+    for (const input of inputs) classified.push(await classify(input, context.mapping));
+    const { executions, skippedFiles } = await validateInputs(classified, context);
+    return { executions, skippedFiles: [...skippedByName(found), ...skippedFiles] };
+  } finally {
+    for (const input of inputs) input.close();
   }
-  const logs = logsToStream(separated.files, mapping, options);
-  if (mapping !== undefined && logs.length > 0) {
-    const found = await validatePartitionedLogs(logs, mapping, ambiguousFiles, context);
-    return {
-      executions: [...runs, ...found.executions],
-      skippedFiles: [...skippedByName(inputs), ...found.skipped],
-    };
-  }
-  const { executions, skipped } = separateNonTraces(
-    separated.files.length === 0
-      ? []
-      : await readExecutions(separated.files, { ...options, mapping, ambiguousFiles, expired }),
-  );
-  host.beforeMatching?.();
-  return {
-    executions: [...observed.reports, ...runs, ...(await validateExecutions(executions, context))],
-    skippedFiles: [...skippedByName(inputs), ...observed.skipped, ...separated.skipped, ...skipped],
-  };
+}
+
+function assertPipesAreDistinct(inputs: readonly Input[]): void {
+  const names = inputs.filter(({ canReopen }) => !canReopen).map(({ name }) => name);
+  const repeated = names.find((name, index) => names.indexOf(name) < index);
+  if (repeated !== undefined) rejectOptions(`${repeated} can be read only once`);
 }

@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import { readModuleText } from '@synod/tla/node';
 import { type DivergenceReport, type EventReport, eventReport } from '@synod/trace-validation/internal';
+import { singlePrefixDivergence } from '../divergence.js';
 import type { Failure, Line, MergeResult } from './merge.js';
 import type { ObservedSpecification } from './monitor.js';
 
@@ -19,8 +20,15 @@ export async function divergenceReport(
   const first = lineReport(line, rejectedBy);
   const conjuncts = [{ text: rule, file: relative(process.cwd(), path), line: definition }];
   const next = [{ event: first, kind: 'action', message, conjuncts, possible: [] }] as const;
+  const lanes = cursors.map(({ server, recent, head, taken, count = 0 }) => {
+    const events = (head === undefined ? recent : [...recent, head]).map((shown) =>
+      lineReport(shown, server),
+    );
+    const earlier = taken - recent.length;
+    return { process: server, matched: taken, events, earlier, later: count - earlier - events.length };
+  });
   return {
-    first,
+    ...singlePrefixDivergence(matched, next, lanes),
     rule: {
       name: rule,
       requirement: rules[rule] as string,
@@ -28,19 +36,6 @@ export async function divergenceReport(
         place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
       ),
     },
-    prefixes: [{ matched, cut: cursors.map(({ taken }) => taken), states: [], stateCount: 1, next }],
-    prefixCount: 1,
-    lanes: cursors.map(({ server, recent, head, taken, count = 0 }) => {
-      const lines = head === undefined ? recent : [...recent, head];
-      const earlier = taken - recent.length;
-      const later = count - earlier - lines.length;
-      return {
-        ...(server === undefined ? {} : { process: server }),
-        events: lines.map((shown) => lineReport(shown, server)),
-        ...(earlier > 0 ? { earlier } : {}),
-        ...(later > 0 ? { later } : {}),
-      };
-    }),
   };
 }
 

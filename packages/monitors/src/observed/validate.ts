@@ -17,11 +17,6 @@ import { divergenceReport } from './report.js';
 import { type ObservedContext, openRun, type Run } from './run.js';
 import type { ObservedSource } from './survey.js';
 
-export interface ObservedOptions extends LogOptions {
-  /** The only source is read once, in line order, and a violation is reported as soon as its line arrives. */
-  readonly follow?: boolean;
-}
-
 /**
  * Invalid input yields an inconclusive report that gives the reason.
  *
@@ -30,7 +25,7 @@ export interface ObservedOptions extends LogOptions {
 export async function validateObserved(
   spec: string,
   sources: readonly ObservedSource[],
-  options: ObservedOptions,
+  options: LogOptions,
   context: ObservedContext,
 ): Promise<TraceReport> {
   const started = performance.now();
@@ -68,11 +63,7 @@ export async function validateObserved(
       order,
       events: run.survey?.events ?? matched + (failure === undefined ? 0 : 1),
       matched,
-      warnings: [
-        ...run.streams.flatMap(({ warnings }) => warnings),
-        ...uncompared,
-        ...ignoredOptions(attempt, options),
-      ],
+      warnings: [...run.streams.flatMap(({ warnings }) => warnings), ...uncompared],
       ...(skippedLines.length === 0 ? {} : { skippedLines }),
       ...(records && { records }),
       ...(await verdictOf(run, attempt, context)),
@@ -137,13 +128,6 @@ function placeholderVote({ survey }: Run): string | undefined {
     (id) => survey?.candidates.has(id) === true && !survey.servers.has(id),
   );
   return name && `But the candidate ${name} has no lines. If it stands for no vote, log "None" instead`;
-}
-
-function ignoredOptions({ failure }: Attempt, { shrink, suggestHidden }: ObservedOptions): readonly string[] {
-  const isRequested = failure !== undefined && (shrink === true || suggestHidden === true);
-  return isRequested
-    ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
-    : [];
 }
 
 /** A wrong FirstIndex, or a missing kind of line, could otherwise look like a full check. */

@@ -19,6 +19,8 @@ export interface MatchOptions {
   readonly limits?: Partial<WindowLimits>;
   /** The maximum number of buffered events. */
   readonly maxPending?: number;
+  /** Stops reading at the first disabled event. Only for a total order, in which no later event can enable it. */
+  readonly stopsAtDisabled?: boolean;
   readonly onProgress?: (events: number) => void;
 }
 
@@ -38,13 +40,15 @@ interface Source {
 export async function matchRun(
   traces: readonly TraceFile[],
   constants: LogConstants,
-  { limits, maxPending = 1_000_000, onProgress }: MatchOptions = {},
+  { limits, maxPending = 1_000_000, stopsAtDisabled = false, onProgress }: MatchOptions = {},
 ): Promise<MatchResult> {
   const validator = newWindow(constants, limits);
   let open = traces.map((trace): Source => ({ trace, clockSum: 0, processes: new Set() }));
+  // A single file may introduce a process in any chunk, and a pipe's chunks can be as small as a line.
+  const mayAddProcess = (): boolean => traces.length === 1 && merger.pendingCount <= maxPending;
   // The set of processes is unknown until every file has yielded an event.
   const mayHaveMoreEvents = (process: string): boolean =>
-    open.some(({ clockSum, processes }) => clockSum === 0 || processes.has(process));
+    open.some(({ clockSum, processes }) => clockSum === 0 || processes.has(process) || mayAddProcess());
   const merger = new EventMerger((event) => validator.take(event), mayHaveMoreEvents);
   const isFull = (): boolean =>
     merger.pendingCount > maxPending && open.every(({ clockSum }) => clockSum > 0);
@@ -55,6 +59,7 @@ export async function matchRun(
     else for (const event of events) addEvent(merger, source, event);
     merger.applyEnabled(open.length === 0 ? Infinity : Math.min(...open.map(({ clockSum }) => clockSum)));
     onProgress?.(merger.appliedCount);
+    if (stopsAtDisabled && merger.pendingCount > 0) open = [];
   }
   if (open.length === 0) merger.finish();
   const [awaited] = merger.awaitedProcesses();

@@ -1,7 +1,7 @@
 import { formals, type LogEvent } from '@synod/multipaxos';
 import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
-import { graphBytes, standardInput } from '@synod/state-space/node/internal';
 import { InputError, type Json } from '@synod/tla';
+import type { Input } from '@synod/tla/node/internal';
 import {
   detectTraceFormat,
   isMidRun,
@@ -52,12 +52,14 @@ export interface TraceFile {
  * that members write.
  *
  * @param isPart whether the file is one of several that record the same run
+ * @param isFollowed whether it is still growing, so that detecting its format would wait for more lines
  * @throws InputError if the header is invalid; `next` throws for invalid lines
  */
-export async function openTrace(name: string, isPart: boolean): Promise<TraceFile> {
-  const file = name === '-' ? standardInput : name;
-  // Despite its name, `graphBytes` streams any file, or standard input.
-  const { kind, chunks } = await detectTraceFormat(graphBytes(name), file);
+export async function openTrace(input: Input, isPart: boolean, isFollowed: boolean): Promise<TraceFile> {
+  const file = input.name;
+  const { kind, chunks } = isFollowed
+    ? { kind: 'trace', chunks: input.chunks() }
+    : await detectTraceFormat(input.chunks(), file);
   if (kind !== 'trace') {
     const message = `--engine window reads only Synod's trace format: ${otherEngineHint}.`;
     throw new InputError('window', message, { file });
@@ -76,8 +78,8 @@ export async function openTrace(name: string, isPart: boolean): Promise<TraceFil
     gap ??= events.find(({ midRun }) => midRun)?.place;
     return events.map((event) => convertEvent(event, count++, reader.header?.order === 'total'));
   };
-  const read = function* (input: Iterable<Line>): Generator<RecordedEvent> {
-    for (const line of input) {
+  const read = function* (batch: Iterable<Line>): Generator<RecordedEvent> {
+    for (const line of batch) {
       const { header: before } = reader;
       const canUseFastPath = reader.header?.order === 'clock' && !reader.isInsideValue;
       const fastPathEvent = canUseFastPath ? parseFastPathEvent(line, count, onMeta) : undefined;

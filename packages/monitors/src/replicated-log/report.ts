@@ -1,5 +1,6 @@
 import { formals, type Problem } from '@synod/multipaxos';
 import type { DivergenceReport, EventReport, MismatchReport } from '@synod/trace-validation/internal';
+import { singlePrefixDivergence } from '../divergence.js';
 import type { MatchResult } from './match.js';
 import type { RecordedEvent } from './read.js';
 
@@ -9,12 +10,7 @@ export interface ModuleText {
   readonly text: string;
 }
 
-/**
- * Reports a divergence in the same format as the other validation engines, but without states: this engine keeps only
- * a sliding window of log slots, so it never has a complete state.
- *
- * @param eventOffset the number of events in the files that precede the given file
- */
+/** @param eventOffset the number of events in the files that precede the given file */
 export function divergenceReport(
   { matched, disabled, lanes }: MatchResult,
   module: ModuleText,
@@ -36,21 +32,14 @@ export function divergenceReport(
       possible: [],
     };
   });
-  const [first] = next;
-  if (first === undefined) throw new Error('expected a diverging run to have a rejected event');
-  return {
-    first: first.event,
-    prefixes: [
-      { matched, cut: lanes.map(({ appliedCount }) => appliedCount), states: [], stateCount: 1, next },
-    ],
-    prefixCount: 1,
-    lanes: lanes.map(({ process, earlier, context, later }) => ({
-      ...(process === '' ? {} : { process }),
-      events: context.map(report),
-      ...(earlier === 0 ? {} : { earlier }),
-      ...(later === 0 ? {} : { later }),
-    })),
-  };
+  const excerpts = lanes.map(({ process, appliedCount, earlier, context, later }) => ({
+    process: process === '' ? undefined : process,
+    matched: appliedCount,
+    events: context.map(report),
+    earlier,
+    later,
+  }));
+  return singlePrefixDivergence(matched, next, excerpts);
 }
 
 /** The false guards that explain a problem. A violated invariant is reported as a false guard. */

@@ -4,6 +4,7 @@ import type { LogConstants } from '@synod/multipaxos';
 import { headerConstants, type TraceHeader } from '@synod/state-space/internal';
 import { counted, formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
+import { type Input, openInput } from '@synod/tla/node/internal';
 import {
   concludeTrace,
   gapText,
@@ -23,8 +24,8 @@ export interface LogOptions {
   readonly together?: boolean;
   readonly strict?: boolean;
   readonly invariants?: boolean;
-  readonly shrink?: boolean;
-  readonly suggestHidden?: boolean;
+  /** The only source is still growing. In a total order, a violation is reported as soon as its line arrives. */
+  readonly follow?: boolean;
 }
 
 /** Limits and callbacks. */
@@ -43,11 +44,14 @@ const constantNames = ['Command', 'Noop', 'Acceptor', 'Quorum', 'Ballot', 'Slot'
  */
 export async function validateLog(
   openProject: () => Promise<Project>,
-  files: readonly string[],
+  sources: readonly (string | Input)[],
   options: LogOptions,
   { expired, progress, onConfiguration, ...limits }: LogContext,
 ): Promise<TraceReport> {
   const started = performance.now();
+  const inputs = sources.map((source) => (typeof source === 'string' ? openInput(source) : source));
+  const files = inputs.map(({ path }) => path);
+  const isFollowed = options.follow === true;
   let report: Omit<TraceReport, 'seconds'> = {
     files,
     spec: 'ReplicatedLog',
@@ -62,7 +66,7 @@ export async function validateLog(
   let uncompared: readonly string[] | undefined;
   try {
     const traces: TraceFile[] = [];
-    for (const file of files) traces.push(await openTrace(file, files.length > 1));
+    for (const input of inputs) traces.push(await openTrace(input, inputs.length > 1, isFollowed));
     const { header } = commonHeader(traces);
     report = { ...report, order: header.order };
     const onProgress = (events: number): void => {
@@ -72,9 +76,13 @@ export async function validateLog(
       throw new InputError('limit', message, { file: files[0] });
     };
     const constants = constantsOf(header);
-    const result = await matchRun(traces, constants, { ...limits, onProgress });
+    const stopsAtDisabled = isFollowed && header.order === 'total';
+    const result = await matchRun(traces, constants, { ...limits, stopsAtDisabled, onProgress });
     const leftOut = traces.flatMap((trace) => trace.leftOut);
-    const warnings = [...traces.flatMap((trace) => trace.warnings), ...skippedWorkWarnings(result, options)];
+    const unread = result.unread.map(
+      (file) => `${file}: the rest of the file was not read, because the trace diverges much earlier.`,
+    );
+    const warnings = [...traces.flatMap((trace) => trace.warnings), ...unread];
     report = {
       ...report,
       events: result.events,
@@ -89,6 +97,8 @@ export async function validateLog(
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     report = { ...report, verdict: 'could not tell', reason: formatError(error) };
+  } finally {
+    for (const input of inputs) input.close();
   }
   const reason =
     'the window engine does not use a cfg file. Omit --invariants, or pass the module with --spec';
@@ -104,15 +114,15 @@ export async function validateLog(
  */
 export async function validateLogs(
   openProject: () => Promise<Project>,
-  runs: readonly (readonly string[])[],
+  runs: readonly (readonly Input[])[],
   options: LogOptions,
   context: LogContext,
 ): Promise<readonly TraceReport[]> {
   const configurations: ConfigurationBoundaries[] = [];
   const onConfiguration = (boundaries: ConfigurationBoundaries): void => void configurations.push(boundaries);
   const reports: TraceReport[] = [];
-  for (const files of runs)
-    reports.push(await validateLog(openProject, files, options, { ...context, onConfiguration }));
+  for (const run of runs)
+    reports.push(await validateLog(openProject, run, options, { ...context, onConfiguration }));
   const allConform = options.together === true && configurations.length === runs.length;
   return allConform ? [...reports, ...reconfigurationReports(configurations)] : reports;
 }
@@ -197,20 +207,4 @@ async function verdictOf(
     verdict: 'diverges',
     divergence: divergenceReport(result, module, (file) => eventOffsets.get(file) ?? 0),
   };
-}
-
-/** Warnings about unread files and ignored options. */
-function skippedWorkWarnings(
-  { unread, disabled }: MatchResult,
-  { shrink, suggestHidden }: LogOptions,
-): readonly string[] {
-  const isRequested = shrink === true || suggestHidden === true;
-  return [
-    ...unread.map(
-      (file) => `${file}: the rest of the file was not read, because the trace diverges much earlier.`,
-    ),
-    ...(isRequested && disabled.length > 0
-      ? ['--shrink and --suggest-hidden were ignored: the window engine does not support them.']
-      : []),
-  ];
 }

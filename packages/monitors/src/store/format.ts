@@ -13,7 +13,7 @@ import {
 import { recordClasses } from './records/classes.js';
 import type { SegmentStart } from './records/record-class.js';
 
-/** The parsed name of a segment file: `ID.cCONFIGURATION.NUMBER.ndjson`. */
+/** The parsed name of a segment file: `ID.cCONFIGURATION.NUMBER.ndjson`, which `.gz` may follow. */
 export interface SegmentName {
   readonly file: string;
   readonly member: string;
@@ -23,7 +23,8 @@ export interface SegmentName {
 
 /** Undefined if the file is not named like a segment of a rotating trace. */
 export function segmentName(file: string): SegmentName | undefined {
-  const [, member, configuration, number] = /^(.+)\.c(\d+)\.(\d{6,})\.ndjson$/.exec(basename(file)) ?? [];
+  const [, member, configuration, number] =
+    /^(.+)\.c(\d+)\.(\d{6,})\.ndjson(?:\.gz)?$/.exec(basename(file)) ?? [];
   if (member === undefined) return undefined;
   return { file, member, configuration: Number(configuration), number: Number(number) };
 }

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { InputError } from '@synod/tla';
+import { CompressedFile, isCompressed } from './compressed-file.js';
 import { FollowedFile } from './followed-file.js';
 import {
   parseEvent,
@@ -32,7 +33,7 @@ export type Entry = FilePosition &
 /** A segment that has been opened, and the state of its parser. */
 interface Segment {
   name: SegmentName;
-  readonly file: FollowedFile;
+  readonly file: FollowedFile | CompressedFile;
   readonly decoder: StringDecoder;
   partialLine: string;
   lineNumber: number;
@@ -74,6 +75,8 @@ export class SegmentReader {
     for (const name of names) {
       const segment = this.#segments.get(name.number);
       if (segment === undefined) continue;
+      // A segment that is archived after it was opened counts as deleted.
+      if (isCompressed(name.file) && !isCompressed(segment.name.file)) continue;
       segment.name = name;
       segment.file.path = name.file;
       segment.file.refresh();
@@ -84,8 +87,7 @@ export class SegmentReader {
     }
     if (!setsReadLimit) return;
     const last = names.at(-1);
-    const size = last && statSync(last.file, { throwIfNoEntry: false })?.size;
-    this.#readLimit = { number: last?.number ?? 0, size: size ?? 0 };
+    this.#readLimit = { number: last?.number ?? 0, size: last === undefined ? 0 : bytesToRead(last.file) };
   }
 
   /** Whether the last entry lies beyond the read limit. */
@@ -196,7 +198,7 @@ export class SegmentReader {
   #openNext(): boolean {
     const name = this.#names.find(({ number }) => number > this.#number);
     if (name === undefined) return false;
-    const file = new FollowedFile(name.file);
+    const file = isCompressed(name.file) ? new CompressedFile(name.file) : new FollowedFile(name.file);
     if (!file.open()) {
       // The file was deleted after it was listed. If that leaves a gap, the next header reveals it.
       this.#names = this.#names.filter((other) => other !== name);
@@ -216,6 +218,11 @@ export class SegmentReader {
     if (this.files.length < 100 && !this.files.includes(name.file)) this.files.push(name.file);
     return true;
   }
+}
+
+/** A compressed file is read to its end: its size on disk says nothing about its content. */
+function bytesToRead(file: string): number {
+  return isCompressed(file) ? Infinity : (statSync(file, { throwIfNoEntry: false })?.size ?? 0);
 }
 
 function lateChangeError(file: string, change: 'grew' | 'appeared'): InputError {

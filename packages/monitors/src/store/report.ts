@@ -6,6 +6,7 @@ import type {
   MismatchReport,
   TraceReport,
 } from '@synod/trace-validation/internal';
+import { singlePrefixDivergence } from '../divergence.js';
 import { guardLine, guardsOf, type ModuleText } from '../replicated-log/report.js';
 import type { MemberCursor, Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
@@ -126,30 +127,18 @@ function divergenceOf(
   const first = eventReport(divergedCursor, head, events);
   const next = [mismatchOf(first, divergedCursor.violation as Violation, module)];
   let index = events;
-  return {
-    first,
-    prefixes: [
-      {
-        matched: events,
-        cut: cursors.map(({ consumedCount }) => consumedCount),
-        states: [],
-        stateCount: 1,
-        next,
-      },
-    ],
-    prefixCount: 1,
-    lanes: cursors.map((cursor) => {
-      const recent = cursor.recent
-        .slice(-contextEvents)
-        .map((entry) => eventReport(cursor, entry, (index += 1)));
-      const earlier = cursor.consumedCount - recent.length;
-      return {
-        process: cursor.member,
-        events: cursor === divergedCursor ? [...recent, first] : recent,
-        ...(earlier > 0 && { earlier }),
-      };
-    }),
-  };
+  const lanes = cursors.map((cursor) => {
+    const recent = cursor.recent
+      .slice(-contextEvents)
+      .map((entry) => eventReport(cursor, entry, (index += 1)));
+    return {
+      process: cursor.member,
+      matched: cursor.consumedCount,
+      events: cursor === divergedCursor ? [...recent, first] : recent,
+      earlier: cursor.consumedCount - recent.length,
+    };
+  });
+  return singlePrefixDivergence(events, next, lanes);
 }
 
 function mismatchOf(

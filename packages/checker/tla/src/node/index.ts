@@ -8,5 +8,6 @@ export * from './deprecated.js';
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
 export { type FindModule, findModules, type ModuleFile, readModuleText, specFile } from './find-modules.js';
+export { readBytes } from './input.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
-export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';
+export { readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';

@@ -5,4 +5,5 @@
  */
 
 export { matchesSourceHash } from './export/line-endings.js';
+export { type Input, openInput, readInputText, standardInput, streamInput } from './input.js';
 export { readArchive } from './zip.js';

@@ -1,33 +1,11 @@
-import { createReadStream, readFileSync } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
-import { createGunzip, gunzipSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { gunzipSync } from 'node:zlib';
 import { InputError } from '../error.js';
 import { decodeText, detectEncoding, utf16Decoder } from '../text/encoding.js';
 
-const chunkSize = 1024 * 1024;
-
-/**
- * Streams a text file as UTF-8 bytes, for this package's readers. Decompresses gzip, which it detects by content, and
- * converts UTF-16.
- *
- * @throws InputError during iteration, if the file is missing, unreadable or empty, or its gzip data is truncated or
- * corrupt
- */
-export async function* readBytes(path: string): AsyncGenerator<Uint8Array> {
-  let bytes = 0;
-  try {
-    for await (const chunk of utf8Bytes((await isGzip(path)) ? gunzip(path) : readUncompressed(path), path)) {
-      bytes += chunk.length;
-      yield chunk;
-    }
-  } catch (error) {
-    throw fileError(error, path);
-  }
-  if (bytes > 0) return;
-  throw new InputError('empty', 'The file is empty.', { file: path });
-}
-
-const maxUncompressedBytes = 512 * 1024 * 1024;
+/** The limit for an input that is read into memory. */
+export const maxUncompressedBytes: number = 512 * 1024 * 1024;
 
 /**
  * The synchronous version of {@link readBytes}, for small files. Returns the whole content.
@@ -38,8 +16,7 @@ export function readBytesSync(path: string): Uint8Array {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
-    if (bytes[0] === 0x1f && bytes[1] === 0x8b)
-      bytes = gunzipSync(bytes, { maxOutputLength: maxUncompressedBytes });
+    if (isGzip(bytes)) bytes = gunzipSync(bytes, { maxOutputLength: maxUncompressedBytes });
   } catch (error) {
     throw fileError(error, path);
   }
@@ -49,35 +26,14 @@ export function readBytesSync(path: string): Uint8Array {
   throw new InputError('empty', 'The file is empty.', { file: path });
 }
 
-async function isGzip(path: string): Promise<boolean> {
-  const file = await open(path, 'r');
-  try {
-    const { bytesRead, buffer } = await file.read(Buffer.alloc(2), 0, 2, 0);
-    return bytesRead === 2 && buffer[0] === 0x1f && buffer[1] === 0x8b;
-  } finally {
-    await file.close();
-  }
-}
-
-function readUncompressed(path: string): AsyncIterable<Uint8Array> {
-  return createReadStream(path, { highWaterMark: chunkSize });
-}
-
-async function* gunzip(path: string): AsyncGenerator<Uint8Array> {
-  const source = createReadStream(path, { highWaterMark: chunkSize });
-  const decompressed = createGunzip({ chunkSize });
-  source.on('error', (error) => decompressed.destroy(error));
-  source.pipe(decompressed);
-  try {
-    for await (const chunk of decompressed) yield chunk as Uint8Array;
-  } finally {
-    source.destroy();
-    decompressed.destroy();
-  }
+export function isGzip(start: Uint8Array): boolean {
+  return start[0] === 0x1f && start[1] === 0x8b;
 }
 
 const reasons: Readonly<Record<string, readonly [code: string, message: string]>> = {
   ENOENT: ['missing-file', 'No such file.'],
+  ENOTDIR: ['missing-file', 'No such file.'],
+  ENXIO: ['not-a-file', 'Expected a file or a pipe, got a socket or a device.'],
   EISDIR: ['not-a-file', 'Expected a file, got a directory.'],
   EACCES: ['no-access', 'Permission denied.'],
   EPERM: ['no-access', 'Permission denied.'],

@@ -11,8 +11,8 @@ import {
   readHistory,
   type Verdict,
 } from '@synod/linearizable';
-import { decodeText, InputError } from '@synod/tla';
-import { readBytesSync } from '@synod/tla/node';
+import { InputError } from '@synod/tla';
+import { readInputText } from '@synod/tla/node/internal';
 
 /** The result of checking one history file. */
 export interface HistoryResult {
@@ -31,12 +31,12 @@ export type CustomModel = Model | undefined;
  *
  * @throws InputError if the file cannot be read or the history is invalid
  */
-export function checkHistoryFile(
+export async function checkHistoryFile(
   file: string,
   customModel: CustomModel,
   options: HistoryOptions,
-): HistoryResult {
-  const text = decodeText(readBytesSync(file === '-' ? '/dev/stdin' : file), { file });
+): Promise<HistoryResult> {
+  const text = await readInputText(file);
   try {
     const history = readHistory(text, { independent: options.independent });
     const { timeout: seconds = 60, maxConfigurations: configurations } = options;

@@ -25,8 +25,8 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   for (const file of files) {
     const result =
       files.length === 1
-        ? checkHistoryFile(file, customModel, options)
-        : tryCheckFile(file, customModel, options);
+        ? await checkHistoryFile(file, customModel, options)
+        : await tryCheckFile(file, customModel, options);
     const conclusion = concludeHistory(file, result);
     checklist.include(conclusion, file);
     if (result instanceof InputError) {
@@ -55,13 +55,13 @@ export async function historyCommand(files: readonly string[], options: HistoryO
 }
 
 /** Returns input errors instead of throwing them, so that the remaining files are still checked. */
-function tryCheckFile(
+async function tryCheckFile(
   file: string,
   customModel: CustomModel,
   options: HistoryOptions,
-): HistoryResult | InputError {
+): Promise<HistoryResult | InputError> {
   try {
-    return checkHistoryFile(file, customModel, options);
+    return await checkHistoryFile(file, customModel, options);
   } catch (error) {
     if (error instanceof InputError) return error;
     throw error;

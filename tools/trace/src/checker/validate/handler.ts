@@ -85,7 +85,10 @@ function libraryOptions(
 /** Whether the files total less than 1 MB. */
 function areSmall(files: readonly string[]): boolean {
   try {
-    return files.reduce((sum, file) => sum + statSync(file).size, 0) < 1_000_000;
+    const stats = files.map((file) => statSync(file, { bigint: true }));
+    return (
+      stats.every((file) => file.isFile()) && stats.reduce((sum, { size }) => sum + size, 0n) < 1_000_000n
+    );
   } catch {
     // Standard input, or a file whose error is reported when it is read.
     return false;

@@ -1,12 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
-import { openProject } from '@synod/models/internal';
-import { validateLogs } from '@synod/monitors/internal';
-import { separateReplicatedLogRuns, traceFiles } from '@synod/validate/internal';
+import { validateTraces } from '@synod/validate';
+import { traceFiles } from '@synod/validate/internal';
 import { beforeAll, expect, it } from 'vitest';
-import { terminalProgress } from '../../../src/terminal/progress.js';
-import { root } from '../../synod.js';
 import { createFixture } from './fixtures.js';
 
 const { dir } = createFixture();
@@ -45,12 +42,8 @@ async function runReconfiguration(): Promise<void> {
 }
 
 async function verdicts(): Promise<readonly string[]> {
-  const { files, ambiguousFiles } = traceFiles([traces]);
-  const options = { together: true };
-  const { runs } = await separateReplicatedLogRuns(files, options, ambiguousFiles);
-  const context = { expired: () => false, progress: terminalProgress() };
-  const reports = await validateLogs(() => openProject(root), runs, options, context);
-  return reports.map(({ spec, verdict, reason }) =>
+  const { executions } = await validateTraces([traces], { together: true });
+  return executions.map(({ spec, verdict, reason }) =>
     [spec, verdict, ...(reason === undefined ? [] : [reason])].join(': '),
   );
 }

@@ -1,0 +1,182 @@
+import { type BigIntStats, createReadStream, statSync } from 'node:fs';
+import { addAbortSignal, Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { InputError } from '../error.js';
+import { decodeText } from '../text/encoding.js';
+import { fileError, isGzip, maxUncompressedBytes, utf8Bytes } from './read-file.js';
+import { readPipe } from './read-pipe.js';
+
+/** The name of standard input in messages. */
+export const standardInput = 'standard input';
+
+/** A file, a pipe or standard input, as UTF-8 bytes. An input that cannot be read throws an `InputError` during iteration. */
+export interface Input {
+  readonly path: string;
+  /** Its name in messages. */
+  readonly name: string;
+  /** Whether `chunks` may be called more than once. */
+  readonly canReopen: boolean;
+  /** Whether it is a gzip file that can be reopened. This is known once a chunk has been read. */
+  readonly isGzipFile: () => boolean;
+  /** Reads from the start without consuming anything. What it reads from a pipe stays in memory. */
+  readonly peek: () => AsyncGenerator<Uint8Array>;
+  /** Reads from the start. */
+  readonly chunks: () => AsyncGenerator<Uint8Array>;
+  /** Ends the reads in progress, even one that is waiting for data. */
+  readonly close: () => void;
+}
+
+const chunkSize = 1024 * 1024;
+
+/**
+ * Opens a path, or standard input for `-`. Gzip and UTF-16 are detected from the first bytes. No descriptor is held
+ * before the first read.
+ */
+export function openInput(path: string): Input {
+  const stats = path === '-' ? undefined : tryStat(path);
+  // A parent process may pass a socket, which cannot be opened by its path.
+  const isStandardInput = path === '-' || (['/dev/stdin', '/dev/fd/0'].includes(path) && !stats?.isFile());
+  const name = isStandardInput ? standardInput : path;
+  const reads = new Set<AbortController>();
+  let isCompressed = false;
+
+  function rawBytes(signal: AbortSignal): AsyncIterable<Uint8Array> {
+    if (isStandardInput) return addAbortSignal(signal, process.stdin);
+    if (stats?.isFIFO() === true) return readPipe(path, signal);
+    return createReadStream(path, { highWaterMark: chunkSize, signal });
+  }
+
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    const read = new AbortController();
+    reads.add(read);
+    const raw = streamInput({ path, name, close: () => read.abort() }, rawBytes(read.signal));
+    let length = 0;
+    try {
+      isCompressed = await startsWithGzip(raw);
+      for await (const chunk of utf8Bytes(isCompressed ? gunzip(raw.chunks()) : raw.chunks(), name)) {
+        length += chunk.length;
+        yield chunk;
+      }
+    } catch (error) {
+      throw isStandardInput ? standardInputError(error) : fileError(error, name);
+    } finally {
+      reads.delete(read);
+      raw.close();
+    }
+    if (length === 0 && path !== '-') throw new InputError('empty', 'The file is empty.', { file: name });
+  }
+
+  function close(): void {
+    for (const read of reads) read.abort();
+    reads.clear();
+  }
+
+  if (isStandardInput || stats?.isFile() === false) return streamInput({ path, name, close }, chunks());
+  return { path, name, canReopen: true, isGzipFile: () => isCompressed, peek: chunks, chunks, close };
+}
+
+/** Makes an input of bytes that can be read only once. */
+export function streamInput(
+  { path, name, close }: Pick<Input, 'path' | 'name' | 'close'>,
+  bytes: AsyncIterable<Uint8Array>,
+): Input {
+  const source = bytes[Symbol.asyncIterator]();
+  // Promises are kept rather than chunks, so that the next reader also gets an error, or a chunk that is still awaited.
+  const peeked: Promise<IteratorResult<Uint8Array>>[] = [];
+  let isConsumed = false;
+
+  async function* read(consumes: boolean): AsyncGenerator<Uint8Array> {
+    if (isConsumed) throw new Error(`expected ${name} to be read only once`);
+    isConsumed = consumes;
+    try {
+      for (let index = 0; ; index++) {
+        const next = await (consumes ? (peeked.shift() ?? source.next()) : (peeked[index] ??= source.next()));
+        if (next.done === true) return;
+        yield next.value;
+      }
+    } finally {
+      if (consumes) release();
+    }
+  }
+
+  function release(): void {
+    // Otherwise a later read would take the closed source for the end of the input.
+    isConsumed = true;
+    close();
+    source.return?.().catch(() => {});
+  }
+
+  return {
+    path,
+    name,
+    canReopen: false,
+    isGzipFile: () => false,
+    peek: () => read(false),
+    chunks: () => read(true),
+    close: release,
+  };
+}
+
+/**
+ * Streams a text file as UTF-8 bytes, for this package's readers. Decompresses gzip, which it detects by content, and
+ * converts UTF-16.
+ *
+ * @throws InputError during iteration, if the file is missing, unreadable or empty, or its gzip data is truncated or
+ * corrupt
+ */
+export async function* readBytes(path: string): AsyncGenerator<Uint8Array> {
+  // Here, "-" is the name of a file.
+  yield* openInput(path === '-' ? './-' : path).chunks();
+}
+
+/** Reads the whole of a path, or of standard input for `-`. Throws an `InputError` if it is empty. */
+export async function readInputText(path: string): Promise<string> {
+  const { name: file, chunks } = openInput(path);
+  const parts: Uint8Array[] = [];
+  let length = 0;
+  for await (const chunk of chunks()) {
+    length += chunk.length;
+    if (length > maxUncompressedBytes)
+      throw new InputError('too-long', 'The file is too large to read into memory.', { file });
+    parts.push(chunk);
+  }
+  if (length === 0) throw new InputError('empty', 'The file is empty.', { file });
+  return decodeText(Buffer.concat(parts), { file });
+}
+
+function tryStat(path: string): BigIntStats | undefined {
+  try {
+    // After a stat of a pipe without `bigint`, Node 20 stops resolving the symlinks to modules.
+    return statSync(path, { bigint: true });
+  } catch {
+    // The error is reported when the file is read.
+    return undefined;
+  }
+}
+
+async function startsWithGzip(raw: Input): Promise<boolean> {
+  let start = Buffer.alloc(0);
+  for await (const chunk of raw.peek()) {
+    start = Buffer.concat([start, chunk.subarray(0, 2)]);
+    if (start.length >= 2) break;
+  }
+  return isGzip(start);
+}
+
+async function* gunzip(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const source = Readable.from(chunks, { objectMode: false });
+  const decompressed = createGunzip({ chunkSize });
+  source.on('error', (error) => decompressed.destroy(error));
+  try {
+    yield* source.pipe(decompressed);
+  } finally {
+    source.destroy();
+  }
+}
+
+function standardInputError(cause: unknown): unknown {
+  const { code } = cause as NodeJS.ErrnoException;
+  if (code?.startsWith('Z_') !== true) return fileError(cause, standardInput);
+  const problem = code === 'Z_BUF_ERROR' ? 'is truncated' : 'is corrupt';
+  return new InputError('gzip', `The gzip file ${problem}.`, { file: standardInput }, { cause });
+}
