@@ -111,7 +111,8 @@ export function projectOntoKey(key: string, request: Request, result: unknown): 
         [onSuccess, onFailure].map((ops) => txn({ success: ops }, undefined));
     return { operations, isWhole: false };
   }
-  const fields = isRecord(result) ? result : {};
+  // The result of a conditional transaction may be a bare Boolean.
+  const fields = isRecord(result) ? result : typeof result === 'boolean' ? { succeeded: result } : {};
   const succeeded = compare.length === 0 || fields['succeeded'] !== false;
   const branch = succeeded ? success : failure;
   const responses = responsesOf(request, result)

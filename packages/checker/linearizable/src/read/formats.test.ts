@@ -92,6 +92,8 @@ it.each([
   ['0 :invoke :read nil\n\n1 :ok :read 3', '3: process 1 completes "read" without invoking it'],
   ['0 :invoke :write 3\n0 :ok :read 3', '2: process 0 completes "read", but invoked "write"'],
   ['0 :invoke :write [3', '1: "[" is not closed; the file may be truncated: [3'],
+  ['{:process 0 :type}', '1: a map has a key without a value'],
+  ['{"type":"invoke","f":"read"}', '1: invalid history event (missing "process"'],
 ])('reports the location of the error in %j', (text, message) => {
   let reported = '';
   try {
