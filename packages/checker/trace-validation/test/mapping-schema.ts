@@ -88,6 +88,7 @@ const format = z
 
 /** The complete schema of a mapping file. */
 export const fullMappingSchema: z.ZodType = mappingSchema({
+  name: z.string().regex(/^[A-Za-z_]\w*$/),
   template,
   condition,
   format,

@@ -285,3 +285,13 @@ describe('a mapping file', () => {
     );
   });
 });
+
+it.each([
+  [{ let: { '1st': '$.a' } }, 'must not start with a digit'],
+  [{ format: { pattern: '(' } }, 'invalid regular expression'],
+  [{ format: 'otlp', split: '$.resourceLogs[*]' }, 'already splits batches'],
+  [{ decode: { log: 'json' } }, 'the key must be a path'],
+  [{ split: 'events' }, 'split: expected a path'],
+])('a mapping with %j is rejected', async (fields, message) => {
+  expect(await rejectionOf(() => mapping({ ...fields, lines: [rule] }))).toContain(message);
+});

@@ -215,6 +215,7 @@ function ruleWithoutEvent(rule: RuleJson, name: string, conditions: readonly Con
 /** Templates and conditions are validated when they are compiled. */
 const unchecked = z.unknown();
 const uncheckedSchemas = {
+  name: z.string(),
   template: unchecked,
   condition: unchecked,
   format: unchecked,

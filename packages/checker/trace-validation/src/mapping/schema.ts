@@ -7,6 +7,7 @@ import { type CommonFields, type MappingFile } from './file.js';
 /** Schemas for the parts of a mapping that the parser validates separately, when it compiles them. */
 export interface PartSchemas {
   readonly template: z.ZodType;
+  readonly name: z.ZodString;
   readonly condition: z.ZodType;
   readonly format: z.ZodType;
   readonly value: z.ZodType;
@@ -63,7 +64,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
           'Named lookup tables for "map". Each maps input values, as strings, to their replacements.',
         ),
       let: z
-        .record(z.string().regex(/^[A-Za-z_]\w*$/), template, mustBeObject)
+        .record(parts.name, template, mustBeObject)
         .optional()
         .describe('Named values, referenced as $<name>. Each may refer to earlier ones.'),
       every: z
