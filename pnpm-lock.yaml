@@ -221,6 +221,10 @@ importers:
       picocolors:
         specifier: 1.1.1
         version: 1.1.1
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/tla:
     dependencies:
@@ -262,6 +266,10 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+    devDependencies:
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/trace-validation:
     dependencies:
@@ -514,6 +522,9 @@ importers:
       '@synod/spec':
         specifier: workspace:*
         version: link:../checker/spec
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../shared/testing
 
   packages/multipaxos:
     dependencies:

@@ -113,3 +113,24 @@ it('keeps a divergence that cannot be explained', async () => {
   };
   expect((await driveBehaviours({ ...model, checkHeader }, stairs(4), all)).verdict).toBe('diverges');
 });
+
+it('fails a program that cannot be observed after it has rejected a step', async () => {
+  const correct = stairs();
+  let hasRejected = false;
+  const adapter: NativeAdapter = {
+    ...correct,
+    step(...request) {
+      hasRejected = correct.step(...request) === false;
+      return !hasRejected;
+    },
+    observe() {
+      if (hasRejected) throw new Error('closed');
+      return correct.observe();
+    },
+  };
+  const { failure } = await driveBehaviours(model, adapter, all);
+  expect(failure).toMatchObject({
+    kind: 'threw',
+    message: expect.stringContaining('observe after rejecting'),
+  });
+});

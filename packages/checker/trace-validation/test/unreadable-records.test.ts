@@ -498,6 +498,16 @@ describe('OTLP', () => {
   });
 });
 
+it('a mismatch is inconclusive after a gap, but not before one', async () => {
+  const fields = { lines: [{ when: { '$.lost': true }, gap: true }, ...fieldRules()] };
+  const released = { msg: 'released', client: 'a' };
+  expect(await validateLock(fields, log({ lost: true }, released))).toMatchObject({
+    verdict: 'could not tell',
+    reason: expect.stringContaining('log:1 marks a gap'),
+  });
+  expect((await validateLock(fields, log(released, { lost: true }))).verdict).toBe('diverges');
+});
+
 describe('the counts', () => {
   const acquired = { msg: 'acquired', client: 'a', holder: 'b' };
   const released = { msg: 'released', client: 'a' };

@@ -39,6 +39,11 @@ function forProcess(target: string, change: (lines: string[]) => ReturnType<Chan
   return (lines, process) => (process === target ? change(lines) : lines);
 }
 
+/** Edits the first event of a2, which is its promise for ballot 0. */
+function inPromise(from: string | RegExp, to: string): Change {
+  return forProcess('a2', (lines) => lines.with(1, (lines[1] ?? '').replace(from, to)));
+}
+
 /** Removes the temporary directory from a message. */
 function plain(text: string | undefined): string | undefined {
   return text?.replaceAll(`${dir}/`, '');
@@ -131,9 +136,50 @@ describe('a run of the replicated log', () => {
       forProcess('a2', (lines) => lines.map((line) => line.replace('"a":"a2"', '"a":"a1"'))),
       'a1.ndjson:3: params.a: a2 also records steps of a1',
     ],
+    ['a repeated key', inPromise('"b":0', '"b":7,"b":0'), 'a2.ndjson:2: '],
+    ['a negative sequence number', inPromise('"seq":0', '"seq":-1'), 'a2.ndjson:2: seq'],
+    ['an array as a clock', inPromise(/"clock":{.*?}/, '"clock":[1]'), 'a2.ndjson:2: clock'],
+    ['a negative clock entry', inPromise(/"a1":\d+/, '"a1":-1'), 'a2.ndjson:2: clock'],
+    ['a clock without its own process', inPromise(/"clock":{.*?}/, '"clock":{"a1":1}'), 'a2.ndjson:2: clock'],
+    ['an unknown parameter', inPromise('"b":0', '"c":0'), 'a2.ndjson:2: params: Phase1b requires'],
+    ['a string as a ballot', inPromise('"b":0', '"b":"0"'), 'a2.ndjson:2: params: Phase1b requires'],
+    ['a line that is null', inPromise(/.+/, 'null'), 'a2.ndjson:2: '],
+    ['no action', inPromise(/"action".*/, '"state":{"maxBal":{"a2":0}}}'), 'events without an action'],
+    [
+      'a file that ends early',
+      forProcess('a2', (lines) => lines.slice(0, 3)),
+      'its last recorded event is 2',
+    ],
+    [
+      'a causal cycle',
+      (lines) =>
+        lines.slice(0, 2).map((line) => line.replace(/"clock":{.*?}/, '"clock":{"a1":1,"a2":1,"a3":1}')),
+      'form a causal cycle',
+    ],
+    [
+      'intervals instead of clocks',
+      (lines) => lines.map((line) => line.replace('"order":"clock"', '"order":"interval"')),
+      'requires vector clocks or a total order',
+    ],
+    [
+      'a trace in ITF',
+      () => '{"#meta":{},"vars":["x"],"states":[{"x":1}]}',
+      "reads only Synod's trace format",
+    ],
   ])('is inconclusive with %s', async (_, change, expected) => {
     const { verdict, reason } = await validateChanged(change);
     expect([verdict, plain(reason)]).toEqual(['could not tell', expect.stringContaining(expected)]);
+  });
+
+  it('is inconclusive after the deadline', async () => {
+    const { verdict, reason } = await validateChanged((lines) => lines, {}, { expired: () => true });
+    expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('timed out')]);
+  });
+
+  it('is inconclusive if too many events wait for one process', async () => {
+    const endEarly = forProcess('a2', (lines) => lines.slice(0, 2));
+    const { verdict, reason } = await validateChanged(endEarly, {}, { maxPending: 10 });
+    expect([verdict, reason]).toEqual(['could not tell', expect.stringContaining('events are waiting')]);
   });
 
   it('may end in a truncated line, which is reported', async () => {

@@ -1,25 +1,20 @@
-import { appendFileSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TraceReport } from '@synod/conformance';
 import { openProject } from '@synod/models/internal';
-import { onTestFinished } from 'vitest';
+import { temporaryDir } from '@synod/testing';
 import { type SegmentOptions, validateSegments } from '../../src/store/validate.js';
 
 const members = ['a1', 'a2', 'a3'];
 
 /** Writes scripted segments for three members. `a1` leads ballots 0, 3, …, and `a2` leads 1, 4, …. */
 export class Script {
-  readonly directory: string = mkdtempSync(join(tmpdir(), 'synod-segments-'));
+  readonly directory: string = temporaryDir();
   readonly #clocks = new Map<string, number[]>(
     members.map((member, i) => [member, members.map((_, j) => (i === j ? 1000 : 0))]),
   );
   readonly #numbers = new Map<string, number>();
   #configuration = 1;
-
-  constructor() {
-    onTestFinished(() => rmSync(this.directory, { recursive: true }));
-  }
 
   /** Starts a segment. */
   header(member: string, cause: string, state: object = {}, fields: object = {}): this {

@@ -23,6 +23,14 @@ const execute = (a: string, s: number, v: string): LogEvent => ({ action: 'Execu
 const snapshot = (a: string, s: number): LogEvent => ({ action: 'Snapshot', params: { a, s } });
 const install = (a: string, s: number): LogEvent => ({ action: 'Install', params: { a, s } });
 
+it.each([
+  ['b \\in Ballot', prepare(-1)],
+  ['s \\in Slot', propose(0, 0, 'x')],
+  ['Next', { action: 'Phase3', params: {} } as unknown as LogEvent],
+])('rejects an event that does not satisfy %s', (guard, event) => {
+  expect(newWindow(constants).take(event)).toMatchObject({ type: 'refused', guards: [{ guard }] });
+});
+
 describe('the invariant checks', () => {
   // The guards would prevent these states, so the tests bypass them.
   const after = (...events: readonly LogEvent[]): ReturnType<typeof initialState> => {

@@ -314,3 +314,12 @@ it('refuses a model with a growing sequence before it exhausts memory', async ()
   const module = writeModule(`VARIABLE n Init == n = <<>> Next == n' = Append(n, 1)`);
   expect(await outcome(assertEquivalent(module, counter))).toMatch(/^limit.*n keeps growing/);
 });
+
+it.each<[string, object]>([
+  ['successors must return an array', { initial: { n: 0 }, successors: () => ({ n: 1 }) }],
+  ['snapshot returned undefined', { ...counter, snapshot: () => undefined }],
+])('rejects a malformed program: %s', async (message, program) => {
+  await expect(assertEquivalent(writeModule(counterModule), program as typeof counter)).rejects.toThrow(
+    message,
+  );
+});

@@ -80,6 +80,11 @@ describe('an invariant', () => {
     ['throws', program({ Up: fail }), /^inconclusive: .*disk full/],
     ['reaches another state', program({ Up: () => true }), /^inconclusive: .*n is 0, expected 1/],
     ['rejects a step but changes', program({ Up: (s) => ++s.n < 0 }), /^inconclusive: .*state changed/],
+    [
+      'starts elsewhere',
+      { ...program(), observe: () => ({ n: 1 }) },
+      /^inconclusive: .*not in the initial state/,
+    ],
     ['reports nothing', program({}, []), /^inconclusive: .*no variable/],
   ])('with a program that %s', async (_, adapter, expected) => {
     expect(await replay('invariant Small', twoUp, adapter)).toMatch(expected);
@@ -127,4 +132,8 @@ it('cannot show that a program stops where it could continue', async () => {
 
 it('rejects a trace that is not a behaviour of the specification', async () => {
   await expect(replay('invariant Small', 'Up 2 0', program())).rejects.toThrow('not a behaviour of M.tla');
+});
+
+it('cannot show a kind of violation that it does not know', async () => {
+  expect(await replay('assertion', twoUp, program())).toMatch(/^inconclusive: .*cannot show this kind/);
 });

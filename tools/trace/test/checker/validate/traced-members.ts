@@ -1,11 +1,11 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { TraceReport } from '@synod/conformance';
 import { type LogOptions, memoryLogDisk, memoryNetwork, openLog, type ReplicatedLog } from '@synod/log';
 import { openProject } from '@synod/models/internal';
 import { validateSegments } from '@synod/monitors/internal';
+import { temporaryDir } from '@synod/testing';
 import { onTestFinished } from 'vitest';
 
 export const ids = ['a1', 'a2', 'a3'];
@@ -23,13 +23,12 @@ export interface TracedMembers {
 }
 
 export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {}): TracedMembers {
-  const directory = mkdtempSync(join(tmpdir(), 'synod-traces-'));
+  const directory = temporaryDir();
   const network = memoryNetwork(ids);
   const disks = new Map(ids.map((id) => [id, memoryLogDisk()]));
   const logs = new Map<string, ReplicatedLog>();
   onTestFinished(async () => {
     await Promise.allSettled(Array.from(logs.values(), (log) => log.stop()));
-    rmSync(directory, { recursive: true, force: true });
   });
   return {
     directory,
