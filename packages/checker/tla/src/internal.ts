@@ -5,7 +5,7 @@
  */
 
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
-export { rejectEmptyJson } from '@synod/options/internal';
+export { className, hidesState, rejectEmptyJson } from '@synod/options/internal';
 export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
 export { checkOptions, rejectOptions } from './options.js';
 export { detectEncoding } from './text/encoding.js';

@@ -6,4 +6,4 @@
 
 export * from './check.js';
 export { contentKey, type KeyRules } from './content-key.js';
-export { className, hasHiddenState, isPlainObject, rejectEmptyJson } from './objects.js';
+export { className, hasHiddenState, hidesState, isPlainObject, rejectEmptyJson } from './objects.js';

@@ -44,7 +44,8 @@ const privateFields: readonly RegExp[] = [
 
 const prototypes = new WeakMap<object, boolean>();
 
-function hidesState(prototype: object): boolean {
+/** Whether the instances of a prototype have private fields, or inherit data. */
+export function hidesState(prototype: object): boolean {
   const parent = Object.getPrototypeOf(prototype) as object | null;
   if (parent === null) return false;
   let hides = prototypes.get(prototype);

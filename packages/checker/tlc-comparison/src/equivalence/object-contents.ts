@@ -1,5 +1,6 @@
 // Reads all the data of one JavaScript object, or refuses to.
 import { types } from 'node:util';
+import { className, hidesState } from '@synod/tla/internal';
 
 /** A part of a state whose data cannot be read. Two such parts would look equal when they are not. */
 export class UnreadableValue extends Error {
@@ -24,24 +25,18 @@ export function kindOf(value: object): ObjectKind {
   const known = kinds.get(prototype);
   if (known !== undefined) return known;
   const type = typeOf(value);
-  const sources = constructorSources(prototype);
-  if (sources.some((source) => privateAccess.test(source)))
-    throw new UnreadableValue(`is an instance of ${value.constructor.name}, which has private fields`);
-  const isBuiltIn =
-    sources.length === (type === 'object' ? 1 : 2) && sources[0]?.includes('[native code]') === true;
+  if (hidesState(prototype))
+    throw new UnreadableValue(
+      `is an instance of ${className(value)}, which has private fields or inherited data`,
+    );
+  const isBuiltIn = chainLength(prototype) === (type === 'object' ? 1 : 2);
   const kind = { type, identity: isBuiltIn ? type : prototype };
   kinds.set(prototype, kind);
   return kind;
 }
 
-/** `this.#name`, and what TypeScript, Babel, SWC and esbuild compile it to. */
-const privateAccess = /\.#[\p{ID_Start}_$]|_classPrivateField|_class_private_field|__private(?:Add|Get)/u;
-
-function constructorSources(prototype: object | null): readonly string[] {
-  if (prototype === null) return [];
-  const constructor: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
-  const source = typeof constructor === 'function' ? Function.prototype.toString.call(constructor) : '';
-  return [source, ...constructorSources(Object.getPrototypeOf(prototype) as object | null)];
+function chainLength(prototype: unknown): number {
+  return prototype === null ? 0 : 1 + chainLength(Object.getPrototypeOf(prototype));
 }
 
 function typeOf(value: object): ObjectKind['type'] {
