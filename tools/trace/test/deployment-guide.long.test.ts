@@ -40,7 +40,7 @@ it('the commands of the guide take the counter to version 2', async () => {
       .replaceAll(/:87([01])([123])/g, (_, web, n) => `:${ports[3 * Number(web) + Number(n) - 1]}`)
       .replace('8710 + Number(id.slice(1))', `[${ports.slice(3).join()}][id.slice(1) - 1]`)
       .replace('synod/services', new URL('packages/cluster/services/dist/index.js', root).href)
-      .replace('npx synod', `node '${join(import.meta.dirname, '../synod.cjs')}'`);
+      .replace(/synod(?= status)/, `node '${join(import.meta.dirname, '../synod.cjs')}'`);
   const [tutorial = ''] = blocksOf('replicate-a-state-machine.md', 'js');
   const [shutdown = '', counter = ''] = blocksOf(guide, 'js');
   const { dir, run } = openShell();

@@ -61,7 +61,7 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
   readonly lowered: Lowered;
   readonly programs: ModelPrograms;
   /**
-   * Returns the `threads` option of {@link exploreEngine} for `count` threads. The search falls back to a single thread
+   * Returns the `threads` option of `exploreEngine` for `count` threads. The search falls back to a single thread
    * if memoization is off, or if the specification has side effects such as `TLCSet`.
    */
   readonly threads: (count: number) => ThreadOptions;

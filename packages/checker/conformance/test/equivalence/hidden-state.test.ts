@@ -200,7 +200,7 @@ describe('an impure program', () => {
   it('mutates the state in its view', async () => {
     const program = {
       initial: { n: 0, views: 0 },
-      reduce: count,
+      reduce: count<{ n: number; views: number }>,
       view: (state: { n: number; views: number }) => (state.views++, view(state)),
     };
     expect(await outcome(assertEquivalent(writeModule(counterModule), program))).toMatch(/^mutated-state/);

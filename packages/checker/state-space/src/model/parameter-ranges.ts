@@ -14,7 +14,7 @@ export function labelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLab
   return withRanges(graph, rangesOf(spec, graph));
 }
 
-/** Like {@link labelsOfNext}, with the labels of `withEventLabels`. The graph may have those or the default ones. */
+/** Like `labelsOfNext`, with the labels of `withEventLabels`. The graph may have those or the default ones. */
 export function eventLabelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
   let { labels } = graph;
   const ranges = rangesOf(spec, graph, (lowered) => {
@@ -25,7 +25,7 @@ export function eventLabelsOfNext(spec: OpenedModule, graph: LabelledStates): Ne
   return withRanges({ ...graph, labels }, ranges);
 }
 
-/** Like {@link labelsOfNext}, for a TypeScript specification, whose actions declare their ranges. */
+/** Like `labelsOfNext`, for a TypeScript specification, whose actions declare their ranges. */
 export function labelsOfActions(actions: readonly Action[], graph: LabelledStates): NextLabels {
   const ranges = actions.map(({ name: action, formals }): ParameterRange => {
     const domains = formals.map(({ domain }) => domain);
@@ -37,7 +37,7 @@ export function labelsOfActions(actions: readonly Action[], graph: LabelledState
 }
 
 /**
- * Like {@link labelsOfNext}, for a graph from TLC. TLC may name a step after an enclosing definition, so a label that
+ * Like `labelsOfNext`, for a graph from TLC. TLC may name a step after an enclosing definition, so a label that
  * the graph lacks may still be enabled. Labels are added only to the actions on which the graph and the module agree.
  */
 export function labelsOfExport(spec: OpenedModule, file: string, graph: LabelledStates): NextLabels {
