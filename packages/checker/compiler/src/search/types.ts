@@ -139,7 +139,7 @@ export interface ThreadOptions {
   /** The number of threads, including the main one. */
   readonly count: number;
   /**
-   * The URL of a module that exports a {@link LoadEngine} named `load`. Each worker calls it with a clone of `from`.
+   * The URL of a module that exports a `LoadEngine` named `load`. Each worker calls it with a clone of `from`.
    */
   readonly module: string;
   readonly from: unknown;

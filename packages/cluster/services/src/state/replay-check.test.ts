@@ -5,12 +5,12 @@ import { memberNumber } from './reports.js';
 
 const computed = { digest: 7, recentDigest: 7 };
 
-function report(id: string, results: number): Entry {
+function report(id: string, results: number, checkpoint = 1): Entry {
   const member = memberNumber(id);
   return {
     type: 'report',
     member,
-    checkpoint: 1,
+    checkpoint,
     version: 1,
     supported: 1,
     results,
@@ -35,5 +35,19 @@ test.each([
   const check = new ReplayCheck('a1', () => false);
   check.onApplied(1, { type: 'compare', state: false }, computed);
   for (const [i, entry] of reports.entries()) check.onApplied(i + 2, entry, computed);
+  expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
+});
+
+test.each([
+  ['no member reported it, and the running digest differs', [], 7, true],
+  ['the others recorded other results', [report('a2', 8)], 7, true],
+  ['no member reported it, and the running digest is equal', [], 9, false],
+  ['another member confirms it', [report('a2', 7)], 7, false],
+])('whether a1 stops after an interval that it did not report, if %s', (_, reports, digest, stops) => {
+  const check = new ReplayCheck('a1', () => false);
+  check.onApplied(1, { type: 'compare', state: false }, computed);
+  for (const entry of reports) check.onApplied(2, entry, computed);
+  check.onApplied(3, { type: 'compare', state: false }, { digest, recentDigest: 7 });
+  check.onApplied(4, report('a1', 7, 3), computed);
   expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
 });

@@ -45,7 +45,19 @@ export class ReplayCheck {
     if (report.member !== this.#member) return;
     // A legacy digest covers all earlier results, so the latest one says what this member last served.
     if (report.isLegacy) this.#suspects.clear();
-    if (contradicts(checkpoint.computed, report)) this.#suspects.add(checkpoint);
+    const differsEarlier =
+      report.legacyResults !== checkpoint.computed.digest && this.#followsGap(checkpoint);
+    if (differsEarlier || contradicts(checkpoint.computed, report)) this.#suspects.add(checkpoint);
+  }
+
+  /** Whether no report confirms some earlier interval. Only the running digest covers the results in it. */
+  #followsGap(checkpoint: Checkpoint): boolean {
+    return [...this.#checkpoints.values()].some(
+      ({ index, computed, reports }) =>
+        index < checkpoint.index &&
+        computed.recentDigest !== 0 &&
+        [...reports.values()].every((report) => contradicts(computed, report)),
+    );
   }
 
   /**
