@@ -21,7 +21,8 @@ const maxEntryBytes = 1 << 26;
  *
  * @throws InputError `archive` if the bytes are not a zip archive
  */
-export function readArchive(bytes: Buffer, file: string): Archive {
+export function readArchive(data: Uint8Array, file: string): Archive {
+  const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   try {
     return new Map(
       readCentralDirectory(bytes).map((entry) => [entry.name, () => extract(bytes, entry, file)]),
