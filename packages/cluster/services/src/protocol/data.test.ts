@@ -40,9 +40,10 @@ class Bare {
 }
 Object.setPrototypeOf(Bare.prototype, null);
 
-test.each([Zoned, Page, Bits, Bare])('rejects an instance of $name, which resembles plain data', (type) => {
-  for (const encode of [encodeData, encodeRequest])
-    expect(() => encode([Reflect.construct(type, [])])).toThrow(`type ${type.name} cannot be serialized`);
+test.each([Zoned, Page, Bits, Bare])('rejects a $name in a request, but encodes it in a result', (type) => {
+  const value = [Reflect.construct(type, [])];
+  expect(() => encodeRequest(value)).toThrow(`type ${type.name} cannot be serialized`);
+  expect(encodeData(value)).toEqual(standard.encode(value));
 });
 
 test('accepts plain data from another realm, and objects without a prototype', () => {

@@ -3,7 +3,7 @@ import { ServiceError } from './errors.js';
 import { createDecoder, createEncoder, createReplyDecoder, createRequestEncoder } from './message-pack.js';
 import { rejectionText } from './rejection-text.js';
 
-const encoder = createEncoder(assertPlainData);
+const encoder = createEncoder(assertEncodable);
 const decoder = createDecoder();
 const requestEncoder = createRequestEncoder(assertPlainData);
 const replyDecoder = createReplyDecoder();
@@ -66,13 +66,24 @@ export function copyData(value: unknown): unknown {
   return typeof value === 'object' && value !== null ? decodeReply(encodeData(value)) : value;
 }
 
+/** Stored logs have checksums of results, so a result that an earlier release accepted must still be accepted. */
+function assertEncodable(value: unknown): void {
+  if (Array.isArray(value) || value instanceof Uint8Array || value instanceof Date) return;
+  if (typeof value === 'object') {
+    const prototype: unknown = Object.getPrototypeOf(value);
+    if (prototype === null || Object.getPrototypeOf(prototype) === null) return;
+  }
+  assertPlainData(value);
+}
+
 function isPlainData(value: object): boolean {
   const prototype = Object.getPrototypeOf(value) as object | null;
   if (prototype === Object.prototype || prototype === Buffer.prototype || prototype === null) return true;
   // `Array.prototype` is an array in every realm, and the prototype of a subclass is not.
-  if (Array.isArray(value)) return Array.isArray(prototype);
-  if (value instanceof Uint8Array) return prototype === Uint8Array.prototype;
-  if (value instanceof Date) return prototype === Date.prototype || classNameOf(value) === 'Date';
+  if (Array.isArray(value)) return Array.isArray(prototype) || Object.keys(value).length === value.length;
+  if (value instanceof Uint8Array)
+    return prototype === Uint8Array.prototype || Object.keys(value).length === value.length;
+  if (value instanceof Date) return prototype === Date.prototype || Object.keys(value).length === 0;
   // A plain object from another realm.
   const inheritsNothing = Object.getPrototypeOf(prototype) === null && Object.keys(prototype).length === 0;
   return inheritsNothing && classNameOf(prototype) === 'Object';
@@ -84,7 +95,7 @@ function classNameOf(value: object): string {
 
 /**
  * Commands, queries and results must be plain data: null, booleans, numbers, strings, `Uint8Array`, `Date`, and arrays
- * and objects of these. Undefined properties are omitted. Anything else is rejected, even a subclass of these, because
+ * and objects of these. Undefined properties are omitted. Anything else is rejected, even a subclass that adds fields, because
  * MessagePack would silently lose information.
  */
 function assertPlainData(value: unknown): void {
