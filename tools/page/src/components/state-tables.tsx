@@ -134,7 +134,8 @@ function RecordTable({
         {elements.map((element, index) => (
           <tr key={key(element)} class={before !== undefined && !previous.has(key(element)) ? 'changed' : ''}>
             {columns.map((field) => {
-              const value = records[index]?.[field];
+              const record = records[index] ?? {};
+              const value = Object.hasOwn(record, field) ? record[field] : undefined;
               return <td key={field}>{value === undefined ? '' : key(value)}</td>;
             })}
           </tr>
