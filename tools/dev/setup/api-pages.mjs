@@ -38,7 +38,7 @@ export function writeApiPages(dir, entries) {
   });
   const index = [
     '# API reference\n',
-    'The exports of the recommended entry points, except the deprecated ones. [Library API](../../docs/api.md) lists all entry points.\n',
+    'The exports of the recommended entry points, except the deprecated ones. [Library API](../../docs/reference/api.md) lists all entry points.\n',
     '| Import | Contents |',
     '|---|---|',
     ...rows,

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-/** The entry points that the API reference covers. All others are low-level or internal, as docs/api.md explains. */
+/** The entry points that the API reference covers. All others are low-level or internal, as docs/reference/api.md explains. */
 export const recommendedEntryPoints = [
   'synod/explorer',
   'synod/prover',

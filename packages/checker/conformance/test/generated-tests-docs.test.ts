@@ -5,7 +5,7 @@ import { FairLock } from './lock/lock.js';
 import { adapter } from './lock/lock-adapter.js';
 
 const file = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
-const page = file('../../../../docs/model-based-testing.md');
+const page = file('../../../../docs/check/model-based-testing.md');
 
 it.each(['lock.ts', 'lock-adapter.ts', 'lock.test.ts', 'lock-trace.test.ts'])(
   'the docs page quotes the tested file %s verbatim',
@@ -16,7 +16,7 @@ it.each(['lock.ts', 'lock-adapter.ts', 'lock.test.ts', 'lock-trace.test.ts'])(
 );
 
 it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Validate your program"', (name) => {
-  expect(file('../../../../docs/validate-your-program.md')).toContain(
+  expect(file('../../../../docs/start/validate-your-program.md')).toContain(
     `${name}\n${file(`lock/${name}`)}\`\`\`\n`,
   );
 });

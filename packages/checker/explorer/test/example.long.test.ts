@@ -16,7 +16,7 @@ it('runs the example in the README and the manual, and gets the documented outpu
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
   // Users import from the single package `synod`.
   const source = read('example/check.mjs').replaceAll("'@synod/", "'synod/");
-  for (const page of ['../README.md', '../../../../docs/model-checking.md']) {
+  for (const page of ['../README.md', '../../../../docs/check/model-checking.md']) {
     expect(read(page)).toContain(`\`\`\`js\n${source}\`\`\``);
     expect(read(page)).toContain(`\`\`\`text\n${stdout}\`\`\``);
   }

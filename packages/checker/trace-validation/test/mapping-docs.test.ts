@@ -8,7 +8,7 @@ import { mapped, mappingText, rejectionOf } from './mapping-log.js';
 import { fullMappingSchema, mappingSchemaFile, mappingSchemaText } from './mapping-schema.js';
 
 const root = resolve(import.meta.dirname, '../../../..');
-const page = readFileSync(join(root, 'docs/log-mapping.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/mapping.md'), 'utf8');
 const examples = ['etcd.map.json', 'ccf.map.json'];
 const file = (name: string): string => readFileSync(join(root, 'examples/logs', name), 'utf8');
 

@@ -10,7 +10,7 @@ import { readTrace } from '../src/read/parser.js';
 import type { Trace } from '../src/trace.js';
 import { observedJson, rejectionOf } from './traces.js';
 
-const page = readFileSync(new URL('../../../../docs/trace-format.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/reference/trace-format.md', import.meta.url), 'utf8');
 
 /** The page's code blocks, in order. */
 const blocks = Array.from(page.matchAll(/^```(.*)\n([^]*?)^```$/gm), ([, kind = '', text = '']) => ({

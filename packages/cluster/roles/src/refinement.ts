@@ -9,7 +9,7 @@ import type { Action, LedgerRecord } from './role.js';
 export type TraceMessage = Readonly<Record<string, string | number>>;
 
 /**
- * A state of Paxos.tla as JSON in a trace (docs/trace-format.md). It is a type alias because TypeScript does
+ * A state of Paxos.tla as JSON in a trace (docs/reference/trace-format.md). It is a type alias because TypeScript does
  * not accept an interface as JSON.
  */
 export type PaxosState = {
@@ -86,7 +86,7 @@ export function traceHeader({ acceptors, quorums }: Cluster, values?: readonly s
   };
 }
 
-/** A trace event (docs/trace-format.md), as observed by one node. */
+/** A trace event (docs/reference/trace-format.md), as observed by one node. */
 export interface TraceEvent {
   readonly action?: string;
   readonly params?: Readonly<Record<string, string | number>>;

@@ -3,17 +3,17 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsFiles } from '../src/transport/tls/credentials.js';
 
-const deploymentGuide = join(import.meta.dirname, '../../../../docs/deployment.md');
+const deploymentGuide = join(import.meta.dirname, '../../../../docs/store/deployment.md');
 
 /** A directory with a CA and its certificates. */
 export interface Authority {
   readonly dir: string;
-  /** Runs shell commands. They may call `issue NAME USES NAMES`, from docs/deployment.md, to create a certificate. */
+  /** Runs shell commands. They may call `issue NAME USES NAMES`, from docs/store/deployment.md, to create a certificate. */
   run(commands: string): void;
   files(name: string): TlsFiles;
 }
 
-/** Runs the commands in docs/deployment.md that create a CA, and certificates for members a1 to a3 and a client. */
+/** Runs the commands in docs/store/deployment.md that create a CA, and certificates for members a1 to a3 and a client. */
 export function authority(dir: string): Authority {
   const [, section = ''] = readFileSync(deploymentGuide, 'utf8').split('\n## TLS certificates\n');
   const [, commands = ''] = /```sh\n(.*?)```/s.exec(section) ?? [];

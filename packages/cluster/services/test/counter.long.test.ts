@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { freePorts } from '@synod/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-const page = readFileSync(new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/store/state-machine.md', import.meta.url), 'utf8');
 const dir = mkdtempSync(join(tmpdir(), 'synod-counter-'));
 const processes = new Map<string, ChildProcess>();
 

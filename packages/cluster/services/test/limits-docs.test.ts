@@ -18,7 +18,7 @@ it.each([
   ['An etcd lease', `| ${overheadBytes.detachedLease.toLocaleString('en')} bytes`],
   ["A client's session", `| ${overheadBytes.session} bytes`],
   ['A result', `plus ${overheadBytes.result} bytes`],
-])('in docs/deployment.md, the row %s has the default "%s"', (row, value) => {
+])('in docs/store/deployment.md, the row %s has the default "%s"', (row, value) => {
   const lines = read('deployment.md').split('\n');
   expect(lines.find((line) => line.startsWith(`| ${row}`))).toContain(value);
 });

@@ -142,7 +142,7 @@ describe('a lock', () => {
   });
 
   it('does not stop a paused holder, which the resource must reject by its fencing token', async () => {
-    const page = readFileSync(new URL('../../../../docs/client-api.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../../docs/store/client.md', import.meta.url), 'utf8');
     const code = /```js\n([^`]*export function fencedResource.*?)```/su.exec(page)?.[1] ?? '';
     const { fencedResource } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
     const service = memoryService(store);

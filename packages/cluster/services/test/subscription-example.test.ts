@@ -6,7 +6,7 @@ import { clientOf, memoryService } from './memory-service.js';
 
 it('the subscription example from the documentation delivers changes across lost connections', async () => {
   const page = readFileSync(
-    new URL('../../../../docs/replicate-a-state-machine.md', import.meta.url),
+    new URL('../../../../docs/store/state-machine.md', import.meta.url),
     'utf8',
   );
   const code = /```js\n([^`]*export function withSubscriptions.*?)```/su.exec(page)?.[1] ?? '';

@@ -4,7 +4,7 @@ import type { Sink } from './sink.js';
 import { isMap, traceJson } from './trace-json.js';
 import { createProcessClock, type VectorClock } from './vector-clock.js';
 
-/** An event as the application provides it (docs/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
+/** An event as the application provides it (docs/reference/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
 export interface RecordedEvent {
   readonly action?: string;
   readonly params?: unknown;

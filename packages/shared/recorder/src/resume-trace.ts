@@ -143,7 +143,7 @@ function corruptionError(location: string, reason: string): RecorderError {
 
 const newline = 10;
 
-/** The maximum size of a line in a trace (docs/trace-format.md). */
+/** The maximum size of a line in a trace (docs/reference/trace-format.md). */
 const maxLineBytes = 16 * 1024 * 1024;
 
 interface LineSplitter {

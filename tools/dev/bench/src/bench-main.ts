@@ -68,7 +68,7 @@ const program = new Command('bench')
   .addOption(new Option('--runs <n>', 'number of runs of each variant').argParser(parseRunCount).default(3))
   .option('--no-large', 'skip the 4-ballot model, which takes TLC minutes')
   .option('--json <file>', 'also write the results as JSON')
-  .option('--write', 'update the results in docs/performance.md', false)
+  .option('--write', 'update the results in docs/reference/performance.md', false)
   .exitOverride()
   .action(async (options: Options) => {
     process.exitCode = await bench(options);
@@ -109,7 +109,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
     for (const markers of new Set(results.map(markersOf))) {
       const table = resultMarkdown(results.filter((result) => markersOf(result) === markers));
       await replaceTable(
-        join(root, 'docs', 'performance.md'),
+        join(root, 'docs/reference/performance.md'),
         `${machineText(machine)}\n\n${table}`,
         markers,
       );
@@ -118,7 +118,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   return results.some(({ met }) => met === false) ? 1 : 0;
 }
 
-/** The table of docs/performance.md that a result belongs in. */
+/** The table of docs/reference/performance.md that a result belongs in. */
 function markersOf({ benchmark }: BenchmarkResult): Markers {
   if (benchmark.group === 'raft') return raftMarkers;
   if (benchmark.group === 'reducer') return reducerMarkers;

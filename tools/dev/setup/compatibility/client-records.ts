@@ -73,7 +73,7 @@ async function watchLeaseExpire(root: string, addresses: readonly string[]): Pro
   }
 }
 
-/** Proposes a command twice, like a client that has lost the response. See docs/storage-format.md for the entries. */
+/** Proposes a command twice, like a client that has lost the response. See docs/internals/storage-format.md for the entries. */
 async function retryCommand(root: string, addresses: readonly string[]): Promise<void> {
   const { connectLog } = await importPackage(root, 'log');
   const client = await connectLog(addresses[0] as string);

@@ -64,7 +64,7 @@ it.each([
   ['packages/monitors/src/store/run.ts', 'long:traces long:cluster cluster simulation', 'proofs'],
   ['examples/two-phase-commit/TwoPhase.tla', 'long:docs long:traces long:packaging', 'simulation'],
   ['docs/learn/README.md', 'long:study long:docs', 'mutants'],
-  ['docs/deployment.md', 'long:docs long:cluster node22', 'long:checker'],
+  ['docs/store/deployment.md', 'long:docs long:cluster node22', 'long:checker'],
 ])('%s selects %s', (path, expected, unaffected) => {
   expect(selectedBy(path)).toEqual(expect.arrayContaining(expected.split(' ')));
   expect(selectedBy(path)).not.toContain(unaffected);
@@ -85,7 +85,7 @@ it("a test's stage is selected by the test, and by the source of its package", (
 it.each([
   ["import '@synod/services';", 'packages/cluster/log/src/member/host.ts'],
   ["synod(['prove']);", 'packages/checker/prover/src/prove.ts'],
-  ["read('docs/glossary.md');", 'docs/glossary.md'],
+  ["read('docs/reference/glossary.md');", 'docs/reference/glossary.md'],
   ["import '../../../course/test/answers.js';", 'packages/course/test/answers.ts'],
 ])('a helper with %s overrides the exclusion of %s', (code, path) => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-stages-'));

@@ -78,8 +78,8 @@ it('pages for users name no workspace package, because only the workspace can im
   expect(forUsers.filter((page) => /@synod\/\w/.test(read(page)))).toEqual([]);
 });
 
-it('docs/replication.md refers to and quotes only code that exists', () => {
-  const page = 'docs/replication.md';
+it('docs/internals/replication.md refers to and quotes only code that exists', () => {
+  const page = 'docs/internals/replication.md';
   const text = read(page);
   const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];
   const sources = new Map(links.map(([, , path = '']) => [path, read(join('docs', path))]));
@@ -127,9 +127,9 @@ it('the README has under 1,000 words', () => {
   expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
 });
 
-/** The cell of docs/performance.md in the only row whose first cell matches. */
+/** The cell of docs/reference/performance.md in the only row whose first cell matches. */
 function measured(row: RegExp, column: string): string {
-  const tables = read('docs/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
+  const tables = read('docs/reference/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
   const cells = tables.flatMap((table) => {
     const [header = [], ...rows] = table.split('\n').map((line) => line.split(/ *\| */).slice(1));
     return rows
@@ -140,7 +140,7 @@ function measured(row: RegExp, column: string): string {
   return cells.join();
 }
 
-it("the README's figures are those of docs/performance.md (update them with vitest -u)", async () => {
+it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
   const figures = [
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
     measured(/^16, put$/, 'Ratio'),
@@ -162,17 +162,17 @@ describe('a count stands on one page, and elsewhere only in the output of a comm
   const seededBugs = 'tools/selfcheck/mutants/seeded-bugs.md';
 
   it.each([
-    ['states of MCPaxosTiny', states('MCPaxosTiny'), 'docs/verification.md'],
-    ['states of MCPaxosSmall', states('MCPaxosSmall'), 'docs/performance.md'],
+    ['states of MCPaxosTiny', states('MCPaxosTiny'), 'docs/reference/verification.md'],
+    ['states of MCPaxosSmall', states('MCPaxosSmall'), 'docs/reference/performance.md'],
     [
       'transitions of MCPaxosTiny',
-      found('docs/verification.md', /^MCPaxosTiny +\S+ +(\S+)/m),
-      'docs/verification.md',
+      found('docs/reference/verification.md', /^MCPaxosTiny +\S+ +(\S+)/m),
+      'docs/reference/verification.md',
     ],
     [
       'disabled steps of MCPaxosTiny',
       found('tools/trace/test/checker/drive-roles.long.test.ts', /rejected +(\S+) disabled/),
-      'docs/verification.md',
+      'docs/reference/verification.md',
     ],
     ['seeded bugs', found(seededBugs, /^## (\d+) detected bugs/m), seededBugs],
   ])('%s: %s', (_, count, home) => {

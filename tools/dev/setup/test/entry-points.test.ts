@@ -22,8 +22,8 @@ it.each(entries)('$name states its API tier in its package doc comment', ({ name
   expect(/(Low-level|Internal) API\b/.exec(header)?.[1] ?? 'Recommended').toBe(tierOf(name));
 });
 
-it.each(['Recommended', 'Low-level'])('docs/api.md lists exactly the %s entry points', (tier) => {
-  const sections = readFileSync(join(root, 'docs/api.md'), 'utf8').split(/^## /m);
+it.each(['Recommended', 'Low-level'])('docs/reference/api.md lists exactly the %s entry points', (tier) => {
+  const sections = readFileSync(join(root, 'docs/reference/api.md'), 'utf8').split(/^## /m);
   const section = sections.find((text) => text.startsWith(tier)) ?? '';
   const firstCells = section.match(/^\|[^|]*/gm)?.join() ?? '';
   const listed = Array.from(firstCells.matchAll(/`(synod\/[^`]+)`/g), ([, name]) => name);

@@ -228,7 +228,7 @@ describe('from the tarball, with npm,', () => {
     const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((name) =>
       name.endsWith('.md'),
     );
-    expect(pages).toContain(join('docs', 'trace-format.md'));
+    expect(pages).toContain(join('docs/reference/trace-format.md'));
     const broken = pages.flatMap((page) =>
       Array.from(
         readFileSync(join(installed, page), 'utf8')

@@ -24,9 +24,9 @@ describe('this repository', () => {
     });
   });
 
-  it('has an up-to-date docs/spec-to-code.md (regenerate with synod specrefs --write)', async () => {
+  it('has an up-to-date docs/reference/spec-to-code.md (regenerate with synod specrefs --write)', async () => {
     const page = markdownPage(await compareTree(root), root, join(root, 'docs'));
-    expect(readFileSync(join(root, 'docs/spec-to-code.md'), 'utf8')).toBe(page);
+    expect(readFileSync(join(root, 'docs/reference/spec-to-code.md'), 'utf8')).toBe(page);
     // The production functions that implement each action of Paxos.
     const implementations = Array.from(
       page.matchAll(/^\| `(Phase\w+)` .* \| (`.*) \|$/gm),

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../synod.js';
 import { actualTranscript, expectedTranscript, parseSections, startMachines } from './operations.js';
 
-const page = 'docs/operations.md';
+const page = 'docs/store/operations.md';
 
 /** Each section starts with three healthy members and fresh data directories. */
 describe(`the commands in ${page} work as documented`, () => {

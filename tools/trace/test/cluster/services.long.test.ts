@@ -129,7 +129,7 @@ it('synod var supports compare-and-set, and decides a value only once', async ()
 });
 
 it('the example in the documentation updates a key and receives the watch event', async () => {
-  const page = readFileSync(join(root, 'docs/client-api.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/store/client.md'), 'utf8');
   const code = /```js\n(import \{ connectStore \}.*?)```/su.exec(page)?.[1] ?? '';
   const file = join(dir, 'pears.mjs');
   const services = new URL('../../../../packages/cluster/services/dist/index.js', import.meta.url).href;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, synod, withFolder } from '../synod.js';
 
-const [, page = ''] = readFileSync(join(root, 'docs/trace-validation.md'), 'utf8').split(
+const [, page = ''] = readFileSync(join(root, 'docs/check/traces.md'), 'utf8').split(
   '\n## Check your own Paxos\n',
 );
 const block = (language: string): string =>

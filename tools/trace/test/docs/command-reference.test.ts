@@ -37,7 +37,7 @@ function sections(command: Command, parents: readonly string[]): readonly string
   ];
 }
 
-it('docs/commands.md matches the help of every command (update it with vitest -u)', async () => {
+it('docs/reference/commands.md matches the help of every command (update it with vitest -u)', async () => {
   const synod = program(() => {}, true);
   const commands = subcommands(synod);
   const groups = [...new Set(commands.map((command) => command.helpGroup()))].map((group) => {
@@ -46,7 +46,7 @@ it('docs/commands.md matches the help of every command (update it with vitest -u
       .map((command) => `[\`${command.name()}\`](#synod-${command.name()})`);
     return `| ${group.replace(/:$/, '')} | ${links.join(', ')} |`;
   });
-  const file = join(root, 'docs/commands.md');
+  const file = join(root, 'docs/reference/commands.md');
   const text = readFileSync(file, 'utf8');
   expect(text).toContain(marker);
   const page = [

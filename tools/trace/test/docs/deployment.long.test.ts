@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { main, root } from '../synod.js';
 
-const page = readFileSync(join(root, 'docs/deployment.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/store/deployment.md'), 'utf8');
 const [, quickStart = ''] = /^## Quick start\n(.*?)^## /ms.exec(page) ?? [];
 const terminals = Array.from(quickStart.matchAll(/^```console\n(.*?)^```/gms), ([, block = '']) => ({
   commands: Array.from(block.matchAll(/^\$ (.*)/gm), ([, command = '']) => command).join('\n'),
@@ -28,7 +28,7 @@ function createProject(): string {
 const normalize = (text: string): string =>
   text.replaceAll(/ --config \S+/g, '').replaceAll(/\b\d{2,}\b/g, 'N');
 
-it('the quick start in docs/deployment.md writes a key, and reads it after a member is killed', async () => {
+it('the quick start in docs/store/deployment.md writes a key, and reads it after a member is killed', async () => {
   const [first, second] = terminals;
   const cwd = createProject();
   const env = { PATH: `${dirname(process.execPath)}:/usr/bin:/bin`, NO_COLOR: '1' };

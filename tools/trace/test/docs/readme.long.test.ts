@@ -28,8 +28,8 @@ async function output(command: string): Promise<string> {
 
 describe.each([
   ['README.md', 1],
-  ['docs/model-checking.md', 4],
-  ['docs/verification.md', 1],
+  ['docs/check/model-checking.md', 4],
+  ['docs/reference/verification.md', 1],
 ])('%s', (page, count) => {
   const commands = blocks(page, 'console').filter((block) => block.startsWith('$ '));
 
@@ -52,7 +52,7 @@ describe.each([
 describe('quoted text', () => {
   it('matches the divergence that the Phase2b test expects', () => {
     const divergence =
-      blocks('docs/verification.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
+      blocks('docs/reference/verification.md', 'console').find((block) => block.startsWith('MCPaxosTiny')) ?? '';
     expect(read('tools/trace/test/paxos/check.long.test.ts').replaceAll('\\\\', '\\')).toContain(
       divergence.trimEnd(),
     );

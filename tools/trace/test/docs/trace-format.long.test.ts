@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root, synod } from '../synod.js';
 
-const page = readFileSync(join(root, 'docs/trace-format.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/trace-format.md'), 'utf8');
 const blocks = (kind: string): readonly string[] =>
   Array.from(page.matchAll(new RegExp(`^\`\`\`${kind}\\n([^]*?)^\`\`\`$`, 'gm')), ([, text = '']) => text);
 
@@ -21,7 +21,7 @@ function files(kind: string): readonly string[] {
   });
 }
 
-describe('docs/trace-format.md', { timeout: 60_000 }, () => {
+describe('docs/reference/trace-format.md', { timeout: 60_000 }, () => {
   const good = [...files('ndjson'), ...files('json')];
 
   it.each(['graph', 'model'])('shows traces that conform with the %s engine', async (engine) => {

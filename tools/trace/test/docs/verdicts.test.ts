@@ -8,7 +8,7 @@ import { type ConfigSection, sectionKeyword } from '@synod/tla/internal';
 import { expect, it } from 'vitest';
 import { root } from '../synod.js';
 
-const page = readFileSync(join(root, 'docs/verdicts.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/verdicts.md'), 'utf8');
 
 it('lists exactly the waivers', () => {
   const table = page.slice(page.indexOf('## Waivers'), page.indexOf('## Sections'));

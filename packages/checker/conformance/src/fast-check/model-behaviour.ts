@@ -17,7 +17,7 @@ import type { Json } from '@synod/tla';
 import { anyStep } from '@synod/trace-validation/internal';
 import * as fc from 'fast-check';
 
-/** A behaviour of a specification as plain values, encoded as in traces (docs/trace-format.md). */
+/** A behaviour of a specification as plain values, encoded as in traces (docs/reference/trace-format.md). */
 export interface ModelBehaviour<V extends Vocabulary = AnyVocabulary> {
   /** The values of all variables in the initial state. */
   readonly initial: EncodedState<V>;

@@ -1,7 +1,7 @@
 import { eventLine, headerLine, type SpaceBehaviour, stateJson } from '@synod/model-testing/internal';
 import type { Model } from '@synod/state-space/internal';
 
-/** Returns the lines of a trace that records every state of the behaviour in full (docs/trace-format.md). */
+/** Returns the lines of a trace that records every state of the behaviour in full (docs/reference/trace-format.md). */
 export function behaviourTrace(
   model: Pick<Model, 'spec' | 'space'>,
   { start, steps }: SpaceBehaviour,

@@ -22,7 +22,7 @@ export interface ProcessAdapter extends Adapter {
  *     {"step":"Phase1b","params":{"a":"a1"},"expected":{…}}  {"ok":true}, or {"ok":false} to reject
  *     {"observe":true}                                       {"state":{…}}
  *
- * Values are encoded as in traces (docs/trace-format.md). A step without `expected` must be rejected. Any response may
+ * Values are encoded as in traces (docs/reference/trace-format.md). A step without `expected` must be rejected. Any response may
  * be `{"error":"…"}`. If the process exits or times out, the current step fails and the next `reset` starts a new
  * process.
  *

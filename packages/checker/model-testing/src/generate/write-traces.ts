@@ -21,7 +21,7 @@ export interface TraceTextOptions {
 }
 
 /**
- * Creates a serializer from behaviours to traces (docs/trace-format.md). It caches the JSON of each state and label, so
+ * Creates a serializer from behaviours to traces (docs/reference/trace-format.md). It caches the JSON of each state and label, so
  * it is fast for large suites. An unlabelled step, or a behaviour without steps, becomes a state-only event.
  *
  * @param space the state space of the behaviours

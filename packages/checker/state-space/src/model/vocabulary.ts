@@ -15,7 +15,7 @@ type VariableType<V, Name> = V extends { readonly state: infer State }
 
 /**
  * The values of all or some variables, in the trace format. An object constrains only the keys that it has
- * (docs/trace-format.md).
+ * (docs/reference/trace-format.md).
  */
 export type Observed<V extends Vocabulary> = {
   readonly [Name in V['variables']]?: Lenient<VariableType<V, Name>>;

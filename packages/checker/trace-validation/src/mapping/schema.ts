@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { type CommonFields, type MappingFile } from './file.js';
 
-// The mapping file format, version 1 (docs/log-mapping.md). Both the parser and the published JSON Schema use these
+// The mapping file format, version 1 (docs/reference/mapping.md). Both the parser and the published JSON Schema use these
 // schemas.
 
 /** Schemas for the parts of a mapping that the parser validates separately, when it compiles them. */

@@ -1,7 +1,7 @@
 import type { TraceOrder } from '@synod/state-space/internal';
 import type * as z from 'zod';
 
-// The trace format, version 1 (docs/trace-format.md). Both the parser and the published JSON Schema use these schemas.
+// The trace format, version 1 (docs/reference/trace-format.md). Both the parser and the published JSON Schema use these schemas.
 
 /** The first line of a trace, as JSON. TLA+ values have the type `unknown`. */
 export interface HeaderLine {

@@ -1,7 +1,7 @@
 import { type Json, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { JsonObject } from './lines.js';
 
-/** Whether a value matches an observation. A literal implementation of "Values" in docs/trace-format.md. */
+/** Whether a value matches an observation. A literal implementation of "Values" in docs/reference/trace-format.md. */
 export function matchesJson(json: Json, value: TlaValue): boolean {
   if (!isObject(json)) return equalsJson(json, value);
   if ('#contains' in json) {

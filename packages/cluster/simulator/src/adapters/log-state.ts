@@ -10,7 +10,7 @@ export interface SentMessage {
 type TraceVote = { readonly bal: number; readonly val: string };
 type TraceMessage = Readonly<Record<string, string | number | readonly TraceVote[]>>;
 
-/** A MultiPaxos.tla state in the JSON encoding of traces (docs/trace-format.md). */
+/** A MultiPaxos.tla state in the JSON encoding of traces (docs/reference/trace-format.md). */
 export type MultiPaxosState = {
   readonly maxBal: Readonly<Record<NodeId, number>>;
   readonly accepted: Readonly<Record<NodeId, readonly TraceVote[]>>;

@@ -105,7 +105,7 @@ export function outcomeOf({
 }
 
 /**
- * Serializes the trace of a run (docs/trace-format.md) as lines, starting with the header.
+ * Serializes the trace of a run (docs/reference/trace-format.md) as lines, starting with the header.
  *
  * @param options `order` is `total` (the default) for the order in which events happened, or `clock` for the partial
  * order of the vector clocks. `clock` is not valid if events include the whole state.

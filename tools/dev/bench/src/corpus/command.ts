@@ -43,7 +43,7 @@ export function corpusCommand(root: string): Command {
     .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
     .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)
     .option('--tlc <file>', "cache TLC's results in this file")
-    .option('--write', 'update the table of large models in docs/performance.md')
+    .option('--write', 'update the table of large models in docs/reference/performance.md')
     .exitOverride()
     .action(async (dir: string, options: CorpusOptions) => {
       process.exitCode = await benchCorpus(root, resolve(dir), options);
@@ -104,7 +104,7 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     console.log(`\n${plainTable(largeModelHeadings, rows)}`);
     const section = `${machineText(currentMachine())}\n\n${markdownTable(largeModelHeadings, rows)}`;
     if (options.write === true)
-      await replaceTable(join(root, 'docs', 'performance.md'), section, corpusMarkers);
+      await replaceTable(join(root, 'docs/reference/performance.md'), section, corpusMarkers);
   }
   if (all.some(({ category }) => category === 'disagrees')) return 1;
   return all.every(({ category }) => category === 'not comparable') ? 2 : 0;

@@ -102,7 +102,7 @@ async function compareStores(
   return `three members have etcd's ${expected.length} keys and ${leases.size} leases`;
 }
 
-/** Moves the data of `kube-apiserver` from etcd to Synod, as docs/etcd-compatibility.md describes. */
+/** Moves the data of `kube-apiserver` from etcd to Synod, as docs/store/etcd.md describes. */
 export async function testKubernetesMigration(harness: Harness): Promise<void> {
   const certificates = makeCertificates(harness.dir);
   const { url } = await startEtcd(harness, certificates);

@@ -11,12 +11,12 @@ import { markdownTable, resultMarkdown, resultTable } from './tables.js';
 /** Masks the measurements, which change with every run of the benchmarks. */
 const layoutOf = (text: string): readonly string[] => text.replaceAll(/\d+(?:[,.]\d+)*/g, '#').split('\n');
 
-const page = layoutOf(readFileSync(new URL('../../../../../docs/performance.md', import.meta.url), 'utf8'));
+const page = layoutOf(readFileSync(new URL('../../../../../docs/reference/performance.md', import.meta.url), 'utf8'));
 
 const linesNotInPage = (markdown: string): readonly string[] =>
   layoutOf(markdown).filter((line) => !page.includes(line));
 
-test('writes the checker table in the layout of docs/performance.md, and shows goals only in the terminal', () => {
+test('writes the checker table in the layout of docs/reference/performance.md, and shows goals only in the terminal', () => {
   const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
   const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
   const benchmark = {
@@ -33,7 +33,7 @@ test('writes the checker table in the layout of docs/performance.md, and shows g
   expect(resultTable(results)).toMatch(/1\.00 +15 times faster +NOT MET$/);
 });
 
-test('writes the cluster results in the layout of docs/performance.md', () => {
+test('writes the cluster results in the layout of docs/reference/performance.md', () => {
   const workload = { name: '16, put', clients: 16 };
   const target = (name: TargetResults['name']): TargetResults => ({
     name,

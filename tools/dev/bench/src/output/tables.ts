@@ -31,7 +31,7 @@ export function resultTable(results: readonly BenchmarkResult[]): string {
   return tableWithGoals(headings, results.map(resultRow));
 }
 
-/** Formats a table for the terminal, with extra columns for the goals, which docs/performance.md omits. */
+/** Formats a table for the terminal, with extra columns for the goals, which docs/reference/performance.md omits. */
 export function tableWithGoals(head: Cells, rows: readonly ResultRow[]): string {
   return plainTable(
     [...head, 'Goal', ''],
@@ -59,7 +59,7 @@ export function plainTable(head: Cells, rows: readonly Cells[]): string {
 
 const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
-/** Formats the results for docs/performance.md. */
+/** Formats the results for docs/reference/performance.md. */
 export function resultMarkdown(results: readonly BenchmarkResult[]): string {
   return markdownTable(
     headings,

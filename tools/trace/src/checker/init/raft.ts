@@ -54,7 +54,7 @@ export const raft: Template = {
     `Then delete line 6 of ${path('example.ndjson')}, and run it again: s1 now commits an entry that only it has stored.`,
     '',
     'To check your library, wrap its storage so that it writes such lines after each write is durable.',
-    'The synod package has a guide, docs/check-your-raft.md, and wrappers to copy in examples/consensus-libraries.',
+    'The synod package has a guide, docs/check/raft.md, and wrappers to copy in examples/consensus-libraries.',
     `Then set TEST_COMMAND in ${workflowPath}.`,
   ],
 };

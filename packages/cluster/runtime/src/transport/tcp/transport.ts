@@ -29,7 +29,7 @@ export interface TcpTransport extends Transport {
 }
 
 /**
- * Connects nodes over TCP, as docs/wire-protocol.md describes: each node listens, and dials every other node.
+ * Connects nodes over TCP, as docs/internals/wire-protocol.md describes: each node listens, and dials every other node.
  *
  * @throws RuntimeError `bad-address`, `bad-name` or `stranger` (not a member of the cluster), before any socket is opened
  */

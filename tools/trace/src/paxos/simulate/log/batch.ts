@@ -80,7 +80,7 @@ function tallyRun(
   };
 }
 
-/** Serializes a run's trace (docs/trace-format.md), with the events in the order in which they occurred. */
+/** Serializes a run's trace (docs/reference/trace-format.md), with the events in the order in which they occurred. */
 function traceText({ schedule: { cluster }, events }: LogRun): string {
   const { acceptors, quorums } = cluster;
   const constants = { Acceptor: acceptors, Quorum: quorumSystem(quorums, acceptors).smallest() };
