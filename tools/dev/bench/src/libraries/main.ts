@@ -9,7 +9,7 @@ import { problemsOf } from './problems.js';
 import { libraryTables } from './tables.js';
 import { runTrial, type Trial, type TrialOptions } from './trial.js';
 
-const page = fileURLToPath(new URL('../../../../../docs/check/raft.md', import.meta.url));
+const page = fileURLToPath(new URL('../../../../../docs/reference/raft-results.md', import.meta.url));
 
 /** Automake's exit code for a skipped test. */
 const skippedExitCode = 77;
@@ -25,7 +25,7 @@ await new Command('libraries')
   .option('--bugs <name...>', 'seed only these bugs, or "none"')
   .option('--keep <directory>', 'keep the traces in this directory', (path) => resolve(path))
   .addOption(
-    new Option('--write', 'update the tables in docs/check/raft.md').conflicts([
+    new Option('--write', 'update the tables in docs/reference/raft-results.md').conflicts([
       'seeds',
       'firstSeed',
       'bugs',

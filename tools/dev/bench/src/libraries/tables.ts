@@ -1,4 +1,4 @@
-// The tables of docs/check/raft.md.
+// The tables of docs/reference/raft-results.md.
 import { thousands } from '@synod/tla';
 import { type Cells, markdownTable } from '../output/tables.js';
 import { isRejected, isRejectedPerServer } from './problems.js';
