@@ -5,13 +5,15 @@ import { FairLock } from './lock/lock.js';
 import { adapter } from './lock/lock-adapter.js';
 
 const file = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
-const page = file('../../../../docs/check/model-based-testing.md');
+const pages = ['check', 'reference']
+  .map((part) => file(`../../../../docs/${part}/model-based-testing.md`))
+  .join('');
 
 it.each(['lock.ts', 'lock-adapter.ts', 'lock.test.ts', 'lock-trace.test.ts'])(
   'the docs page quotes the tested file %s verbatim',
   (name) => {
     const installed = file(`lock/${name}`).replaceAll("'@synod/", "'synod/");
-    expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
+    expect(pages).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
   },
 );
 
@@ -37,5 +39,5 @@ it('the shrunk behaviour and the replay options on the docs page match the actua
     () => 'passes',
     (error: unknown) => (error as Error).message,
   );
-  expect(page).toContain(`\`\`\`text\n${printed.slice(printed.indexOf('behaviour (test'))}\n\`\`\`\n`);
+  expect(pages).toContain(`\`\`\`text\n${printed.slice(printed.indexOf('behaviour (test'))}\n\`\`\`\n`);
 });

@@ -12,9 +12,9 @@ const page = readFileSync(join(root, 'docs/reference/mapping.md'), 'utf8');
 const examples = ['etcd.map.json', 'ccf.map.json'];
 const file = (name: string): string => readFileSync(join(root, 'examples/logs', name), 'utf8');
 
-/** The page's code blocks in one language. */
-const blocks = (language: string): readonly string[] =>
-  Array.from(page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs')), ([, text]) => text ?? '');
+/** A page's code blocks in one language. */
+const blocks = (language: string, source = page): readonly string[] =>
+  Array.from(source.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs')), ([, text]) => text ?? '');
 
 /** The code spans in the first column of a section's table. */
 const rows = (heading: string): readonly string[] => {
@@ -22,19 +22,21 @@ const rows = (heading: string): readonly string[] => {
   return Array.from(section.matchAll(/^\| `([$\w]+)` \|/gm), ([, name]) => name ?? '');
 };
 
-describe('the mapping reference', () => {
+describe('the README of the example logs', () => {
   it('shows the example files', () => {
-    const jsons = blocks('json');
+    const jsons = blocks('json', file('README.md'));
     for (const name of examples) expect(jsons).toContain(file(name));
   });
 
   it('shows lines from the example logs', () => {
-    const lines = blocks('ndjson').flatMap((block) => block.trim().split('\n'));
+    const lines = blocks('ndjson', file('README.md')).flatMap((block) => block.trim().split('\n'));
     const logs = ['etcd', 'ccf'].flatMap((name) => [file(`${name}.ndjson`), file(`${name}-wrong.ndjson`)]);
     expect(lines.length).toBeGreaterThan(3);
     for (const line of lines) expect(logs.some((log) => log.includes(`${line}\n`))).toBe(true);
   });
+});
 
+describe('the mapping reference', () => {
   it('lists every field of a mapping and of a rule', () => {
     const { properties, $defs } = JSON.parse(mappingSchemaText()) as {
       properties: object;

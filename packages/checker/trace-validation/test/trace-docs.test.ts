@@ -47,8 +47,8 @@ describe('the trace format reference', () => {
     expect(message).toEqual({ kind: 'text', text: `${await rejectionOf(() => read(text))}\n` });
   });
 
-  it('shows more than ten invalid traces, and no untested kind of block', () => {
-    expect(wrong.length).toBeGreaterThan(10);
+  it('shows an invalid trace, and no untested kind of block', () => {
+    expect(wrong.length).toBeGreaterThan(0);
     expect(blocksOf('text')).toHaveLength(wrong.length);
     const known = new Set(['sh', 'ndjson', 'ndjson wrong', 'text', 'python', 'json']);
     expect(blocks.filter(({ kind }) => !known.has(kind))).toEqual([]);

@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, synod, withFolder } from '../synod.js';
 
-const [, page = ''] = readFileSync(join(root, 'docs/check/traces.md'), 'utf8').split(
-  '\n## Check your own Paxos\n',
-);
+const page = readFileSync(join(root, 'docs/check/paxos.md'), 'utf8');
 const block = (language: string): string =>
-  new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 's').exec(page)?.[1] ?? '';
+  new RegExp(`\`\`\`${language}(?: \\S+)?\\n(.*?)\`\`\``, 's').exec(page)?.[1] ?? '';
 const log = block('log');
 const line = (text: string): string => `2026-03-02 09:14:02,000 INFO ${text}\n`;
 
@@ -18,7 +16,8 @@ async function validate(logs: { readonly [file: string]: string }, changes: obje
     for (const [file, text] of Object.entries(logs)) writeFileSync(join(cwd, file), text);
     writeFileSync(join(cwd, 'paxos.map.json'), JSON.stringify({ ...JSON.parse(block('json')), ...changes }));
     const files = 'paxos.log' in logs ? 'paxos.log' : `--together ${Object.keys(logs).join(' ')}`;
-    const args = block('sh').trim().replace('paxos.log', files).split(' ').slice(1);
+    const [command = ''] = block('console').split('\n');
+    const args = command.replace('paxos.log', files).split(' ').slice(2);
     const { status, stdout, stderr } = await synod(args, { cwd });
     result = `exit ${status}\n${stdout}${stderr}`;
   });

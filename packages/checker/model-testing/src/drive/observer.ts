@@ -141,7 +141,7 @@ function copyJson(source: unknown, field: string, mapPaths: string[], depth = 0)
 }
 
 function invalidObservation(field: string, problem: string): InputError {
-  const message = `${field} ${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/check/model-based-testing.md).`;
+  const message = `${field} ${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/reference/model-based-testing.md).`;
   return new InputError('observe', message);
 }
 
