@@ -5,12 +5,12 @@ import { expect, it } from 'vitest';
 import { packageDir } from '../../dev/setup/packages.mjs';
 import { bundleProgram, expected } from './bundled-packages.js';
 
-it('bundles the browser entry points listed in docs/check/web-ui.md without any Node dependency', async () => {
+it('bundles the browser entry points listed in the manual without any Node dependency', async () => {
   const root = join(import.meta.dirname, '../../..');
   const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     exports: Record<string, { default: string }>;
   };
-  const table = readFileSync(join(root, 'docs/check/web-ui.md'), 'utf8').split(
+  const table = readFileSync(join(root, 'docs/reference/web-ui-details.md'), 'utf8').split(
     '## Using the packages in a browser',
   )[1];
   const entryPoints = Array.from(

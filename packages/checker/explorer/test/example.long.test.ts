@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
 
-it('runs the example in the README and the manual, and gets the documented output', () => {
+it('runs the example in the manual, and gets the documented output', () => {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [join(import.meta.dirname, 'example/check.mjs')],
@@ -16,8 +16,7 @@ it('runs the example in the README and the manual, and gets the documented outpu
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
   // Users import from the single package `synod`.
   const source = read('example/check.mjs').replaceAll("'@synod/", "'synod/");
-  for (const page of ['../README.md', '../../../../docs/check/model-checking.md']) {
-    expect(read(page)).toContain(`\`\`\`js\n${source}\`\`\``);
-    expect(read(page)).toContain(`\`\`\`text\n${stdout}\`\`\``);
-  }
+  const page = read('../../../../docs/reference/checker-details.md');
+  expect(page).toContain(`\`\`\`js\n${source}\`\`\``);
+  expect(page).toContain(`\`\`\`text\n${stdout}\`\`\``);
 });

@@ -1,4 +1,4 @@
-// Where TLC's result is not the one that the semantics of TLA+ give. docs/reference/tla-support.md lists these differences.
+// Where TLC's result is not the one that the semantics of TLA+ give. docs/internals/tlc-regression.md lists these differences.
 import { describe, expect, it } from 'vitest';
 import { type CheckResult, checkModel } from '../src/index.js';
 import { writeModel } from './write-model.js';

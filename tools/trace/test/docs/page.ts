@@ -102,6 +102,8 @@ function writeFilesOf(file: string, { dir }: Sandbox): void {
 /** Normalizes timings and the width of their column, which differ between runs. */
 const withoutTimings = (text: string): string =>
   text
+    // The lines of `synod explore` that depend on the machine.
+    .replaceAll(/^ {2}(time|engine|memory) {2,}.*/gm, '$1')
     .replaceAll(/ +\d+\.\d s\b/g, ' T')
     .replaceAll(/ +time\b/g, ' time')
     // vitest's start time, duration and list of slow tests.

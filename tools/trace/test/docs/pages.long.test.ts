@@ -2,8 +2,18 @@ import { testPages } from './page.js';
 
 // The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.
 testPages([
-  ['docs/start/validate-your-program.md', undefined, 'TLC'],
+  ['docs/start/install.md'],
+  ['docs/start/first-model.md'],
+  ['docs/start/common-errors.md'],
+  ['docs/start/validate-your-program.md'],
   ['docs/start/check-your-reducer.md'],
+  ['docs/check/model-checking.md'],
+  ['docs/check/refinement.md'],
+  ['docs/check/large-models.md'],
+  ['docs/check/ci.md'],
+  ['docs/check/web-ui.md'],
+  ['docs/check/pluscal.md', undefined, 'TLC'],
+  ['docs/reference/ci-details.md', undefined, 'TLC', 'docs/start/validate-your-program.md'],
   ['docs/check/agents.md'],
   ['docs/check/linearizability.md'],
   ['docs/check/traces.md'],

@@ -28,7 +28,7 @@ async function output(command: string): Promise<string> {
 
 describe.each([
   ['README.md', 1],
-  ['docs/check/model-checking.md', 4],
+  ['docs/reference/checker-details.md', 1],
   ['docs/reference/verification.md', 1],
 ])('%s', (page, count) => {
   const commands = blocks(page, 'console').filter((block) => block.startsWith('$ '));
