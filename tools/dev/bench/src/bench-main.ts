@@ -11,14 +11,7 @@ import { proofsCommand } from './corpus/proofs.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
-import {
-  checkerMarkers,
-  type Markers,
-  partitionMarkers,
-  raftMarkers,
-  reducerMarkers,
-  replaceTable,
-} from './output/performance-page.js';
+import { groupMarkers, replaceTable } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
 import { createBenchmarks } from './rows/definitions.js';
@@ -106,23 +99,17 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   console.log(`${machineText(machine)}\n\n${resultTable(results)}`);
   if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
-    for (const markers of new Set(results.map(markersOf))) {
-      const table = resultMarkdown(results.filter((result) => markersOf(result) === markers));
+    // The page has no table of growth.
+    for (const group of only.filter((name) => name !== 'growth')) {
+      const table = resultMarkdown(results.filter(({ benchmark }) => benchmark.group === group));
       await replaceTable(
         join(root, 'docs/reference/performance.md'),
         `${machineText(machine)}\n\n${table}`,
-        markers,
+        groupMarkers(group),
       );
     }
   }
   return results.some(({ met }) => met === false) ? 1 : 0;
-}
-
-/** The table of docs/reference/performance.md that a result belongs in. */
-function markersOf({ benchmark }: BenchmarkResult): Markers {
-  if (benchmark.group === 'raft') return raftMarkers;
-  if (benchmark.group === 'reducer') return reducerMarkers;
-  return benchmark.group === 'partition' ? partitionMarkers : checkerMarkers;
 }
 
 /** Formats the results as JSON: times in seconds, memory in bytes, and the goals. */
@@ -131,6 +118,7 @@ function resultJson(machine: Machine, results: readonly BenchmarkResult[]): stri
     id: benchmark.id,
     group: benchmark.group,
     task: benchmark.task,
+    work: benchmark.work,
     amount: benchmark.amount,
     subject: variantJson(subject),
     baseline: baseline && variantJson(baseline),

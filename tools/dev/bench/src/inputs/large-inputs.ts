@@ -1,8 +1,6 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { openGraph } from '@synod/conformance';
 import { randomNumbers } from '@synod/spec';
-import { isTuple, key, TlaFunction, TlaSet, type TlaValue, toJson } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 
 /** The counts that TLC would report for a generated graph. */
@@ -102,72 +100,4 @@ export function openBufferedFile(path: string): BufferedFile {
       closeSync(file);
     },
   };
-}
-
-/** Whether a trace records the parameters and all variables, or only action names. */
-export type TraceDetail = 'full' | 'actions';
-
-/** The parameter names of each action. */
-const formals: Readonly<Record<string, readonly string[]>> = {
-  Phase1a: ['b'],
-  Phase1b: ['a'],
-  Phase2a: ['b', 'v'],
-  Phase2b: ['a'],
-};
-
-/**
- * Writes a trace of MCPaxosTiny: a random walk of `events` steps through its state graph, including stuttering steps.
- *
- * @param traces the `traces/tlc` directory
- */
-export async function writeLargeTrace(
-  traces: string,
-  path: string,
-  events: number,
-  detail: TraceDetail,
-): Promise<void> {
-  const { graph } = await openGraph(join(traces, 'MCPaxosTiny'));
-  const next = randomNumbers(1);
-  const out = openBufferedFile(path);
-  out.write('{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}\n');
-  const texts = new Map<number, string>();
-  const stateText = (state: number): string => {
-    const known = texts.get(state);
-    if (known !== undefined) return known;
-    const values = graph.values(state).map(toRecordedValue);
-    const text = JSON.stringify(Object.fromEntries(graph.variables.map((name, i) => [name, values[i]])));
-    texts.set(state, text);
-    return text;
-  };
-  let state = graph.initial[0] ?? 0;
-  for (let event = 0; event < events; event++) {
-    const first = graph.offsets[state] ?? 0;
-    const step = first + Math.floor(next() * ((graph.offsets[state + 1] ?? 0) - first));
-    const label = graph.labels[graph.stepLabels[step] ?? 0];
-    state = graph.targets[step] ?? 0;
-    const action = label?.action ?? '';
-    if (detail === 'actions') {
-      out.write(`{"action":"${action}"}\n`);
-      continue;
-    }
-    const args = (label?.parameters ?? []).map((value, i) => [formals[action]?.[i] ?? '', toJson(value)]);
-    const params = JSON.stringify(Object.fromEntries(args));
-    out.write(`{"action":"${action}","params":${params},"state":${stateText(state)}}\n`);
-  }
-  out.close();
-}
-
-/**
- * Encodes a value as an implementation would record it: model values as strings, and functions as JSON objects.
- */
-function toRecordedValue(value: TlaValue): unknown {
-  if (value instanceof TlaSet) return { '#set': value.elements.map(toRecordedValue) };
-  if (value instanceof TlaFunction) {
-    const pairs = value.domain.map((argument: TlaValue, i) => [
-      key(argument),
-      toRecordedValue(value.values[i] as TlaValue),
-    ]);
-    return Object.fromEntries(pairs);
-  }
-  return isTuple(value) ? value.map(toRecordedValue) : toJson(value);
 }

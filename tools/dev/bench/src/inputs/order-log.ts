@@ -2,22 +2,23 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openBufferedFile } from './large-inputs.js';
 
+// An item is added or removed, so that even the millionth event of an order changes its state.
 const orderModule = `---- MODULE Order ----
 VARIABLES status, items
 Init == status = "none" /\\ items = {}
 Place == status = "none" /\\ status' = "placed" /\\ UNCHANGED items
-Add(i) == status = "placed" /\\ items' = items \\cup {i} /\\ UNCHANGED status
+Toggle(i) == status = "placed" /\\ items' = (IF i \\in items THEN items \\ {i} ELSE items \\cup {i}) /\\ UNCHANGED status
 Pay == status = "placed" /\\ status' = "paid" /\\ UNCHANGED items
 Ship == status = "paid" /\\ status' = "shipped" /\\ UNCHANGED items
-Next == Place \\/ Pay \\/ Ship \\/ \\E i \\in {1, 2, 3, 4, 5} : Add(i)
-NotEmpty == status = "shipped" => items # {}
+Next == Place \\/ Pay \\/ Ship \\/ \\E i \\in {1, 2, 3, 4, 5} : Toggle(i)
+StartsEmpty == status = "none" => items = {}
 ====
 `;
 
 /** Writes a specification of one order, with an invariant, and returns its path. */
 export async function writeOrderSpec(dir: string): Promise<string> {
   await writeFile(join(dir, 'Order.tla'), orderModule);
-  await writeFile(join(dir, 'Order.cfg'), 'INIT Init\nNEXT Next\nINVARIANT NotEmpty\n');
+  await writeFile(join(dir, 'Order.cfg'), 'INIT Init\nNEXT Next\nINVARIANT StartsEmpty\n');
   return join(dir, 'Order.tla');
 }
 
@@ -28,7 +29,7 @@ export async function writeOrderMapping(
 ): Promise<void> {
   const lines = [
     { when: { '$.msg': 'placed' }, action: 'Place' },
-    { when: { '$.msg': 'added' }, action: 'Add', params: ['$.item'] },
+    { when: { '$.msg': 'toggled' }, action: 'Toggle', params: ['$.item'] },
     { when: { '$.msg': 'paid' }, action: 'Pay' },
     { when: { '$.msg': 'shipped' }, action: 'Ship', ...(uses.final && { final: true }) },
   ];
@@ -53,7 +54,7 @@ export function writeOrderLog(file: string, events: number, orders: number): voi
       for (let id = first; id < first + width; id++) {
         const item = 1 + ((step + Math.floor(id / (step + 1))) % 5);
         out.write(
-          `${JSON.stringify({ msg: names.get(step) ?? 'added', order: `o-${1_000_000 + id}`, item })}\n`,
+          `${JSON.stringify({ msg: names.get(step) ?? 'toggled', order: `o-${1_000_000 + id}`, item })}\n`,
         );
       }
     }

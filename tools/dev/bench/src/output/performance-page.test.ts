@@ -11,7 +11,9 @@ import { markdownTable, resultMarkdown, resultTable } from './tables.js';
 /** Masks the measurements, which change with every run of the benchmarks. */
 const layoutOf = (text: string): readonly string[] => text.replaceAll(/\d+(?:[,.]\d+)*/g, '#').split('\n');
 
-const page = layoutOf(readFileSync(new URL('../../../../../docs/reference/performance.md', import.meta.url), 'utf8'));
+const page = layoutOf(
+  readFileSync(new URL('../../../../../docs/reference/performance.md', import.meta.url), 'utf8'),
+);
 
 const linesNotInPage = (markdown: string): readonly string[] =>
   layoutOf(markdown).filter((line) => !page.includes(line));
@@ -23,6 +25,7 @@ test('writes the checker table in the layout of docs/reference/performance.md, a
     id: 'small-unchecked',
     group: 'explore',
     task: '3 ballots, no properties',
+    work: '100 distinct states',
     subject: { name: 'synod', command },
     baseline: { name: 'TLC', command },
     amount: { unit: 'states', count: 100 },

@@ -7,25 +7,10 @@ export interface Markers {
   readonly end: string;
 }
 
-export const checkerMarkers: Markers = {
-  begin: '<!-- begin: npm run bench -->',
-  end: '<!-- end: npm run bench -->',
-};
-
-export const partitionMarkers: Markers = {
-  begin: '<!-- begin: npm run bench partition -->',
-  end: '<!-- end: npm run bench partition -->',
-};
-
-export const raftMarkers: Markers = {
-  begin: '<!-- begin: npm run bench raft -->',
-  end: '<!-- end: npm run bench raft -->',
-};
-
-export const reducerMarkers: Markers = {
-  begin: '<!-- begin: npm run bench reducer -->',
-  end: '<!-- end: npm run bench reducer -->',
-};
+/** Each group of the checker's benchmarks has a table of its own, so that it can be measured alone. */
+export function groupMarkers(group: string): Markers {
+  return { begin: `<!-- begin: npm run bench ${group} -->`, end: `<!-- end: npm run bench ${group} -->` };
+}
 
 export const corpusMarkers: Markers = {
   begin: '<!-- begin: npm run bench corpus -->',
@@ -51,11 +36,7 @@ export const libraryMarkers: Markers = { begin: '<!-- libraries -->', end: '<!--
  *
  * @throws InputError if the page lacks the markers
  */
-export async function replaceTable(
-  file: string,
-  table: string,
-  { begin, end }: Markers = checkerMarkers,
-): Promise<void> {
+export async function replaceTable(file: string, table: string, { begin, end }: Markers): Promise<void> {
   const text = await readFile(file, 'utf8');
   const [from, to] = [text.indexOf(begin), text.indexOf(end)];
   if (from < 0 || to < from) {

@@ -6,14 +6,13 @@ export type Cells = readonly string[];
 
 const headings = [
   'Task',
-  'Subject',
+  'Work',
   'Time (s)',
   'Peak RSS',
-  'Bytes per state',
   'Throughput per second',
   'Baseline',
   'Baseline time (s)',
-  'Ratio',
+  'Speedup',
 ];
 
 /** A table row, and whether it meets its goal. */
@@ -74,14 +73,13 @@ export function markdownTable(head: Cells, rows: readonly Cells[]): string {
 function resultRow({ benchmark, subject, baseline, ratio, met }: BenchmarkResult): ResultRow {
   const cells = [
     benchmark.task,
-    subject.name,
+    benchmark.work,
     secondsText(subject),
     subject.peakBytes === undefined ? '' : `${thousands(Math.round(subject.peakBytes / 1e6))} MB`,
-    bytesText(benchmark.amount, subject),
     rateText(benchmark.amount, subject),
     baseline?.name ?? '',
     baseline === undefined ? '' : secondsText(baseline),
-    ratio === undefined ? '' : ratioText(benchmark.goal?.type === 'slowdown' ? 1 / ratio : ratio),
+    ratio === undefined ? '' : ratioText(ratio),
   ];
   return {
     cells,
@@ -108,13 +106,6 @@ function ratioText(ratio: number): string {
 function rateText(amount: BenchmarkResult['benchmark']['amount'], { seconds }: VariantResult): string {
   if (amount === undefined) return '';
   return `${thousands(Math.round(amount.count / seconds.median))} ${amount.unit}`;
-}
-
-/** Peak RSS per state. It includes the memory that the process needs before it has any states. */
-function bytesText(amount: BenchmarkResult['benchmark']['amount'], { peakBytes }: VariantResult): string {
-  return amount?.unit !== 'states' || peakBytes === undefined
-    ? ''
-    : thousands(Math.round(peakBytes / amount.count));
 }
 
 /** Describes a goal. */

@@ -2,12 +2,13 @@ import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
-import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
-import { type ModelFiles, type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
+import { writeLargeDot } from '../inputs/large-inputs.js';
+import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { reducerBenchmark } from './reducer.js';
-import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
+import type { BenchContext, Benchmark, Group } from './row.js';
+import { validateBenchmarks } from './validate.js';
 import {
   exploreVariant,
   type StateCounts,
@@ -27,7 +28,7 @@ export async function createBenchmarks(
     explore: () => exploreBenchmarks(bench, withLarge),
     check: () => Promise.resolve(checkBenchmarks(bench)),
     read: () => exportReadingBenchmarks(bench),
-    validate: () => validateBenchmarks(bench),
+    validate: () => Promise.resolve(validateBenchmarks(bench)),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     reducer: () => Promise.resolve([reducerBenchmark(bench)]),
@@ -38,6 +39,8 @@ export async function createBenchmarks(
   for (const group of selected) benchmarks.push(...(await factories[group]()));
   return benchmarks;
 }
+
+const distinctStates = (count: number): string => `${thousands(count)} distinct states`;
 
 /** Benchmarks reading TLC's exports: streaming through all states, and loading whole graphs in each format. */
 async function exportReadingBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
@@ -83,6 +86,7 @@ async function readingBenchmark(
   return {
     id,
     group: 'read',
+    work: distinctStates(states),
     task,
     subject: scriptVariant('synod', script, [file], new RegExp(`^${states} states`, 'm')),
     amount: { unit: 'MB', count: Math.round((await stat(file)).size / 1e6) },
@@ -114,6 +118,7 @@ async function growthBenchmarks(bench: BenchContext, withLarge: boolean): Promis
       return {
         id: `growth-${size.acceptors}-${size.ballots}`,
         group: 'growth',
+        work: distinctStates(size.distinct),
         task: `${size.acceptors} acceptors, ${size.ballots} ballots, no properties`,
         subject: exploreVariant(bench, files, size),
         ...(size.ballots < 4 ? { baseline: tlcVariant(bench, files, size, 1) } : {}),
@@ -131,6 +136,7 @@ function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
   const checkBenchmark = (id: string, task: string, ...options: readonly string[]): Benchmark => ({
     id,
     group: 'check',
+    work: 'three state graphs of each model',
     task: `synod check of all committed models, ${task}`,
     subject: { name: 'synod', command: synodCommand(root, ['check', ...options], ['conforms']) },
     goal: { type: 'duration', maxSeconds: 3 },
@@ -138,83 +144,12 @@ function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
   return [checkBenchmark('check', 'cold cache', '--fresh'), checkBenchmark('check-warm', 'warm cache')];
 }
 
-/** Benchmarks trace validation of MCPaxosTiny, with every engine and with very long traces. */
-async function validateBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
-  const trace = async (events: number, detail: TraceDetail): Promise<string> => {
-    const file = join(scratch, `${detail}-${events}.ndjson`);
-    await writeLargeTrace(join(root, 'traces', 'tlc'), file, events, detail);
-    return file;
-  };
-  const validation = (engine: string, file: string): Variant => ({
-    name: `${engine} engine`,
-    command: synodCommand(
-      root,
-      ['validate', '--model', 'MCPaxosTiny', '--engine', engine, file],
-      ['conforms'],
-    ),
-  });
-  const lengths = await Promise.all(
-    [100, 1000, 5000].map(async (events) => ({ events, file: await trace(events, 'full') })),
-  );
-  const benchmarks = lengths.map(
-    ({ events, file }): Benchmark => ({
-      id: `validate-${events}`,
-      group: 'validate',
-      task: `${thousands(events)} events, fully observed`,
-      subject: validation('spec', file),
-      baseline: validation('tlc', file),
-      amount: { unit: 'events', count: events },
-      ...(events === 5000 ? { goal: { type: 'speedup', min: 30 } satisfies Goal } : {}),
-    }),
-  );
-  const engineBenchmarks = ['model', 'graph'].map(
-    (engine): Benchmark => ({
-      id: `validate-${engine}`,
-      group: 'validate',
-      task: '5,000 events, fully observed',
-      subject: validation(engine, lengths.at(-1)?.file ?? ''),
-      amount: { unit: 'events', count: 5000 },
-    }),
-  );
-  return [
-    ...benchmarks,
-    ...engineBenchmarks,
-    ...(await millionEventBenchmarks(trace, (file) => validation('spec', file))),
-  ];
-}
-
-async function millionEventBenchmarks(
-  trace: (events: number, detail: TraceDetail) => Promise<string>,
-  validation: (file: string) => Variant,
-): Promise<readonly Benchmark[]> {
-  const [fullTrace, actionsTrace] = [await trace(1_000_000, 'full'), await trace(1_000_000, 'actions')];
-  const amount = { unit: 'events', count: 1_000_000 } as const;
-  return [
-    {
-      id: 'validate-million',
-      group: 'validate',
-      task: '1,000,000 events, fully observed',
-      subject: validation(fullTrace),
-      baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [fullTrace], /^1000001 lines/m),
-      amount,
-      goal: { type: 'slowdown', max: 1.5 },
-    },
-    {
-      id: 'validate-million-actions',
-      group: 'validate',
-      task: '1,000,000 events, action names only',
-      subject: validation(actionsTrace),
-      amount,
-      goal: { type: 'duration', maxSeconds: 3 },
-    },
-  ];
-}
-
 /** Benchmarks proving the bundled theorems, with their recorded solver strategies. */
 function proveBenchmark({ root }: BenchContext): Benchmark {
   return {
     id: 'prove',
     group: 'prove',
+    work: 'every theorem with a recorded proof',
     task: 'synod prove of the bundled specifications',
     subject: { name: 'synod', command: synodCommand(root, ['prove'], ['proved']), maxRuns: 1 },
   };
@@ -229,12 +164,11 @@ async function exploreBenchmarks(bench: BenchContext, withLarge: boolean): Promi
   const specs = join(bench.root, 'specs');
   const unchecked = await writePaxosModel(specs, bench.scratch, threeBallots, 'none');
   const checked = await writePaxosModel(specs, bench.scratch, threeBallots, 'Inv and Voting');
-  const common = { group: 'explore', amount: { unit: 'states', count: threeBallots.distinct } } as const;
-  const withChecks = {
-    ...common,
-    task: '3 ballots, Inv and refinement of Voting',
-    subject: exploreVariant(bench, checked, threeBallots),
-  };
+  const common = {
+    group: 'explore',
+    work: distinctStates(threeBallots.distinct),
+    amount: { unit: 'states', count: threeBallots.distinct },
+  } as const;
   const benchmarks: Benchmark[] = [
     {
       ...common,
@@ -245,16 +179,12 @@ async function exploreBenchmarks(bench: BenchContext, withLarge: boolean): Promi
       goal: { type: 'speedup', min: 15 },
     },
     {
-      ...withChecks,
+      ...common,
       id: 'small-checked',
+      task: '3 ballots, Inv and refinement of Voting',
+      subject: exploreVariant(bench, checked, threeBallots),
       baseline: tlcVariant(bench, checked, threeBallots, 1),
       goal: { type: 'speedup', min: 40 },
-    },
-    {
-      ...withChecks,
-      id: 'small-check-cost',
-      baseline: { ...exploreVariant(bench, unchecked, threeBallots), name: 'no properties' },
-      goal: checkCostGoal,
     },
     {
       ...common,
@@ -268,41 +198,31 @@ async function exploreBenchmarks(bench: BenchContext, withLarge: boolean): Promi
   return withLarge ? [...benchmarks, ...(await largeBenchmarks(bench))] : benchmarks;
 }
 
-const checkCostGoal: Goal = { type: 'slowdown', max: 1.5 };
-
 async function largeBenchmarks(bench: BenchContext): Promise<readonly Benchmark[]> {
   const specs = join(bench.root, 'specs');
   const unchecked = await writePaxosModel(specs, bench.scratch, fourBallots, 'none');
   const checked = await writePaxosModel(specs, bench.scratch, fourBallots, 'Inv, Voting and Consensus');
-  const common = { group: 'explore', amount: { unit: 'states', count: fourBallots.distinct } } as const;
-  const bare = {
-    ...common,
-    task: '4 ballots, no properties',
-    subject: exploreVariant(bench, unchecked, fourBallots),
-  };
-  const withChecks = {
-    ...common,
-    task: '4 ballots, Inv and both refinements',
-    subject: exploreVariant(bench, checked, fourBallots),
-  };
-  const againstOneThread = (model: ModelFiles): Pick<Benchmark, 'baseline' | 'goal'> => ({
-    baseline: { ...exploreVariant(bench, model, fourBallots, '--workers', '1'), name: 'one thread' },
-    goal: { type: 'speedup', min: 1.4 },
-  });
+  const common = {
+    group: 'explore',
+    work: distinctStates(fourBallots.distinct),
+    amount: { unit: 'states', count: fourBallots.distinct },
+  } as const;
   return [
     {
-      ...bare,
+      ...common,
       id: 'large-unchecked',
+      task: '4 ballots, no properties',
+      subject: exploreVariant(bench, unchecked, fourBallots),
       baseline: tlcVariant(bench, unchecked, fourBallots, 1),
       goal: { type: 'speedup', min: 30, maxPeakBytes: 3e9 },
     },
-    { ...bare, id: 'large-unchecked-threads', ...againstOneThread(unchecked) },
     {
-      ...withChecks,
-      id: 'large-checked',
-      baseline: { ...bare.subject, name: 'no properties' },
-      goal: checkCostGoal,
+      ...common,
+      id: 'large-checked-threads',
+      task: '4 ballots, Inv and both refinements',
+      subject: exploreVariant(bench, checked, fourBallots),
+      baseline: { ...exploreVariant(bench, checked, fourBallots, '--workers', '1'), name: 'one thread' },
+      goal: { type: 'speedup', min: 1.4 },
     },
-    { ...withChecks, id: 'large-checked-threads', ...againstOneThread(checked) },
   ];
 }

@@ -38,6 +38,7 @@ export async function partitionBenchmarks({ root, scratch }: BenchContext): Prom
   };
   const common = {
     group: 'partition',
+    work: '1,000,000 changes among under 100 distinct states',
     amount: { unit: 'events', count: events },
     goal: { type: 'slowdown', max: 2 },
   } as const;

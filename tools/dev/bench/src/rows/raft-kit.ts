@@ -57,6 +57,7 @@ export function raftKitBenchmarks({ root, scratch }: BenchContext): readonly Ben
       id: `raft-${id}-${events}`,
       group: 'raft',
       task: `${thousands(events)} events of ObservedRaft, ${layout}`,
+      work: `${thousands(Math.floor(events / [...termLines(1)].length))} terms of ${entriesPerTerm} committed entries`,
       subject: { name: 'synod', command: synodCommand(root, ['validate', ...args], ['conforms']) },
       baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [all], /^\d+ lines/m),
       amount: { unit: 'events', count: events },

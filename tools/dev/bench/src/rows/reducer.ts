@@ -24,7 +24,8 @@ export function reducerBenchmark(bench: BenchContext): Benchmark {
   return {
     id: 'reducer',
     group: 'reducer',
-    task: `Two-phase commit, ${thousands(counts.distinct)} states, 3 invariants`,
+    task: 'Two-phase commit, 3 invariants',
+    work: `${thousands(counts.distinct)} distinct states`,
     subject: scriptVariant('assertEquivalent', 'two-phase-reducer', [file, ...participants], expected),
     baseline: tlcVariant(bench, { dir, module: 'TwoPhase' }, counts),
     amount: { unit: 'states', count: counts.distinct },

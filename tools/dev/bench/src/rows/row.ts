@@ -16,6 +16,8 @@ export interface Benchmark {
   readonly group: Group;
   /** The description of the task. */
   readonly task: string;
+  /** What the input makes the program do, such as the number of distinct states. */
+  readonly work: string;
   /** The program to measure. */
   readonly subject: Variant;
   /** The program to compare with. It is run alternately with `subject`. */
