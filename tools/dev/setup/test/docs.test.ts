@@ -5,7 +5,6 @@ import { packageDirs } from '../packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
-const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md') && name !== 'README.md');
 
 /** The anchors that GitHub generates for a page's headings. */
 function anchors(file: string): ReadonlySet<string> {
@@ -118,16 +117,29 @@ it('CONTRIBUTING.md points at definitions that exist', () => {
   }
 });
 
-it('the index lists every page', () => {
-  const index = read('docs/README.md');
+it.each([
+  ['docs', ['start', 'check', 'store', 'reference']],
+  ['docs/internals', ['.']],
+])('the index of %s lists every page', (dir, parts) => {
+  const index = read(`${dir}/README.md`);
+  const pages = parts
+    .flatMap((part) => readdirSync(join(root, dir, part)).map((name) => join(part, name)))
+    .filter((page) => page.endsWith('.md') && page !== 'README.md');
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
 });
+
+it.each(['docs/start', 'docs/check', 'docs/store'].flatMap(markdownIn))(
+  'the guide %s has at most 1,500 words',
+  (page) => {
+    expect(read(page).trim().split(/\s+/).length).toBeLessThanOrEqual(1500);
+  },
+);
 
 it('the README has under 1,000 words', () => {
   expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
 });
 
-/** The cell of docs/reference/performance.md in the only row whose first cell matches. */
+/** The range of a column of docs/reference/performance.md, over the rows whose first cell matches. */
 function measured(row: RegExp, column: string): string {
   const tables = read('docs/reference/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
   const cells = tables.flatMap((table) => {
@@ -136,17 +148,19 @@ function measured(row: RegExp, column: string): string {
       .filter(([name = '']) => row.test(name))
       .flatMap((values) => values[header.indexOf(column)] ?? []);
   });
-  expect(cells, `${row.source}: ${column}`).toEqual([expect.stringMatching(/^[\d.]+$/)]);
-  return cells.join();
+  expect(cells.join(' '), `${row.source}: ${column}`).toMatch(/^[\d. ]+$/);
+  cells.sort((a, b) => Number(a) - Number(b));
+  return [...new Set([cells[0], cells.at(-1)])].join('–');
 }
 
 it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
   const figures = [
+    measured(/\//, 'Speedup over TLC'),
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
-    measured(/^16, put$/, 'Ratio'),
-    measured(/^16, put, etcd v3 API$/, 'Ratio'),
+    measured(/^\d+, put$/, 'Ratio'),
+    measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
   ];
-  const text = read('README.md').replaceAll(/\*\*[\d.]+\*\*/g, () => `**${figures.shift()}**`);
+  const text = read('README.md').replaceAll(/\*\*[\d.–]+\*\*/g, () => `**${figures.shift()}**`);
   expect(figures).toEqual([]);
   await expect(text).toMatchFileSnapshot(join(root, 'README.md'));
 });
