@@ -24,6 +24,8 @@ inputs:
   invariants:
     description: "Whether to fail if a trace violates an invariant or a safety property of the cfg file: true, or false to only warn"
     default: 'true'
+  deny:
+    description: 'Waivers that fail the step instead of being listed, separated by commas: their names, vacuous or all'
   report:
     description: The directory for report.xml (JUnit) and report.html (the HTML report)
     default: synod-report
@@ -53,10 +55,11 @@ runs:
         together: ${{ inputs.together }}
         strict: ${{ inputs.strict }}
         invariants: ${{ inputs.invariants }}
+        deny: ${{ inputs.deny }}
         report: ${{ inputs.report }}
       run: |
         options=(--junit "$report/report.xml" --html "$report/report.html")
-        for name in spec cfg graph model map; do
+        for name in spec cfg graph model map deny; do
           if [ -n "${!name}" ]; then options+=("--$name" "${!name}"); fi
         done
         # Invariants need the module and its cfg file. An export's directory records the cfg file, but a plain TLC dump does not.

@@ -22,6 +22,7 @@ const everyEngine = {
   shard: 'apply',
   exclude: 'apply',
   strict: 'apply',
+  deny: 'apply',
   timeoutMs: 'apply',
   follow: 'apply',
   signal: 'apply',

@@ -1,3 +1,4 @@
+import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
@@ -6,7 +7,7 @@ import type { Shard } from './result.js';
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** The options of `validateTraces`. Most have the meaning of the `synod validate` option of the same name. */
-export interface ValidateTracesOptions {
+export interface ValidateTracesOptions extends DenyOption {
   /** The TLA+ module to compile, or the module that `graph` was exported from. */
   readonly spec?: FileReference | undefined;
   /** The module's cfg file. Default: the file of the same name beside it. */
@@ -73,6 +74,7 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
   strict: 'boolean',
+  deny: denyKind,
   invariants: 'boolean',
   suggestHidden: 'boolean',
   shrink: 'boolean',

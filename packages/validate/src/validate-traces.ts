@@ -1,10 +1,10 @@
-import type { Conclusion } from '@synod/checklist/internal';
+import { type Conclusion, denyWaivers } from '@synod/checklist/internal';
 import { openProject } from '@synod/models/internal';
 import { segmentName } from '@synod/monitors/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { type Input, openInput } from '@synod/tla/node/internal';
-import { reportedVerdicts } from '@synod/trace-validation/internal';
+import { denyInReport, reportedVerdicts } from '@synod/trace-validation/internal';
 import { concludeReports } from './conclude.js';
 import {
   type EngineContext,
@@ -59,10 +59,14 @@ export async function concludeTraces(
     progress: options.onProgress ?? (() => {}),
     host: host ?? { openProject: () => openProject(options.project) },
   });
-  return {
-    ...found,
-    conclusion: concludeReports(found.executions, found.skippedFiles, options.strict === true, found.shard),
-  };
+  const executions = found.executions.map((report) => denyInReport(report, options));
+  const conclusion = concludeReports(
+    found.executions,
+    found.skippedFiles,
+    options.strict === true,
+    found.shard,
+  );
+  return { ...found, executions, conclusion: denyWaivers(conclusion, options) };
 }
 
 function isPath(path: unknown): boolean {

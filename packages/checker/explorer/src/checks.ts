@@ -109,7 +109,7 @@ function record(
   const incomplete: IncompleteCheck[] = [];
   for (const check of checklist.pending()) {
     const outcome = skipped(check, request) ?? decide(check);
-    if (outcome.status === 'passed') checklist.pass(check, outcome.examined);
+    if (outcome.status === 'passed') checklist.pass(check, { unit: 'states', count: outcome.examined });
     else if (outcome.status === 'violated') checklist.fail(check);
     else {
       const { status, reason, waiver } = outcome;
@@ -118,7 +118,7 @@ function record(
       if (isPublic(check)) incomplete.push({ ...check, status, reason });
     }
   }
-  const conclusion = checklist.conclude({ isInterrupted });
+  const conclusion = checklist.conclude({ isInterrupted, deny: request.options.deny });
   const unchecked = ['partial', 'undecided', 'skipped'].flatMap((status) =>
     incomplete.filter((check) => check.status === status),
   );

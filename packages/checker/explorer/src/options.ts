@@ -1,8 +1,9 @@
+import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import type { OptionKinds, OptionRule } from '@synod/options/internal';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 
 /** The options of `checkModel`. Unknown options are rejected. */
-export interface CheckModelOptions {
+export interface CheckModelOptions extends DenyOption {
   /** The cfg file, as a path or a `file:` URL. Default: `NAME.cfg` next to `NAME.tla`. */
   readonly cfg?: string | URL | undefined;
   /** Directories or jar files to search for modules that are not next to the specification. */
@@ -126,6 +127,7 @@ const boolean: OptionRule = ['true or false', (value) => typeof value === 'boole
 
 const kinds: OptionKinds<CheckModelOptions> = {
   cfg: 'path',
+  deny: denyKind,
   libraries: 'paths',
   check: 'object',
   maxStates: 'count',

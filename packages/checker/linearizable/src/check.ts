@@ -4,6 +4,7 @@ import type { Model } from './model.js';
 import { isQueue } from './models/collections.js';
 import { findQueueViolation } from './models/queue-violations.js';
 import { type Partition, projectOntoParts, splitIntoObjects } from './partition.js';
+import { countResults, type ResultCounts } from './result-counts.js';
 import { findOversubscribed, type RevisionWindow, revisionWindows } from './revisions/free-revisions.js';
 import { assignIntervals } from './revisions/intervals.js';
 import { findLinearizationPoints } from './revisions/linearization-points.js';
@@ -35,6 +36,8 @@ export interface Linearizable {
   readonly unknown: number;
   /** The number of objects, such as keys, that were checked independently. */
   readonly objects: number;
+  /** How many results the model compared. If it compared none, the verdict is vacuous. */
+  readonly results?: ResultCounts;
 }
 
 export interface NotLinearizable {
@@ -124,7 +127,13 @@ export function checkLinearizability(
     );
   if (verdict !== undefined) return verdict;
   const unknown = operations.filter(({ answer: result }) => result === undefined).length;
-  return { type: 'linearizable', operations: operations.length, unknown, objects: subhistories.length };
+  return {
+    type: 'linearizable',
+    operations: operations.length,
+    unknown,
+    objects: subhistories.length,
+    results: countResults(operations, model),
+  };
 }
 
 type TimedBudget = Omit<Budget, 'maxSteps'> & {

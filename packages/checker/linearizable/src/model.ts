@@ -52,9 +52,17 @@ export interface Model<State = unknown> {
    * do not affect the verdict.
    */
   order?(operations: readonly Operation[]): ReadonlyMap<Operation, number>;
+  /** What `step` does with a known result. By default, every result counts as compared. */
+  resultUse?(f: string, args: unknown, result: unknown): ResultUse;
   /** The revision that the result reports, if any. Operations must take effect in revision order. */
   revision?(f: string, args: unknown, result: unknown): Revision | undefined;
 }
+
+/**
+ * `acknowledgement`: the result says only that the operation took effect. `ignored`: it says more than the model reads,
+ * or lacks something. `misnamed`: it lacks something that this field seems to hold.
+ */
+export type ResultUse = 'compared' | 'acknowledgement' | 'ignored' | { readonly misnamed: string };
 
 /** The projection of an operation onto one part of the state. */
 export interface Projection {

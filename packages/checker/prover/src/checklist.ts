@@ -36,7 +36,7 @@ export const theoremCheck = (module: string, name: string): Check => ({
 
 /** Records the outcome of a theorem, or of one of its conjuncts. */
 export function recordOutcome(checklist: Checklist, check: Check, { outcome, reason }: Diagnosis): void {
-  if (outcome === 'proved') checklist.pass(check, 1);
+  if (outcome === 'proved') checklist.pass(check, { unit: 'proofs', count: 1 });
   else if (outcome === 'failed') checklist.fail(check);
   else if (outcome === 'not attempted') checklist.waive(check, 'liveness');
   else checklist.leaveUndecided(check, reason ?? 'not proved');

@@ -94,7 +94,7 @@ export async function proveModule(
     options.invariants !== undefined ||
     deadline.signal.aborted;
   if (options.record === true) await saveHints(file, isPartial ? new Map([...hints, ...recorded]) : recorded);
-  return conclude(checklist, { module: root, theorems, warnings: [...session.warnings] });
+  return conclude(checklist, { module: root, theorems, warnings: [...session.warnings] }, options);
 }
 
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */
@@ -131,6 +131,7 @@ async function createCrossCheck(
 function conclude(
   checklist: Checklist,
   report: Pick<ProofResult, 'module' | 'theorems' | 'warnings'>,
+  { deny }: ProveOptions,
 ): ModuleProof {
   const { module, theorems } = report;
   const attempted = theorems.filter(({ outcome }) => outcome !== 'not attempted');
@@ -141,7 +142,7 @@ function conclude(
     checklist.add(check);
     checklist.leaveUndecided(check, 'there is no safety theorem');
   }
-  const conclusion = checklist.conclude();
+  const conclusion = checklist.conclude({ deny });
   const message = attempted.length === 0 ? noTheorem : summarize(module, attempted, conclusion);
   const result = { verdict: verdictOf(conclusion), message, ...report, unchecked: conclusion.unchecked };
   return { result, conclusion };

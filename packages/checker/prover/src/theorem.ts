@@ -166,7 +166,7 @@ function crossChecked(
   }
   const check: Check = { kind: 'search', name: `the cross-check of ${name}` };
   checklist.add(check);
-  if (result.kind === 'held') checklist.pass(check, result.states);
+  if (result.kind === 'held') checklist.pass(check, { unit: 'states', count: result.states });
   else checklist.waive(check, 'no-instance', result.reason);
   return attempt;
 }

@@ -79,18 +79,18 @@ export function exploredChecklist(
   );
   failDivergences(checklist, broken);
   for (const instance of instances)
-    decideInstance(checklist, instance, expanded < graph.size ? 0 : graph.size);
+    decideInstance(checklist, instance, expanded >= graph.size, graph.targets.length);
   if (expanded < graph.size) return checklist;
   for (const check of checklist.pending('invariant'))
-    if (invariants.includes(check.name)) checklist.pass(check, graph.size);
+    if (invariants.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
   for (const check of checklist.pending('property')) {
     if (!temporal.includes(check.name)) {
-      if (properties.includes(check.name)) checklist.pass(check, graph.size);
+      if (properties.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
     } else if (except.includes(check.name)) checklist.waive(check, 'option', excepted);
     else decideTemporal(checklist, check, tlc, waivesLiveness);
   }
   for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
-    if (deadlocks?.length === 0) checklist.pass(check, graph.size);
+    if (deadlocks?.length === 0) checklist.pass(check, { unit: 'states', count: graph.size });
     else if (tlc !== undefined) checklist.fail(check);
     // A specification that terminates can be transcribed correctly, and most cfg files leave this check on.
     else
@@ -101,20 +101,42 @@ export function exploredChecklist(
 
 function decideInstance(
   checklist: Checklist,
-  { request, divergence, error }: InstanceCheck,
-  states: number,
+  { request, divergence, error, onlyStutters }: InstanceCheck,
+  isComplete: boolean,
+  steps: number,
 ): void {
   const check = { kind: 'refinement', name: request.name } as const;
   checklist.add(check);
   if (divergence !== undefined) checklist.fail(check);
-  else if (error === undefined) checklist.pass(check, states);
-  else if (request.isOptional !== true) checklist.leaveUndecided(check, error);
+  else if (error === undefined) {
+    if (isComplete)
+      passRefinement(
+        checklist,
+        check.name,
+        onlyStutters === true ? 0 : 1,
+        request.startsAnywhere === true && steps === 0,
+      );
+  } else if (request.isOptional !== true) checklist.leaveUndecided(check, error);
   else
     checklist.waive(
       check,
       'not-in-module',
       `checked only against the abstract specification in TypeScript: ${error}`,
     );
+}
+
+/** @param listsOnlyStates whether the model enumerates states on purpose, without any transitions */
+function passRefinement(
+  checklist: Checklist,
+  name: string,
+  abstractSteps: number,
+  listsOnlyStates: boolean,
+): void {
+  const check = { kind: 'refinement', name } as const;
+  checklist.add(check);
+  if (listsOnlyStates) checklist.waive(check, 'not-applied', 'the model has no transitions');
+  else if (abstractSteps === 0) checklist.waive(check, 'no-abstract-step');
+  else checklist.pass(check, { unit: 'abstract steps', count: abstractSteps });
 }
 
 export const excepted = 'listed in "except"';
@@ -198,12 +220,8 @@ export function decideComparison(
   ];
   for (const check of compared) {
     checklist.add(check);
-    checklist.pass(check, states);
+    checklist.pass(check, { unit: 'states', count: states });
   }
-  for (const { name, steps } of refinements) {
-    const check = { kind: 'refinement', name } as const;
-    checklist.add(check);
-    if (startsAnywhere && steps === 0) checklist.waive(check, 'not-applied', 'the model has no transitions');
-    else checklist.pass(check, states);
-  }
+  for (const { name, steps, changing } of refinements)
+    passRefinement(checklist, name, changing, startsAnywhere && steps === 0);
 }

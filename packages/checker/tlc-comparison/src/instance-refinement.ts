@@ -2,8 +2,8 @@
 import { type CompileOptions, compileModel, type Engine, evaluator, type Lowered } from '@synod/compiler';
 import { type ModelWithInstance, withInstanceProperty } from '@synod/compiler/internal';
 import type { Paths } from '@synod/spec';
-import { parseAppliedName, type StateValues, type StepGraph } from '@synod/state-space/internal';
-import { SynodError } from '@synod/tla';
+import { parseAppliedName, type StateValues, type StepGraph, stateValues } from '@synod/state-space/internal';
+import { key, SynodError } from '@synod/tla';
 import type { PropertyDivergence, RefinementDivergence } from './divergence.js';
 import { lastState } from './explain/failing-conjuncts.js';
 import { propertyViolations } from './sides/cfg-violations.js';
@@ -92,7 +92,23 @@ function checkInstance(
   };
   const [violation] = propertyViolations({ properties: [tolerant], width }, explored, paths);
   if (violation !== undefined) return { request, divergence: toDivergence(violation, request, model) };
-  return errors[0] === undefined ? { request } : { request, error: errors[0].message };
+  if (errors[0] !== undefined) return { request, error: errors[0].message };
+  return hasAbstractStep(model, explored) ? { request } : { request, onlyStutters: true };
+}
+
+function hasAbstractStep(
+  { modules, root, config, state: abstractState }: ModelWithInstance,
+  { graph }: StepGraph,
+): boolean {
+  const mapping = evaluator(modules, root, config.constants, config);
+  const keys: string[] = [];
+  const keyOf = (state: number): string =>
+    (keys[state] ??= String(attempt(() => key(mapping.evaluate(abstractState, stateValues(graph, state))))));
+  for (let state = 0; state < graph.size; state++) {
+    const targets = graph.targets.subarray(graph.offsets[state], graph.offsets[state + 1]);
+    if (targets.some((target) => keyOf(target) !== keyOf(state))) return true;
+  }
+  return false;
 }
 
 /** Lets the check continue after an error, because a violation elsewhere still decides it. */

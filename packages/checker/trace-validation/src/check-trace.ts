@@ -7,6 +7,7 @@ import {
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
+import { denyInReport } from './conclude-trace.js';
 import type { InvariantOptions } from './invariants.js';
 import { reportInstances } from './partition/validator.js';
 import type { TraceReport } from './report.js';
@@ -58,7 +59,8 @@ export function decideTrace(
   options: ReportOptions,
   needsGraph = false,
 ): CheckedTrace {
-  const { report, result } = reporterOf(trace)(trace, model, files, options, needsGraph);
+  const { report: found, result } = reporterOf(trace)(trace, model, files, options, needsGraph);
+  const report = denyInReport(found, options);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
@@ -80,7 +82,7 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  return reporterOf(trace)(trace, model, files, options).report;
+  return denyInReport(reporterOf(trace)(trace, model, files, options).report, options);
 }
 
 function reporterOf({ header }: Trace): typeof reportInstances {

@@ -1,6 +1,13 @@
 // The verdict on one trace, for every validation engine.
 
-import { type Check, Checklist, describeCheck } from '@synod/checklist/internal';
+import {
+  applyDeny,
+  type Check,
+  Checklist,
+  type DenyOption,
+  describeCheck,
+  uncheckedLines,
+} from '@synod/checklist/internal';
 import type { Policy } from '@synod/compiler/internal';
 import {
   type CheckedSpace,
@@ -130,6 +137,15 @@ function withoutDoubtfulViolations(
   return { ...safety, problems };
 }
 
+/** Applies the option `deny` to a finished report, whichever engine made it. */
+export function denyInReport(report: TraceReport, { deny }: DenyOption): TraceReport {
+  if (deny === undefined || report.verdict !== 'conforms') return report;
+  const unchecked = (report.unchecked ?? []).map((check) => applyDeny(check, deny));
+  const denied = unchecked.filter(({ status }) => status === 'undecided');
+  if (denied.length === 0) return report;
+  return { ...report, verdict: 'could not tell', reason: uncheckedLines(denied).join('; '), unchecked };
+}
+
 /**
  * Lists a trace, with the outcome that its report gives.
  *
@@ -142,7 +158,7 @@ export function recordTrace(
 ): void {
   const check = { kind: 'trace', name: files.join(', ') } as const;
   checklist.add(check);
-  if (verdict === 'conforms') checklist.pass(check, examined);
+  if (verdict === 'conforms') checklist.pass(check, { unit: 'events', count: examined });
   else if (verdict === 'diverges') checklist.fail(check);
   else checklist.leaveUndecided(check, reason ?? 'inconclusive');
 }
@@ -174,7 +190,7 @@ function recordSafety(
     else if (!isMatched) checklist.leaveUndecided(check, 'the trace did not match to its end');
     else if (held?.hasLiveness === true)
       checklist.waive(check, 'finite-trace', livenessReason(held.hasSafety));
-    else if (held !== undefined) checklist.pass(check, 1);
+    else if (held !== undefined) checklist.pass(check, { unit: 'states', count: 1 });
     else if (check.kind === 'property' && safety?.lacksProperties === true)
       checklist.waive(check, 'no-module');
     else if (enforce !== true) checklist.waive(check, 'not-enforced');

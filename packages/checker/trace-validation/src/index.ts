@@ -8,6 +8,7 @@
 export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './check-trace.js';
 export {
   concludeTrace,
+  denyInReport,
   type MatchReport,
   recordTrace,
   reportedVerdicts,

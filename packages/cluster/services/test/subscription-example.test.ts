@@ -5,10 +5,7 @@ import { listApplication } from './applications.js';
 import { clientOf, memoryService } from './memory-service.js';
 
 it('the subscription example from the documentation delivers changes across lost connections', async () => {
-  const page = readFileSync(
-    new URL('../../../../docs/store/state-machine.md', import.meta.url),
-    'utf8',
-  );
+  const page = readFileSync(new URL('../../../../docs/store/state-machine.md', import.meta.url), 'utf8');
   const code = /```js\n([^`]*export function withSubscriptions.*?)```/su.exec(page)?.[1] ?? '';
   const { withSubscriptions } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
     readonly withSubscriptions: (create: () => StateMachine<string>) => () => unknown;

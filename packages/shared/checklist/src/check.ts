@@ -37,6 +37,8 @@ export interface Unchecked extends Check {
   readonly status: 'undecided' | 'waived';
   /** Present if the check was waived. */
   readonly waiver?: Waiver;
+  /** Present if the check is undecided only because the option `deny` names its waiver. */
+  readonly deniedWaiver?: Waiver;
   /** A human-readable explanation. Its wording may change. */
   readonly reason: string;
 }

@@ -1,4 +1,6 @@
 import type { Check, Unchecked } from './check.js';
+import { applyDeny, type DenyOption } from './deny.js';
+import type { Evidence } from './evidence.js';
 import { type Waiver, waivers } from './waivers.js';
 
 declare const brand: unique symbol;
@@ -24,10 +26,11 @@ const idOf = ({ kind, name }: Check): string => `${kind} ${name}`;
 
 /**
  * The checks of a run. Each starts undecided, so one that the caller forgets makes the run inconclusive. If a check gets
- * several outcomes, such as one per trace, the first of the most severe ones stands.
+ * several outcomes, such as one per trace, the first of the most severe ones stands. Each of its waivers is kept, so that
+ * one cannot hide another that the user denies.
  */
 export class Checklist {
-  readonly #entries = new Map<string, { readonly check: Check; outcome?: Outcome }>();
+  readonly #entries = new Map<string, { readonly check: Check; outcomes: readonly Outcome[] }>();
 
   constructor(checks: readonly Check[] = []) {
     for (const check of checks) this.add(check);
@@ -36,24 +39,31 @@ export class Checklist {
   /** Adds an undecided check, unless it is already listed. */
   add({ kind, name }: Check): void {
     const check = { kind, name };
-    if (!this.#entries.has(idOf(check))) this.#entries.set(idOf(check), { check });
+    if (!this.#entries.has(idOf(check))) this.#entries.set(idOf(check), { check, outcomes: [] });
   }
 
   /** The checks that have no outcome yet: all of them, or those of the given kinds. */
   pending(...kinds: readonly Check['kind'][]): readonly Check[] {
     return [...this.#entries.values()]
       .filter(
-        ({ check, outcome }) => outcome === undefined && (kinds.length === 0 || kinds.includes(check.kind)),
+        ({ check, outcomes }) => outcomes.length === 0 && (kinds.length === 0 || kinds.includes(check.kind)),
       )
       .map(({ check }) => check);
   }
 
-  /** @param examined the number of states, events, moves or goals in which the check held. Zero is no evidence. */
-  pass(check: Check, examined: number): void {
-    this.#record(
-      check,
-      examined > 0 ? { status: 'passed' } : { status: 'undecided', reason: 'nothing was examined' },
-    );
+  /** Passes a check, if the evidence is not empty and covers its total. */
+  pass<C extends Check>(check: C, { unit, count, total = count, shortfall }: Evidence<C['kind']>): void {
+    if (count > 0 && count >= total) {
+      this.#record(check, { status: 'passed' });
+      return;
+    }
+    const reason =
+      total > 0
+        ? `only ${count.toLocaleString('en')} of ${total.toLocaleString('en')} ${unit}`
+        : 'nothing was examined';
+    if (count > 0 && shortfall !== undefined)
+      this.waive(check, shortfall.waiver, `${reason}: ${shortfall.cause}`);
+    else this.leaveUndecided(check, reason);
   }
 
   fail(check: Check): void {
@@ -85,11 +95,16 @@ export class Checklist {
   }
 
   /** Violated if a check failed; otherwise inconclusive if one is undecided or the list is empty; otherwise passed. */
-  conclude({ isInterrupted = false }: { readonly isInterrupted?: boolean } = {}): Conclusion {
+  conclude({
+    isInterrupted = false,
+    deny,
+  }: DenyOption & { readonly isInterrupted?: boolean } = {}): Conclusion {
     const [passed, violated, unchecked]: [Check[], Check[], Unchecked[]] = [[], [], []];
-    for (const { check, outcome = notReached } of this.#entries.values()) {
-      if ('reason' in outcome) unchecked.push({ ...check, ...outcome });
-      else (outcome.status === 'passed' ? passed : violated).push(check);
+    for (const { check, outcomes } of this.#entries.values()) {
+      for (const outcome of outcomes.length > 0 ? outcomes : [notReached]) {
+        if ('reason' in outcome) unchecked.push(applyDeny({ ...check, ...outcome }, deny));
+        else (outcome.status === 'passed' ? passed : violated).push(check);
+      }
     }
     const isDecided = this.#entries.size > 0 && unchecked.every(({ status }) => status === 'waived');
     const verdict = violated.length > 0 ? 'violated' : isDecided ? 'passed' : 'inconclusive';
@@ -106,7 +121,19 @@ export class Checklist {
   #record(check: Check, outcome: Outcome): void {
     const entry = this.#entries.get(idOf(check));
     if (entry === undefined) throw new Error(`${idOf(check)} is not on the checklist`);
-    if (entry.outcome === undefined || severity[outcome.status] > severity[entry.outcome.status])
-      entry.outcome = outcome;
+    const [first] = entry.outcomes;
+    if (first === undefined || severity[outcome.status] > severity[first.status]) entry.outcomes = [outcome];
+    else if (first.status === 'waived' && outcome.status === 'waived') {
+      const isListed = entry.outcomes.some((other) => 'waiver' in other && other.waiver === outcome.waiver);
+      if (!isListed) entry.outcomes = [...entry.outcomes, outcome];
+    }
   }
+}
+
+/** Applies the option `deny` to a run that was concluded without it. */
+export function denyWaivers(conclusion: Conclusion, { deny }: DenyOption): Conclusion {
+  if (deny === undefined) return conclusion;
+  const checklist = new Checklist();
+  checklist.include(conclusion, 'the run');
+  return checklist.conclude({ isInterrupted: conclusion.isInterrupted, deny });
 }

@@ -6,5 +6,7 @@
 
 export * from './check.js';
 export * from './checklist.js';
+export * from './deny.js';
+export * from './evidence.js';
 export * from './text.js';
 export * from './waivers.js';

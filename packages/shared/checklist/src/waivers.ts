@@ -1,40 +1,138 @@
-/** Every reason for which a run may pass without a check, with its default explanation. */
+/**
+ * Every reason for which a run may pass without a check, with its default explanation. The comments, in the form
+ * "commands: meaning", become docs/reference/waivers.md.
+ */
 export const waivers = {
+  /**
+   * `explore`, `validate`, `drive`, `checkTranscription`: An option disabled or limited the check: `--check`, `--until`,
+   * `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`.
+   */
   option: 'disabled by an option',
+  /**
+   * `validate`, `checkTranscription`: Without `--invariants`, a violated invariant is a warning, and properties are not
+   * evaluated. A deadlock does not fail a transcription.
+   */
   'not-enforced': 'not enforced without --invariants',
+  /** `validate`: A finite trace cannot violate liveness. */
   'finite-trace': 'a finite trace cannot violate liveness',
+  /** All but `explore`: The check needs all states of the model, as deadlock does. Run `synod explore`. */
   'needs-search': 'requires a search of all states ("synod explore")',
+  /**
+   * `validate`, `coverage`, `drive`: Lines or files were skipped, values were not compared, or timestamps or clocks show
+   * that lines are out of order or missing. `validate --strict` makes this inconclusive.
+   */
   'not-strict': 'allowed without --strict',
+  /**
+   * `validate`, `coverage`, `drive`: The model is a state graph or a TypeScript specification, without a TLA+ module and a
+   * cfg file.
+   */
   'no-module': 'requires the TLA+ module and its cfg file (--spec, --cfg)',
+  /**
+   * `validate`, `coverage`, `drive`, `check`: Synod cannot evaluate an `ASSUME`, or does not evaluate a liveness property,
+   * that TLC checked when it exported the graph.
+   */
   'left-to-tlc': 'only TLC can evaluate this, and it did when it exported the graph',
+  /**
+   * `coverage`, `drive`, `explore`: A constraint excludes these steps from the model. For `explore`, as in TLC, a property
+   * such as `P => []Q` is checked only on fair behaviours that stay within the constraints.
+   */
   constraint: 'a constraint excludes them from the model',
+  /** `drive`: The test could not reach some transitions, because the program chooses among those with one label. */
   nondeterminism: 'the implementation chose other transitions with the same labels',
+  /**
+   * `drive`: Some values were not reported, so they were not compared, or transitions could not be told apart. With
+   * `--strict`, an unreported value is a violation.
+   */
   unobserved: 'the implementation does not report enough of its state',
+  /** `assertEquivalent`: Some states were explored in only some of their variants, such as the orders of a Set. */
   'state-variants':
     'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
+  /** `drive`, `assertEquivalent`: The program was not shown to reject a step that no state enables. */
   'no-transition': 'no transition of the model has this action',
+  /** `coverage`: A trace matches too many behaviours to examine them all. */
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
+  /**
+   * `coverage`, `drive`: The model has no complete state graph, so state and transition coverage are undefined, and only a
+   * sample of the disabled steps is requested.
+   */
   unbounded: 'the model has no complete state graph',
+  /** `drive --replay`: The program does not follow the counterexample, but may reach the same violation by other steps. */
   'not-reproduced': 'only this counterexample was replayed',
+  /** `simulate --replay`: Some moves of the schedule were not enabled, so the saved run was not reproduced. */
   'skipped-moves': 'some moves were not enabled, and were skipped',
+  /**
+   * `check`, `checkTranscription`: An operator exists only in the TypeScript code, or a refinement could be checked only
+   * there.
+   */
   'not-in-module': 'not compared, because only the TypeScript code defines it',
+  /** `check`, `checkTranscription`: A module or a parameterized instance has no transcription. */
   'no-transcription': 'the module has no TypeScript transcription',
+  /**
+   * `history`: No operation has a known outcome, or none has a result that the model compares, as in a history of writes
+   * alone.
+   */
   'no-responses': 'no operation has a known outcome',
+  /** `history`: Some operations have results that the model does not read, or lack one that it needs. */
+  'uncompared-results': 'the model does not compare these results',
+  /** `history`: Events have fields that Synod does not read, and that could be arguments, results or times. */
+  'unused-fields': 'only process, type, f, value, time and the key of an invocation are read',
+  /** `history`: The timestamps cannot order the events. */
+  'unused-timestamps':
+    'it is missing, unreadable or earlier than the last one of its process, so only the order of the lines was used',
+  /**
+   * `history`: The `step` of a custom model returned null or false where it probably meant to reject. Only undefined rejects a
+   * result.
+   */
+  'null-state': 'that is taken as the next state; to reject a result, return undefined',
+  /** `validate`: A member of the store, or a Raft library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
+  /** `validate`: The traces of the store have no case of this check, or a Raft trace commits nothing. */
   'nothing-to-check': 'the traces have no case to check',
+  /**
+   * `validate`: The members' files end at different points, and the events after their longest consistent prefix were
+   * checked only in part.
+   */
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
+  /** `validate`: No trace of the store can show this property. */
   'out-of-reach': 'no trace can show this',
+  /** `prove`: A conjunct of a theorem is pure liveness. */
   liveness: 'liveness is not proved',
+  /** `prove` without a file: A bundled theorem has no proof yet. */
   'open-theorem': 'there is no proof yet; it is only model-checked',
+  /** `prove`: The model of the cfg file could not be explored as a cross-check. */
   'no-instance': 'the model of the cfg file could not be explored',
+  /**
+   * All: The entry has no effect on this command, as `ALIAS` has none on `validate`. So has a further conjunct of the
+   * `SPECIFICATION`.
+   */
   'not-applied': 'has no effect here',
+  /** `explore`, `drive`: Random walks are not exhaustive. */
   simulation: 'random walks are not exhaustive',
+  /** `explore`: `TLCSet("exit", TRUE)` left states unexplored. */
   exit: 'TLCSet("exit", TRUE) left states unexplored',
+  /** `explore`: The model has no states. */
   'no-states': 'the model has no states',
+  /** `validate`, `simulate`: `--shard` left these files or seeds to other jobs. */
   'other-shards': 'left to the other shards',
+  /** All: The PlusCal translator, which needs Java, was not available. */
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
+  /** All: The two differ only in fairness or termination, which the translator's options also change. */
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",
+  /**
+   * `explore`: Every temporal property holds in a model that has no fair behaviour. Usually a constraint ends each behaviour
+   * while a fair action is still enabled.
+   */
+  'no-fair-behaviour': 'the model has no fair behaviour',
+  /** `explore`: The left side of an implication or of `~>` is false in every state, so its right side was never checked. */
+  'unreached-premise': 'its premise is never true',
+  /**
+   * `explore`, `check`: Every step maps to a stuttering step of the abstract specification, so the refinement says nothing
+   * about its actions.
+   */
+  'no-abstract-step': 'the abstract specification never takes a step',
+  /** `explore`, `validate`, `prove`: A `PROPERTY` or theorem is a state predicate. List it under `INVARIANT`, or write `[]P`. */
+  'initial-states-only': 'a state predicate is checked only in the initial states',
 } as const;
 
 export type Waiver = keyof typeof waivers;

@@ -291,7 +291,7 @@ describe('verdicts', () => {
     'the exit code of %s follows from a conclusion',
     (name) => {
       const [command = ''] = repositoryFiles(new RegExp(`^tools/trace/src/\\w+/${name}/command\\.ts$`));
-      expect(read(command)).toMatch(/defineCheckingCommand\(|exitCodeOf\(\s*await/);
+      expect(read(command)).toMatch(/defineCheckingCommand\(|(?:exitCodeOf|finishCheck)\(\s*await/);
     },
   );
 

@@ -6,6 +6,14 @@ export function exitCodeOf({ verdict, isInterrupted }: Conclusion): 0 | 1 | 2 | 
   return ({ passed: 0, violated: 1, inconclusive: isInterrupted ? 130 : 2 } as const)[verdict];
 }
 
+/** Ends a checking command: names the waivers that `--deny` has rejected, and returns the exit code. */
+export function finishCheck(conclusion: Conclusion): number {
+  const denied = new Set(conclusion.unchecked.flatMap(({ deniedWaiver }) => deniedWaiver ?? []));
+  if (conclusion.verdict === 'inconclusive' && denied.size > 0)
+    console.error(`synod: inconclusive: --deny does not allow ${[...denied].join(', ')}`);
+  return exitCodeOf(conclusion);
+}
+
 const verdictNames = { passed: 'conforms', violated: 'diverges', inconclusive: 'could not tell' } as const;
 
 /**

@@ -1,7 +1,7 @@
-import type { Conclusion } from '@synod/checklist/internal';
+import { type Conclusion, type DenyList, isDenyList, waivers } from '@synod/checklist/internal';
 import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { exitCodeOf } from './conclusion.js';
+import { finishCheck } from './conclusion.js';
 
 /** Options that apply to every command. */
 export interface GlobalOptions {
@@ -68,6 +68,9 @@ export function defineCommand(
   };
 }
 
+export const denyHelp =
+  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, all, or a name from docs/reference/waivers.md';
+
 /** Defines a command that gives a verdict. Its handler cannot choose an exit code: that follows from the conclusion. */
 export function defineCheckingCommand(
   help: string,
@@ -75,7 +78,12 @@ export function defineCheckingCommand(
   overrides?: Parameters<typeof applyHelpText>[2],
   prepare?: (command: Command) => Command,
 ): CommandDefinition {
-  return defineCommand(help, async (...args) => exitCodeOf(await handler(...args)), overrides, prepare);
+  return defineCommand(
+    `${help.trim()}\n${denyHelp}`,
+    async (...args) => finishCheck(await handler(...args)),
+    overrides,
+    prepare,
+  );
 }
 
 /** Value parsers, keyed by the placeholder in the help text. */
@@ -88,6 +96,7 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   'i/n': parseShard,
   actions: parseList,
   constants: parseList,
+  waivers: (text, previous = []) => [...(previous as DenyList), ...parseWaivers(text)],
   path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
@@ -124,6 +133,14 @@ export function addSpecification(command: Command): Command {
 
 function parseList(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
+}
+
+function parseWaivers(text: string): DenyList {
+  const names = parseList(text);
+  if (isDenyList(names)) return names;
+  throw new InvalidArgumentError(
+    `Expected vacuous, all, or any of ${Object.keys(waivers).toSorted().join(', ')}.`,
+  );
 }
 
 function parseInteger(text: string): number {

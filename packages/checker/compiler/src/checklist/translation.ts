@@ -9,7 +9,8 @@ export function listTranslations(checklist: Checklist, modules: Modules): void {
     if (status === undefined) continue;
     const check = { kind: 'translation', name: module.name } as const;
     checklist.add(check);
-    if (status.type === 'current' || status.type === 'translated') checklist.pass(check, 1);
+    if (status.type === 'current' || status.type === 'translated')
+      checklist.pass(check, { unit: 'algorithms', count: 1 });
     else if (status.type === 'not-compared') checklist.waive(check, 'no-translator', status.reason);
     else if (status.type === 'differs') checklist.waive(check, 'translation-differs', status.reason);
     else checklist.leaveUndecided(check, status.reason);

@@ -1,3 +1,4 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import {
   assertDecided,
   createDriver,
@@ -100,7 +101,7 @@ async function formatRunFailure<V extends Vocabulary>(
 }
 
 /** Options for `driven`. */
-export interface DrivenOptions extends BehaviourConstraints {
+export interface DrivenOptions extends DenyOption, BehaviourConstraints {
   /** Whether to check, in each state reached, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /**
@@ -111,8 +112,8 @@ export interface DrivenOptions extends BehaviourConstraints {
 }
 
 /** Shrinking is left to fast-check. */
-function driveOptions({ refusals = true, strict = false }: DrivenOptions): DriveOptions {
-  return { refusals, strict, shrink: false };
+function driveOptions({ refusals = true, strict = false, deny }: DrivenOptions): DriveOptions {
+  return { refusals, strict, deny, shrink: false };
 }
 
 /**
@@ -133,7 +134,7 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
     waiveExcludedSteps(checklist, model.space);
     checklist.add(uncoveredTransitions);
     checklist.waive(uncoveredTransitions, 'simulation');
-    const conclusion = checklist.conclude();
+    const conclusion = checklist.conclude({ deny: options.deny });
     assertDecided(conclusion);
     printUnchecked(conclusion.unchecked, model.name);
     return createDriver(model, adapter, driveOptions(options));
@@ -141,9 +142,11 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
   return driverProperty(model, options, async (behaviour) => {
     const failure = await driver().run(behaviour, new Set());
     // A property does not learn when its last run has ended, so each run must be decided.
-    if (failure === undefined && driver().isUndecided())
+    const omitted = driver().omitted();
+    const isUndecided = driver().isUndecided() || omitted.some(({ status }) => status === 'undecided');
+    if (failure === undefined && isUndecided)
       assertDecided(driver().conclude({ limit: ['simulation'] }).conclusion);
-    for (const check of driver().omitted()) printUnchecked([check], model.name);
+    for (const check of omitted) printUnchecked([check], model.name);
     return failure;
   });
 }

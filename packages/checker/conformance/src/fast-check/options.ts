@@ -1,3 +1,4 @@
+import { denyKind } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type * as fc from 'fast-check';
@@ -37,6 +38,7 @@ const kinds = {
   maxLength: length,
   size: oneOf(sizes),
   strict: 'boolean',
+  deny: denyKind,
   refusals: 'boolean',
   ...runnerKinds,
 };

@@ -1,4 +1,4 @@
-import { uncheckedLines } from '@synod/checklist/internal';
+import { type DenyOption, denyKind, uncheckedLines } from '@synod/checklist/internal';
 import {
   assertDecided,
   type CoverageCount,
@@ -39,10 +39,10 @@ import {
 export function toCover(
   received: readonly TraceInput[],
   model: Model<Vocabulary>,
-  thresholds: Thresholds,
+  thresholds: Thresholds & DenyOption,
 ): MatcherResult {
   assertModel(model, 'toCover');
-  checkOptions(thresholds, thresholdKinds, 'toCover');
+  checkOptions(thresholds, { ...thresholdKinds, deny: denyKind }, 'toCover');
   assertCoverArguments(received, thresholds);
   const report = withLocation(() => measureCoverage(received, model));
   const { conclusion, missed } = withLocation(() => concludeCoverage(model.space, report, thresholds));
@@ -75,7 +75,7 @@ function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresho
     const actual = Array.isArray(traces) ? 'an empty array' : typeof traces;
     throw new InputError('no-traces', `toCover expects a non-empty array of traces, got ${actual}.`);
   }
-  if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
+  if (Object.values(thresholds ?? {}).some((threshold) => typeof threshold === 'number')) return;
   const message = 'toCover needs at least one threshold, in percent, such as { steps: 95 }.';
   throw new InputError('threshold', message);
 }

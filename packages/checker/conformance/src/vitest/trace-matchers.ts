@@ -1,3 +1,4 @@
+import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { printOnce, printUnchecked } from '@synod/model-testing/internal';
 import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
@@ -19,7 +20,7 @@ import {
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 
 /** The options of `toConformTo`. */
-export interface ConformOptions {
+export interface ConformOptions extends DenyOption {
   /**
    * `true`: a violated invariant or safety property fails the assertion. `false`: neither is evaluated. By default, a
    * violated invariant is a warning, and properties are not evaluated.
@@ -47,7 +48,7 @@ export function toConformTo(
 ): MatcherResult {
   checkOptions<object>(
     options,
-    { ...searchOptionKinds, invariants: 'boolean', strict: 'boolean' },
+    { ...searchOptionKinds, invariants: 'boolean', deny: denyKind, strict: 'boolean' },
     'toConformTo',
   );
   assertModel(model, 'toConformTo');

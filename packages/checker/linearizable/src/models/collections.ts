@@ -1,6 +1,7 @@
 import { HistoryError, type Operation } from '../history.js';
-import type { Model } from '../model.js';
+import type { Model, ResultUse } from '../model.js';
 import { canonical, compareValues, isSame, unknownOperation } from '../values.js';
+import { unreadResult, writeResult } from './result-use.js';
 
 /**
  * A FIFO queue.
@@ -15,6 +16,7 @@ export function queue(): Model<readonly unknown[]> {
     init: [],
     reads: isEmptyDequeue,
     step: queueStep,
+    resultUse: queueResult,
     answer: (values, f) => (f === 'drain' ? values : (values[0] ?? null)),
     order: rankByDequeue,
   };
@@ -39,6 +41,10 @@ export function isQueue(model: Model): boolean {
   const isCustomized =
     model.outcomes !== undefined || model.parts !== undefined || model.revision !== undefined;
   return model.step === queueStep && !isCustomized && isSame(model.init, []);
+}
+
+function queueResult(f: string, args: unknown, result: unknown): ResultUse {
+  return f === 'enqueue' ? writeResult(args, result) : 'compared';
 }
 
 function isEmptyDequeue(f: string, _args: unknown, result: unknown): boolean {
@@ -76,6 +82,7 @@ export function unorderedQueue(): Model<readonly unknown[]> {
       const index = values.findIndex((value) => isSame(value, result));
       return index < 0 ? undefined : values.toSpliced(index, 1);
     },
+    resultUse: queueResult,
     outcomes(values, f, args) {
       if (f === 'enqueue') return [sorted([...values, args])];
       return f === 'drain' ? [[]] : values.map((_, index) => values.toSpliced(index, 1));
@@ -95,6 +102,7 @@ export function valueSet(): Model<readonly unknown[]> {
     name: 'set',
     init: [],
     reads: (f) => f === 'read',
+    resultUse: (f, args, result) => (f === 'read' ? 'compared' : unreadResult(args, result)),
     step(values, f, args, result) {
       const remaining = f === 'read' ? values : values.filter((value) => !isSame(value, args));
       if (f === 'add') return sorted([...remaining, args]);

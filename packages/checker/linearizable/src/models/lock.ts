@@ -1,6 +1,7 @@
 import { HistoryError } from '../history.js';
 import type { Model } from '../model.js';
 import { canonical, isRecord, unknownOperation } from '../values.js';
+import { conditionalResult, unreadResult } from './result-use.js';
 
 interface LockState {
   /** The highest token issued; null if none has been issued. */
@@ -41,6 +42,12 @@ export function lock(): Model<LockState> {
       // lease has expired, so the lock is free from then on.
       const isHolder = mayHold && token !== undefined && state.held === 'yes';
       return isHolder && (isRelease || result === false) ? { ...state, held: 'no' } : state;
+    },
+    resultUse(f, args, result) {
+      if (f === 'acquire' || f === 'lock') return 'compared';
+      if (args !== null && tokenOf(args) === undefined) return 'ignored';
+      if (typeof result === 'boolean') return 'compared';
+      return f === 'holds' ? 'ignored' : unreadResult(args, result);
     },
     answer(state, f) {
       if (f !== 'acquire' && f !== 'lock') return undefined;
@@ -96,6 +103,7 @@ export function mutex(): Model<boolean> {
       if (result === false) return isHeld ? undefined : isHeld;
       return isHeld ? false : undefined;
     },
+    resultUse: (_f, args, result) => conditionalResult(args, result),
     answer: (isHeld, f) => (f === 'acquire' || f === 'lock' ? !isHeld : isHeld),
   };
 }

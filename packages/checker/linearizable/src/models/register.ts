@@ -1,6 +1,7 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model } from '../model.js';
 import { append, canonical, isSame, unknownOperation } from '../values.js';
+import { conditionalResult, unreadResult, writeResult } from './result-use.js';
 
 /**
  * A single value that can be read and written. A key-value store with only single-key operations is a set of registers.
@@ -32,6 +33,11 @@ export function register(initial: unknown = null): Model {
       if (result === false) return swaps ? undefined : state;
       if (swaps) return next;
       return result === undefined ? state : undefined;
+    },
+    resultUse(f, args, result) {
+      if (isRead(f)) return 'compared';
+      if (f === 'cas') return conditionalResult(args, result);
+      return f === 'delete' ? unreadResult(args, result) : writeResult(args, result);
     },
     answer(state, f, args) {
       if (isRead(f)) return state;

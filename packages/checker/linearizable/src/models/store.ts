@@ -1,6 +1,7 @@
 import { HistoryError } from '../history.js';
 import type { Change, Model, Revision, RevisionedModel } from '../model.js';
 import { append, exactKey, isRecord, isSame } from '../values.js';
+import { storeResult } from './result-use.js';
 import {
   type Comparison,
   keysOf,
@@ -57,6 +58,7 @@ export function store(initial: unknown = null): Model<Entries> {
       const branches = [holds !== false ? request.success : [], holds !== true ? request.failure : []];
       return branches.map((branch) => run(state, branch, [], undefined, initial) ?? state);
     },
+    resultUse: storeResult,
     reportedChanges: (f, args, result) => changesInResult(parseRequest(f, args), result),
     observations: (f, args, result) => {
       const request = parseRequest(f, args);

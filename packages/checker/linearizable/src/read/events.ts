@@ -2,6 +2,11 @@ import { HistoryError, type HistoryEvent } from '../history.js';
 import { isMicroOpList } from '../models/store-requests.js';
 import { exactKey } from '../values.js';
 
+/** An event with all the fields that the file gives it. */
+export interface ParsedEvent extends HistoryEvent {
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
 const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
 
 /**
@@ -10,7 +15,7 @@ const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
  *
  * @throws HistoryError `syntax` if the value is not an event
  */
-export function parseEvent(input: unknown, line: number | undefined): HistoryEvent {
+export function parseEvent(input: unknown, line: number | undefined): ParsedEvent {
   const fields = Array.isArray(input) ? tupleToFields(input) : input;
   if (typeof fields !== 'object' || fields === null) throw invalidEvent('expected an object', input, line);
   const { process, type, f, value, key, time } = fields as Readonly<Record<string, unknown>>;
@@ -24,6 +29,7 @@ export function parseEvent(input: unknown, line: number | undefined): HistoryEve
   if (typeof operation !== 'string' && processId !== 'nemesis')
     throw invalidEvent('missing "f"', input, line);
   return {
+    fields: fields as ParsedEvent['fields'],
     process: processId,
     type: name as HistoryEvent['type'],
     f: String(operation),
@@ -34,8 +40,8 @@ export function parseEvent(input: unknown, line: number | undefined): HistoryEve
   };
 }
 
-function tupleToFields([process, type, f, value]: readonly unknown[]): object {
-  return { process, type, f, value };
+function tupleToFields([process, type, f, value, ...rest]: readonly unknown[]): object {
+  return { process, type, f, value, ...(rest.length > 0 && { 'fifth element': rest[0] }) };
 }
 
 /** Strips the leading colon from a Clojure keyword that was written as a string. */
@@ -57,14 +63,14 @@ function invalidEvent(reason: string, input: unknown, line: number | undefined):
  * @throws HistoryError `syntax` if an invocation has another form
  */
 export function withKeys(
-  events: readonly HistoryEvent[],
+  events: readonly ParsedEvent[],
   independent: boolean | undefined,
-): { readonly events: readonly HistoryEvent[]; readonly isIndependent: boolean } {
+): { readonly events: readonly ParsedEvent[]; readonly isIndependent: boolean } {
   if (!(independent ?? isIndependent(events))) return { events, isIndependent: false };
   return { events: events.map(extractKey), isIndependent: true };
 }
 
-function isIndependent(events: readonly HistoryEvent[]): boolean {
+function isIndependent(events: readonly ParsedEvent[]): boolean {
   const calls = events.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
   const reads = calls.filter(({ f }) => f === 'read' || f === 'get');
   return reads.length > 0 && reads.every(isKeyedRead) && calls.every(({ value }) => isKeyed(value));
@@ -74,7 +80,7 @@ function isKeyedRead({ value }: HistoryEvent): boolean {
   return Array.isArray(value) && value.length === 2 && value[0] !== null && value[1] === null;
 }
 
-function extractKey(event: HistoryEvent): HistoryEvent {
+function extractKey(event: ParsedEvent): ParsedEvent {
   const { process, type, value, line } = event;
   if (process === 'nemesis') return event;
   if (isKeyed(value)) {

@@ -1,6 +1,8 @@
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
-import { parseEvent, withKeys } from './events.js';
+import { type ParsedEvent, parseEvent, withKeys } from './events.js';
+import { orderByTime } from './timestamps.js';
+import { assertResultsAreRead, findUnusedFields, type UnusedField } from './unused-fields.js';
 
 export interface ReadOptions {
   /**
@@ -18,6 +20,10 @@ export interface HistoryText {
   readonly isIndependent: boolean;
   /** The number of non-event lines in a Jepsen log. */
   readonly otherLines: number;
+  /** The events in the order of their timestamps. Present only if the lines are in another order. */
+  readonly eventsByTime?: readonly HistoryEvent[];
+  /** The fields that a check would ignore, including `time` if it cannot order the events. Absent if there are none. */
+  readonly unusedFields?: readonly UnusedField[];
 }
 
 /**
@@ -30,7 +36,23 @@ export function readHistory(text: string, options: ReadOptions = {}): HistoryTex
   const { format, events, otherLines = 0 } = parseAnyFormat(normalize(text));
   if (events.length === 0) throw new HistoryError('syntax', 'the history has no events');
   const { events: keyed, isIndependent } = withKeys(events, options.independent);
-  return { events: keyed, format, isIndependent, otherLines };
+  const ofClients = keyed.filter(({ process }) => process !== 'nemesis');
+  assertResultsAreRead(ofClients);
+  const { sorted, unusable } = orderByTime(ofClients);
+  const unusedFields = [...findUnusedFields(ofClients)];
+  if (unusable !== undefined) unusedFields.push({ field: 'time', line: unusable.line });
+  return {
+    events: keyed.map(withoutFields),
+    format,
+    isIndependent,
+    otherLines,
+    ...(sorted !== undefined && { eventsByTime: sorted.map(withoutFields) }),
+    ...(unusedFields.length > 0 && { unusedFields }),
+  };
+}
+
+function withoutFields({ fields: _, ...event }: ParsedEvent): HistoryEvent {
+  return event;
 }
 
 /** Normalizes line endings, and removes comments and Markdown fences. Line numbers are preserved. */
@@ -43,7 +65,7 @@ function normalize(text: string): string {
 
 function parseAnyFormat(text: string): {
   readonly format: HistoryText['format'];
-  readonly events: readonly HistoryEvent[];
+  readonly events: readonly ParsedEvent[];
   readonly otherLines?: number;
 } {
   if (isJson(text)) return { format: 'json', events: readJson(text) };
@@ -79,10 +101,10 @@ function isLog(text: string): boolean {
  * @throws HistoryError `syntax` if the value of an event cannot be parsed
  */
 function readLog(text: string): {
-  readonly events: readonly HistoryEvent[];
+  readonly events: readonly ParsedEvent[];
   readonly otherLines: number;
 } {
-  const events: HistoryEvent[] = [];
+  const events: ParsedEvent[] = [];
   let otherLines = 0;
   for (const [index, line] of text.split('\n').entries()) {
     const match = loggedEvent.exec(line.trimEnd());
@@ -122,7 +144,7 @@ function isJson(text: string): boolean {
  * Reads JSON events: an array of them, an object with that array as `history`, or a sequence of them, usually one per
  * line. Blank lines and comments after `#`, `//` or `;` are skipped.
  */
-function readJson(text: string): HistoryEvent[] {
+function readJson(text: string): ParsedEvent[] {
   const whole = parse(text);
   if (whole === undefined) return isJsonLines(text) ? readLines(text) : readFragments(text);
   const { value } = whole;
@@ -142,8 +164,8 @@ function isJsonLines(text: string): boolean {
   return parse(stripTrailingComma(first)) !== undefined;
 }
 
-function readLines(text: string): HistoryEvent[] {
-  const events: HistoryEvent[] = [];
+function readLines(text: string): ParsedEvent[] {
+  const events: ParsedEvent[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (comment.test(line)) continue;
     const parsed = parse(stripTrailingComma(line));
@@ -158,7 +180,7 @@ function stripTrailingComma(line: string): string {
 }
 
 /** Reads multi-line objects, and arrays that are truncated or have comments or a trailing comma. */
-function readFragments(text: string): HistoryEvent[] {
+function readFragments(text: string): ParsedEvent[] {
   return Array.from(splitFragments(text.replaceAll(/^[ \t]*(?:#|;).*/gm, ''), 0), ({ source, line }) => {
     const parsed = parse(source);
     if (parsed === undefined) throw notJson(source, line);
@@ -211,8 +233,8 @@ function notJson(text: string, line: number): HistoryError {
  */
 function parse(text: string): { readonly value: unknown } | undefined {
   const exact = /\d{16}/.test(text)
-    ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, (match) =>
-        match.startsWith('"') ? match : JSON.stringify(parseInteger(match)),
+    ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (match) =>
+        /^-?\d{16,}$/.test(match) ? JSON.stringify(parseInteger(match)) : match,
       )
     : text;
   try {

@@ -1,3 +1,4 @@
+import { HistoryError } from '../history.js';
 import type { Model } from '../model.js';
 import { exactKey } from '../values.js';
 
@@ -53,6 +54,12 @@ export class StateTable {
     if (known !== undefined) return known;
     const { f, args, result } = this.#kinds[kind] as OperationKind;
     const next = this.#model.step(this.#states[state], f, args, result);
+    // A Promise is never undefined, so every result would be accepted.
+    if (typeof (next as Partial<PromiseLike<unknown>> | null | undefined)?.then === 'function')
+      throw new HistoryError(
+        'model',
+        `the ${this.#model.name} model returned a Promise; "step" must not be async`,
+      );
     const id = next === undefined ? -1 : this.intern(next);
     steps.set(kind, id);
     return id;

@@ -1,4 +1,4 @@
-import type { Checklist, Conclusion, Unchecked } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, type DenyOption, type Unchecked } from '@synod/checklist/internal';
 import { modelChecklist, type StateSpace } from '@synod/state-space/internal';
 import { coveragePolicy, waiveExcludedSteps } from '../graph-policy.js';
 import type { CoverageReport, CoveredTrace } from './report.js';
@@ -35,7 +35,7 @@ export function addTraceCheck(
   const check = { kind: 'trace', name: files.join(', ') } as const;
   checklist.add(check);
   if (verdict === 'diverges') checklist.fail(check);
-  else if (verdict === 'conforms') checklist.pass(check, events);
+  else if (verdict === 'conforms') checklist.pass(check, { unit: 'events', count: events });
   else checklist.leaveUndecided(check, reason ?? 'inconclusive');
   if (exact) return;
   const transitions = { kind: 'transitions', name: `the transitions of ${check.name}` } as const;
@@ -52,7 +52,7 @@ export function addTraceCheck(
 export function concludeCoverage(
   space: StateSpace,
   report: CoverageReport,
-  thresholds: Thresholds,
+  { deny, ...thresholds }: Thresholds & DenyOption,
 ): { readonly conclusion: Conclusion; readonly missed: readonly string[] } {
   const checklist = coverageChecklist(space);
   addUnchecked(checklist, report.unchecked ?? []);
@@ -67,10 +67,10 @@ export function concludeCoverage(
     const doubt = isMeasured ? doubtAbout(report, name, messages.length > 0) : 'no trace was measured';
     if (doubt !== undefined) checklist.leaveUndecided(check, doubt);
     else if (messages.length > 0) checklist.fail(check);
-    else checklist.pass(check, report.traces.length);
+    else checklist.pass(check, { unit: 'runs', count: report.traces.length });
     return doubt === undefined ? messages : [];
   });
-  return { conclusion: checklist.conclude(), missed };
+  return { conclusion: checklist.conclude({ deny }), missed };
 }
 
 /** Why a threshold cannot be decided for a model without a complete state graph. */

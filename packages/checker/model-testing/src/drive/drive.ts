@@ -1,3 +1,4 @@
+import { denyKind } from '@synod/checklist/internal';
 import type { AnyVocabulary, Model, Vocabulary } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
@@ -9,6 +10,7 @@ import type { DriveOptions, DriveReport } from './report.js';
 export const driveOptionKinds: OptionKinds<DriveOptions> = {
   refusals: 'boolean',
   strict: 'boolean',
+  deny: denyKind,
   shrink: 'boolean',
   onProgress: 'function',
   onFailure: 'function',

@@ -51,7 +51,7 @@ const steps = { kind: 'transitions', name: 'the steps of the implementation' } a
 export function createDriver<V extends Vocabulary>(
   model: Model<V>,
   adapter: Adapter<V> | NativeAdapter<V>,
-  { refusals = true, shrink = true, strict = false, onProgress, onFailure, onStep }: DriveOptions,
+  { refusals = true, shrink = true, strict = false, onProgress, onFailure, onStep, deny }: DriveOptions,
 ): Driver {
   const taken = new Set<string>();
   const context = createContext(model as Model, adapter as unknown as NativeAdapter, strict, (from, step) => {
@@ -92,17 +92,21 @@ export function createDriver<V extends Vocabulary>(
       const omitted = new Checklist();
       waiveUnobserved(omitted, context.observer);
       if (refusals) waiveUnrequested(omitted, context);
-      return omitted.conclude().unchecked;
+      return omitted.conclude({ deny }).unchecked;
     },
     conclude(choice) {
       const examined = choice.isReplay === true ? total.behaviours : total.steps;
-      if (examined > 0) checklist.pass(steps, examined);
+      if (examined > 0)
+        checklist.pass(steps, {
+          unit: choice.isReplay === true ? 'runs' : 'requested steps',
+          count: examined,
+        });
       else checklist.leaveUndecided(steps, 'no step was executed');
       if (failure === undefined) {
         const evidence = { taken, probed: allProbed, abandoned: total.left, refusals, canProbe };
         waiveUntested(checklist, context, evidence, choice);
       }
-      const conclusion = checklist.conclude();
+      const conclusion = checklist.conclude({ deny });
       const report: DriveReport = {
         spec: model.spec,
         against: model.name,

@@ -91,7 +91,7 @@ function conclude(checklist: Checklist, replay: Replay, { outcome, message }: En
   };
   const check = listed('replay', 'the counterexample');
   if (outcome === 'inconclusive') checklist.leaveUndecided(check, message);
-  else checklist.pass(check, 1);
+  else checklist.pass(check, { unit: 'runs', count: 1 });
   if (outcome === 'reproduced')
     checklist.fail(listed(violatedKinds[violation?.kind ?? ''] ?? 'replay', violation?.name ?? 'deadlock'));
   if (outcome === 'not reproduced')

@@ -35,7 +35,7 @@ export function modelChecklist(
   const checklist = checks === undefined ? new Checklist() : checklistFor(checks, policy);
   for (const { name, error, isExported } of checks?.assumptions ?? []) {
     const check = { kind: 'assumption', name } as const;
-    if (error === undefined) checklist.pass(check, 1);
+    if (error === undefined) checklist.pass(check, { unit: 'evaluations', count: 1 });
     else if (isExported === true) checklist.waive(check, 'left-to-tlc');
     else checklist.leaveUndecided(check, error);
   }

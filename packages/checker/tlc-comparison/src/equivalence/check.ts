@@ -57,11 +57,11 @@ export async function checkEquivalence<State, Event>(
   else if (explored.projection.expanded < search.states.length)
     checklist.leaveUndecided(graphComparison, describeGrowth(explored));
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
-  else checklist.pass(graphComparison, graph.size);
+  else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
   if (difference === undefined) waiveOutsideRanges(checklist, explored);
   if (search.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
-  const conclusion = checklist.conclude();
+  const conclusion = checklist.conclude({ deny: options.deny });
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
     conclusion.passed.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   const report = {
@@ -112,7 +112,7 @@ function decideRefinement(
 ): readonly UntakenSteps[] {
   const actions = countUntaken(reference.graph, projection);
   const taken = actions.reduce((sum, { total, count }) => sum + total - count, 0);
-  if (taken > 0) checklist.pass(graphComparison, taken);
+  if (taken > 0) checklist.pass(graphComparison, { unit: 'transitions', count: taken });
   else checklist.leaveUndecided(graphComparison, 'the program takes no step of the specification');
   const untaken = actions.filter(({ count }) => count > 0);
   for (const { action, count, total, example } of untaken) {
@@ -137,7 +137,7 @@ function decideExport(checklist: Checklist, { tlc, graph }: Reference): void {
   const check: Check = { kind: 'comparison', name: 'the export' };
   checklist.add(check);
   if (tlc.divergences.length > 0) checklist.fail(check);
-  else checklist.pass(check, graph.size);
+  else checklist.pass(check, { unit: 'states', count: graph.size });
   for (const action of tlc.unparameterizedActions)
     waive(
       checklist,

@@ -1,4 +1,4 @@
-import type { Unchecked } from '@synod/checklist/internal';
+import { type DenyOption, denyKind, type Unchecked } from '@synod/checklist/internal';
 import type { FileReference } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -23,7 +23,7 @@ export interface Program<State, Event> {
 }
 
 /** Options for `assertEquivalent`. */
-export interface EquivalenceOptions {
+export interface EquivalenceOptions extends DenyOption {
   /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly cfg?: FileReference | undefined;
   /** A state graph from TLC, as `synod export` writes it. Without it, the compiled module is the only reference. */
@@ -107,6 +107,7 @@ export function checkArguments<State, Event>(
     options,
     {
       cfg: 'path',
+      deny: denyKind,
       graph: 'path',
       refines: 'strings',
       mode: ['"equivalence" or "refinement"', (value) => value === 'equivalence' || value === 'refinement'],

@@ -75,6 +75,8 @@ export interface InstanceRequest {
 export interface InstanceCheck {
   readonly request: InstanceRequest;
   readonly divergence?: RefinementDivergence;
+  /** Whether the refinement holds only because no step changes the abstract state. */
+  readonly onlyStutters?: boolean;
   /** Why the instance could not be evaluated. */
   readonly error?: string;
 }

@@ -141,7 +141,7 @@ async function compare(
       [...divergences, ...violations, ...instanceViolations(compiled, transcribed)],
       sides.context,
     ),
-    conclusion: checklist.conclude(),
+    conclusion: checklist.conclude({ deny: options.deny }),
     omissions,
     tlc: withTlc,
   };

@@ -1,4 +1,11 @@
-import { type Conclusion, describeCheck, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import {
+  type Conclusion,
+  type DenyOption,
+  denyKind,
+  describeCheck,
+  type Unchecked,
+  uncheckedLines,
+} from '@synod/checklist/internal';
 import type { TransitionSystem } from '@synod/spec';
 import { noColours } from '@synod/state-space/internal';
 import type { FileReference } from '@synod/state-space/node/internal';
@@ -147,7 +154,7 @@ function tlcText(tlc: TlcComparison | undefined): string {
 }
 
 /** Options for `checkTranscription`. */
-export interface TranscriptionOptions {
+export interface TranscriptionOptions extends DenyOption {
   /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly cfg?: FileReference | undefined;
   /** A state graph from TLC, as `synod export` writes it. If given, its states and transitions are compared too. */
@@ -176,6 +183,7 @@ export interface TranscriptionOptions {
 
 export const transcriptionOptionKinds: OptionKinds<TranscriptionOptions> = {
   cfg: 'path',
+  deny: denyKind,
   graph: 'path',
   except: 'strings',
   limit: 'number',

@@ -1,3 +1,4 @@
+import { denyKind } from '@synod/checklist/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { SearchOptions } from './search.js';
 
@@ -12,6 +13,7 @@ export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
   ...searchOptionKinds,
   invariants: 'boolean',
   strict: 'boolean',
+  deny: denyKind,
   suggestHidden: 'boolean',
   shrink: 'boolean',
   engine: 'string',
@@ -27,7 +29,7 @@ export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
 export function checkSearchOptions(options: SearchOptions, owner: string): readonly string[] {
   checkOptions<object>(options, reportOptionKinds, owner);
   return Object.entries(options)
-    .filter(([name, value]) => value === true && (name === 'invariants' || name === 'strict'))
+    .filter(([name, value]) => Boolean(value) && ['invariants', 'strict', 'deny'].includes(name))
     .map(([name]) => `${owner} checks only the steps of a trace, and ignores "${name}"; use reportTrace.`);
 }
 

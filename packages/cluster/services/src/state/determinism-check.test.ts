@@ -289,10 +289,7 @@ test('reports a clock reading that only the snapshot shows', async () => {
 });
 
 test("accepts the tutorial's snapshot of Maps, Sets and Dates", async () => {
-  const page = readFileSync(
-    new URL('../../../../../docs/store/state-machine.md', import.meta.url),
-    'utf8',
-  );
+  const page = readFileSync(new URL('../../../../../docs/store/state-machine.md', import.meta.url), 'utf8');
   const code = /```js\n([^`]*export function orders.*?)```/su.exec(page)?.[1] ?? '';
   const { orders } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
     orders: () => StateMachine;

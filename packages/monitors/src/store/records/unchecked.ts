@@ -14,7 +14,7 @@ export function uncheckedProperties({
   for (const { subject, status, examined, skipped, notRecordedBy } of coverage) {
     const check = { kind: 'property', name: subject } as const;
     checklist.add(check);
-    if (status === 'checked') checklist.pass(check, examined);
+    if (status === 'checked') checklist.pass(check, { unit: 'events', count: examined });
     else if (status === 'not-recorded')
       checklist.waive(check, 'not-recorded', `not recorded by ${notRecordedBy.join(', ')} ${where}`);
     else if (status === 'nothing-to-check') {

@@ -1,3 +1,4 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import {
   addSpecification,
   type CommandDefinition,
@@ -7,23 +8,24 @@ import type { ValidateOptions } from '../validate/command.js';
 
 /** Options of `synod coverage`. Options shared with `synod validate` have the same meaning. */
 export interface CoverageOptions
-  extends Pick<
-    ValidateOptions,
-    | 'model'
-    | 'graph'
-    | 'spec'
-    | 'cfg'
-    | 'config'
-    | 'tlcOutput'
-    | 'variables'
-    | 'map'
-    | 'together'
-    | 'maxFrontier'
-    | 'timeout'
-    | 'json'
-    | 'html'
-    | 'color'
-  > {
+  extends DenyOption,
+    Pick<
+      ValidateOptions,
+      | 'model'
+      | 'graph'
+      | 'spec'
+      | 'cfg'
+      | 'config'
+      | 'tlcOutput'
+      | 'variables'
+      | 'map'
+      | 'together'
+      | 'maxFrontier'
+      | 'timeout'
+      | 'json'
+      | 'html'
+      | 'color'
+    > {
   /** Coverage reports from earlier runs. */
   readonly merge?: readonly string[];
   /** Coverage thresholds, in percent (0 to 100). */

@@ -80,7 +80,12 @@ export async function coverageCommand(
     throw new InputError('no-traces', message);
   }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
-  const { conclusion, missed } = concludeCoverage(model.space, report, { actions, steps, states });
+  const { conclusion, missed } = concludeCoverage(model.space, report, {
+    actions,
+    steps,
+    states,
+    deny: options.deny,
+  });
   for (const message of missed) console.error(`synod: ${message}`);
   await writeReport({ ...report, unchecked: conclusion.unchecked }, conclusion, options);
   return conclusion;

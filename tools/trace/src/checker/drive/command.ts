@@ -1,3 +1,4 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import type { CoverageCriterion } from '@synod/conformance';
 import type { Option } from 'commander';
 import {
@@ -42,7 +43,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
 );
 
 /** Options of `synod drive`. */
-export interface DriveCommandOptions extends SpecificationOptions {
+export interface DriveCommandOptions extends DenyOption, SpecificationOptions {
   /** Test Synod's own Paxos implementation instead of an external program. */
   readonly roles?: boolean;
   /** With `roles`: crash and restart the nodes before each step. */

@@ -72,7 +72,7 @@ async function run(
   model: Model,
   implementation: Implementation,
   selection: BehaviourSelection,
-  { refusals, shrink, strict = false }: DriveCommandOptions,
+  { refusals, shrink, strict = false, deny }: DriveCommandOptions,
   progress: Progress,
 ): Promise<DriveResult> {
   try {
@@ -80,6 +80,7 @@ async function run(
       refusals,
       shrink,
       strict,
+      deny,
       onProgress: (counts) =>
         progress(`behaviour ${counts.behaviours} of ${selection.count}, ${counts.steps} steps`),
       onFailure: (message) => progress(`shrinking: ${message}`),

@@ -1,4 +1,4 @@
-import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { type Conclusion, denyWaivers, uncheckedLines } from '@synod/checklist/internal';
 import {
   graphBytes,
   type ReplayReport,
@@ -28,9 +28,11 @@ export async function replayCommand(
   const trace = await readExecution({ chunks: graphBytes(file), file });
   const model = await openFromOptions(openProject, options);
   const implementation = await openImplementation(openProject, command, options);
-  const { conclusion, report } = await replayCounterexample(model, implementation.adapter, trace).finally(
-    () => implementation.close(),
+  const replayed = await replayCounterexample(model, implementation.adapter, trace).finally(() =>
+    implementation.close(),
   );
+  const conclusion = denyWaivers(replayed.conclusion, options);
+  const report = { ...replayed.report, unchecked: conclusion.unchecked };
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
   const text =
     options.json === true

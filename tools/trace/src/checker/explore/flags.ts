@@ -1,9 +1,10 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import type { OptionName } from '@synod/explorer/internal';
 import { InputError } from '@synod/tla';
 
 /** The parsed flags of `synod explore`. */
-export interface ExploreFlags {
+export interface ExploreFlags extends DenyOption {
   readonly config?: string;
   readonly library?: readonly string[];
   readonly check: { readonly invariants: boolean; readonly refinement: boolean };
@@ -83,6 +84,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     explainFairness: flags.unfair,
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
     until: flags.until,
+    deny: flags.deny,
     simulate: simulate ? { walks, depth, seed } : undefined,
   };
 }

@@ -1,30 +1,34 @@
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { type DenyOption } from '@synod/checklist/internal';
 import {
   checkLinearizability,
   HistoryError,
+  type HistoryEvent,
   type HistoryText,
   type Model,
   modelFor,
   modelNamed,
-  modelNames,
   readHistory,
   type Verdict,
 } from '@synod/linearizable';
 import { InputError } from '@synod/tla';
 import { readInputText } from '@synod/tla/node/internal';
+import { observeModel } from './custom-model.js';
 
 /** The result of checking one history file. */
 export interface HistoryResult {
   readonly file: string;
   readonly history: HistoryText;
   readonly model: string;
-  /** The type `initial` means that the verdict depends on the initial value, which the user did not specify. */
-  readonly verdict: Verdict | { readonly type: 'initial' };
+  /**
+   * `initial`: the verdict depends on the initial value, which the user did not specify. `order`: it depends on whether
+   * the lines or the timestamps give the real-time order.
+   */
+  readonly verdict:
+    | Verdict
+    | { readonly type: 'initial' }
+    | { readonly type: 'order'; readonly linearizableBy: 'lines' | 'timestamps' };
+  readonly falsyStates: readonly unknown[];
 }
-
-/** A user-defined model loaded from a file, if there is one. */
-export type CustomModel = Model | undefined;
 
 /**
  * Reads a history and checks it for linearizability.
@@ -33,32 +37,17 @@ export type CustomModel = Model | undefined;
  */
 export async function checkHistoryFile(
   file: string,
-  customModel: CustomModel,
+  customModel: Model | undefined,
   options: HistoryOptions,
 ): Promise<HistoryResult> {
   const text = await readInputText(file);
   try {
     const history = readHistory(text, { independent: options.independent });
-    const { timeout: seconds = 60, maxConfigurations: configurations } = options;
-    const deadline = Date.now() + seconds * 1000;
-    const name = customModel === undefined ? modelNamed(options.object ?? '') : undefined;
-    const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
-    const model = customModel ?? modelFor(history.events, { name, initial });
-    const verdict = checkLinearizability(history.events, model, { seconds, configurations });
-    if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, history)) {
-      // Many tests initialize the value to 0 without recording that write.
-      const fromZero = modelFor(history.events, { name, initial: 0 });
-      // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample left no time.
-      const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
-      const zeroVerdict = checkLinearizability(history.events, fromZero, {
-        seconds: remainingSeconds,
-        configurations,
-      });
-      if (zeroVerdict.type === 'linearizable') {
-        return { file, history, model: model.name, verdict: { type: 'initial' } };
-      }
-    }
-    return { file, history, model: model.name, verdict };
+    const observed = customModel && observeModel(customModel);
+    const byLines = checkEvents(history.events, observed?.model, options);
+    const byTime = history.eventsByTime && checkEvents(history.eventsByTime, observed?.model, options);
+    const verdict = byTime === undefined ? byLines.verdict : combine(byLines.verdict, byTime.verdict);
+    return { file, history, model: byLines.model, verdict, falsyStates: [...(observed?.falsyStates ?? [])] };
   } catch (error) {
     if (error instanceof RangeError && error.message.includes('call stack')) {
       throw new InputError('syntax', 'values are nested too deeply', { file }, { cause: error });
@@ -69,7 +58,45 @@ export async function checkHistoryFile(
   }
 }
 
-function mayStartAtZero({ name }: Model, { events }: HistoryText): boolean {
+/** Concatenated logs have the wrong line order, and skewed clocks the wrong timestamps, so a verdict must hold for both. */
+function combine(
+  byLines: HistoryResult['verdict'],
+  byTime: HistoryResult['verdict'],
+): HistoryResult['verdict'] {
+  if (byLines.type === byTime.type) return byLines;
+  if (byLines.type === 'unknown' || byLines.type === 'initial') return byLines;
+  if (byTime.type === 'unknown' || byTime.type === 'initial') return byTime;
+  return { type: 'order', linearizableBy: byLines.type === 'linearizable' ? 'lines' : 'timestamps' };
+}
+
+function checkEvents(
+  events: readonly HistoryEvent[],
+  customModel: Model | undefined,
+  options: HistoryOptions,
+): Pick<HistoryResult, 'model' | 'verdict'> {
+  const { timeout: seconds = 60, maxConfigurations: configurations } = options;
+  const deadline = Date.now() + seconds * 1000;
+  const name = customModel === undefined ? modelNamed(options.object ?? '') : undefined;
+  const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
+  const model = customModel ?? modelFor(events, { name, initial });
+  const verdict = checkLinearizability(events, model, { seconds, configurations });
+  if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, events)) {
+    // Many tests initialize the value to 0 without recording that write.
+    const fromZero = modelFor(events, { name, initial: 0 });
+    // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample left no time.
+    const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
+    const zeroVerdict = checkLinearizability(events, fromZero, {
+      seconds: remainingSeconds,
+      configurations,
+    });
+    if (zeroVerdict.type === 'linearizable') {
+      return { model: model.name, verdict: { type: 'initial' } };
+    }
+  }
+  return { model: model.name, verdict };
+}
+
+function mayStartAtZero({ name }: Model, events: readonly HistoryEvent[]): boolean {
   return (name === 'register' || name === 'store') && !events.some(({ f }) => f === 'append');
 }
 
@@ -83,38 +110,7 @@ function parseInitialValue(text: string): unknown {
   }
 }
 
-/**
- * Loads a user-defined model if `--object` names a file.
- *
- * @throws InputError if `name` is neither a built-in model nor a file that exports a model
- */
-export async function loadCustomModel(name: string | undefined): Promise<CustomModel> {
-  if (name === undefined || modelNamed(name) !== undefined) return undefined;
-  if (!/\.[cm]?js$/.test(name)) {
-    const message = `unknown model "${name}"; expected ${modelNames.join(', ')}, or a .js or .mjs file that exports a model`;
-    throw new InputError('model', message);
-  }
-  let loaded: { readonly default?: Partial<Model> };
-  try {
-    loaded = (await import(pathToFileURL(resolve(name)).href)) as typeof loaded;
-  } catch (cause) {
-    const reason = cause instanceof Error ? cause.message.split('\n', 1)[0] : String(cause);
-    throw new InputError('model', `cannot load the model: ${reason}`, { file: name }, { cause });
-  }
-  const model = loaded.default;
-  if (typeof model?.step !== 'function' || model.init === undefined) {
-    throw new InputError(
-      'model',
-      'the default export is not a model; expected an object with "init" and "step"',
-      {
-        file: name,
-      },
-    );
-  }
-  return { name, ...model } as Model;
-}
-
-export interface HistoryOptions {
+export interface HistoryOptions extends DenyOption {
   /** The object type: the name of a built-in model, or a file that exports one. */
   readonly object?: string;
   readonly initial?: string;

@@ -1,17 +1,13 @@
 import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
-import { drawSvg } from '@synod/linearizable';
+import { drawSvg, type Model } from '@synod/linearizable';
 import { formatError, InputError } from '@synod/tla';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
 import { writeToFile } from '../../terminal/write-output.js';
-import {
-  type CustomModel,
-  checkHistoryFile,
-  type HistoryOptions,
-  type HistoryResult,
-  loadCustomModel,
-} from './check-file.js';
-import { concludeHistory, findOutOfOrder, formatResult, resultToJson, verdictName } from './report.js';
+import { checkHistoryFile, type HistoryOptions, type HistoryResult } from './check-file.js';
+import { concludeHistory } from './checklist.js';
+import { loadCustomModel } from './custom-model.js';
+import { formatResult, resultToJson, verdictName } from './report.js';
 
 /** `synod history FILE...`: checks histories for linearizability. */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<Conclusion> {
@@ -27,19 +23,12 @@ export async function historyCommand(files: readonly string[], options: HistoryO
       files.length === 1
         ? await checkHistoryFile(file, customModel, options)
         : await tryCheckFile(file, customModel, options);
-    const conclusion = concludeHistory(file, result);
+    const conclusion = concludeHistory(file, result, options);
     checklist.include(conclusion, file);
     if (result instanceof InputError) {
       console.error(`synod: ${formatError(result)}`);
       results.push({ file, verdict: verdictName(conclusion), reason: result.message });
     } else {
-      const outOfOrder = findOutOfOrder(result.history.events);
-      if (outOfOrder !== undefined) {
-        const location = outOfOrder.line === undefined ? file : `${file}:${outOfOrder.line}`;
-        console.error(
-          `synod: ${location}: this operation's timestamps are earlier than those of preceding lines; if the file combines the logs of several clients, sort it by time first`,
-        );
-      }
       results.push(resultToJson(result, conclusion));
       if (!json) console.log(formatResult(result, colours(color)));
       if (picture !== undefined) await writePicture(result, picture);
@@ -49,7 +38,9 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   if (json) console.log(conclusionJson(overall, { verdict: verdictName(overall), histories: results }));
   // An undecided history has already been reported with its reason.
   else
-    for (const line of uncheckedLines(overall.unchecked.filter(({ status }) => status === 'waived')))
+    for (const line of uncheckedLines(
+      overall.unchecked.filter(({ waiver, deniedWaiver }) => (waiver ?? deniedWaiver) !== undefined),
+    ))
       console.log(line);
   return overall;
 }
@@ -57,7 +48,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
 /** Returns input errors instead of throwing them, so that the remaining files are still checked. */
 async function tryCheckFile(
   file: string,
-  customModel: CustomModel,
+  customModel: Model | undefined,
   options: HistoryOptions,
 ): Promise<HistoryResult | InputError> {
   try {

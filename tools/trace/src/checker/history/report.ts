@@ -1,8 +1,7 @@
-import { Checklist, type Conclusion } from '@synod/checklist/internal';
+import type { Conclusion } from '@synod/checklist/internal';
 import {
   drawText,
   explain,
-  type HistoryEvent,
   type HistoryText,
   type Linearizable,
   type NotLinearizable,
@@ -26,41 +25,18 @@ export function resultToJson(result: HistoryResult, conclusion: Conclusion): obj
   };
 }
 
-/**
- * Finds an operation whose timestamps show that it completed before an operation earlier in the file was invoked. This
- * happens when the histories of several clients or runs are concatenated.
- *
- * @returns the operation's invocation, or undefined if there is none
- */
-export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | undefined {
-  /** Pending invocations by process. `minTime` is the latest invocation time among the operations already completed. */
-  const pending = new Map<
-    HistoryEvent['process'],
-    { readonly invocationEvent: HistoryEvent; readonly minTime: number }
-  >();
-  let latest = -Infinity;
-  for (const event of events) {
-    const { process, type, time = Number.NaN } = event;
-    const invocation = pending.get(process);
-    if (type === 'invoke') pending.set(process, { invocationEvent: event, minTime: latest });
-    else if (invocation !== undefined) {
-      if (time < invocation.minTime) return invocation.invocationEvent;
-      pending.delete(process);
-      latest = Math.max(latest, invocation.invocationEvent.time ?? -Infinity);
-    }
-  }
-  return undefined;
-}
-
 /** The verdict as it appears in JSON output. */
 export function verdictName({ verdict }: Conclusion): string {
   return { passed: 'linearizable', violated: 'not linearizable', inconclusive: 'could not tell' }[verdict];
 }
 
 /** Explains an inconclusive result and what to do about it. */
-function inconclusiveReason({ verdict, model }: HistoryResult): string | undefined {
+export function inconclusiveReason({ verdict, model }: HistoryResult): string | undefined {
   if (verdict.type === 'initial') {
     return `the history is linearizable only if each ${model === 'store' ? 'key' : 'register'} is initially 0; specify --initial 0 if so, or else --initial nil`;
+  }
+  if (verdict.type === 'order') {
+    return `the lines are not in the order of their timestamps, and the history is linearizable only in the order of the ${verdict.linearizableBy}; sort the lines by "time" if the file combines several logs, or remove "time" if the clocks disagree`;
   }
   if (verdict.type !== 'unknown') return undefined;
   const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
@@ -117,17 +93,4 @@ function parsingNotes({ otherLines, isIndependent: hasKeyedValues }: HistoryText
       : []),
   ];
   return notes.map((note) => `; ${note}`).join('');
-}
-
-/** Concludes the check of one history. An error means that the file could not be read. */
-export function concludeHistory(file: string, result: HistoryResult | Error): Conclusion {
-  const check = { kind: 'history', name: file } as const;
-  const checklist = new Checklist([check]);
-  if (result instanceof Error) checklist.leaveUndecided(check, result.message);
-  else if (result.verdict.type === 'not-linearizable') checklist.fail(check);
-  else if (result.verdict.type !== 'linearizable')
-    checklist.leaveUndecided(check, inconclusiveReason(result) ?? '');
-  else if (result.verdict.operations === result.verdict.unknown) checklist.waive(check, 'no-responses');
-  else checklist.pass(check, result.verdict.operations - result.verdict.unknown);
-  return checklist.conclude();
 }

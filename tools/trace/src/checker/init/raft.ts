@@ -44,7 +44,7 @@ export const raft: Template = {
       - name: Validate the traces
         run: >-
           ${dir}/node_modules/.bin/synod validate "$RAFT_TRACES"
-          --strict --junit ${dir}/report.xml --html ${dir}/report.html`,
+          --strict --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html`,
       },
     ),
   instructions: (path, synod, workflowPath) => [

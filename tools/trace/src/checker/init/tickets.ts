@@ -17,14 +17,18 @@ export const tickets: Template = {
       { dir, ...options },
       {
         purpose: 'Checks that the program conforms to its specification.',
-        steps: `      - name: Run the program and record a trace
+        steps: `      # --deny vacuous fails a check that holds only because it had nothing to check.
+      - name: Check the specification
+        run: ${dir}/node_modules/.bin/synod explore ${dir}/Tickets.tla --deny vacuous
+
+      - name: Run the program and record a trace
         run: node ${dir}/run.mjs
 
       # GitHub annotates the line at which the trace diverges. --strict also fails if anything could not be compared.
       - name: Validate the trace against the specification
         run: >-
           ${dir}/node_modules/.bin/synod validate ${dir}/trace.ndjson --spec ${dir}/Tickets.tla
-          --strict --invariants --junit ${dir}/report.xml --html ${dir}/report.html
+          --strict --invariants --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html
 
       - name: Run the model-based test
         run: node --test ${dir}/tickets-test.mjs`,

@@ -1,8 +1,9 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import type { ProveOptions } from '@synod/prover';
 import { InputError } from '@synod/tla';
 
 /** The parsed flags of `synod prove`. */
-export interface ProveFlags {
+export interface ProveFlags extends DenyOption {
   readonly invariant?: readonly string[];
   readonly spec?: string;
   readonly theorem?: readonly string[];
@@ -41,6 +42,7 @@ export function toOptions(file: string | undefined, flags: ProveFlags): ProveOpt
     libraries: library,
     rounds,
     record,
+    deny: flags.deny,
   };
 }
 

@@ -49,7 +49,7 @@ export async function proveCommand(
   }
   const report = toReport(modules, signal.aborted);
   console.log(flags.json === true ? reportJson(report) : countsText(modules));
-  if (report.verdict === 'unknown') console.error(`synod: ${report.message}`);
+  if (report.verdict === 'unknown' && report.message !== '') console.error(`synod: ${report.message}`);
   return report.conclusion;
 }
 
@@ -90,10 +90,10 @@ async function proveTarget(
     checklist.waive(theoremCheck(module, theorem.name), 'open-theorem');
     onResult(unprovedTheoremRow(theorem));
   }
-  const conclusion = checklist.conclude();
+  const conclusion = checklist.conclude({ deny: flags.deny });
   // The rows already explain the theorems that are undecided.
   const unchecked = conclusion.unchecked.filter(
-    ({ kind, status }) => kind !== 'theorem' || status === 'waived',
+    ({ kind, waiver, deniedWaiver }) => kind !== 'theorem' || (waiver ?? deniedWaiver) !== undefined,
   );
   for (const line of uncheckedLines(unchecked)) print(wrapToTerminal(`  ${line}`));
   for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);

@@ -1,3 +1,4 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import type { Shard } from '@synod/validate';
 import {
   addSpecification,
@@ -9,7 +10,7 @@ import {
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** Options of `synod validate`. */
-export interface ValidateOptions {
+export interface ValidateOptions extends DenyOption {
   readonly model?: string;
   readonly graph?: string;
   readonly engine?: (typeof engines)[number];

@@ -67,6 +67,7 @@ function libraryOptions(
     follow,
     maxFrontier,
     strict,
+    deny: options.deny,
     invariants,
     suggestHidden,
     shrink,

@@ -1,5 +1,11 @@
 import { availableParallelism } from 'node:os';
-import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import {
+  Checklist,
+  type Conclusion,
+  type DenyOption,
+  denyWaivers,
+  uncheckedLines,
+} from '@synod/checklist/internal';
 import { reportedVerdict, type Side } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, type Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
@@ -21,7 +27,7 @@ import {
 import { resultTable } from './table.js';
 
 /** The options of `synod check`. */
-export interface CheckOptions {
+export interface CheckOptions extends DenyOption {
   readonly tlc?: boolean;
   readonly fresh?: boolean;
   readonly json?: boolean;
@@ -60,6 +66,7 @@ export async function checkCommand(
   // Omit the cache notice after an error, so that the error is the only line printed.
   if (cachedSides.length > 0 && results.every(({ reason }) => reason === undefined))
     console.error(cacheNotice(cachedSides));
+  results = results.map((result) => ({ ...result, conclusion: denyWaivers(result.conclusion, options) }));
   const checklist = new Checklist();
   for (const result of results) checklist.include(result.conclusion, result.model);
   const conclusion = checklist.conclude();

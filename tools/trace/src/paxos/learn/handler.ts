@@ -85,7 +85,7 @@ export async function checkCommand(dir: string, options: LearnOptions): Promise<
   try {
     for (const exercise of wanted) {
       const result = await grading.grade(exercise, { skipUnstarted: selected === undefined });
-      if (result.verdict === 'passed') checklist.pass(checkOf(exercise), 1);
+      if (result.verdict === 'passed') checklist.pass(checkOf(exercise), { unit: 'exercises', count: 1 });
       else if (result.verdict === 'inconclusive') checklist.leaveUndecided(checkOf(exercise), result.message);
       else checklist.fail(checkOf(exercise));
       results.push(result);

@@ -44,7 +44,7 @@ export function concludeRows(checklist: Checklist, rows: readonly LiveRow[]): Co
         ? success
         : ({ kind: 'search', name: `the counterexample without ${dropped.name}` } as const);
     checklist.add(check);
-    if (isAsExpected(row)) checklist.pass(check, row.verdict.states);
+    if (isAsExpected(row)) checklist.pass(check, { unit: 'states', count: row.verdict.states });
     else checklist.fail(check);
   }
   return checklist.conclude();

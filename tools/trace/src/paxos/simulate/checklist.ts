@@ -21,8 +21,7 @@ export function concludeRuns(
   const [completed, requested] = [outcome.tally.runs, seeds.to - seeds.from + 1];
   checklist.add(check);
   if (outcome.failedSeed !== undefined) checklist.fail(check);
-  else if (completed === requested) checklist.pass(check, completed);
-  else checklist.leaveUndecided(check, `only ${thousands(completed)} of ${thousands(requested)} completed`);
+  else checklist.pass(check, { unit: 'runs', count: completed, total: requested });
   if (shard !== undefined && shard.count > 1) {
     const others = {
       kind: 'trace',
@@ -49,7 +48,7 @@ export function concludeReplay(checklist: Checklist, replayed: Replayed): Conclu
   if (failure !== undefined) checklist.fail(savedRun);
   else if (applied === 0) checklist.leaveUndecided(savedRun, skippedText(replayed));
   else if (applied < saved) checklist.waive(savedRun, 'skipped-moves', skippedText(replayed));
-  else checklist.pass(savedRun, applied);
+  else checklist.pass(savedRun, { unit: 'requested steps', count: applied });
   return checklist.conclude();
 }
 

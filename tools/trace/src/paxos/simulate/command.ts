@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { exitCodeOf } from '../../terminal/conclusion.js';
-import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
+import { finishCheck } from '../../terminal/conclusion.js';
+import { applyHelpText, type CommandRunner, denyHelp } from '../../terminal/define-command.js';
 import type { SimulateOptions } from './options.js';
 
 const help = `
@@ -26,7 +26,7 @@ synod simulate --log --seeds 1..10000
 synod simulate --replay simulate-7.schedule.ndjson`;
 
 export function addSimulate(simulate: Command, run: CommandRunner): void {
-  applyHelpText(simulate, help, {
+  applyHelpText(simulate, `${help}\n${denyHelp}`, {
     seeds: (option) => option.default('1..1000'),
     faults: (option) => option.default('all'),
     learning: (option) => option.choices(['all', 'distinguished', 'set']),
@@ -34,7 +34,7 @@ export function addSimulate(simulate: Command, run: CommandRunner): void {
     run(async ({ project, color }) => {
       // `--savings` checks nothing, so this command cannot use `defineCheckingCommand`.
       if (options.savings !== true)
-        return exitCodeOf(
+        return finishCheck(
           await (await import('./handler.js')).simulateCommand(project, { ...options, color }),
         );
       const isOnCommandLine = (name: string): boolean => simulate.getOptionValueSource(name) === 'cli';

@@ -1,4 +1,4 @@
-import type { Checklist, Conclusion } from '@synod/checklist/internal';
+import { type Checklist, type Conclusion, denyWaivers } from '@synod/checklist/internal';
 import { type CoverageReport, missedThresholds } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { type Protocol, replay } from '@synod/simulator';
@@ -58,7 +58,7 @@ export async function simulateCommand(
         );
   const coverage = failure === undefined ? await mergeCoverage(plan, outcome) : undefined;
   const missed = decideThreshold(checklist, outcome.stopped ? undefined : coverage, options.minStates);
-  const conclusion = concludeRuns(checklist, simulated);
+  const conclusion = denyWaivers(concludeRuns(checklist, simulated), options);
   printOutcome({ ...simulated, plan, failure, coverage, conclusion }, options, colours(options.color));
   for (const message of missed) console.error(`synod: ${message}`);
   return conclusion;
@@ -76,7 +76,7 @@ function decideThreshold(
   if (coverage === undefined) return [];
   const missed = missedThresholds(coverage, { states });
   if (missed.length > 0) checklist.fail(check);
-  else checklist.pass(check, coverage.states.total);
+  else checklist.pass(check, { unit: 'states', count: coverage.states.total });
   return missed;
 }
 

@@ -1,3 +1,4 @@
+import { type DenyOption } from '@synod/checklist/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { chooseModels, type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/roles';
@@ -6,7 +7,7 @@ import { type FaultName, faultNames } from '@synod/simulator';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
 import type { Shard, ShardReport } from '@synod/validate';
 
-export interface SimulateOptions {
+export interface SimulateOptions extends DenyOption {
   readonly seeds: string;
   readonly shard?: Shard;
   readonly faults: string;

@@ -1,6 +1,6 @@
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { Checklist, type Conclusion, type DenyOption, uncheckedLines } from '@synod/checklist/internal';
 import {
   certificateDifference,
   certifyEngine,
@@ -27,7 +27,7 @@ import { certifyWithTlc } from '../../checker/open/tlc-export.js';
 import { wrapToTerminal } from '../../terminal/display.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 
-export interface CertificateOptions {
+export interface CertificateOptions extends DenyOption {
   readonly tlc?: boolean;
   readonly write?: boolean;
 }
@@ -46,7 +46,7 @@ export async function certificateCommand(
   if (entries.length === 0) throw new InputError('no-models', 'no models to check');
   const checklist = new Checklist();
   for (const entry of entries) checklist.include(await checkModel(project, entry, options), entry.name);
-  const conclusion = checklist.conclude();
+  const conclusion = checklist.conclude({ deny: options.deny });
   for (const line of uncheckedLines(conclusion.unchecked)) console.log(wrapToTerminal(line));
   return conclusion;
 }
@@ -66,7 +66,7 @@ async function checkModel(
     checklist.fail(check);
     console.log(`${entry.name}: ${result.difference}`);
   } else {
-    checklist.pass(check, result.states);
+    checklist.pass(check, { unit: 'states', count: result.states });
     console.log(`${entry.name}: ${thousands(result.states)} states, matches the certificate`);
   }
   return checklist.conclude();

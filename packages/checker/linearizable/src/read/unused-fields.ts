@@ -1,0 +1,77 @@
+import { HistoryError } from '../history.js';
+import type { ParsedEvent } from './events.js';
+
+/** A field that the check ignores, and the first line that has it. */
+export interface UnusedField {
+  readonly field: string;
+  readonly line: number | undefined;
+}
+
+/** Jepsen's `node` and `index` cannot change a verdict, provided that the indexes increase. */
+const knownFields: ReadonlySet<string> = new Set([
+  'process',
+  'type',
+  'f',
+  'value',
+  'key',
+  'time',
+  'node',
+  'index',
+]);
+
+const maxListed = 20;
+
+function unknownFields({ fields }: ParsedEvent): readonly string[] {
+  return Object.keys(fields).filter((field) => !knownFields.has(field) && fields[field] !== null);
+}
+
+/** Lists the unread fields of invocations and results. Those of `fail` and `info` events only describe an error. */
+export function findUnusedFields(events: readonly ParsedEvent[]): readonly UnusedField[] {
+  const firstLines = new Map<string, number | undefined>();
+  const invocations = new Map<ParsedEvent['process'], ParsedEvent>();
+  let lastIndex = -Infinity;
+  for (const event of events) {
+    const { process, type, key, fields, line } = event;
+    if (type === 'fail' || type === 'info') continue;
+    if (type === 'invoke') invocations.set(process, event);
+    const unused = [...unknownFields(event)];
+    if (key !== undefined && invocations.get(process)?.key === undefined) unused.push('key');
+    const index = fields['index'] ?? lastIndex;
+    if (typeof index === 'number' && index >= lastIndex) lastIndex = index;
+    else unused.push('index');
+    for (const field of unused)
+      if (!firstLines.has(field) && firstLines.size < maxListed) firstLines.set(field, line);
+  }
+  return Array.from(firstLines, ([field, line]) => ({ field, line }));
+}
+
+const returnsValue = /^(?:read|get|dequeue|drain|holds)$/;
+const namesResult = /^(?:out|output|results?|responses?|ret|return|returned)$/i;
+
+/**
+ * A missing `value` is read as null, so results under another name would be checked as a history of nulls.
+ *
+ * @throws HistoryError `syntax` if no result of an operation has a `value`, and another field seems to hold it
+ */
+export function assertResultsAreRead(events: readonly ParsedEvent[]): void {
+  const withValues = new Set(
+    events.filter(({ type, value }) => type === 'ok' && value !== undefined).map(({ f }) => f),
+  );
+  const invocations = new Map<ParsedEvent['process'], ParsedEvent>();
+  for (const event of events) {
+    const { process, type, f, line } = event;
+    if (type === 'invoke') invocations.set(process, event);
+    if (type !== 'ok' || withValues.has(f)) continue;
+    // A field that the invocation has too, such as a host or a timestamp, is not a result.
+    const added = unknownFields(event).filter(
+      (field) => (invocations.get(process)?.fields[field] ?? null) === null,
+    );
+    const suspects = returnsValue.test(f)
+      ? added
+      : added.filter((field) => withValues.size === 0 && namesResult.test(field));
+    if (suspects.length === 0) continue;
+    const names = suspects.map((field) => JSON.stringify(field)).join(', ');
+    const message = `no result of ${JSON.stringify(f)} has a "value", and ${names} would be ignored; put arguments and results in "value"`;
+    throw new HistoryError('syntax', message, { line });
+  }
+}

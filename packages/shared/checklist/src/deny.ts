@@ -1,0 +1,56 @@
+import type { Unchecked } from './check.js';
+import { type Waiver, waivers } from './waivers.js';
+
+/** The waivers under which a check holds only because there was nothing to check. */
+export const vacuousWaivers: readonly Waiver[] = [
+  'no-states',
+  'no-responses',
+  'nothing-to-check',
+  'no-fair-behaviour',
+  'unreached-premise',
+  'no-abstract-step',
+  'initial-states-only',
+];
+
+/** Names of waivers, or the groups `vacuous` and `all`. */
+export type DenyList = readonly (Waiver | 'vacuous' | 'all')[];
+
+/** The option that every checking function and command takes. */
+export interface DenyOption {
+  /**
+   * The waivers that make the result inconclusive, instead of being listed beside a pass. `vacuous` stands for all that
+   * mark a vacuous pass, and `all` for every waiver.
+   */
+  readonly deny?: DenyList | undefined;
+}
+
+export function isDenyList(value: unknown): value is DenyList {
+  return (
+    Array.isArray(value) &&
+    value.every((name) => name === 'vacuous' || name === 'all' || Object.keys(waivers).includes(name))
+  );
+}
+
+/** The kind of the option `deny`, for `checkOptions`. A misspelt name must not silently deny nothing. */
+export const denyKind: readonly [string, (value: unknown) => boolean] = [
+  'an array of "vacuous", "all" or the names in docs/reference/waivers.md',
+  isDenyList,
+];
+
+/** Makes the check undecided if its waiver is denied. Otherwise returns it unchanged. */
+export function applyDeny(check: Unchecked, deny: DenyList = []): Unchecked {
+  const { kind, name, waiver, reason } = check;
+  if (waiver === undefined) return check;
+  const isDenied = deny.some(
+    (denied) =>
+      denied === waiver || denied === 'all' || (denied === 'vacuous' && vacuousWaivers.includes(waiver)),
+  );
+  if (!isDenied) return check;
+  return {
+    kind,
+    name,
+    status: 'undecided',
+    deniedWaiver: waiver,
+    reason: `${reason} (the waiver ${waiver} is denied)`,
+  };
+}

@@ -1,0 +1,150 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
+import * as fc from 'fast-check';
+import { afterEach, expect, it, vi } from 'vitest';
+import { exitCodeOf } from '../../terminal/conclusion.js';
+import { historyCommand } from './handler.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Returns the exit code followed by the waivers, or the message of an input error. */
+async function check(events, { model = '', ...options } = {}) {
+  vi.spyOn(console, 'log').mockImplementation(() => {});
+  const dir = temporaryDir();
+  const file = join(dir, 'history.ndjson');
+  const object = join(dir, 'model.mjs');
+  // A string such as "123n" stands for an integer that JavaScript would round.
+  writeFileSync(file, events.map((event) => JSON.stringify(event).replaceAll(/"(\d+)n"/g, '$1')).join('\n'));
+  if (model !== '') writeFileSync(object, `export default ${model}`);
+  try {
+    const conclusion = await historyCommand([file], {
+      color: false,
+      ...options,
+      ...(model !== '' && { object }),
+    });
+    return [exitCodeOf(conclusion), ...conclusion.unchecked.flatMap(({ waiver }) => waiver ?? [])].join(' ');
+  } catch (error) {
+    return `2 ${error.message}`;
+  }
+}
+
+const op = (f, args?, result?, process = 1) => [
+  { process, type: 'invoke', f, value: args },
+  { process, type: 'ok', f, value: result },
+];
+
+const writes = (read, value = (n) => n) => [
+  ...op('write', value(3)),
+  ...op('write', value(7), undefined, 2),
+  ...op('read', undefined, value(read)),
+];
+
+const clocks = [
+  (tick) => tick,
+  (tick) => 1_790_000_000 + tick / 1000,
+  (tick) => `179000000000000000${tick}n`,
+  (tick) => `179000000000000000${tick}`,
+  (tick) => `2026-01-01T00:00:00.00000000${tick}Z`,
+  (tick) => `2026-01-01T0${9 - tick}:00:0${tick}+0${9 - tick}:00`,
+];
+const values = [
+  (n) => n,
+  String,
+  (n) => n * 0.1,
+  (n) => `900719925474099300${n}n`,
+  (n) => ({ n }),
+  (n) => [n],
+];
+const byProcess = (events) => events.toSorted((a, b) => a.process - b.process);
+const timed = (events, clock) => events.map((event, tick) => ({ ...event, time: clock(tick) }));
+
+it('never passes a rewritten stale read silently', async () => {
+  const rewrite = fc.record({
+    input: fc.constantFrom('value', 'value', 'input', 'val'),
+    output: fc.constantFrom('value', 'value', 'output', 'val'),
+    timeField: fc.constantFrom('time', 'time', 'ts', 'index'),
+    clock: fc.constantFrom(
+      ...clocks,
+      (tick) => `at ${tick}`,
+      (tick) => [1, tick],
+    ),
+    value: fc.constantFrom(...values),
+    turns: fc.shuffledSubarray([1, 1, 1, 1, 2, 2], { minLength: 6 }),
+  });
+  const property = fc.asyncProperty(rewrite, async ({ input, output, timeField, clock, value, turns }) => {
+    const left = writes(3, value).map(({ value: content, ...event }, tick) => ({
+      ...event,
+      [event.type === 'ok' ? output : input]: content,
+      [timeField]: clock(tick),
+    }));
+    const lines = turns.flatMap((turn) =>
+      left.splice(
+        left.findIndex(({ process }) => process === turn),
+        1,
+      ),
+    );
+    expect(await check(lines)).not.toBe('0');
+  });
+  await fc.assert(property, { seed: 75, numRuns: 400 });
+});
+
+it.each(clocks)('uses the timestamps %s', async (clock) => {
+  expect(await check(timed(writes(7), clock))).toBe('0');
+  expect(await check(timed(writes(3), clock))).toBe('1');
+  expect(await check(byProcess(timed(writes(3), clock)))).toBe('2');
+  expect(await check(byProcess(timed(writes(7), clock)))).toBe('2');
+  expect(
+    await check(
+      byProcess(
+        timed(
+          writes(7, () => 1),
+          clock,
+        ),
+      ),
+    ),
+  ).toBe('0');
+});
+
+it.each(values)('compares the values %s', async (value) => {
+  expect([await check(writes(7, value)), await check(writes(3, value))]).toEqual(['0', '1']);
+});
+
+const get = { compare: [], success: [{ type: 'get', key: 'a' }] };
+const put = op('put', ['a', 1]);
+
+it.each([
+  [writes(3).map(({ value, ...event }) => ({ ...event, output: value })), /^2 .*"output"/],
+  [writes(7).map((event) => ({ ...event, host: 'a' })), /^0 unused-fields$/],
+  [writes(7).map((event, index) => ({ ...event, node: 'a', index })), /^0$/],
+  [timed(writes(7), (tick) => -tick), /^0 unused-timestamps$/],
+  [[...put, ...op('txn', get, { succeeded: true, results: [9] })], /^2 .*"results"/],
+  [[...put, ...op('txn', get, { succeeded: true, responses: [9] })], /^1$/],
+  [[...put, ...op('txn', get, { succeeded: true, responses: [1] })], /^0$/],
+  [[...put, ...op('get', 'a', 1), ...op('txn', get, { responses: [] })], /^0 uncompared-results$/],
+  [[...op('put', ['a', 1], { revision: '9' }), ...op('get', 'a', 1)], /^0 uncompared-results$/],
+  [[...op('add', 3, true), ...op('add', 3, true)], /^0 no-responses uncompared-results$/],
+  [[...op('add', 3, 3), ...op('read', null, [3])], /^0$/],
+  [[...writes(7), ...op('cas', [7, 8], 'false')], /^0 uncompared-results$/],
+  [[...writes(7), ...op('cas', [7, 8], true)], /^0$/],
+  [op('write', 3), /^0 no-responses$/],
+])('accounts for every field and result of history %#', async (events, expected) => {
+  expect(await check(events)).toMatch(expected);
+});
+
+it('denies a history that compares nothing', async () => {
+  const options = { deny: ['vacuous'] };
+  expect([await check(op('write', 3), options), await check(writes(7), options)]).toEqual(['2', '0']);
+});
+
+it.each([
+  ['(n, f, args, result) => (result === n + 1 ? n + 1 : undefined)', 2, /^0$/],
+  ['(n, f, args, result) => (result === n + 1 ? n + 1 : undefined)', 1, /^1$/],
+  ['(n, f, args, result) => (result === n + 1 ? n + 1 : null)', 1, /^0 null-state$/],
+  ['(n, f, args, result) => result === n + 1 && n + 1', 1, /^0 null-state$/],
+  ['(n) => n + 1', 1, /^0 no-responses uncompared-results$/],
+  ['async (n) => n + 1', 1, /^2 .*Promise/],
+])('checks the counter %s, whose second result is %d', async (step, second, expected) => {
+  const events = [...op('increment', null, 1), ...op('increment', null, second)];
+  expect(await check(events, { model: `{ init: 0, step: ${step} }` })).toMatch(expected);
+});
