@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { expect, it } from 'vitest';
@@ -11,6 +11,9 @@ const helpWidth = 110;
 /** The text above this line is edited in the page itself. */
 const marker =
   '<!-- The rest of this page is generated. To update: npx vitest run tools/trace/test/docs/command-reference.test.ts -u -->';
+
+const footer =
+  'This page is generated from the help. The [command reference](../commands.md) has the exit codes and the JSON output.';
 
 /** The subcommands that the help lists, without commander's implicit `help`. */
 function subcommands(command: Command): readonly Command[] {
@@ -31,7 +34,7 @@ function helpBlock(command: Command): string {
 function sections(command: Command, parents: readonly string[]): readonly string[] {
   const path = [...parents, command.name()];
   return [
-    `${'#'.repeat(path.length + 1)} ${path.join(' ')}`,
+    `${'#'.repeat(path.length - 1)} ${path.join(' ')}`,
     helpBlock(command),
     ...subcommands(command).flatMap((subcommand) => sections(subcommand, path)),
   ];
@@ -43,7 +46,7 @@ it('docs/reference/commands.md matches the help of every command (update it with
   const groups = [...new Set(commands.map((command) => command.helpGroup()))].map((group) => {
     const links = commands
       .filter((command) => command.helpGroup() === group)
-      .map((command) => `[\`${command.name()}\`](#synod-${command.name()})`);
+      .map((command) => `[\`${command.name()}\`](commands/${command.name()}.md)`);
     return `| ${group.replace(/:$/, '')} | ${links.join(', ')} |`;
   });
   const file = join(root, 'docs/reference/commands.md');
@@ -51,11 +54,18 @@ it('docs/reference/commands.md matches the help of every command (update it with
   expect(text).toContain(marker);
   const page = [
     text.slice(0, text.indexOf(marker)) + marker,
-    'The output of `synod help COMMAND` for every command.',
+    'Each page has the output of `synod help COMMAND`.',
     ['| Group | Commands |', '|---|---|', ...groups].join('\n'),
     '### synod',
     helpBlock(synod),
-    ...commands.flatMap((command) => sections(command, ['synod'])),
   ];
   await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(file);
+  const dir = join(root, 'docs/reference/commands');
+  for (const command of commands) {
+    const parts = [...sections(command, ['synod']), footer];
+    await expect(`${parts.join('\n\n')}\n`).toMatchFileSnapshot(join(dir, `${command.name()}.md`));
+  }
+  expect(
+    readdirSync(dir).filter((name) => !commands.some((command) => name === `${command.name()}.md`)),
+  ).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { waivers } from '@synod/checklist/internal';
+import { vacuousWaivers, waivers } from '@synod/checklist/internal';
 import { checkPolicy, coveragePolicy, drivePolicy, validatePolicy } from '@synod/conformance/internal';
 import { explorePolicy } from '@synod/explorer/internal';
 import { provePolicy } from '@synod/prover/internal';
@@ -10,10 +10,28 @@ import { root } from '../synod.js';
 
 const page = readFileSync(join(root, 'docs/reference/verdicts.md'), 'utf8');
 
-it('lists exactly the waivers', () => {
-  const table = page.slice(page.indexOf('## Waivers'), page.indexOf('## Sections'));
-  const listed = table.match(/^\| `[^|]*/gm)?.flatMap((cell) => cell.match(/[a-z-]+/g));
-  expect(listed?.toSorted()).toEqual(Object.keys(waivers).toSorted());
+it('generates the page of waivers from their comments (update it with vitest -u)', async () => {
+  const source = readFileSync(join(root, 'packages/shared/checklist/src/waivers.ts'), 'utf8');
+  const comments = new Map(
+    Array.from(source.matchAll(/^ {2}\/\*\*(.*?)\*\/\n {2}'?([a-z-]+)/gms), ([, comment, name]) => [
+      name,
+      comment.replaceAll(/\n +\*?/g, '').trim(),
+    ]),
+  );
+  expect([...comments.keys()]).toEqual(Object.keys(waivers));
+  const sections = [...comments.keys()].toSorted().map((name) => {
+    const [, commands, meaning] = /^(.*?): (.*)$/.exec(comments.get(name));
+    const usedBy = commands.replace(/^All/, 'all checking commands');
+    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}. Default message: \`${waivers[name]}\`.`;
+  });
+  const text = [
+    '# Waivers',
+    '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
+    'A waiver is a named reason for which a run may pass without a check. There are no others. [`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
+    `The group \`vacuous\` has ${vacuousWaivers.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
+    ...sections,
+  ];
+  await expect(`${text.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/reference/waivers.md'));
 });
 
 it('has the policy of each front end', () => {
