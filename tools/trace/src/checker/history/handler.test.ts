@@ -102,7 +102,7 @@ it('shares one timeout between the checks for initial values nil and 0 if --init
   expect(await timeoutsPassed(3_600_000)).toEqual([30, 2]);
 });
 
-it('warns about concatenated client histories that are not sorted by time', async () => {
+it('is inconclusive for concatenated client histories that are not sorted by time', async () => {
   const operation = (process: number, f: string, value: number, time: number): string =>
     [
       { process, type: 'invoke', f, time },
@@ -115,7 +115,7 @@ it('warns about concatenated client histories that are not sorted by time', asyn
     operation(2, 'read', 1, 5),
   ];
   expect(await run([file('clients.jsonl', first + second)])).toContain(
-    "synod: clients.jsonl:5: this operation's timestamps are earlier",
+    'linearizable only in the order of the timestamps',
   );
   // Concurrent operations may appear in any order.
   const concurrent = operation(1, 'write', 2, 4) + second.replaceAll(':1,', ':2,');
