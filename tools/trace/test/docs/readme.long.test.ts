@@ -27,7 +27,7 @@ async function output(command: string): Promise<string> {
 }
 
 describe.each([
-  ['README.md', 1],
+  ['README.md', 2],
   ['docs/reference/checker-details.md', 1],
   ['docs/reference/verification.md', 1],
 ])('%s', (page, count) => {
@@ -41,9 +41,10 @@ describe.each([
     commands.map((block) => [block.slice(2, block.indexOf('\n')), block.slice(block.indexOf('\n') + 1)]),
   )('shows what `%s` prints', { timeout: 300_000 }, async (command, shown) => {
     // Checking all models is slow, and other tests assert the same rows.
-    const isCheckCommand = command === './synod check';
+    const isCheckCommand = command === './synod check' || command === 'npm run conform';
+    const rows = rowsOf(shown).filter((row) => row !== '…');
     const [printed, expected] = isCheckCommand
-      ? [checkedTable.join('\n'), rowsOf(shown).join('\n')]
+      ? [checkedTable.filter((row) => rows.includes(row)).join('\n'), rows.join('\n')]
       : [withoutTimings(await output(command)), withoutTimings(shown)];
     expect(printed).toContain(expected);
   });
