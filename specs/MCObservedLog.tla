@@ -16,6 +16,9 @@ MCNext == \E s \in Server, i \in Slots :
    \/ Truncate(s, i - 1) \/ Snapshot(s, i)
    \/ \E V \in Membership : Configure(s, i, V)
 
+(* Replaces Track: the state machines do not affect the log.               *)
+Untracked(m) == UNCHANGED machine
+
 (* Replacements that switch a rule off, by number of parameters.           *)
 Off1(a) == TRUE
 Off2(a, b) == TRUE

@@ -11,7 +11,7 @@ CONSTANTS MaxTerm, MaxLen
 MCTerm == 1..MaxTerm
 
 (* Servers are symmetric, which reduces the state space.                   *)
-Alike == Permutations(Server)
+Alike == Permutations(Voters)
 
 (* The lines that change a log or commit it. Shorter batches than these    *)
 (* equal a Store or a Truncate.                                            *)
@@ -21,14 +21,14 @@ LogNext == \E s \in Server, i \in 1..MaxLen :
    \/ \E n \in 2..(MaxLen - i + 1) :
          \E b \in [1..n -> MCTerm \X Command] : StoreBatch(s, i, b)
 
-(* Every line except Configure.                                            *)
+(* Every line about a log without a buffer, except Configure.              *)
 MCNext ==
    \/ LogNext
    \/ \E s \in Server, t \in MCTerm :
          \/ Enter(s, t) \/ Lead(s, t)
-         \/ \E c \in Server : Vote(s, c, t)
+         \/ \E c \in Voters : Vote(s, c, t)
          \/ \E i \in 1..MaxLen, c \in Command : Apply(s, i, t, c)
-         \/ \E v \in Server \cup {None}, i \in 0..MaxLen : Restart(s, t, v, i)
+         \/ \E v \in Voters \cup {None}, i \in 0..MaxLen : Restart(s, t, v, i)
 
 (* For models with more terms or slots: there is one election at a time,   *)
 (* and it has one candidate. Logs may still change during it.              *)
@@ -40,6 +40,25 @@ OrderlyNext ==
       IN \E s \in Server : \E c \in (IF C = {} THEN {s} ELSE C) :
             t <= MaxTerm /\ Vote(s, c, t)
 
+(* Adds buffered writes, and crashes that lose them.                       *)
+BufferedNext ==
+   \/ OrderlyNext
+   \/ \E s \in Server, i \in 0..MaxLen :
+         Flush(s, i) \/ Restart(s, currentTerm[s], votedFor[s], i)
+   \/ \E s \in Server, i \in 1..MaxLen :
+         Buffer(s, i, <<>>) \/ \E e \in MCTerm \X Command : Buffer(s, i, <<e>>)
+
+(* Replaces Quorums.                                                       *)
+Flexible == {[voters |-> 3, election |-> 3, commit |-> 1],
+             [voters |-> 4, election |-> 3, commit |-> 2]}
+
+(* Replaces Covered, for fewer states. No behaviour of the logs is lost: a *)
+(* write below a snapshot has the effect of one at its end.                *)
+Uncovered(l) == 0
+
+(* Replaces Track: the state machines do not affect the log.               *)
+Untracked(m) == UNCHANGED machine
+
 (* Replacements that switch a rule off, by number of parameters.           *)
 Off1(a) == TRUE
 Off2(a, b) == TRUE
@@ -49,7 +68,8 @@ Off4(a, b, c, d) == TRUE
 (* Replaces CommitRule: replicas of older entries also count (Figure 8).   *)
 CountsAll(l) ==
    \/ IsPrefix(l, committed)
-   \/ IsQuorum({s \in Server : IsPrefix(l, log[s])}, Configuration(0, Voters, {}))
+   \/ IsQuorum({s \in Server : IsPrefix(l, log[s])}, Configuration(0, Voters, {}),
+               "commit")
 -----------------------------------------------------------------------------
 Supporters(c, t) ==
    {v.voter : v \in {w \in votes : w.candidate = c /\ w.term = t}}
@@ -66,6 +86,14 @@ AppendOnlyStep ==
    \A t \in DOMAIN led :
       /\ IsPrefix(led[t], led'[t])
       /\ (\A u \in DOMAIN led : u <= t) => IsPrefix(log[leader[t]], log'[leader[t]])
+
+(* Replaces it if there are buffers: a leader may lose what it has not     *)
+(* flushed.                                                                *)
+DurableAppendOnlyStep ==
+   \A t \in DOMAIN led :
+      /\ IsPrefix(led[t], led'[t])
+      /\ (\A u \in DOMAIN led : u <= t) =>
+            CommonLength(led[t], disk[leader[t]]) <= CommonLength(led[t], disk'[leader[t]])
 
 LeadersOnlyAppend == [][AppendOnlyStep]_vars
 

@@ -10,10 +10,11 @@ EXTENDS Raft, TLC
 
 VARIABLES lines,  \* the lines that ObservedRaft has yet to read
           oTerm, oVotedFor, oLog, configs, votes, campaign, counted, leader,
-          led, acked, oCommitted, commitTerm
+          led, acked, oCommitted, commitTerm, disk, buffered, snapshot, machine
 
 observed == <<oTerm, oVotedFor, oLog, configs, votes, campaign, counted,
-              leader, led, acked, oCommitted, commitTerm>>
+              leader, led, acked, oCommitted, commitTerm, disk, buffered,
+              snapshot, machine>>
 
 O == INSTANCE ObservedRaft WITH
         Voters <- Server, FirstIndex <- 1, Command <- {"x"},
@@ -53,8 +54,8 @@ MCNext ==
    \/ lines = <<>> /\ Write /\ UNCHANGED observed
    \/ lines # <<>> /\ Accepts(Head(lines)) /\ lines' = Tail(lines) /\ UNCHANGED vars
    \/ /\ lines = <<>>
-      /\ \E s \in Server, i \in Slot : Knows(s, i) /\ O!Commit(s, i)
-      /\ UNCHANGED <<vars, lines>>
+      /\ \E s \in Server, i \in Slot : Knows(s, i) /\ O!ClaimUpTo(s, i)
+      /\ UNCHANGED <<vars, lines, machine>>
 -----------------------------------------------------------------------------
 (* The next line is accepted.                                              *)
 NothingRejected == lines # <<>> => ENABLED Accepts(Head(lines))

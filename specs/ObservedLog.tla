@@ -5,35 +5,40 @@
 (* terms, so it notices a bug only once a decided value is in danger. Each *)
 (* action is one log line of one server, and determines the next state.    *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, FiniteSets, TLC
+EXTENDS ObservedStateMachine
 
-CONSTANTS Server,      \* all servers, including learners and later members
-          Voters,      \* the initial voters
-          FirstIndex,  \* the first slot of the log
-          Value        \* the values that a slot can hold
+CONSTANTS Voters,      \* the initial voters
+          Value        \* the values of slots, digests, and ids of requests and reads
 
 ASSUME VotersAssumption == Voters \subseteq Server
 
-Index == Int
 Batch == Seq(Value)
 
 VARIABLES disk,     \* disk[s][i]: what s stores in slot i; there may be gaps
+          snapshot, \* snapshot[s]: the last slot that its snapshot covers
           decided,  \* decided[i]: what some server has decided in slot i
           members   \* members[i]: the voters from slot i on
 
-vars == <<disk, decided, members>>
+logVars == <<disk, snapshot, decided, members>>
+vars == <<logVars, machine>>
 
 Init == /\ disk = [s \in Server |-> <<>>]
         /\ decided = <<>>
         /\ members = <<>>
+        /\ snapshot = [s \in Server |-> Origin]
+        /\ MachineInit
+
+(* The last slot before the first undecided one.                           *)
+LastCommitted ==
+   Origin + Cardinality({i \in DOMAIN decided :
+                           i >= FirstIndex /\ FirstIndex..i \subseteq DOMAIN decided})
 
 VotersOf(i) ==
    LET J == {j \in DOMAIN members : j <= i}
    IN IF J = {} THEN Voters ELSE members[CHOOSE j \in J : \A k \in J : k <= j]
 
 OnMajority(d, i, v) ==
-   LET V == VotersOf(i)
-   IN 2 * Cardinality({s \in V : i \in DOMAIN d[s] /\ d[s][i] = v}) > Cardinality(V)
+   HasQuorum({s \in Server : i \in DOMAIN d[s] /\ d[s][i] = v}, VotersOf(i), "commit")
 -----------------------------------------------------------------------------
 (* No two servers decide different values in a slot.                       *)
 Agreement(i, v) == i \in DOMAIN decided => decided[i] = v
@@ -56,43 +61,87 @@ Save(s, slots) == /\ disk' = [disk EXCEPT ![s] = slots]
                   /\ DecidedEntrySurvives(disk')
                   /\ UNCHANGED <<decided, members>>
 
-UpTo(s, n) == [i \in {j \in DOMAIN disk[s] : j <= n} |-> disk[s][i]]
+Replace(s, slots) == Save(s, slots) /\ UNCHANGED <<snapshot, machine>>
+
+(* The slots of s up to n. No write removes those that its snapshot        *)
+(* covers.                                                                 *)
+UpTo(s, n) ==
+   [i \in {j \in DOMAIN disk[s] : j <= n \/ j \in FirstIndex..snapshot[s]} |-> disk[s][i]]
 
 (* The server writes one slot.                                             *)
-Write(server, index, value) == Save(server, (index :> value) @@ disk[server])
+Write(server, index, value) == Replace(server, (index :> value) @@ disk[server])
 
 (* The server replaces all slots from `index` on, in one atomic write.     *)
 WriteBatch(server, index, values) ==
-   Save(server, [i \in index..(index + Len(values) - 1) |-> values[i - index + 1]]
-                @@ UpTo(server, index - 1))
+   Replace(server, [i \in index..(index + Len(values) - 1) |-> values[i - index + 1]]
+                   @@ UpTo(server, index - 1))
 
 (* The server removes the slots after `index`.                             *)
-Truncate(server, index) == Save(server, UpTo(server, index))
+Truncate(server, index) == Replace(server, UpTo(server, index))
 
 (* The server saves or installs a snapshot of the slots up to `index`.     *)
 Snapshot(server, index) ==
    /\ SnapshotIsDecided(index)
    /\ Save(server, [i \in (FirstIndex..index) \cap DOMAIN decided |-> decided[i]]
                    @@ disk[server])
+   /\ snapshot' = [snapshot EXCEPT ![server] = Max(@, index)]
+   /\ OnSnapshot(server, index)
 
 (* The server regards a slot as decided.                                   *)
 Decide(server, index, value) ==
    /\ Agreement(index, value)
    /\ DecidedOnMajority(index, value)
    /\ decided' = (index :> value) @@ decided
-   /\ UNCHANGED <<disk, members>>
+   /\ UNCHANGED <<disk, snapshot, members, machine>>
 
 (* The server learns who votes on the slots from `index` on.               *)
 Configure(server, index, voters) ==
    /\ ConfigurationAgreement(index, voters)
    /\ members' = (index :> voters) @@ members
-   /\ UNCHANGED <<disk, decided>>
+   /\ UNCHANGED <<disk, snapshot, decided, machine>>
 
-Next == \E s \in Server, i \in Index :
-   \/ \E v \in Value : Write(s, i, v) \/ Decide(s, i, v)
-   \/ \E b \in Batch : WriteBatch(s, i, b)
-   \/ Truncate(s, i) \/ Snapshot(s, i)
-   \/ \E V \in SUBSET Server : Configure(s, i, V)
+(* The server regards all slots up to `index` as decided.                  *)
+Commit(server, index) ==
+   /\ UsesOnlyCommitted(index, LastCommitted)
+   /\ OnCommit(server, index)
+   /\ UNCHANGED logVars
+
+(* The server applies a slot to its state machine.                         *)
+Apply(server, index, value) ==
+   /\ UsesOnlyCommitted(index, LastCommitted)
+   /\ Agreement(index, value)
+   /\ OnApply(server, index, FALSE)
+   /\ UNCHANGED logVars
+
+(* The server restarts.                                                    *)
+Restart(server) == OnRestart(server) /\ UNCHANGED logVars
+-----------------------------------------------------------------------------
+(* The state of the server after the entries up to `index`.                *)
+Digest(server, index, digest) == OnDigest(index, digest) /\ UNCHANGED logVars
+
+(* A request takes effect in the entry at `index`.                         *)
+Execute(server, index, request) ==
+   OnExecute(server, index, request, LastCommitted) /\ UNCHANGED logVars
+
+(* The client is told that its request has succeeded.                      *)
+Acknowledge(server, request) == OnAcknowledge(request) /\ UNCHANGED logVars
+
+(* A linearizable read arrives.                                            *)
+StartRead(server, read) == OnStartRead(server, read) /\ UNCHANGED logVars
+
+(* It is answered from the state after the entry at `index`.               *)
+Read(server, read, index) ==
+   OnRead(server, read, index, LastCommitted) /\ UNCHANGED logVars
+
+Next == \E s \in Server :
+   \/ \E i \in Index, v \in Value :
+         \/ Write(s, i, v) \/ Decide(s, i, v) \/ Apply(s, i, v)
+         \/ Digest(s, i, v) \/ Execute(s, i, v) \/ Read(s, v, i)
+   \/ \E i \in Index, b \in Batch : WriteBatch(s, i, b)
+   \/ \E i \in Index : Truncate(s, i) \/ Snapshot(s, i) \/ Commit(s, i)
+   \/ \E i \in Index, V \in SUBSET Server : Configure(s, i, V)
+   \/ \E v \in Value : Acknowledge(s, v) \/ StartRead(s, v)
+   \/ Restart(s)
 
 Spec == Init /\ [][Next]_vars
 =============================================================================

@@ -7,21 +7,16 @@
 (* Section numbers refer to "In Search of an Understandable Consensus      *)
 (* Algorithm (Extended Version)" by Ongaro and Ousterhout.                 *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, FiniteSets, TLC
+EXTENDS ObservedStateMachine
 
-CONSTANTS Server,      \* all servers, including learners and later members
-          Voters,      \* the initial voters
-          FirstIndex,  \* the index of the first entry that a leader creates
-          Command,     \* the commands that an entry can hold
+CONSTANTS Voters,      \* the initial voters
+          Command,     \* the commands, digests, and ids of requests and reads
           None         \* no vote
 
 ASSUME VotersAssumption == Voters \subseteq Server /\ None \notin Server
 
 Term == Nat
-Index == Int
 Batch == Seq(Term \X Command)
-
-Max(a, b) == IF a > b THEN a ELSE b
 
 (***************************************************************************)
 (* A log is a sequence of entries <<term, command>>. It omits the entries  *)
@@ -30,7 +25,7 @@ Max(a, b) == IF a > b THEN a ELSE b
 (* position of index i in it, or 0.                                        *)
 (***************************************************************************)
 Slot(i) == Max(0, i - FirstIndex + 1)
-Prefix(l, n) == SubSeq(l, 1, n)
+Prefix(l, n) == SubSeq(l, 1, Min(n, Len(l)))
 IsPrefix(l, m) == Len(l) <= Len(m) /\ l = Prefix(m, Len(l))
 Compatible(l, m) == IsPrefix(l, m) \/ IsPrefix(m, l)
 LastTerm(l) == IF l = <<>> THEN -1 ELSE l[Len(l)][1]
@@ -40,14 +35,17 @@ Before(l, t) == SelectSeq(l, LAMBDA e : e[1] < t)
 
 (***************************************************************************)
 (* A configuration has one set of voters, or two if it is joint (6). A     *)
-(* quorum is a majority of each.                                           *)
+(* quorum has a quorum of each.                                            *)
 (***************************************************************************)
 Configuration(n, voters, outgoing) ==
    [slot |-> n, sets |-> {voters} \cup ({outgoing} \ {{}})]
-IsQuorum(S, c) == \A V \in c.sets : 2 * Cardinality(S \cap V) > Cardinality(V)
+IsQuorum(S, c, purpose) == \A V \in c.sets : HasQuorum(S, V, purpose)
 -----------------------------------------------------------------------------
 VARIABLES
-   currentTerm, votedFor, log,  \* the persistent state of each server
+   currentTerm, votedFor, disk,  \* the persistent state of each server
+   log,         \* log[s]: disk[s] after the writes that are still buffered
+   buffered,    \* buffered[s]: the slots that count in `acked` once flushed
+   snapshot,    \* snapshot[s]: the number of slots that its snapshot covers
    configs,     \* configs[s]: the configurations that s has adopted
    votes,       \* all votes, each with the log of the voter
    campaign,    \* campaign[<<c, t>>]: the log and configuration of candidate c
@@ -55,19 +53,24 @@ VARIABLES
    leader,      \* leader[t]: the candidate with a quorum of votes in term t
    led,         \* led[t]: as much of its log as any server has stored
    acked,       \* acked[<<s, t>>]: the last entry of term t that s has accepted
+                \* in that term or before it, and has made durable
    committed,   \* the longest log that any server regards as committed
    commitTerm   \* no entry of `committed` was committed in a later term
 
-vars == <<currentTerm, votedFor, log, configs, votes, campaign, counted,
-          leader, led, acked, committed, commitTerm>>
+storage == <<log, disk, buffered, snapshot, acked>>
+elections == <<currentTerm, votedFor, votes, campaign, counted, leader>>
+logVars == <<storage, elections, configs, led, committed, commitTerm>>
+vars == <<logVars, machine>>
 
 Init == /\ currentTerm = [s \in Server |-> 0]
         /\ votedFor = [s \in Server |-> None]
-        /\ log = [s \in Server |-> <<>>]
+        /\ log = [s \in Server |-> <<>>] /\ disk = log
+        /\ buffered = [s \in Server |-> {}] /\ snapshot = [s \in Server |-> 0]
         /\ configs = [s \in Server |-> {Configuration(0, Voters, {})}]
         /\ votes = {} /\ campaign = <<>> /\ counted = <<>>
         /\ leader = <<>> /\ led = <<>> /\ acked = <<>>
         /\ committed = <<>> /\ commitTerm = 0
+        /\ MachineInit
 
 (* One write may save entries and their term. The entries are logged first. *)
 SeenTerm(s) == Max(currentTerm[s], LastTerm(log[s]))
@@ -75,6 +78,7 @@ HasLeader(t) == t \in DOMAIN leader
 Leads(s) == HasLeader(SeenTerm(s)) /\ leader[SeenTerm(s)] = s
 ConfigOf(s) == CHOOSE c \in configs[s] : \A d \in configs[s] : d.slot <= c.slot
 ConfigsUpTo(s, n) == {c \in configs[s] : c.slot <= n}
+LastCommitted == Origin + Len(committed)
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Elections. A candidate is the leader as soon as a quorum has saved its  *)
@@ -103,19 +107,25 @@ ElectionSafety(c, t) == HasLeader(t) => leader[t] = c
 (* Figure 3: a leader has the entries committed in earlier terms.          *)
 LeaderCompleteness(l, entries) == IsPrefix(entries, l)
 
+Elect(c, t, l) ==
+   /\ ElectionSafety(c, t)
+   /\ t > commitTerm => LeaderCompleteness(l, committed)
+   /\ leader' = (t :> c) @@ leader
+
+Campaign(s, t, l) ==
+   /\ campaign' = campaign @@ (<<s, t>> :> [log |-> l, config |-> ConfigOf(s)])
+   /\ counted' = counted @@ (<<s, t>> :> [now |-> ConfigOf(s), earlier |-> {}])
+
 (* Counts the votes for c in term t, after a new one.                      *)
 Count(c, t) ==
    IF <<c, t>> \notin DOMAIN campaign' THEN UNCHANGED <<leader, led>> ELSE
    LET run == campaign'[<<c, t>>]
        ballots == {v \in votes' : v.candidate = c /\ v.term = t}
-       wins == /\ IsQuorum({v.voter : v \in ballots}, run.config)
+       wins == /\ IsQuorum({v.voter : v \in ballots}, run.config, "election")
                /\ ~ (HasLeader(t) /\ leader[t] = c)
    IN /\ ElectionRestriction(c, t, run.log, ballots)
       /\ IF ~ wins THEN UNCHANGED <<leader, led>>
-         ELSE /\ ElectionSafety(c, t)
-              /\ t > commitTerm => LeaderCompleteness(run.log, committed)
-              /\ leader' = (t :> c) @@ leader
-              /\ led' = (t :> run.log) @@ led
+         ELSE Elect(c, t, run.log) /\ led' = (t :> run.log) @@ led
 
 SaveVote(s, c, t) ==
    /\ currentTerm' = [currentTerm EXCEPT ![s] = t]
@@ -125,11 +135,7 @@ SaveVote(s, c, t) ==
       ELSE LET l == Before(log[s], t) IN
            /\ votes' = votes \cup
                  {[voter |-> s, candidate |-> c, term |-> t, log |-> l]}
-           /\ IF c # s THEN UNCHANGED <<campaign, counted>>
-              ELSE /\ campaign' = campaign @@
-                         (<<s, t>> :> [log |-> l, config |-> ConfigOf(s)])
-                   /\ counted' = counted @@
-                         (<<s, t>> :> [now |-> ConfigOf(s), earlier |-> {}])
+           /\ IF c # s THEN UNCHANGED <<campaign, counted>> ELSE Campaign(s, t, l)
            /\ Count(c, t)
 
 (* The server saves its term. Only a new term clears its vote.             *)
@@ -138,21 +144,27 @@ Enter(server, term) ==
    /\ SaveVote(server,
                IF term = currentTerm[server] THEN votedFor[server] ELSE None,
                term)
-   /\ UNCHANGED <<log, configs, acked, committed, commitTerm>>
+   /\ UNCHANGED <<storage, configs, committed, commitTerm, machine>>
 
 (* The server saves its term and its vote, which may be None.              *)
 Vote(server, candidate, term) ==
    /\ TermNeverDecreases(server, term)
    /\ OneVotePerTerm(server, candidate, term)
    /\ SaveVote(server, candidate, term)
-   /\ UNCHANGED <<log, configs, acked, committed, commitTerm>>
+   /\ UNCHANGED <<storage, configs, committed, commitTerm, machine>>
 
 (* 5.2: a leader needs the votes of a majority.                            *)
 LeaderHasMajority(t) == HasLeader(t)
 
+(* A sole voter needs no messages, so it may lead before its vote is       *)
+(* saved.                                                                  *)
+WinsAlone(s, t) ==
+   /\ ConfigOf(s).sets = {{s}} /\ ~ HasLeader(t) /\ t > LastTerm(log[s])
+   /\ t > currentTerm[s] \/ (t = currentTerm[s] /\ votedFor[s] = None)
+
 (* The server believes that it is the leader.                              *)
 Lead(server, term) ==
-   /\ LeaderHasMajority(term)
+   /\ ~ WinsAlone(server, term) => LeaderHasMajority(term)
    /\ ElectionSafety(server, term)
    /\ UNCHANGED vars
 -----------------------------------------------------------------------------
@@ -172,7 +184,9 @@ LogMatching(l) ==
 ConsistencyCheck(s, n) == n <= Len(log[s])
 
 (* 5.1: a server accepts no entries from the leader of an earlier term.    *)
+(* A deposed leader that has not voted may finish its own write.           *)
 RejectsStaleLeader(s, l) ==
+   \/ HasLeader(LastTerm(l)) /\ leader[LastTerm(l)] = s /\ votedFor[s] = None
    \/ LastTerm(l) >= SeenTerm(s)
    \/ \E t \in DOMAIN led : t >= SeenTerm(s) /\ IsPrefix(l, led[t])
 
@@ -181,8 +195,8 @@ RejectsStaleLeader(s, l) ==
 Replicated(t, n) ==
    LET S == {s \in Server : <<s, t>> \in DOMAIN acked /\ acked[<<s, t>>] >= n}
        used == counted[<<leader[t], t>>]
-   IN \/ IsQuorum(S, used.now)
-      \/ \E e \in used.earlier : n <= e.until /\ IsQuorum(S, e.config)
+   IN \/ IsQuorum(S, used.now, "commit")
+      \/ \E e \in used.earlier : n <= e.until /\ IsQuorum(S, e.config, "commit")
 
 (* A quorum has accepted a later term's entry, whose log conflicts with    *)
 (* that of s. It protects all that s has helped to commit, so s may remove *)
@@ -194,61 +208,100 @@ Superseded(s) ==
       /\ ~ IsPrefix(log[s], led[t])
       /\ \E n \in 1..Len(led[t]) : led[t][n][1] = t /\ Replicated(t, n)
 
-(* A current leader lacks the entry that follows slot n in the log of s.   *)
-Conflicts(s, n) ==
+(* The entry that follows slot n in the log of s is only buffered, or a    *)
+(* current leader lacks it.                                                *)
+MayRemove(s, n) ==
+   \/ ~ IsPrefix(Prefix(log[s], n + 1), disk[s])
    \/ \E t \in DOMAIN led : /\ t >= SeenTerm(s)
                             /\ ~ IsPrefix(Prefix(log[s], n + 1), led[t])
    \/ Superseded(s)
 
 (* Figure 3: a leader never removes its entries, until it is deposed.      *)
-LeaderAppendOnly(s, n) == n < Len(log[s]) /\ Leads(s) => Conflicts(s, n)
+LeaderAppendOnly(s, n) == n < Len(log[s]) /\ Leads(s) => MayRemove(s, n)
 
 (* 5.3: a follower removes entries only from the first conflicting one.    *)
 TruncatesOnlyConflicts(s, n) ==
-   n < Len(log[s]) /\ ~ Leads(s) => Conflicts(s, n)
+   n < Len(log[s]) /\ ~ Leads(s) => MayRemove(s, n)
 
-(* Replaces the log of s with l.                                           *)
-Replace(s, l) ==
+(* The last of the slots N in which l has an entry of term t.              *)
+End(l, N, t) == CHOOSE n \in N : l[n][1] = t /\ \A m \in N : l[m][1] = t => m <= n
+
+(* Sets the log of s to l and its disk to d. It has just accepted the      *)
+(* slots in `new`, and has a snapshot of at least `covered` slots.         *)
+Save(s, l, d, new, covered) ==
+   LET kept == CommonLength(log[s], l)
+       accepted == {n \in buffered[s] : n <= kept} \cup new
+       flushed == accepted \cap 1..CommonLength(l, d)
+       Acked(t) == IF <<s, t>> \in DOMAIN acked THEN acked[<<s, t>>] ELSE 0
+   IN /\ log' = [log EXCEPT ![s] = l]
+      /\ disk' = [disk EXCEPT ![s] = d]
+      /\ buffered' = [buffered EXCEPT ![s] = accepted \ flushed]
+      /\ snapshot' = [snapshot EXCEPT ![s] = Max(Min(@, kept), covered)]
+      /\ acked' = [p \in {s} \X {l[n][1] : n \in flushed} |->
+                     Max(Acked(p[2]), End(l, flushed, p[2]))] @@ acked
+
+(* Replaces the log of s with l, and its disk with d.                      *)
+Replace(s, l, d) ==
    LET kept == CommonLength(log[s], l)
        added == (kept + 1)..Len(l)
        terms == {l[n][1] : n \in added}
-       End(t) == CHOOSE n \in added :
-                    l[n][1] = t /\ \A m \in added : l[m][1] = t => m <= n
-       Acked(t) == IF <<s, t>> \in DOMAIN acked THEN acked[<<s, t>>] ELSE 0
    IN /\ \A n \in added : /\ LeaderHasMajority(l[n][1])
                           /\ LogMatching(Prefix(l, n))
       /\ added # {} => RejectsStaleLeader(s, l)
       /\ LeaderAppendOnly(s, kept)
       /\ TruncatesOnlyConflicts(s, kept)
-      /\ log' = [log EXCEPT ![s] = l]
+      /\ Save(s, l, d, {n \in added : l[n][1] >= currentTerm[s]}, 0)
       /\ configs' = IF kept = Len(log[s]) THEN configs
                     ELSE [configs EXCEPT ![s] = ConfigsUpTo(s, kept)]
       /\ led' = [t \in DOMAIN led |->
-                   IF t \in terms /\ End(t) > Len(led[t])
-                   THEN Prefix(l, End(t)) ELSE led[t]]
-      /\ acked' = [p \in {s} \X {t \in terms : t >= currentTerm[s]} |->
-                     Max(Acked(p[2]), End(p[2]))] @@ acked
-      /\ UNCHANGED <<currentTerm, votedFor, votes, campaign, counted, leader,
-                     committed, commitTerm>>
+                   IF t \in terms /\ End(l, added, t) > Len(led[t])
+                   THEN Prefix(l, End(l, added, t)) ELSE led[t]]
+      /\ UNCHANGED <<elections, committed, commitTerm, machine>>
 
-Overwrite(s, i, entries) ==
+(* A sole voter extends its log to l. The entries stand in for its vote.   *)
+StoreAlone(s, l) ==
+   /\ Campaign(s, LastTerm(l), log[s])
+   /\ Elect(s, LastTerm(l), log[s])
+   /\ led' = (LastTerm(l) :> l) @@ led
+   /\ Save(s, l, l, (Len(log[s]) + 1)..Len(l), 0)
+   /\ UNCHANGED <<currentTerm, votedFor, votes, configs, committed, commitTerm,
+                  machine>>
+
+(* No write removes what the snapshot of s covers.                         *)
+WithSnapshot(s, l) ==
+   LET m == Prefix(log[s], snapshot[s]) IN IF IsPrefix(l, m) THEN m ELSE l
+
+Overwrite(s, i, entries, durable) ==
    LET n == Slot(i - 1)
        new == SubSeq(entries, Max(1, FirstIndex - i + 1), Len(entries))
+       l == WithSnapshot(s, Prefix(log[s], n) \o new)
    IN /\ ConsistencyCheck(s, n)
-      /\ Replace(s, Prefix(log[s], IF n < Len(log[s]) THEN n ELSE Len(log[s]))
-                    \o new)
+      /\ IF /\ durable /\ n = Len(log[s]) /\ WinsAlone(s, LastTerm(new))
+            /\ \A k \in DOMAIN new : new[k][1] = LastTerm(new)
+         THEN StoreAlone(s, l)
+         ELSE Replace(s, l, IF durable THEN l ELSE disk[s])
 
 (* The server writes one entry, and removes all later ones.                *)
 Store(server, index, term, command) ==
-   Overwrite(server, index, << <<term, command>> >>)
+   Overwrite(server, index, << <<term, command>> >>, TRUE)
 
 (* The server replaces its log from `index` on, in one atomic write.       *)
-StoreBatch(server, index, entries) == Overwrite(server, index, entries)
+StoreBatch(server, index, entries) == Overwrite(server, index, entries, TRUE)
+
+(* The same, but the write is not yet durable.                             *)
+Buffer(server, index, entries) == Overwrite(server, index, entries, FALSE)
+
+(* The server's log is durable up to `index`.                              *)
+Flush(server, index) ==
+   LET l == Prefix(log[server], Slot(index))
+       d == IF l # log[server] /\ IsPrefix(l, disk[server]) THEN disk[server] ELSE l
+   IN Replace(server, log[server], d)
 
 (* The server removes the entries after `index`, if there are any.         *)
 Truncate(server, index) ==
-   IF Slot(index) >= Len(log[server]) THEN UNCHANGED vars
-   ELSE Replace(server, Prefix(log[server], Slot(index)))
+   LET l == WithSnapshot(server, Prefix(log[server], Slot(index)))
+   IN IF Slot(index) >= Len(log[server]) THEN UNCHANGED vars
+      ELSE Replace(server, l, Prefix(disk[server], Len(l)))
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Commitment.                                                             *)
@@ -285,17 +338,19 @@ Claim(s, l) ==
            /\ committed' = l
            /\ commitTerm' = LET T == DOMAIN leader \cup {currentTerm[s], commitTerm}
                             IN CHOOSE t \in T : \A u \in T : u <= t
-   /\ UNCHANGED <<currentTerm, votedFor, votes, campaign, counted, leader, led,
-                  acked>>
+   /\ UNCHANGED <<elections, led>>
 
-(* The server advances its commit index. The write of a leader may lag.    *)
-Commit(server, index) ==
+(* The server's log is committed up to `index`. A leader's write may lag.  *)
+ClaimUpTo(server, index) ==
    LET n == Slot(index)
        l == IF n > Len(log[server]) /\ Leads(server)
             THEN led[SeenTerm(server)] ELSE log[server]
    IN /\ EntryExists(l, n)
-      /\ Claim(server, Prefix(l, IF n < Len(l) THEN n ELSE Len(l)))
-      /\ UNCHANGED <<log, configs>>
+      /\ Claim(server, Prefix(l, n))
+      /\ UNCHANGED <<storage, configs>>
+
+(* The server advances its commit index.                                   *)
+Commit(server, index) == ClaimUpTo(server, index) /\ OnCommit(server, index)
 
 (* The log that ends with the entry of term t in slot n, or else <<>>.     *)
 LogUpTo(n, t) ==
@@ -309,25 +364,31 @@ Apply(server, index, term, command) ==
    IN /\ EntryExists(l, n)
       /\ Claim(server, IF l = <<>> THEN l
                        ELSE [l EXCEPT ![n] = <<term, command>>])
-      /\ UNCHANGED <<log, configs>>
+      /\ OnApply(server, index, Leads(server) /\ SeenTerm(server) = term)
+      /\ UNCHANGED <<storage, configs>>
+
+(* The number of slots that a snapshot of l keeps from being removed.      *)
+Covered(l) == Len(l)
 
 (* The server saves or installs a snapshot that ends with this entry (7).  *)
 (* It keeps its log only if that has the entry.                            *)
 Snapshot(server, index, term) ==
    LET n == Slot(index)
        l == LogUpTo(n, term)
+       After(m) == IF IsPrefix(l, m) THEN m ELSE l
    IN /\ EntryExists(l, n)
       /\ Claim(server, l)
-      /\ IF IsPrefix(l, log[server]) THEN UNCHANGED <<log, configs>>
-         ELSE /\ log' = [log EXCEPT ![server] = l]
-              /\ configs' = [configs EXCEPT ![server] = ConfigsUpTo(server, n)]
+      /\ Save(server, After(log[server]), After(disk[server]), {}, Covered(l))
+      /\ configs' = IF IsPrefix(l, log[server]) THEN configs
+                    ELSE [configs EXCEPT ![server] = ConfigsUpTo(server, n)]
+      /\ OnSnapshot(server, index)
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Membership. Some libraries adopt a configuration when they append its   *)
 (* entry, and others when they apply it, so each server reports its own.   *)
 (***************************************************************************)
 
-(* 6: each quorum of the old configuration meets each of the new one.      *)
+(* 6: each majority of the old configuration meets each of the new one.    *)
 ConfigurationsOverlap(old, new) ==
    \E V \in old.sets, W \in new.sets :
       Cardinality(V) \div 2 + Cardinality(W) \div 2 + 2 > Cardinality(V \cup W)
@@ -355,36 +416,60 @@ Configure(server, index, voters, outgoing) ==
                      earlier |-> used.earlier \cup
                                  {[config |-> used.now, until |-> until]}]]
          ELSE UNCHANGED counted
-      /\ UNCHANGED <<currentTerm, votedFor, log, votes, campaign, leader, led,
-                     acked, committed, commitTerm>>
+      /\ UNCHANGED <<currentTerm, votedFor, storage, votes, campaign, leader,
+                     led, committed, commitTerm, machine>>
 -----------------------------------------------------------------------------
 (* Figure 2: term, vote and log survive a crash. A crash between a write   *)
 (* and its line leaves a later term or vote, or a truncated log.           *)
 PersistentState(s, t, v, n) ==
    /\ t > currentTerm[s] \/ (t = currentTerm[s] /\ votedFor[s] \in {None, v})
-   /\ n < Len(log[s]) => Conflicts(s, n)
+   /\ n < Len(log[s]) => MayRemove(s, n)
 
 (* The server restarts, and reports what it has read from its disk.        *)
+(* Buffered entries may have reached the disk without a flush.             *)
 Restart(server, term, vote, index) ==
    LET n == Slot(index)
+       l == Prefix(IF n > Len(disk[server]) THEN log[server] ELSE disk[server], n)
    IN /\ PersistentState(server, term, vote, n)
-      /\ n <= Len(log[server])
+      /\ n = Len(l)
       /\ SaveVote(server, vote, term)
-      /\ log' = [log EXCEPT ![server] = Prefix(@, n)]
-      /\ configs' = [configs EXCEPT ![server] = ConfigsUpTo(server, n)]
-      /\ UNCHANGED <<acked, committed, commitTerm>>
+      /\ Save(server, l, l, {}, 0)
+      /\ configs' = [configs EXCEPT
+                       ![server] = ConfigsUpTo(server, CommonLength(log[server], l))]
+      /\ OnRestart(server)
+      /\ UNCHANGED <<committed, commitTerm>>
+-----------------------------------------------------------------------------
+(* The state of the server after the entries up to `index`.                *)
+Digest(server, index, digest) == OnDigest(index, digest) /\ UNCHANGED logVars
+
+(* A request takes effect in the entry at `index`.                         *)
+Execute(server, index, request) ==
+   OnExecute(server, index, request, LastCommitted) /\ UNCHANGED logVars
+
+(* The client is told that its request has succeeded.                      *)
+Acknowledge(server, request) == OnAcknowledge(request) /\ UNCHANGED logVars
+
+(* A linearizable read arrives.                                            *)
+StartRead(server, read) == OnStartRead(server, read) /\ UNCHANGED logVars
+
+(* It is answered from the state after the entry at `index`.               *)
+Read(server, read, index) ==
+   OnRead(server, read, index, LastCommitted) /\ UNCHANGED logVars
 
 Next == \E s \in Server :
    \/ \E t \in Term : Enter(s, t) \/ Lead(s, t)
    \/ \E c \in Server \cup {None}, t \in Term : Vote(s, c, t)
-   \/ \E i \in Index : Truncate(s, i) \/ Commit(s, i)
+   \/ \E i \in Index : Truncate(s, i) \/ Flush(s, i) \/ Commit(s, i)
    \/ \E i \in Index, t \in Term, c \in Command :
          Store(s, i, t, c) \/ Apply(s, i, t, c)
-   \/ \E i \in Index, b \in Batch : StoreBatch(s, i, b)
+   \/ \E i \in Index, b \in Batch : StoreBatch(s, i, b) \/ Buffer(s, i, b)
    \/ \E i \in Index, t \in Term : Snapshot(s, i, t)
    \/ \E i \in Index, V \in SUBSET Server, W \in SUBSET Server :
          Configure(s, i, V, W)
    \/ \E t \in Term, v \in Server \cup {None}, i \in Index : Restart(s, t, v, i)
+   \/ \E i \in Index, c \in Command :
+         Digest(s, i, c) \/ Execute(s, i, c) \/ Read(s, c, i)
+   \/ \E c \in Command : Acknowledge(s, c) \/ StartRead(s, c)
 
 Spec == Init /\ [][Next]_vars
 =============================================================================

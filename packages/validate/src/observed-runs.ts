@@ -1,12 +1,24 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
 import { rejectOptions } from '@synod/tla/internal';
+import { openInput } from '@synod/tla/node/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EngineContext, Findings } from './context.js';
-import { openTraceStream } from './executions.js';
-import type { ClassifiedInput } from './inputs.js';
+import { loadMapping, openTraceStream } from './executions.js';
+import { type ClassifiedInput, classify } from './inputs.js';
 
 export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
+
+/** Whether a file, or the mapping, names one of these specifications. Pipes are left unread. */
+export async function hasObservedTrace(files: readonly string[], map: string | undefined): Promise<boolean> {
+  if (map !== undefined) return observedSpecs.includes((await loadMapping(map)).header.spec ?? '');
+  for (const file of files) {
+    const input = openInput(file);
+    if (input.canReopen && observedSpecs.includes((await classify(input, undefined)).header?.spec ?? ''))
+      return true;
+  }
+  return false;
+}
 
 export async function validateObservedRuns(
   inputs: readonly ClassifiedInput[],

@@ -77,7 +77,6 @@ it('infers the servers, and needs no model', async () => {
     against: 'voters a, b, c',
     events: correct.length,
     matched: correct.length,
-    unchecked: [],
   });
 });
 
@@ -96,7 +95,8 @@ it('names the rule, its definition and the lines that led to it', async () => {
 
 it('says so if nothing was committed', async () => {
   const report = await check({ 'run.ndjson': trace(correct.slice(0, 5)) });
-  expect(report).toMatchObject({ verdict: 'conforms', unchecked: [{ waiver: 'nothing-to-check' }] });
+  expect(report).toMatchObject({ verdict: 'conforms' });
+  expect(report.unchecked?.[0]).toMatchObject({ waiver: 'nothing-to-check' });
 });
 
 it('lets a follower remove matching entries only once a quorum has superseded its log', async () => {
@@ -225,7 +225,7 @@ it.each<[string, Line[], object]>([
   ['term of Enter must be an integer', [['Enter', 'a', '1']], {}],
   ['server of Enter must be', [['Enter', 'None', 1]], {}],
   ['[term, command] pairs', [['StoreBatch', 'a', 1, ['x']]], {}],
-  ['only Voters and FirstIndex', election, { constants: { Quorum: [] } }],
+  ['only Voters, FirstIndex', election, { constants: { Quorum: [] } }],
   ['non-empty array', election, { constants: { Voters: [] } }],
   ['hidden: not supported', election, { hidden: ['Vote'] }],
   ['the membership changes', [...election, ['Configure', 'a', 1, ['a'], []]], {}],

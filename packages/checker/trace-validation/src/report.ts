@@ -40,6 +40,8 @@ export interface TraceReport {
   readonly unchecked?: readonly Unchecked[];
   /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
+  /** For a conforming trace of ObservedRaft or ObservedLog, how often it reaches each situation, such as a truncation. */
+  readonly situations?: readonly { readonly name: string; readonly count: number }[];
   readonly seconds: number;
 }
 
@@ -159,6 +161,10 @@ export interface RuleReport {
   readonly name: string;
   /** What the rule requires, and where it is published. */
   readonly requirement: string;
+  /** Whether the run shows a loss of safety, at this line or a later one, or only breaks a rule that protects it. */
+  readonly safety?: { readonly lost: boolean; readonly reason: string };
+  /** The logging mistakes that make a correct library violate this rule. */
+  readonly mistakes?: string;
   /** The earlier lines that led to the violation, and what each did. */
   readonly evidence: readonly { readonly file: string; readonly line: number; readonly note: string }[];
 }

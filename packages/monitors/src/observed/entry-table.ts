@@ -11,6 +11,9 @@ const pageBytes = pageEntries * entryWidth * Float64Array.BYTES_PER_ELEMENT;
 /** A line number is below this, so one number holds it together with the index of its file. */
 const lineLimit = 2 ** 36;
 
+/** What the table holds besides entries. These take the place of a term, and the requests use all rows from theirs down. */
+export const rows = { applied: -1, states: -2, requests: -3 } as const;
+
 /** Returns 48 bits of a command's SHA-256. It is only ever compared with the digest of the same entry. */
 export function digestOf(command: string): number {
   return createHash('sha256').update(command).digest().readUIntBE(0, 6);
@@ -37,10 +40,14 @@ export class EntryTable {
   set(term: number, index: number, digest: number, { file, line = 0 }: Place): void {
     let fileIndex = this.#files.indexOf(file);
     if (fileIndex < 0) fileIndex = this.#files.push(file) - 1;
-    this.#page(term, index).set([digest, fileIndex * lineLimit + line], position(index));
+    this.#page(term, index).set([digest, (fileIndex + 1) * lineLimit + line], position(index));
   }
 
-  /** Call only for an entry that was set. */
+  has(term: number, index: number): boolean {
+    return this.#page(term, index)[position(index) + 1] !== 0;
+  }
+
+  /** Zero unless the entry was set. */
   digest(term: number, index: number): number {
     return this.#page(term, index)[position(index)] as number;
   }
@@ -48,7 +55,7 @@ export class EntryTable {
   /** Call only for an entry that was set. */
   place(term: number, index: number): Place {
     const origin = this.#page(term, index)[position(index) + 1] as number;
-    return { file: this.#files[Math.floor(origin / lineLimit)], line: origin % lineLimit };
+    return { file: this.#files[Math.floor(origin / lineLimit) - 1], line: origin % lineLimit };
   }
 
   close(): void {

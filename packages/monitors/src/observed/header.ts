@@ -3,13 +3,14 @@
 import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
 import { fromJson, InputError } from '@synod/tla';
 import { joinTraces } from '@synod/trace-validation/internal';
+import type { Constants } from './monitor.js';
+import { readQuorums } from './quorums.js';
 import { serversOf } from './steps.js';
 
-const constantNames = ['Voters', 'FirstIndex'];
+const constantNames = ['Voters', 'FirstIndex', 'Quorums'];
 
-export interface DeclaredConstants {
+export interface DeclaredConstants extends Omit<Constants, 'voters'> {
   readonly voters: readonly string[] | undefined;
-  readonly firstIndex: number;
 }
 
 /** @throws InputError if the header has a field that the validator would have to ignore */
@@ -26,13 +27,17 @@ export function declaredConstants(header: TraceHeader): DeclaredConstants {
   };
   for (const name of constants.keys()) {
     if (!constantNames.includes(name))
-      fail(name, `a trace of ${spec} can set only Voters and FirstIndex${didYouMean(name, constantNames)}`);
+      fail(
+        name,
+        `a trace of ${spec} can set only Voters, FirstIndex and Quorums${didYouMean(name, constantNames)}`,
+      );
   }
-  const [listed, firstIndex = 1] = constantNames.map((name) => constants.get(name));
+  const [listed, firstIndex = 1, quorumSizes = []] = constantNames.map((name) => constants.get(name));
   const voters = listed === undefined ? undefined : (serversOf(fromJson(listed, { place })) ?? []);
   if (voters?.length === 0) fail('Voters', 'expected a non-empty array of server names or numbers');
   if (!Number.isSafeInteger(firstIndex)) fail('FirstIndex', 'expected an integer');
-  return { voters, firstIndex: firstIndex as number };
+  const quorums = readQuorums(quorumSizes, (problem) => fail('Quorums', problem));
+  return { voters, firstIndex: firstIndex as number, quorums };
 }
 
 /** @throws InputError unless the files agree on the specification, the constants and the order */

@@ -3,7 +3,7 @@
 
 import { InputError } from '@synod/tla';
 import type { TraceEvent } from '@synod/trace-validation/internal';
-import type { Explanation, Monitor, Violation } from './monitor.js';
+import type { Explanation, Monitor, Precedes, Violation } from './monitor.js';
 import type { Step } from './steps.js';
 
 export interface Line {
@@ -59,9 +59,6 @@ export interface MergeResult {
   readonly hadChoice: boolean;
 }
 
-/** Whether one event is known to have happened before another. */
-export type Precedes = (a: TraceEvent, b: TraceEvent) => boolean;
-
 const recentLines = 6;
 
 /** @param onLine called after each line that is taken, so that it can throw at a deadline */
@@ -103,7 +100,9 @@ export async function merge(
     if (Array.isArray(outcome)) {
       const chosen = forcible(outcome, cursors, precedes);
       if (chosen === undefined) return { ...resultOf(cursors, matched, outcome, monitor, forced), hadChoice };
-      monitor.step(chosen.line.step, true);
+      const violation = monitor.step(chosen.line.step, true);
+      if (violation !== undefined)
+        return { cursors, matched, failure: failureOf({ ...chosen, violation }), hadChoice };
       if (chosen.violation.status === 'repairable') forced.set(chosen.line.step, chosen);
       outcome = chosen.cursor;
     }

@@ -1,7 +1,10 @@
 // What the merge and the report need from the implementation of a specification.
 
 import type { InputError, Place } from '@synod/tla';
+import type { TraceEvent } from '@synod/trace-validation/internal';
 import type { EntryTable } from './entry-table.js';
+import type { QuorumSizes } from './quorums.js';
+import type { Situation, Situations } from './situations.js';
 import type { Signatures, Step } from './steps.js';
 
 /** Checks the steps of one run. It accepts exactly the steps that its TLA+ module allows. */
@@ -21,6 +24,26 @@ export interface Monitor {
   skippedEntry?(): InputError | undefined;
   /** The number of entries that some server has reported as committed. */
   readonly committedCount: number;
+}
+
+/** Checks the lines about the log, and tells the state machine's rules what they need to know of it. */
+export interface LogMonitor extends Monitor {
+  /** The index up to which every entry is committed. */
+  readonly lastCommitted: number;
+  /** Whether the server of an accepted Apply line is the one that answers the entry's client. */
+  answersClient?(step: Step): boolean;
+}
+
+/** Whether one event is known to have happened before another. */
+export type Precedes = (a: TraceEvent, b: TraceEvent) => boolean;
+
+export interface MonitorContext {
+  readonly constants: Constants;
+  readonly table: EntryTable;
+  readonly situations: Situations;
+  /** The known order of different servers' lines. It is `total` if the steps are taken as they happened. */
+  readonly order: Precedes | 'total' | undefined;
+  readonly leniency?: Leniency | undefined;
 }
 
 export interface Violation {
@@ -52,6 +75,7 @@ export interface Explanation {
 export interface Constants {
   readonly voters: readonly string[];
   readonly firstIndex: number;
+  readonly quorums: readonly QuorumSizes[];
 }
 
 /**
@@ -68,17 +92,11 @@ export interface ObservedSpecification {
   readonly signatures: Signatures;
   /** What each rule requires, and its source. */
   readonly rules: { readonly [rule: string]: string };
-  readonly createMonitor: (constants: Constants, table: EntryTable, leniency?: Leniency) => Monitor;
+  readonly situations: readonly Situation[];
+  readonly createMonitor: (context: MonitorContext) => Monitor;
 }
 
 /** Formats a set of servers for a message. */
 export function serverList(servers: readonly string[]): string {
   return servers.length === 0 ? 'no server' : servers.join(', ');
-}
-
-/** Whether more than half of the voters satisfy the predicate. */
-export function isMajority(voters: readonly string[], has: (server: string) => boolean): boolean {
-  let count = 0;
-  for (const voter of voters) if (has(voter)) count += 1;
-  return 2 * count > voters.length;
 }

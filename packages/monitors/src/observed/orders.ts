@@ -4,14 +4,18 @@ import { formatError, InputError } from '@synod/tla';
 import type { TraceEvent, TraceReport } from '@synod/trace-validation/internal';
 import { EntryTable } from './entry-table.js';
 import { fileLane, serverLanes } from './lanes.js';
-import { type Failure, type Lane, type MergeResult, merge, type Precedes } from './merge.js';
-import type { Leniency } from './monitor.js';
+import { type Failure, type Lane, type MergeResult, merge } from './merge.js';
+import type { Leniency, Precedes } from './monitor.js';
 import type { Run } from './run.js';
+import { Situations } from './situations.js';
 import type { Survey } from './survey.js';
 
 /** The result of one order of the lines. */
 export interface Attempt extends MergeResult {
   readonly committedCount: number;
+  readonly situations: Situations;
+  /** Whether the trace vouches for the real-time order of all lines. */
+  readonly isRealTime?: boolean;
   readonly order: TraceReport['order'];
   /** Why the violation may be due to the input. */
   readonly doubt?: string;
@@ -33,12 +37,12 @@ const byTime: Precedes = ({ start, end = start }: TraceEvent, b) =>
  * Uses all that the trace says about the order of its lines. If the header does not vouch for that order, and a violation
  * could be an artefact of it, the run is checked again with only each server's own order.
  */
-export function checkInOrder(run: Run, together: boolean): Promise<Attempt> {
+export async function checkInOrder(run: Run, together: boolean): Promise<Attempt> {
   const { sources, streams, survey } = run;
   const [{ header }] = streams;
   const isDeclared = header.declaresTotalOrder === true;
   if (survey === undefined || (isDeclared && sources.length === 1))
-    return attempt(run, [fileLane(run)], 'total');
+    return { ...(await attempt(run, [fileLane(run)], 'total')), isRealTime: true };
   if (header.order === 'total' && sources.length === 1 && !together) return inLineOrderByDefault(run, survey);
   if (header.order === 'clock' || !survey.hasTimestamps) return inCausalOrder(run, survey);
   return inTimeOrder(run, survey, header.order === 'interval' && header.byTime !== true);
@@ -79,7 +83,8 @@ async function inLineOrderByDefault(run: Run, survey: Survey): Promise<Attempt> 
 
 async function inTimeOrder(run: Run, survey: Survey, hasSharedClock: boolean): Promise<Attempt> {
   const timed = await inPartialOrder(run, survey, 'interval', byTime);
-  if (hasSharedClock || !dependsOnOrder(timed.failure)) return timed;
+  if (hasSharedClock) return { ...timed, isRealTime: survey.isFullyTimed };
+  if (!dependsOnOrder(timed.failure)) return timed;
   const causal = await inCausalOrder(run, survey);
   const warning = `${failureText(timed.failure)}. This follows from the timestamps, which were then ignored. If the servers share a clock, use "order": "interval".`;
   return causal.failure === undefined ? { ...causal, warning } : causal;
@@ -94,11 +99,19 @@ async function attempt(
 ): Promise<Attempt> {
   const table = new EntryTable();
   try {
-    const monitor = run.specification.createMonitor(run.constants, table, leniency);
+    const situations = new Situations();
+    const monitor = run.specification.createMonitor({
+      constants: run.constants,
+      table,
+      situations,
+      order: order === 'total' ? order : precedes,
+      leniency,
+    });
     const result = await merge(lanes, monitor, precedes, run.onMatched);
     return {
       ...result,
       committedCount: monitor.committedCount,
+      situations,
       order,
       skippedEntry: monitor.skippedEntry?.(),
     };

@@ -5,16 +5,20 @@ import type { Project } from '@synod/models/internal';
 import { readModuleText } from '@synod/tla/node';
 import { type DivergenceReport, type EventReport, eventReport } from '@synod/trace-validation/internal';
 import { singlePrefixDivergence } from '../divergence.js';
+import { machineRules } from './machine/rules.js';
 import type { Failure, Line, MergeResult } from './merge.js';
+import { loggingMistakes } from './mistakes.js';
 import type { ObservedSpecification } from './monitor.js';
+import type { Safety } from './safety.js';
 
 export async function divergenceReport(
   { cursors, matched }: MergeResult,
   { line, server: rejectedBy, rule, message, evidence }: Failure,
   { name, rules }: ObservedSpecification,
+  safety: Safety,
   { specs }: Project,
 ): Promise<DivergenceReport> {
-  const path = join(specs, `${name}.tla`);
+  const path = join(specs, `${rule in machineRules ? 'ObservedStateMachine' : name}.tla`);
   const moduleLines = ((await readModuleText(path)) ?? '').split('\n');
   const definition = moduleLines.findIndex((text) => text.startsWith(`${rule}(`)) + 1;
   const first = lineReport(line, rejectedBy);
@@ -32,6 +36,8 @@ export async function divergenceReport(
     rule: {
       name: rule,
       requirement: rules[rule] as string,
+      safety,
+      mistakes: loggingMistakes[rule] as string,
       evidence: evidence.flatMap(([place, note]) =>
         place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
       ),

@@ -45,7 +45,7 @@ export async function openRun(
   const [[{ header }], [{ file }]] = [streams, sources];
   assertSameRun(streams.map((stream) => stream.header));
   for (const stream of streams) declaredConstants(stream.header);
-  const { voters, firstIndex } = declaredConstants(header);
+  const { voters, firstIndex, quorums } = declaredConstants(header);
   const readStep = stepReader(spec, specification.signatures);
   const reporter = (verb: string) => (events: number) => {
     if (!follow && events % 1024 !== 0) return;
@@ -56,10 +56,14 @@ export async function openRun(
   const run = { sources, streams, specification, readStep, onMatched: reporter('matched') };
   if (!follow) {
     const survey = await surveyRun(opened, readStep, firstIndex, reporter('read'));
-    return { ...run, survey, constants: { voters: voters ?? inferVoters(survey, file), firstIndex } };
+    return {
+      ...run,
+      survey,
+      constants: { voters: voters ?? inferVoters(survey, file), firstIndex, quorums },
+    };
   }
   if (voters !== undefined && header.declaresTotalOrder === true)
-    return { ...run, survey: undefined, constants: { voters, firstIndex } };
+    return { ...run, survey: undefined, constants: { voters, firstIndex, quorums } };
   const message = `to follow a trace of ${spec}, its header needs "order": "total" and the initial voters: "constants": {"Voters": [...]}.`;
   throw new InputError('options', message, header.place);
 }

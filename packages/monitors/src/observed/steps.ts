@@ -32,6 +32,7 @@ export interface Step {
   readonly action: string;
   readonly server: string;
   readonly place: Place;
+  readonly event: TraceEvent;
 }
 
 export type StepOf<S extends Signatures> = {
@@ -97,7 +98,8 @@ const readers: { readonly [Type in keyof ParameterTypes]: ParameterReader<Parame
  */
 export function stepReader(spec: string, signatures: Signatures): (event: TraceEvent) => Step {
   const actions = new Map(Object.entries(signatures).map(([name, types]) => [name, Object.entries(types)]));
-  return ({ action, parameters, state, derived, place }) => {
+  return (event) => {
+    const { action, parameters, state, derived, place } = event;
     if (action === undefined || state.size > 0 || derived.size > 0) {
       const message = `an event of ${spec} has "action" and "params", and no "state" or "derived".`;
       throw new InputError('trace-field', message, place);
@@ -109,7 +111,7 @@ export function stepReader(spec: string, signatures: Signatures): (event: TraceE
       throw new InputError('unknown-action', message, place);
     }
     const count = parameters?.by === 'name' ? parameters.values.size : parameters?.values.length;
-    const step: Step & { [name: string]: unknown } = { action, place, server: '' };
+    const step: Step & { [name: string]: unknown } = { action, place, event, server: '' };
     for (const [position, [name, type]] of formals.entries()) {
       const pattern = parameters?.by === 'name' ? parameters.values.get(name) : parameters?.values[position];
       if (pattern === undefined || count !== formals.length) {

@@ -36,6 +36,8 @@ export interface Survey extends Leniency {
   readonly changesMembership: boolean;
   readonly hasClocks: boolean;
   readonly hasTimestamps: boolean;
+  /** Whether every line has a timestamp. */
+  readonly isFullyTimed: boolean;
 }
 
 /** Each server's lines are read separately, from a file that stays open. */
@@ -67,6 +69,7 @@ export async function surveyRun(
     changesMembership: false,
     hasClocks: false,
     hasTimestamps: false,
+    isFullyTimed: true,
   };
   const numbering = new Numbering();
   for (const { source, stream } of opened) {
@@ -91,6 +94,7 @@ export async function surveyRun(
         found.events += 1;
         found.hasClocks ||= event.clock !== undefined;
         found.hasTimestamps ||= event.start !== undefined;
+        found.isFullyTimed &&= event.start !== undefined;
         onEvent(found.events);
       }
     } catch (error) {

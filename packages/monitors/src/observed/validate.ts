@@ -15,7 +15,9 @@ import { serverList } from './monitor.js';
 import { type Attempt, askForOrder, checkInOrder, dependsOnOrder, failureText } from './orders.js';
 import { divergenceReport } from './report.js';
 import { type ObservedContext, openRun, type Run } from './run.js';
+import { assessSafety } from './safety.js';
 import type { ObservedSource } from './survey.js';
+import { uncheckedProperties } from './unchecked.js';
 
 /**
  * Invalid input yields an inconclusive report that gives the reason.
@@ -70,7 +72,16 @@ export async function validateObserved(
       seconds: seconds(),
     };
     const evidence = { uncompared: [...strictReasons({ leftOut: skippedLines }), ...uncompared] };
-    return withVacuity(concludeTrace(match, evidence, options), attempt);
+    const report = concludeTrace(match, evidence, options);
+    if (report.verdict !== 'conforms') return report;
+    return {
+      ...report,
+      unchecked: [...(report.unchecked ?? []), ...uncheckedProperties(attempt)],
+      situations: run.specification.situations.map((name) => ({
+        name,
+        count: attempt.situations.count(name),
+      })),
+    };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const reason = formatError(error);
@@ -99,7 +110,8 @@ async function verdictOf(
     corruptLineReason({ outcome: { first: failure.line.event } }, skipped) ??
     (doubt && `${failureText(failure)}. ${doubt}.`);
   if (reason !== undefined) return { verdict: 'could not tell', reason };
-  const divergence = await divergenceReport(attempt, failure, run.specification, await openProject());
+  const safety = await assessSafety(run, failure, attempt.order === 'total' && attempt.isRealTime === true);
+  const divergence = await divergenceReport(attempt, failure, run.specification, safety, await openProject());
   return { verdict: 'diverges', divergence };
 }
 
@@ -128,17 +140,4 @@ function placeholderVote({ survey }: Run): string | undefined {
     (id) => survey?.candidates.has(id) === true && !survey.servers.has(id),
   );
   return name && `But the candidate ${name} has no lines. If it stands for no vote, log "None" instead`;
-}
-
-/** A wrong FirstIndex, or a missing kind of line, could otherwise look like a full check. */
-function withVacuity(report: TraceReport, { committedCount }: Attempt): TraceReport {
-  if (report.verdict !== 'conforms' || committedCount > 0) return report;
-  const unchecked = {
-    kind: 'comparison',
-    name: 'the rules on committed entries',
-    status: 'waived',
-    waiver: 'nothing-to-check',
-    reason: 'no line commits an entry',
-  } as const;
-  return { ...report, unchecked: [...(report.unchecked ?? []), unchecked] };
 }

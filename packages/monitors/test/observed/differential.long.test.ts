@@ -8,15 +8,25 @@ import { EntryTable } from '../../src/observed/entry-table.js';
 import { observedLog } from '../../src/observed/log/specification.js';
 import type { Monitor } from '../../src/observed/monitor.js';
 import { observedRaft } from '../../src/observed/raft/specification.js';
+import { Situations } from '../../src/observed/situations.js';
 import { type Step, stepReader } from '../../src/observed/steps.js';
 import { seededRandom } from '../replicated-log/corrupt.js';
 import { type Cluster, type CompiledModule, compileModule, type Line, traceText } from './module.js';
-import { corrupt, logLines, raftLines } from './random-lines.js';
+import { clientLine, corrupt, logLines, raftLines } from './random-lines.js';
 import { validateTexts } from './validator.js';
 
 const clusters: readonly Cluster[] = [
-  { servers: ['s1', 's2', 's3'], voters: ['s1', 's2', 's3'], firstIndex: 1 },
-  { servers: ['s1', 's2', 's3', 's4'], voters: ['s1', 's2', 's3'], firstIndex: 3 },
+  { servers: ['s1', 's2', 's3'], voters: ['s1', 's2', 's3'], firstIndex: 1, quorums: [] },
+  {
+    servers: ['s1', 's2', 's3', 's4'],
+    voters: ['s1', 's2', 's3'],
+    firstIndex: 3,
+    quorums: [
+      { voters: 4, election: 3, commit: 2 },
+      { voters: 2, election: 2, commit: 1 },
+    ],
+  },
+  { servers: ['s1', 's2'], voters: ['s1'], firstIndex: 0, quorums: [{ voters: 2, election: 1, commit: 2 }] },
 ];
 
 const slow = 1_800_000;
@@ -39,17 +49,18 @@ interface Run {
 /** The rule that the step violates, if any. */
 function violatedRule(monitor: Monitor, step: Step): string | undefined {
   try {
-    return monitor.step(step, false)?.rule;
+    const violation = monitor.step(step, false);
+    return (violation?.status === 'deferred' ? monitor.step(step, true) : violation)?.rule;
   } catch (error) {
-    // A restart with entries that were never logged is not a violation, but the module cannot take it either.
+    // A line that needs one that was never logged is not a violation, but the module cannot take it either.
     if (error instanceof InputError && error.code === 'missing-events') return error.code;
     throw error;
   }
 }
 
 describe.each([
-  { ...observedRaft, generator: raftLines, length: 120 },
-  { ...observedLog, generator: logLines, length: 40 },
+  { ...observedRaft, generator: raftLines, length: 160 },
+  { ...observedLog, generator: logLines, length: 80 },
 ])('$name', ({ name: spec, signatures, rules, createMonitor, generator, length }) => {
   const readStep = stepReader(spec, signatures);
   const runs: Run[] = [];
@@ -57,11 +68,19 @@ describe.each([
   function play(run: Run, module: CompiledModule, table: EntryTable): void {
     const { seed, cluster, accepted } = run;
     const random = seededRandom(seed);
-    const monitor = createMonitor(cluster, table);
+    const monitor = createMonitor({
+      constants: cluster,
+      table,
+      situations: new Situations(),
+      order: 'total',
+    });
     let state = module.initial;
     for (let count = 0; count < length; count += 1) {
       const overview = module.value(state, 'Overview');
-      const proposal = generator.propose(overview, cluster, random);
+      const proposal =
+        random(4) === 0
+          ? clientLine(module.value(state, 'LastCommitted') as number, cluster, random)
+          : generator.propose(overview, cluster, random);
       const line = random(6) === 0 ? corrupt(proposal, cluster, random) : proposal;
       const next = module.next(state, line);
       const [step] = readExecutionSync(traceText(spec, cluster, [line]), 'run.ndjson').events.map(readStep);
@@ -79,8 +98,8 @@ describe.each([
 
   beforeAll(async () => {
     for (const cluster of clusters) {
-      const module = await compileModule(spec, cluster, (text) =>
-        text.replace(/^====/m, (end) => `${generator.overview}\n${end}`),
+      const module = await compileModule(spec, cluster, (text, name) =>
+        name !== spec ? text : text.replace(/^====/m, (end) => `${generator.overview}\n${end}`),
       );
       for (const seed of seeds) {
         const run: Run = { seed, cluster, accepted: [], rules: new Set() };

@@ -12,18 +12,26 @@ import { root } from '../root.js';
 type Variant = readonly [model: string, overrides: string];
 
 const orderly = 'NEXT OrderlyNext';
+const buffered = 'AppendOnlyStep <- DurableAppendOnlyStep NEXT BufferedNext';
+const uncovered = 'Covered <- Uncovered';
 const constrained = 'ACTION_CONSTRAINT NoWastedVotes';
 
 /** Each with its number of states. */
 const smallModels: readonly (readonly [...Variant, number])[] = [
-  ['MCObservedRaft', '', 19_881],
-  ['MCObservedLog', '', 16_309],
+  ['MCObservedRaft', uncovered, 22_180],
+  ['MCObservedRaft', buffered, 9343],
+  ['MCObservedRaft', `Quorums <- Flexible ${orderly}`, 957],
+  ['MCObservedRaft', 'Server = {s1, s2} Voters = {s1}', 1853],
+  ['MCObservedLog', '', 65_911],
   ['MCRaftObserved', '', 43_144],
 ];
 
 const largeModels: typeof smallModels = [
-  ['MCObservedRaft', `MaxLen = 2 ${orderly}`, 10_821],
-  ['MCObservedRaft', `MaxTerm = 4 ${orderly}`, 272_868],
+  ['MCObservedRaft', '', 66_351],
+  ['MCObservedRaft', `MaxLen = 2 ${uncovered} ${orderly}`, 10_821],
+  ['MCObservedRaft', `MaxTerm = 3 ${uncovered} ${buffered}`, 0],
+  ['MCObservedRaft', `Server = {s1, s2, s3, s4} Voters = {s1, s2, s3, s4} Quorums <- Flexible ${orderly}`, 0],
+  ['MCObservedRaft', `MaxTerm = 4 ${uncovered} ${orderly}`, 272_868],
   ['MCRaftObserved', `MaxLen = 2 ${constrained}`, 108_408],
   ['MCRaftObserved', `Term = {1, 2, 3} ${constrained}`, 582_687],
 ];
@@ -39,7 +47,7 @@ const mutants: readonly (readonly [...Variant, string])[] = [
   ['MCObservedRaft', `LeaderAppendOnly <- Off2 ${orderly}`, 'LeadersOnlyAppend'],
   ['MCObservedRaft', `TruncatesOnlyConflicts <- Off2 ${orderly}`, 'LeadersAreComplete'],
   ['MCObservedRaft', `CommitRule <- Off1 ${orderly}`, 'LeadersAreComplete'],
-  ['MCObservedRaft', `CommitRule <- CountsAll MaxTerm = 4 ${orderly}`, 'StateMachinesAgree'],
+  ['MCObservedRaft', `CommitRule <- CountsAll MaxTerm = 4 ${uncovered} ${orderly}`, 'StateMachinesAgree'],
   ['MCObservedRaft', `RejectsStaleLeader <- Off2 ${orderly}`, 'LeadersOnlyAppend'],
   ['MCObservedLog', 'DecidedOnMajority <- Off2', 'DecisionsAreFinal'],
   ['MCObservedLog', 'DecidedEntrySurvives <- Off1', 'DecisionsAreFinal'],

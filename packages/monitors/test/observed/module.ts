@@ -5,14 +5,13 @@ import { join } from 'node:path';
 import { loadModules } from '@synod/compiler';
 import { exactPattern, modulesModel } from '@synod/conformance/internal';
 import { fromJson, type Json, parseConfig, set, type TlaValue } from '@synod/tla';
+import type { Constants } from '../../src/observed/monitor.js';
 import { root } from '../root.js';
 
 export type Line = readonly [action: string, server: string, ...parameters: Json[]];
 
-export interface Cluster {
+export interface Cluster extends Constants {
   readonly servers: readonly string[];
-  readonly voters: readonly string[];
-  readonly firstIndex: number;
 }
 
 export const commands = ['x', 'y'] as const;
@@ -25,18 +24,21 @@ export interface CompiledModule {
   value(state: number, operator: string): TlaValue;
 }
 
-/** @param edit changes the module's text */
+/** @param edit changes the text of the module, and of the one that it extends */
 export async function compileModule(
   spec: string,
-  { servers, voters, firstIndex }: Cluster,
-  edit: (text: string) => string,
+  { servers, voters, firstIndex, quorums }: Cluster,
+  edit: (text: string, name: string) => string,
 ): Promise<CompiledModule> {
-  const text = edit(readFileSync(join(root, 'specs', `${spec}.tla`), 'utf8'));
-  const modules = await loadModules(spec, (name) => Promise.resolve(name === spec ? text : undefined));
+  const read = (name: string): string => edit(readFileSync(join(root, 'specs', `${name}.tla`), 'utf8'), name);
+  const modules = await loadModules(spec, (name) =>
+    Promise.resolve(name.startsWith('Observed') ? read(name) : undefined),
+  );
   const constants = {
     Server: set(servers),
     Voters: set(voters),
     FirstIndex: firstIndex,
+    Quorums: set(quorums.map((sizes) => fromJson({ ...sizes }))),
     ...(spec === 'ObservedRaft' ? { Command: set(commands), None: 'None' } : { Value: set(commands) }),
   };
   const model = modulesModel(modules, spec, { ...parseConfig('SPECIFICATION Spec', 'cfg'), constants });
@@ -59,7 +61,11 @@ export async function compileModule(
 
 /** The text of a trace file. */
 export function traceText(spec: string, cluster: Cluster, lines: readonly Line[]): string {
-  const header = { trace: 1, spec, constants: { Voters: cluster.voters, FirstIndex: cluster.firstIndex } };
+  const header = {
+    trace: 1,
+    spec,
+    constants: { Voters: cluster.voters, FirstIndex: cluster.firstIndex, Quorums: cluster.quorums },
+  };
   const events = lines.map(([action, ...params]) => ({ action, params }));
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }

@@ -48,6 +48,20 @@ export function corrupt([action, ...parameters]: Line, { servers }: Cluster, ran
   return [action, ...(changeOne(parameters) as [string, ...Json[]])];
 }
 
+/** A line of ObservedStateMachine.tla. */
+export function clientLine(lastCommitted: number, { servers }: Cluster, random: Random): Line {
+  const server = pick(random, servers);
+  const index = lastCommitted - random(2);
+  const id = pick(random, commands);
+  return pick<Line>(random, [
+    ['Digest', server, index, 'x'],
+    ['Execute', server, index, id],
+    ['Acknowledge', server, id],
+    ['StartRead', server, 'x'],
+    ['Read', server, 'x', index],
+  ]);
+}
+
 type Entry = [term: number, command: string];
 
 interface RaftServer {
@@ -57,6 +71,7 @@ interface RaftServer {
   readonly log: Entry[];
   readonly voters: TlaSet;
   readonly slot: number;
+  readonly durable: number;
 }
 
 interface RaftLeader {
@@ -76,8 +91,8 @@ function records<Field extends keyof Overview>(overview: TlaValue, field: Field)
   return (overview as Record<string, TlaSet>)[field]?.elements as unknown as Overview[Field][];
 }
 
-function electionLine(servers: readonly RaftServer[], isCalm: boolean, random: Random): Line {
-  const { name, term, vote } = pick(random, servers);
+function electionLine(servers: readonly RaftServer[], isCalm: boolean, first: number, random: Random): Line {
+  const { name, term, vote, log } = pick(random, servers);
   const highest = Math.max(...servers.map((server) => server.term));
   const candidates = servers.filter((server) => server.vote === server.name && server.term >= term);
   const candidate = candidates.length === 0 ? { name, term: term + 1 } : pick(random, candidates);
@@ -86,6 +101,7 @@ function electionLine(servers: readonly RaftServer[], isCalm: boolean, random: R
     [isCalm ? 2 : 8, () => ['Vote', name, candidate.name, candidate.term]],
     [1, () => ['Vote', name, pick(random, [vote, 'None']), term]],
     [2, () => ['Enter', name, highest]],
+    [1, () => ['Store', name, first + log.length, term + 1, 'x']],
     [1, () => ['Lead', candidate.name, candidate.term]],
   ]);
 }
@@ -103,9 +119,11 @@ function replicationLine(server: RaftServer, leader: RaftLeader, first: number, 
   return weighted(random, [
     [6, () => ['Store', name, first + shared, ...(source[shared] as Entry)]],
     [4, () => ['StoreBatch', name, first + from, batch.slice(0, batch.length - random(3))]],
+    [4, () => ['Buffer', name, first + from, batch.slice(0, batch.length - random(3))]],
+    [2, () => ['Flush', name, first + log.length - random(3)]],
     [2, () => ['Truncate', name, first + shared - 1 - random(2)]],
     [3, () => ['Commit', name, first + log.length - random(3)]],
-    [1, () => ['Apply', name, first + slot, term, command]],
+    [3, () => ['Apply', name, first + slot, term, command]],
     [1, () => ['Snapshot', name, first + slot, term]],
   ]);
 }
@@ -131,20 +149,21 @@ function membershipLine(
 export const raftLines: LineGenerator = {
   overview: `Overview == [
   servers |-> {[name |-> s, term |-> currentTerm[s], vote |-> votedFor[s], log |-> log[s],
-                voters |-> UNION ConfigOf(s).sets, slot |-> ConfigOf(s).slot] : s \\in Server},
+                voters |-> UNION ConfigOf(s).sets, slot |-> ConfigOf(s).slot, durable |-> Len(disk[s])] : s \\in Server},
   leaders |-> {[name |-> leader[t], term |-> t, log |-> led[t]] : t \\in DOMAIN leader}]`,
   propose(overview, cluster, random) {
     const servers = records(overview, 'servers');
     const leaders = records(overview, 'leaders').toSorted((a, b) => b.term - a.term);
     const isCalm = servers.every(({ term }) => term <= (leaders[0]?.term ?? -1));
     const leader = leaders[random(4) === 0 ? 1 : 0] ?? leaders[0];
-    if (leader === undefined || random(isCalm ? 5 : 2) === 0) return electionLine(servers, isCalm, random);
+    if (leader === undefined || random(isCalm ? 5 : 2) === 0)
+      return electionLine(servers, isCalm, cluster.firstIndex, random);
     const leading = servers.find(({ name }) => name === leader.name) as RaftServer;
     const server = pick(random, [leading, ...servers]);
-    const { name, term, vote, log } = server;
+    const { name, term, vote, log, durable } = server;
     return weighted(random, [
       [12, () => replicationLine(server, leader, cluster.firstIndex, random)],
-      [1, () => ['Restart', name, term, vote, cluster.firstIndex + log.length - 1]],
+      [1, () => ['Restart', name, term, vote, cluster.firstIndex + pick(random, [log.length, durable]) - 1]],
       [2, () => membershipLine(server, leading, cluster, random)],
     ]);
   },
@@ -165,6 +184,9 @@ export const logLines: LineGenerator = {
       [3, () => ['WriteBatch', server, index, values]],
       [1, () => ['Truncate', server, index]],
       [6, () => ['Decide', server, index, valueAt(index)]],
+      [3, () => ['Apply', server, index - 1, valueAt(index - 1)]],
+      [4, () => ['Commit', server, firstIndex + random(3) - 1]],
+      [1, () => ['Restart', server]],
       [2, () => ['Snapshot', server, index - 1]],
       [1, () => ['Configure', server, index + 1, toggled(voters, server)]],
     ]);

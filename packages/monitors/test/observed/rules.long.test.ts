@@ -10,29 +10,25 @@ import { root } from '../root.js';
 import { type CompiledModule, compileModule, type Line } from './module.js';
 import { validateTexts } from './validator.js';
 
-// Compiling a mutant per rule is slow. Instead, rule k is off once an extra server has logged a line that mentions k.
-const cluster = { servers: ['s1', 's2', 's3', 's4', 'switch'], voters: ['s1', 's2', 's3'], firstIndex: 1 };
+const cluster = { servers: ['s1', 's2', 's3', 's4'], voters: ['s1', 's2', 's3'], firstIndex: 1, quorums: [] };
+
+// Compiling a mutant per rule is slow. Instead, rule k is off once there is a digest at index 100 + k.
+const isOff = (k: number): string => `${100 + k} \\in DOMAIN machine.digests`;
+const switchOff = (k: number): Line => ['Digest', 's4', 100 + k, 'x'];
 
 const cases = [
+  { name: observedRaft.name, directory: 'observed-raft', names: Object.keys(observedRaft.rules) },
   {
-    ...observedRaft,
-    directory: 'observed-raft',
-    isOff: (k: number) => `currentTerm["switch"] = ${k}`,
-    switchOff: (k: number): Line => ['Enter', 'switch', k],
-  },
-  {
-    ...observedLog,
+    name: observedLog.name,
     directory: 'observed-log',
-    isOff: (k: number) => `${k} \\in DOMAIN disk["switch"]`,
-    switchOff: (k: number): Line => ['Write', 'switch', k, 'x'],
+    names: Object.keys(observedLog.rules).filter((rule) => !(rule in observedRaft.rules)),
   },
 ];
 
 /** MCObservedLog shows that the other rules imply Agreement, so no trace violates it alone. */
 const alsoViolated = new Map([['Agreement', ['DecidedOnMajority']]]);
 
-describe.each(cases)('$name', ({ name: spec, rules, directory, isOff, switchOff }) => {
-  const names = Object.keys(rules);
+describe.each(cases)('$name', ({ name: spec, names, directory }) => {
   const numberOf = (rule: string): number => names.indexOf(rule) + 1;
   let module: CompiledModule;
   beforeAll(async () => {
@@ -71,7 +67,10 @@ describe.each(cases)('$name', ({ name: spec, rules, directory, isOff, switchOff 
     expect(await validateTexts(spec, [text])).toMatchObject({
       verdict: 'diverges',
       matched: lines.length - 1,
-      divergence: { rule: { name: rule } },
+      divergence: {
+        rule: { name: rule, mistakes: expect.any(String) },
+        prefixes: [{ next: [{ conjuncts: [{ line: expect.toSatisfy((line: number) => line > 0) }] }] }],
+      },
     });
   });
 });

@@ -86,7 +86,7 @@ export const waivers = {
   'null-state': 'that is taken as the next state; to reject a result, return undefined',
   /** `validate`: A member of the store, or a Raft library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
-  /** `validate`: The traces of the store have no case of this check, or a Raft trace commits nothing. */
+  /** `validate`: The traces of the store have no case of this check, or a Raft trace commits nothing or has no read after a write. */
   'nothing-to-check': 'the traces have no case to check',
   /**
    * `validate`: The members' files end at different points, and the events after their longest consistent prefix were
@@ -95,6 +95,8 @@ export const waivers = {
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
   /** `validate`: No trace of the store can show this property. */
   'out-of-reach': 'no trace can show this',
+  /** `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go unnoticed. */
+  'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
   /** `prove`: A conjunct of a theorem is pure liveness. */
   liveness: 'liveness is not proved',
   /** `prove` without a file: A bundled theorem has no proof yet. */

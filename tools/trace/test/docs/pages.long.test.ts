@@ -22,6 +22,7 @@ testPages([
   ['docs/reference/model-based-testing.md', undefined, undefined, 'docs/start/validate-your-program.md'],
   ['docs/internals/simulator.md'],
   ['docs/check/proofs.md'],
+  ['docs/check/raft.md'],
   ['docs/learn/3-simple-algorithms.md'],
   ['docs/learn/7-code.md'],
   ['docs/learn/8-system.md'],

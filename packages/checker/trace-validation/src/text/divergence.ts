@@ -82,13 +82,22 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
   ];
 }
 
-function ruleText({ name, requirement, evidence }: RuleReport, colours: Colours): readonly string[] {
+function ruleText(
+  { name, requirement, evidence, safety, mistakes }: RuleReport,
+  colours: Colours,
+): readonly string[] {
   const lines = evidence.map(
     ({ file, line, note }) => `      ${file}:${line}: ${shorten(note, maxLineLength)}`,
   );
   return [
     `  ${colours.bold(`${name}:`)} ${requirement}`,
     ...truncateList(lines, maxEvents, '      ', 'lines'),
+    ...(safety === undefined
+      ? []
+      : [
+          `  ${colours.bold(safety.lost ? 'safety was lost:' : 'no loss of safety found:')} ${safety.reason}`,
+        ]),
+    ...(mistakes === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')} ${mistakes}`]),
   ];
 }
 

@@ -40,10 +40,10 @@ export class IntervalSet {
     this.#intervals.splice(at, 1, ...parts.filter(([first, last]) => first <= last));
   }
 
-  /** The members from `first` on, in ascending order. */
-  *from(first: number): Generator<number> {
-    for (const [start, end] of this.#intervals.slice(this.#firstReaching(first)))
-      for (let value = Math.max(start, first); value <= end; value += 1) yield value;
+  /** The members from `first` to `last`, in ascending order. */
+  *between(first: number, last: number): Generator<number> {
+    for (const [start, end] of this.#slice(this.#firstReaching(first), last))
+      for (let value = Math.max(start, first); value <= Math.min(end, last); value += 1) yield value;
   }
 
   /** The intervals from position `at` that start no later than `last`. */

@@ -3,16 +3,18 @@
 import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { digestOf, type EntryTable } from '../entry-table.js';
+import { uncommitted } from '../machine/rules.js';
+import { withStateMachine } from '../machine/specification.js';
 import {
-  type Constants,
   type Explanation,
-  isMajority,
-  type Leniency,
-  type Monitor,
+  type LogMonitor,
+  type MonitorContext,
   type ObservedSpecification,
   serverList,
   type Violation,
 } from '../monitor.js';
+import { hasQuorum, type QuorumSizes } from '../quorums.js';
+import { logSituations, type Situations } from '../situations.js';
 import type { Step, StepOf } from '../steps.js';
 import { IntervalSet } from './interval-set.js';
 
@@ -23,9 +25,12 @@ const signatures = {
   Decide: { server: 'server', index: 'index', value: 'value' },
   Snapshot: { server: 'server', index: 'index' },
   Configure: { server: 'server', index: 'index', voters: 'servers' },
+  Commit: { server: 'server', index: 'index' },
+  Apply: { server: 'server', index: 'index', value: 'value' },
+  Restart: { server: 'server' },
 } as const;
 
-type LogStep = StepOf<typeof signatures>;
+export type LogStep = StepOf<typeof signatures>;
 
 const rules = {
   Agreement: 'no two servers decide different values in a slot',
@@ -42,6 +47,8 @@ const decisionLag = 4096;
 const row = 0;
 
 interface Disk {
+  /** The last slot that its snapshot covers. */
+  snapshot: number;
   /** The slots that have a value. */
   readonly written: IntervalSet;
   /** Those whose value is not the decided one, with its digest. */
@@ -54,7 +61,8 @@ interface Members {
   readonly place?: Place;
 }
 
-class LogMonitor implements Monitor {
+class SlotMonitor implements LogMonitor {
+  lastCommitted: number;
   committedCount = 0;
   readonly #disks = new Map<string, Disk>();
   readonly #decided = new IntervalSet();
@@ -66,15 +74,21 @@ class LogMonitor implements Monitor {
   readonly #removed = new Map<number, Map<number, Set<string>>>();
   readonly #values: EntryTable;
   readonly #firstIndex: number;
+  readonly #quorums: readonly QuorumSizes[];
+  readonly #situations: Situations;
 
-  constructor({ voters, firstIndex }: Constants, values: EntryTable, leniency: Leniency | undefined) {
+  constructor({ constants, table, situations, leniency }: MonitorContext) {
+    const { voters, firstIndex, quorums } = constants;
     const known = [...(leniency?.configurations ?? [])].toSorted(([a], [b]) => a - b);
     this.#members = [
       { index: Number.NEGATIVE_INFINITY, voters },
       ...known.map(([index, members]) => ({ index, ...members })),
     ];
     this.#firstIndex = firstIndex;
-    this.#values = values;
+    this.#values = table;
+    this.#quorums = quorums;
+    this.#situations = situations;
+    this.lastCommitted = firstIndex - 1;
   }
 
   step(anyStep: Step, force: boolean): Violation | undefined {
@@ -92,23 +106,39 @@ class LogMonitor implements Monitor {
         return this.#snapshot(step, step.index);
       case 'Configure':
         return this.#configure(step);
+      case 'Commit':
+        return uncommitted(step, this.lastCommitted);
+      case 'Apply':
+        return (
+          uncommitted(step, this.lastCommitted) ?? this.#disagreement(step, step.index, digestOf(step.value))
+        );
+      case 'Restart':
+        return undefined;
     }
   }
 
-  priority(step: Step): number {
-    const { action, index } = step as LogStep;
-    if (action === 'Configure') return Number.MIN_SAFE_INTEGER;
-    return action === 'Decide' ? index + decisionLag : index;
+  priority(anyStep: Step): number {
+    const step = anyStep as LogStep;
+    if (step.action === 'Configure' || step.action === 'Restart') return Number.MIN_SAFE_INTEGER;
+    return step.action === 'Decide' ? step.index + decisionLag : step.index;
   }
 
   unrepaired(): { readonly step: Step; readonly violation: Violation } | undefined {
     for (const [slot, forced] of this.#endangered)
-      if (!isMajority(this.#votersOf(slot), (server) => this.#keeps(server, slot))) return forced;
+      if (!this.#isQuorum(this.#votersOf(slot), (server) => this.#keeps(server, slot))) return forced;
     return undefined;
   }
 
   #disk(server: string): Disk {
-    return getOrCreate(this.#disks, server, () => ({ written: new IntervalSet(), undecided: new Map() }));
+    return getOrCreate(this.#disks, server, () => ({
+      snapshot: this.#firstIndex - 1,
+      written: new IntervalSet(),
+      undecided: new Map(),
+    }));
+  }
+
+  #isQuorum(voters: readonly string[], has: (server: string) => boolean): boolean {
+    return hasQuorum(this.#quorums, 'commit', voters, has);
   }
 
   #votersOf(slot: number): readonly string[] {
@@ -137,19 +167,29 @@ class LogMonitor implements Monitor {
     truncates: boolean,
     force: boolean,
   ): Violation | undefined {
-    const { written, undecided } = this.#disk(step.server);
+    const { written, undecided, snapshot } = this.#disk(step.server);
     const changes = new Map<number, number | undefined>(
       values.map((value, at) => [first + at, digestOf(value)]),
     );
-    if (truncates) for (const slot of written.from(first + values.length)) changes.set(slot, undefined);
+    if (truncates) {
+      const end = first + values.length;
+      for (const slot of written.between(end, this.#firstIndex - 1)) changes.set(slot, undefined);
+      for (const slot of written.between(Math.max(end, snapshot + 1), written.max))
+        changes.set(slot, undefined);
+    }
     for (const [slot, digest] of changes) {
       const violation = this.#isDecided(slot, digest) ? undefined : this.#loss(step, slot);
       if (violation === undefined) continue;
       if (!force) return violation;
       this.#endangered.set(slot, { step, violation });
     }
+    this.#situations.note('a truncation', changes.size > values.length);
     for (const [slot, digest] of changes) {
       const old = undecided.get(slot)?.digest;
+      this.#situations.note(
+        'an overwritten value',
+        old !== undefined && digest !== undefined && old !== digest,
+      );
       if (old !== undefined && old !== digest && !this.#decided.has(slot)) {
         const removed = getOrCreate(this.#removed, slot, () => new Map<number, Set<string>>());
         getOrCreate(removed, old, () => new Set<string>()).add(step.server);
@@ -167,7 +207,8 @@ class LogMonitor implements Monitor {
     if (!this.#keeps(server, slot)) return undefined;
     const voters = this.#votersOf(slot);
     const others = voters.filter((voter) => voter !== server && this.#keeps(voter, slot));
-    if (!voters.includes(server) || 2 * others.length > voters.length) return undefined;
+    if (!voters.includes(server) || this.#isQuorum(voters, (voter) => others.includes(voter)))
+      return undefined;
     return {
       rule: 'DecidedEntrySurvives',
       status: 'repairable',
@@ -178,23 +219,25 @@ class LogMonitor implements Monitor {
     };
   }
 
+  #disagreement({ server, action }: Step, slot: number, digest: number): Violation | undefined {
+    if (!this.#decided.has(slot) || this.#isDecided(slot, digest)) return undefined;
+    const message = `${server} ${action === 'Apply' ? 'applies' : 'decides'} a different value in slot ${slot}`;
+    return {
+      rule: 'Agreement',
+      status: 'final',
+      explain: () => ({ message, evidence: [this.#decision(slot)] }),
+    };
+  }
+
   #decide(step: Step, slot: number, digest: number, force: boolean): Violation | undefined {
     const { server, place } = step;
-    if (this.#decided.has(slot)) {
-      if (this.#isDecided(slot, digest)) return undefined;
-      const message = `${server} decides a different value in slot ${slot}`;
-      return {
-        rule: 'Agreement',
-        status: 'final',
-        explain: () => ({ message, evidence: [this.#decision(slot)] }),
-      };
-    }
+    if (this.#decided.has(slot)) return this.#disagreement(step, slot, digest);
     const voters = this.#votersOf(slot);
     const has = (voter: string): boolean => this.#disk(voter).undecided.get(slot)?.digest === digest;
-    if (!isMajority(voters, has)) {
+    if (!this.#isQuorum(voters, has)) {
       // Without a common order, a server may have removed the value only after this step.
       const removers = this.#removed.get(slot)?.get(digest);
-      const hadMajority = isMajority(voters, (voter) => has(voter) || removers?.has(voter) === true);
+      const hadMajority = this.#isQuorum(voters, (voter) => has(voter) || removers?.has(voter) === true);
       const explain = (): Explanation => ({
         message: `${server} decides slot ${slot}, but that value is stored by ${serverList(voters.filter(has))} out of {${serverList(voters)}}`,
         evidence: voters.map((voter) => [
@@ -216,6 +259,7 @@ class LogMonitor implements Monitor {
     this.#decided.add(slot, slot);
     this.#values.set(row, slot, digest, place);
     this.committedCount += 1;
+    while (this.#decided.has(this.lastCommitted + 1)) this.lastCommitted += 1;
     for (const [name, { undecided }] of this.#disks) if (has(name)) undecided.delete(slot);
     return undefined;
   }
@@ -234,7 +278,13 @@ class LogMonitor implements Monitor {
       };
       return { rule: 'SnapshotIsDecided', status: 'pending', rank: last + 0.5, explain };
     }
-    const { written, undecided } = this.#disk(server);
+    const disk = this.#disk(server);
+    const { written, undecided } = disk;
+    this.#situations.note(
+      written.covers(first, last) ? 'a saved snapshot' : 'an installed snapshot',
+      last > disk.snapshot,
+    );
+    disk.snapshot = Math.max(disk.snapshot, last);
     written.add(first, last);
     for (const slot of undecided.keys()) if (first <= slot && slot <= last) undecided.delete(slot);
     return undefined;
@@ -259,14 +309,16 @@ class LogMonitor implements Monitor {
         explain,
       };
     }
+    this.#situations.note('a membership change', !isSame);
     if (previous.index !== index) this.#members.splice(at + 1, 0, { index, voters, place });
     return undefined;
   }
 }
 
-export const observedLog: ObservedSpecification = {
+export const observedLog: ObservedSpecification = withStateMachine({
   name: 'ObservedLog',
   signatures,
   rules,
-  createMonitor: (constants, values, leniency) => new LogMonitor(constants, values, leniency),
-};
+  situations: logSituations,
+  createMonitor: (context) => new SlotMonitor(context),
+});

@@ -3,13 +3,13 @@
 import type { Place } from '@synod/tla';
 import { digestOf } from '../entry-table.js';
 import { type Explanation, serverList, type Violation } from '../monitor.js';
+import { save } from './disk.js';
 import { commonLength, emptyLog, isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
   configurationText,
   dropConfigsAfter,
   election,
-  isQuorum,
   type Leader,
   lastWrite,
   type RaftState,
@@ -23,21 +23,22 @@ function countedSlot({ branch }: Leader, log: Log): number {
 }
 
 /** Whether a quorum has accepted an entry of the leader's term that ends or follows the log. */
-export function commits(leader: Leader, log: Log): boolean {
+export function commits(state: RaftState, leader: Leader, log: Log): boolean {
   const slot = countedSlot(leader, log);
   if (slot > leader.branch.length || !isPrefix(log, leaderLog(leader.branch))) return false;
   const has = (server: string): boolean => (leader.acked.get(server)?.slot ?? 0) >= slot;
   const { now, earlier } = leader.campaign;
   return (
-    isQuorum(now, has) ||
-    earlier.findLast(({ config, until }) => slot <= until && isQuorum(config, has)) !== undefined
+    state.isQuorum(now, 'commit', has) ||
+    earlier.findLast(({ config, until }) => slot <= until && state.isQuorum(config, 'commit', has)) !==
+      undefined
   );
 }
 
 export function isCommitted(state: RaftState, log: Log): boolean {
   return (
     isPrefix(log, state.committed) ||
-    state.findLeaderFrom(lastTerm(log), (leader) => commits(leader, log)) !== undefined
+    state.findLeaderFrom(lastTerm(log), (leader) => commits(state, leader, log)) !== undefined
   );
 }
 
@@ -73,7 +74,7 @@ function claim(state: RaftState, server: Server, log: Log, place: Place): Violat
 function incompleteLeader(state: RaftState, server: Server, log: Log): Violation | undefined {
   let lacking: Leader | undefined;
   for (const leader of state.leadersDownTo(lastTerm(log))) {
-    if (commits(leader, log)) break;
+    if (commits(state, leader, log)) break;
     if (!isPrefix(log, leaderLog(leader.branch))) lacking = leader;
   }
   if (lacking === undefined) return undefined;
@@ -162,9 +163,15 @@ export function snapshot(state: RaftState, server: Server, entry: NamedEntry): V
   const log = logUpTo(state, entry);
   if (log === undefined) return unknownEntry(server, entry);
   const violation = claim(state, server, log, entry.place);
-  if (violation !== undefined || isPrefix(log, server.log)) return violation;
-  server.log = log;
-  server.logPlace = entry.place;
-  dropConfigsAfter(server, log.length);
+  if (violation !== undefined) return violation;
+  if (isPrefix(log, server.log)) state.situations.note('a saved snapshot', log.length > server.snapshot);
+  else {
+    state.situations.note('an installed snapshot');
+    state.situations.note('a snapshot over conflicting entries', !isPrefix(server.log, log));
+    dropConfigsAfter(server, log.length);
+  }
+  const after = (old: Log): Log => (isPrefix(log, old) ? old : log);
+  save(server, after(server.log), after(server.disk), entry.place);
+  server.snapshot = Math.max(server.snapshot, log.length);
   return undefined;
 }

@@ -2,8 +2,8 @@
 
 import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
-import { serverList, type Violation } from '../monitor.js';
-import { before, createBranch, isPrefix, isUpToDate } from './logs.js';
+import { deferral, serverList, type Violation } from '../monitor.js';
+import { before, createBranch, isPrefix, isUpToDate, lastTerm } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
   type Ballot,
@@ -12,7 +12,6 @@ import {
   type Configuration,
   configurationText,
   election,
-  isQuorum,
   type Leader,
   lastVote,
   type RaftState,
@@ -53,18 +52,55 @@ export function saveVote(state: RaftState, server: Server, next: HardState): Vio
   if (vote !== null) {
     const log = before(server.log, term);
     const known = state.candidates.get(term)?.get(vote);
-    const config = server.configs.at(-1) as Configuration;
     const candidate: Candidate = {
       ballots: [...(known?.ballots ?? []), { voter: server.name, log, place }],
-      campaign: vote === server.name ? { log, config, place, now: config, earlier: [] } : known?.campaign,
+      campaign: known?.campaign ?? (vote === server.name ? campaignOf(server, term, place) : undefined),
     };
     const violation = count(state, vote, candidate, next);
     if (violation !== undefined) return violation;
-    getOrCreate(state.candidates, term, () => new Map<string, Candidate>()).set(vote, candidate);
+    const rivals = candidatesOf(state, term).set(vote, candidate);
+    state.situations.note('several candidates in a term', known === undefined && rivals.size === 2);
   }
   server.currentTerm = term;
   server.votedFor = vote;
   server.votePlace = place;
+  return undefined;
+}
+
+function candidatesOf({ candidates }: RaftState, term: number): Map<string, Candidate> {
+  return getOrCreate(candidates, term, () => new Map<string, Candidate>());
+}
+
+function campaignOf({ log, configs }: Server, term: number, place: Place): Campaign {
+  const config = configs.at(-1) as Configuration;
+  return { log: before(log, term), config, place, now: config, earlier: [] };
+}
+
+/**
+ * Whether the server may lead a term as the sole voter, before it has saved its vote. Such a line is deferred, because the
+ * configuration may be an old one, and other servers' lines may yet show who has won the term.
+ */
+export function winsAlone(state: RaftState, server: Server, term: number): boolean {
+  const { name, log, configs, currentTerm, votedFor } = server;
+  return (
+    !state.leaders.has(term) &&
+    term > lastTerm(log) &&
+    (term > currentTerm || (term === currentTerm && votedFor === null)) &&
+    (configs.at(-1) as Configuration).sets.every((voters) => voters.length === 1 && voters[0] === name)
+  );
+}
+
+export function electAlone(
+  state: RaftState,
+  server: Server,
+  term: number,
+  place: Place,
+): Violation | undefined {
+  const campaign = campaignOf(server, term, place);
+  const violation = elect(state, server.name, campaign, term, place);
+  if (violation !== undefined) return violation;
+  const candidates = candidatesOf(state, term);
+  candidates.set(server.name, { ballots: candidates.get(server.name)?.ballots ?? [], campaign });
   return undefined;
 }
 
@@ -81,8 +117,18 @@ function count(
   if (better !== undefined && (leader === undefined || leader.name === name))
     return staleCandidate(state, name, term, campaign, better);
   if (leader?.name === name) return undefined;
-  if (!isQuorum(campaign.config, (server) => ballots.some(({ voter }) => voter === server))) return undefined;
-  if (leader !== undefined) return secondLeader(leader, name);
+  if (!state.isQuorum(campaign.config, 'election', (server) => ballots.some(({ voter }) => voter === server)))
+    return undefined;
+  return leader === undefined ? elect(state, name, campaign, term, place) : secondLeader(leader, name);
+}
+
+function elect(
+  state: RaftState,
+  name: string,
+  campaign: Campaign,
+  term: number,
+  place: Place,
+): Violation | undefined {
   const { committed, committedPlace } = state;
   if (term > state.commitTerm && !isPrefix(committed, campaign.log)) {
     return violated('LeaderCompleteness', () => ({
@@ -93,6 +139,7 @@ function count(
       ],
     }));
   }
+  state.situations.note('a new leader that inherits entries', campaign.log.length > 0);
   state.addLeader({ name, campaign, branch: createBranch(term, campaign.log), place, acked: new Map() });
   return undefined;
 }
@@ -121,7 +168,9 @@ function secondLeader(leader: Leader, name: string): Violation {
   }));
 }
 
-export function lead(state: RaftState, { name }: Server, term: number): Violation | undefined {
+export function lead(state: RaftState, server: Server, term: number, force: boolean): Violation | undefined {
+  if (winsAlone(state, server, term)) return force ? undefined : deferral;
+  const { name } = server;
   const leader = state.leaders.get(term);
   if (leader === undefined) return noLeader(state, term, `${name} leads term ${term}`);
   return leader.name === name ? undefined : secondLeader(leader, name);

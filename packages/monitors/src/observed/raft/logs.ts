@@ -70,6 +70,7 @@ export function isUpToDate(log: Log, other: Log): boolean {
 /** The length of the longest common prefix. */
 export function commonLength(a: Log, b: Log): number {
   let [low, high] = [0, Math.min(a.length, b.length)];
+  if (isPrefix(prefix(a, high), b)) return high;
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
     if (isPrefix(prefix(a, middle), b)) low = middle;

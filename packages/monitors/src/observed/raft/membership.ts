@@ -47,6 +47,7 @@ export function configure(
         : (leader?.branch.length ?? server.log.length);
     campaign.earlier.push({ config: campaign.now, until });
     campaign.now = config;
+    state.situations.note('a membership change', leader !== undefined);
   }
   dropConfigsAfter(server, Math.max(0, config.slot - 1));
   if (config.slot > 0) server.configs.push(config);

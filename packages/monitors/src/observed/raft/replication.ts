@@ -2,10 +2,11 @@
 
 import type { Place } from '@synod/tla';
 import { digestOf } from '../entry-table.js';
-import type { Violation } from '../monitor.js';
+import { deferral, type Violation } from '../monitor.js';
 import type { Entry } from '../steps.js';
 import { commits } from './commitment.js';
-import { noLeader } from './elections.js';
+import { save } from './disk.js';
+import { electAlone, noLeader, winsAlone } from './elections.js';
 import { emptyLog, isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
@@ -26,20 +27,33 @@ interface Addition {
   readonly digest: number;
 }
 
+interface Write {
+  readonly action: 'Store' | 'StoreBatch' | 'Buffer' | 'Truncate';
+  readonly index: number;
+  readonly entries: readonly Entry[];
+  readonly place: Place;
+}
+
 /** Replaces a server's log from `index` on. */
 export function overwrite(
   state: RaftState,
   server: Server,
-  index: number,
-  entries: readonly Entry[],
-  place: Place,
+  { action, index, entries, place }: Write,
+  force: boolean,
 ): Violation | undefined {
   const start = state.slot(index - 1);
   if (start > server.log.length) return gap(state, server, index);
   for (const [at, { term }] of entries.entries()) state.skip(index + at, term, place);
+  const checked = entries.slice(Math.max(0, state.firstIndex - index));
+  const newTerm = checked[0]?.term ?? -1;
+  const isDurableAppend = action !== 'Buffer' && start === server.log.length;
+  if (isDurableAppend && winsAlone(state, server, newTerm) && checked.every(({ term }) => term === newTerm)) {
+    const violation = force ? electAlone(state, server, newTerm, place) : deferral;
+    if (violation !== undefined) return violation;
+  }
   let log = prefix(server.log, start);
   const added: Addition[] = [];
-  for (const { term, command } of entries.slice(Math.max(0, state.firstIndex - index))) {
+  for (const { term, command } of checked) {
     const slot = log.length + 1;
     const leader = state.leaders.get(term);
     if (leader === undefined)
@@ -50,10 +64,12 @@ export function overwrite(
     log = { length: slot, last: leader.branch };
     if (added.length > 0 || !isPrefix(log, server.log)) added.push(addition);
   }
+  if (added.length === 0 && log.length < server.snapshot) log = prefix(server.log, server.snapshot);
   const kept = log.length - added.length;
   const violation =
     (added.length > 0 ? staleLeader(state, server, log) : undefined) ?? removal(state, server, kept);
   if (violation !== undefined) return violation;
+  state.situations.note('a truncation', kept < server.log.length);
   if (kept < server.log.length) dropConfigsAfter(server, kept);
   for (const { leader, slot, digest } of added) {
     const { branch } = leader;
@@ -61,11 +77,11 @@ export function overwrite(
       state.entries.set(branch.term, slot, digest, place);
       branch.length = slot;
     }
-    if (branch.term >= server.currentTerm && slot > (leader.acked.get(server.name)?.slot ?? 0))
-      leader.acked.set(server.name, { slot, place });
   }
-  server.log = log;
-  server.logPlace = place;
+  const accepted = added.filter(({ leader }) => leader.branch.term >= server.currentTerm);
+  const disk =
+    action === 'Buffer' ? server.disk : action === 'Truncate' ? prefix(server.disk, log.length) : log;
+  save(server, log, disk, place, accepted);
   return undefined;
 }
 
@@ -110,16 +126,18 @@ function logMismatch(
 function staleLeader(state: RaftState, server: Server, log: Log): Violation | undefined {
   const term = seenTerm(server);
   if (lastTerm(log) >= term) return undefined;
+  if (state.leaders.get(lastTerm(log))?.name === server.name && server.votedFor === null) return undefined;
   if (state.findLeaderFrom(term, ({ branch }) => isPrefix(log, branch.base)) !== undefined) return undefined;
   return pending('RejectsStaleLeader', term, () => ({
-    message: `${server.name} stores ${state.entryText(log)} in term ${term}, but no leader of term ${term} or later has it. If one write saved both this entry and the term, log the entry first`,
+    message: `${server.name} stores ${state.entryText(log)} in term ${term}, but no leader of term ${term} or later has it`,
     evidence: [lastVote(server)],
   }));
 }
 
-/** Whether a current leader lacks the entry that follows the first `kept` ones, or the whole log is superseded. */
-export function conflicts(state: RaftState, server: Server, kept: number): boolean {
+/** Whether the entry after the first `kept` ones is only buffered, a current leader lacks it, or the whole log is superseded. */
+export function mayRemove(state: RaftState, server: Server, kept: number): boolean {
   const first = prefix(server.log, kept + 1);
+  if (!isPrefix(first, server.disk)) return true;
   const lacksIt = ({ branch }: Leader): boolean => !isPrefix(first, leaderLog(branch));
   return state.findLeaderFrom(seenTerm(server), lacksIt) !== undefined || isSuperseded(state, server);
 }
@@ -128,13 +146,14 @@ function isSuperseded(state: RaftState, { log, currentTerm }: Server): boolean {
   const found = state.findLeaderFrom(
     lastTerm(log) + 1,
     (leader) =>
-      leader.branch.term > currentTerm || (!isPrefix(log, leader.branch.base) && commits(leader, emptyLog)),
+      leader.branch.term > currentTerm ||
+      (!isPrefix(log, leader.branch.base) && commits(state, leader, emptyLog)),
   );
   return found !== undefined && found.branch.term <= currentTerm;
 }
 
 function removal(state: RaftState, server: Server, kept: number): Violation | undefined {
-  if (kept >= server.log.length || conflicts(state, server, kept)) return undefined;
+  if (kept >= server.log.length || mayRemove(state, server, kept)) return undefined;
   const term = seenTerm(server);
   const leader = state.leaders.get(term);
   const rule = leader?.name === server.name ? 'LeaderAppendOnly' : 'TruncatesOnlyConflicts';

@@ -2,9 +2,10 @@
 
 import { InputError } from '@synod/tla';
 import type { Violation } from '../monitor.js';
+import { save } from './disk.js';
 import { type HardState, keepsVote, saveVote } from './elections.js';
-import { prefix } from './logs.js';
-import { conflicts } from './replication.js';
+import { commonLength, isPrefix, lastTerm, prefix } from './logs.js';
+import { mayRemove } from './replication.js';
 import { pending, violated } from './rules.js';
 import { dropConfigsAfter, lastVote, lastWrite, type RaftState, type Server, seenTerm } from './state.js';
 
@@ -15,7 +16,7 @@ export function restart(
   read: HardState,
   index: number,
 ): Violation | undefined {
-  const { name, log } = server;
+  const { name, log, disk } = server;
   if (read.term < server.currentTerm || !keepsVote(server, read)) {
     return violated('PersistentState', () => ({
       message: `${name} restarts in term ${read.term} with ${read.vote === null ? 'no vote' : `a vote for ${read.vote}`}, which is not what it saved`,
@@ -23,11 +24,12 @@ export function restart(
     }));
   }
   const slot = state.slot(index);
-  if (slot > log.length) {
+  const recovered = prefix(slot > disk.length ? log : disk, slot);
+  if (slot > recovered.length) {
     const message = `${name} restarts with entries up to ${index}, but the trace shows only those up to ${state.index(log.length)}. A crash can come between a write and its line, so log the recovered entries with StoreBatch before Restart.`;
     throw new InputError('missing-events', message, read.place);
   }
-  if (slot < log.length && !conflicts(state, server, slot)) {
+  if (slot < log.length && !mayRemove(state, server, slot)) {
     return pending('PersistentState', seenTerm(server), () => ({
       message: `${name} restarts without ${state.entryText(prefix(log, slot + 1))}, which it had saved`,
       evidence: [lastWrite(state, server)],
@@ -35,8 +37,11 @@ export function restart(
   }
   const violation = saveVote(state, server, read);
   if (violation !== undefined) return violation;
-  if (slot < log.length) server.logPlace = read.place;
-  server.log = prefix(log, slot);
-  dropConfigsAfter(server, slot);
+  const { situations } = state;
+  situations.note('a restart after a vote', read.vote !== null && lastTerm(log) < read.term);
+  situations.note('a restart of a leader', state.leadership(server) !== undefined);
+  situations.note('a restart that loses buffered entries', !isPrefix(log, disk) && !isPrefix(log, recovered));
+  save(server, recovered, recovered, read.place);
+  dropConfigsAfter(server, commonLength(log, recovered));
   return undefined;
 }

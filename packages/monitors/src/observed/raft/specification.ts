@@ -1,9 +1,12 @@
 // ObservedRaft.tla for long traces: a step takes constant or logarithmic time, and no log is held in memory.
 
 import { InputError } from '@synod/tla';
-import type { Monitor, ObservedSpecification, Violation } from '../monitor.js';
+import { withStateMachine } from '../machine/specification.js';
+import type { LogMonitor, ObservedSpecification, Violation } from '../monitor.js';
+import { raftSituations } from '../situations.js';
 import type { StepOf } from '../steps.js';
 import { apply, commit, snapshot } from './commitment.js';
+import { flush } from './disk.js';
 import { castVote, lead } from './elections.js';
 import { configure } from './membership.js';
 import { overwrite } from './replication.js';
@@ -17,6 +20,8 @@ const signatures = {
   Lead: { server: 'server', term: 'term' },
   Store: { server: 'server', index: 'index', term: 'term', command: 'value' },
   StoreBatch: { server: 'server', index: 'index', entries: 'entries' },
+  Buffer: { server: 'server', index: 'index', entries: 'entries' },
+  Flush: { server: 'server', index: 'index' },
   Truncate: { server: 'server', index: 'index' },
   Commit: { server: 'server', index: 'index' },
   Apply: { server: 'server', index: 'index', term: 'term', command: 'value' },
@@ -25,7 +30,7 @@ const signatures = {
   Restart: { server: 'server', term: 'term', vote: 'vote', index: 'index' },
 } as const;
 
-type RaftStep = StepOf<typeof signatures>;
+export type RaftStep = StepOf<typeof signatures>;
 
 function take(state: RaftState, step: RaftStep, force: boolean): Violation | undefined {
   const server = state.server(step.server);
@@ -38,14 +43,23 @@ function take(state: RaftState, step: RaftStep, force: boolean): Violation | und
     case 'Vote':
       return castVote(state, server, { term: step.term, vote: step.candidate, place });
     case 'Lead':
-      return lead(state, server, step.term);
+      return lead(state, server, step.term, force);
     case 'Store':
-      return overwrite(state, server, step.index, [step], place);
+      return overwrite(
+        state,
+        server,
+        { action: step.action, index: step.index, entries: [step], place },
+        force,
+      );
     case 'StoreBatch':
-      return overwrite(state, server, step.index, step.entries, place);
+    case 'Buffer':
+      return overwrite(state, server, step, force);
+    case 'Flush':
+      flush(server, state.slot(step.index), place);
+      return undefined;
     case 'Truncate':
       if (state.slot(step.index) >= server.log.length) return undefined;
-      return overwrite(state, server, step.index + 1, [], place);
+      return overwrite(state, server, { ...step, index: step.index + 1, entries: [] }, force);
     case 'Commit':
       return commit(state, server, step.index, place);
     case 'Apply':
@@ -64,7 +78,7 @@ function take(state: RaftState, step: RaftStep, force: boolean): Violation | und
 
 /** An entry is committed after the writes up to it, so that the leader has adopted the configuration that applies to it. */
 function priority(step: RaftStep): number {
-  if (step.action === 'Store' || step.action === 'StoreBatch') return step.index;
+  if (step.action === 'Store' || step.action === 'StoreBatch' || step.action === 'Buffer') return step.index;
   const isClaim = step.action === 'Commit' || step.action === 'Apply' || step.action === 'Snapshot';
   return isClaim ? step.index + 0.5 : Number.MIN_SAFE_INTEGER;
 }
@@ -79,19 +93,26 @@ function skippedEntry({ skipped, leaders, firstIndex }: RaftState): InputError |
   return undefined;
 }
 
-export const observedRaft: ObservedSpecification = {
+export const observedRaft: ObservedSpecification = withStateMachine({
   name: 'ObservedRaft',
   signatures,
   rules: raftRules,
-  createMonitor(constants, entries, leniency): Monitor {
-    const state = new RaftState(constants, entries, leniency !== undefined);
+  situations: raftSituations,
+  createMonitor(context): LogMonitor {
+    const state = new RaftState(context);
     return {
       step: (step, force) => take(state, step as RaftStep, force),
       skippedEntry: () => skippedEntry(state),
       priority: (step) => priority(step as RaftStep),
+      answersClient: (step) =>
+        state.leadership(state.server(step.server))?.branch.term ===
+        (step as RaftStep & { action: 'Apply' }).term,
+      get lastCommitted() {
+        return state.index(state.committed.length);
+      },
       get committedCount() {
         return state.committed.length;
       },
     };
   },
-};
+});

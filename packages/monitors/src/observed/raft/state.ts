@@ -3,7 +3,9 @@
 import { getOrCreate } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { EntryTable } from '../entry-table.js';
-import { type Constants, type Explanation, isMajority, serverList } from '../monitor.js';
+import { type Explanation, type MonitorContext, serverList } from '../monitor.js';
+import { hasQuorum, type Purpose, type QuorumSizes } from '../quorums.js';
+import type { Situations } from '../situations.js';
 import { type Branch, emptyLog, type Log, lastTerm } from './logs.js';
 
 export interface Configuration {
@@ -20,8 +22,21 @@ export interface Server {
   votePlace?: Place;
   log: Log;
   logPlace?: Place;
+  /** The log without the writes that are still buffered. */
+  disk: Log;
+  /** The entries that count as replicas once they are flushed, in ascending order. */
+  buffered: Accepted[];
+  /** The number of slots that its snapshot covers. */
+  snapshot: number;
   /** In ascending order of slots, starting with the initial configuration. */
   readonly configs: Configuration[];
+}
+
+/** Consecutive slots with entries of one leader. */
+interface Accepted {
+  readonly leader: Leader;
+  readonly first: number;
+  last: number;
 }
 
 export interface Ballot {
@@ -55,10 +70,6 @@ export interface Leader {
   readonly acked: Map<string, { readonly slot: number; readonly place: Place }>;
 }
 
-export function isQuorum({ sets }: Configuration, has: (server: string) => boolean): boolean {
-  return sets.every((voters) => isMajority(voters, has));
-}
-
 export function configurationText({ sets }: Configuration): string {
   return sets.map((voters) => `{${serverList(voters)}}`).join(' and ');
 }
@@ -83,16 +94,24 @@ export class RaftState {
   readonly deferred: Set<Server> | undefined;
   readonly entries: EntryTable;
   readonly firstIndex: number;
+  readonly situations: Situations;
+  readonly #quorums: readonly QuorumSizes[];
   readonly #initial: Configuration;
   readonly #servers = new Map<string, Server>();
   /** In ascending order of terms. */
   readonly #leaderList: Leader[] = [];
 
-  constructor({ voters, firstIndex }: Constants, entries: EntryTable, isLenient: boolean) {
-    this.deferred = isLenient ? new Set() : undefined;
-    this.#initial = { slot: 0, sets: [voters] };
-    this.firstIndex = firstIndex;
-    this.entries = entries;
+  constructor({ constants, table, situations, leniency }: MonitorContext) {
+    this.deferred = leniency && new Set();
+    this.#initial = { slot: 0, sets: [constants.voters] };
+    this.firstIndex = constants.firstIndex;
+    this.entries = table;
+    this.situations = situations;
+    this.#quorums = constants.quorums;
+  }
+
+  isQuorum({ sets }: Configuration, purpose: Purpose, has: (server: string) => boolean): boolean {
+    return sets.every((voters) => hasQuorum(this.#quorums, purpose, voters, has));
   }
 
   server(name: string): Server {
@@ -101,6 +120,9 @@ export class RaftState {
       currentTerm: 0,
       votedFor: null,
       log: emptyLog,
+      disk: emptyLog,
+      buffered: [],
+      snapshot: 0,
       configs: [this.#initial],
     }));
   }

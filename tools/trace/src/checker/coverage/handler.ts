@@ -25,6 +25,7 @@ import { rejectOptions } from '@synod/tla/internal';
 import {
   type Execution,
   eachExecution,
+  hasObservedTrace,
   readOptionFile,
   type SkippedFile,
   searchOptions,
@@ -41,6 +42,7 @@ import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/spec
 import { withLocation } from '../validate/print-reports.js';
 import { skippedFilesText } from '../validate/skipped-text.js';
 import type { CoverageOptions } from './command.js';
+import { situationCoverage } from './situations.js';
 import { coverageText } from './text.js';
 
 /**
@@ -61,6 +63,8 @@ export async function coverageCommand(
   });
   const { map, graph, spec, tlcOutput, html, out, merge = [] } = options;
   const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge]);
+  if ((options.model ?? graph ?? spec) === undefined && (await hasObservedTrace(inputs.files, map)))
+    return situationCoverage(openProject, paths, options);
   const earlierReports: EarlierReport[] = [];
   for (const file of options.merge ?? []) earlierReports.push(await readEarlierReport(file));
   const progress = terminalProgress();

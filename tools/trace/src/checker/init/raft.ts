@@ -18,8 +18,17 @@ const example = `{"trace":1,"spec":"ObservedRaft","order":"total","constants":{"
 {"action":"Restart","params":{"server":"s1","term":1,"vote":"s1","index":2},"meta":"what the server has read from its disk"}
 {"action":"Enter","params":{"server":"s1","term":2},"meta":"a term is saved without a vote"}
 {"action":"Truncate","params":{"server":"s1","index":1},"meta":"the entries after this index are removed"}
-{"action":"StoreBatch","params":{"server":"s1","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]}}
-{"action":"Apply","params":{"server":"s2","index":2,"term":2,"command":"y=1"},"meta":"the state machine applies an entry"}
+{"action":"Buffer","params":{"server":"s1","index":2,"entries":[[2,"y=1"],[2,"remove s3"]]},"meta":"like StoreBatch, but not yet durable"}
+{"action":"Flush","params":{"server":"s1","index":3},"meta":"the log is durable up to this index"}
+{"action":"Apply","params":{"server":"s2","index":1,"term":1,"command":"x=1"},"meta":"the state machine applies an entry"}
+{"action":"Digest","params":{"server":"s2","index":1,"digest":"9f2c"},"meta":"a hash of the state after this entry"}
+{"action":"Apply","params":{"server":"s1","index":1,"term":1,"command":"x=1"}}
+{"action":"Digest","params":{"server":"s1","index":1,"digest":"9f2c"}}
+{"action":"Apply","params":{"server":"s2","index":2,"term":2,"command":"y=1"}}
+{"action":"Execute","params":{"server":"s2","index":2,"request":"client7/1"},"meta":"a request takes effect in this entry"}
+{"action":"Acknowledge","params":{"server":"s2","request":"client7/1"},"meta":"its client is told that it has succeeded"}
+{"action":"StartRead","params":{"server":"s2","read":1},"meta":"a linearizable read arrives"}
+{"action":"Read","params":{"server":"s2","read":1,"index":2},"meta":"it is answered from the state after this entry"}
 {"action":"Snapshot","params":{"server":"s2","index":3,"term":2},"meta":"a snapshot is saved or installed"}
 `;
 
@@ -44,7 +53,10 @@ export const raft: Template = {
       - name: Validate the traces
         run: >-
           ${dir}/node_modules/.bin/synod validate "$RAFT_TRACES"
-          --strict --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html`,
+          --strict --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html
+
+      - name: List the situations that the tests never reach
+        run: ${dir}/node_modules/.bin/synod coverage "$RAFT_TRACES"`,
       },
     ),
   instructions: (path, synod, workflowPath) => [

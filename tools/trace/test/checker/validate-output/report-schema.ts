@@ -102,6 +102,8 @@ const divergence = z
       .strictObject({
         name: z.string(),
         requirement: z.string(),
+        safety: z.strictObject({ lost: z.boolean(), reason: z.string() }),
+        mistakes: z.string(),
         evidence: z.array(z.strictObject({ file: z.string(), line: z.int().positive(), note: z.string() })),
       })
       .optional(),
