@@ -12,7 +12,7 @@ import {
 import { type Interval, ResultComparison } from './result-comparison.js';
 import type { ResultDigests, SessionState } from './sessions.js';
 import type { StateDigests } from './state-digest.js';
-import { judgeStates, majorityState } from './state-verdict.js';
+import { majorityState, updateQuarantines } from './state-verdict.js';
 import { hasMismatch, type Witness } from './witnesses.js';
 
 /** The members of the current configuration. */
@@ -224,7 +224,7 @@ export class ConsistencyCheck {
     checkpoint.reports.set(sender, report);
     this.#compareResults(checkpoint, sender, report);
     const states = this.#witnesses(index, 'state');
-    const blamed = judgeStates(record, index, states);
+    const blamed = updateQuarantines(record, index, states);
     if (index <= this.freshAfter) return;
     // In earlier releases a quarantined member stops reporting, so this one has not heard of its quarantine.
     for (const replica of new Set(report.isLegacy ? [sender, ...blamed] : blamed)) this.#announce(replica);
@@ -278,7 +278,8 @@ export class ConsistencyCheck {
 
   #onAnnouncement({ replica, index, isFirst, isStateOnly }: Entry & { readonly type: 'quarantine' }): void {
     const { record } = this.#options;
-    const hasAgreedSince = !record.quarantined.has(replica) && (record.judgedAt.get(replica) ?? -1) >= index;
+    const hasAgreedSince =
+      !record.quarantined.has(replica) && (record.lastComparedAt.get(replica) ?? -1) >= index;
     if (!hasAgreedSince)
       record.quarantine(replica, {
         in: isStateOnly ? 'state' : 'answers',

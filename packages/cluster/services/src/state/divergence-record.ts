@@ -49,7 +49,7 @@ export class DivergenceRecord {
   /** Not stored. It is a new object after every mismatch. */
   resultDifference: ResultDifference | undefined;
   /** Not stored: the last checkpoint at which each replica's state was compared with that of a clear majority. */
-  readonly judgedAt: Map<number, number> = new Map();
+  readonly lastComparedAt: Map<number, number> = new Map();
 
   /** Quarantines a replica, which settles a dispute that it was part of, or moves the onset of its divergence back. */
   quarantine(replica: number, onset: Onset): void {

@@ -14,7 +14,7 @@ export function majorityState(record: DivergenceRecord, states: readonly Witness
  *
  * @returns the replicas that it has quarantined
  */
-export function judgeStates(
+export function updateQuarantines(
   record: DivergenceRecord,
   checkpoint: number,
   states: readonly Witness[],
@@ -22,7 +22,7 @@ export function judgeStates(
   const majority = majorityState(record, states);
   const reported = states.filter(({ digest }) => digest !== undefined);
   // A report can arrive after those of a later checkpoint.
-  const current = reported.filter(({ replica }) => checkpoint >= (record.judgedAt.get(replica) ?? 0));
+  const current = reported.filter(({ replica }) => checkpoint >= (record.lastComparedAt.get(replica) ?? 0));
   const blamed: number[] = [];
   if (majority !== undefined) {
     for (const { replica, digest } of current) {
@@ -31,7 +31,7 @@ export function judgeStates(
         record.quarantine(replica, onsetOf(record, checkpoint, [replica]));
         blamed.push(replica);
       }
-      record.judgedAt.set(replica, checkpoint);
+      record.lastComparedAt.set(replica, checkpoint);
     }
   } else if (hasMismatch(record.trusted(current))) {
     const replicas = record.trusted(current).map(({ replica }) => replica);
@@ -45,7 +45,7 @@ export function judgeStates(
 
 /** A different result tells more exactly when a divergence began, unless the states have agreed since. */
 function onsetOf(
-  { resultDifference: difference, judgedAt }: DivergenceRecord,
+  { resultDifference: difference, lastComparedAt }: DivergenceRecord,
   checkpoint: number,
   replicas: readonly number[],
 ): Onset {
@@ -53,7 +53,7 @@ function onsetOf(
   if (difference === undefined || difference.onset.index > checkpoint) return inState;
   const isExplained = replicas.some(
     (replica) =>
-      difference.replicas.includes(replica) && difference.onset.index > (judgedAt.get(replica) ?? 0),
+      difference.replicas.includes(replica) && difference.onset.index > (lastComparedAt.get(replica) ?? 0),
   );
   return isExplained ? difference.onset : inState;
 }
