@@ -733,6 +733,9 @@ importers:
       '@synod/specrefs':
         specifier: workspace:*
         version: link:../../selfcheck/specrefs
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../../packages/shared/testing
       '@synod/tla':
         specifier: workspace:*
         version: link:../../../packages/checker/tla

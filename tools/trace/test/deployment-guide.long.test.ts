@@ -9,7 +9,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 const root = new URL('../../../', import.meta.url);
 
 function blocksOf(page: string, language: string): readonly string[] {
-  const text = readFileSync(new URL(`docs/${page}`, root), 'utf8');
+  const text = readFileSync(new URL(page, root), 'utf8');
   return Array.from(text.matchAll(new RegExp(`\`{3}${language}\n(.*?)\`{3}`, 'gs')), ([, code = '']) => code);
 }
 
@@ -33,7 +33,7 @@ function openShell() {
 }
 
 it('the commands of the guide take the counter to version 2', async () => {
-  const guide = 'deploy-a-new-version.md';
+  const guide = 'docs/store/deploy-a-new-version.md';
   const ports = await freePorts(6);
   const localize = (text: string): string =>
     text
@@ -41,7 +41,7 @@ it('the commands of the guide take the counter to version 2', async () => {
       .replace('8710 + Number(id.slice(1))', `[${ports.slice(3).join()}][id.slice(1) - 1]`)
       .replace('synod/services', new URL('packages/cluster/services/dist/index.js', root).href)
       .replace(/synod(?= status)/, `node '${join(import.meta.dirname, '../synod.cjs')}'`);
-  const [tutorial = ''] = blocksOf('replicate-a-state-machine.md', 'js');
+  const [tutorial = ''] = blocksOf('docs/store/state-machine.md', 'js');
   const [shutdown = '', counter = ''] = blocksOf(guide, 'js');
   const { dir, run } = openShell();
   const first = localize(tutorial) + shutdown;

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork } from '@synod/log';
 import { freeAddress } from '@synod/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -31,7 +29,7 @@ const noop = (): void => undefined;
 
 it('serves health, readiness and metrics', async () => {
   const http = await freeAddress();
-  const gauges = (): Gauges => ({ 'own-number': 5, votes: 7, bytes: 7, quota: 9, keys: 1, revision: 2 });
+  const gauges = (): Gauges => ({ 'own-number': 5, bytes: 7 });
   const tls = { ca: 'none', cert: 'none', key: 'none' };
   const healthServer = await startHealthServer({ id: 'a1', http, gauges, tls });
   onTestFinished(() => healthServer.close());
@@ -81,13 +79,6 @@ it('serves health, readiness and metrics', async () => {
   expect(values).toEqual(['1', '4', '9', '8', '7']);
   expect(metrics).toContain('synod_failed_requests_total{outcome="unknown",node="a1"} 1\n');
   expect(metrics).toContain('synod_state_own_number{node="a1"} 5\n');
-  const docs = join(import.meta.dirname, '../../../../docs');
-  const pages = ['operations.md', 'replicate-a-state-machine.md'].map((name) =>
-    readFileSync(join(docs, name), 'utf8'),
-  );
-  const described = new Set(Array.from(pages.join('\n').matchAll(/\bsynod_[a-z_]+/g), ([name]) => name));
-  expect(described.size).toBeGreaterThan(20);
-  expect([...described].filter((name) => !metrics.includes(`# HELP ${name} `))).toEqual([]);
   await expect(startHealthServer({ id: 'a2', http })).rejects.toThrow(
     `on ${http}: the address is already in use. Is a2 already running?`,
   );

@@ -38,7 +38,7 @@ type Clock = readonly number[];
  */
 type VoteRun = readonly [from: number, to: number, bal: number, origin: number];
 
-/** The first line of a segment. See docs/store/tracing.md. */
+/** The first line of a segment. See docs/internals/segment-format.md. */
 export interface SegmentHeader extends SegmentStart {
   readonly segment: 1;
   readonly clock: Clock;

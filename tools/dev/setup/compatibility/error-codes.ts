@@ -38,8 +38,11 @@ interface SourceFile {
 const codeInObject = /[{,]\s+code\s*[:,}]/;
 
 /** Follows each code back from its constructor, through variables, tables and the parameters of helpers, to string literals. */
-export function readErrorCodes(root: string): Names {
-  const files = sourceFiles(root);
+export function readErrorCodes(
+  root: string,
+  packageDirs: readonly string[] = publishedPackages(root).map(({ dir }) => dir),
+): Names {
+  const files = sourceFiles(root, packageDirs);
   const nodesWith = (pattern: RegExp): readonly ts.Node[] =>
     files.flatMap(({ text, nodes }) => (pattern.test(text) ? nodes() : []));
   const origins: Origin[] = nodesWith(codeInObject).flatMap((node) =>
@@ -92,12 +95,12 @@ export function readErrorCodes(root: string): Names {
 }
 
 /** Sources are read rather than build output, which may keep files that were renamed. */
-function sourceFiles(root: string): readonly SourceFile[] {
+function sourceFiles(root: string, packageDirs: readonly string[]): readonly SourceFile[] {
   const options = {
     languageVersion: ts.ScriptTarget.Latest,
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
   };
-  return publishedPackages(root).flatMap(({ dir }) =>
+  return packageDirs.flatMap((dir) =>
     readdirSync(join(root, dir, 'src'), { recursive: true, encoding: 'utf8' })
       .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
       .map((name) => {

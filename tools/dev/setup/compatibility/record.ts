@@ -1,4 +1,4 @@
-// Records the public interfaces and data formats of a release, from a built clone; see docs/reference/compatibility.md.
+// Records the public interfaces and data formats of a release, from a built clone; see docs/internals/compatibility-tests.md.
 //
 //   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR] [FILE...]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';

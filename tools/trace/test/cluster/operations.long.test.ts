@@ -7,10 +7,10 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../synod.js';
 import { actualTranscript, expectedTranscript, parseSections, startMachines } from './operations.js';
 
-const page = 'docs/store/operations.md';
+const pages = ['docs/store/operations.md', 'docs/store/recovery.md', 'docs/store/upgrading.md'];
 
 /** Each section starts with three healthy members and fresh data directories. */
-describe(`the commands in ${page} work as documented`, () => {
+describe.each(pages)('the commands in %s work as documented', (page) => {
   const sections = parseSections(readFileSync(join(root, page), 'utf8'));
 
   it.each(sections.map(({ heading, steps }) => [heading, steps] as const))('%s', async (_, steps) => {

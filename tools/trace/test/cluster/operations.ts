@@ -4,7 +4,7 @@ import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/
 import { baseEnv, main, type Run, synod } from '../synod.js';
 import { start } from './nodes.js';
 
-/** A section of docs/store/operations.md ("the page"), with its steps in order. */
+/** A section of a guide in docs/store ("the page"), with its steps in order. */
 export interface Section {
   readonly heading: string;
   readonly steps: readonly Step[];

@@ -54,7 +54,7 @@ export interface RotatingTraceContext {
 const maxPendingLength = 8192;
 
 /**
- * Records a member's trace in production, as segments that each start with a checkpoint (docs/store/tracing.md).
+ * Records a member's trace in production, as segments that each start with a checkpoint (docs/internals/segment-format.md).
  * The first checkpoint describes what the replica has recovered, not what earlier segments imply, so that the validator
  * can compare the two.
  */

@@ -5,7 +5,7 @@ import type { EtcdMember } from './member.js';
 import type { Call } from './wire/call.js';
 import { grpcMethods, isClientStreaming, isOpenEnded, type Method } from './wire/methods.js';
 
-/** The metrics that etcd's standard alert rules use, under etcd's names. docs/store/etcd.md lists them. */
+/** The metrics that etcd's standard alert rules use, under etcd's names. docs/reference/metrics.md lists them. */
 export interface EtcdMetrics extends AdditionalMetrics {
   /** Records the metrics of a call when the call ends. */
   observe(method: Method, call: Call): void;

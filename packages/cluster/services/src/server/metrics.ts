@@ -11,7 +11,7 @@ import type { Service } from './service.js';
 /** Application-defined gauges, by name. */
 export type Gauges = Readonly<Record<string, number>>;
 
-/** The Prometheus metrics of a member. docs/store/operations.md describes them. */
+/** The Prometheus metrics of a member. docs/reference/metrics.md describes them. */
 export interface ServiceMetrics {
   readonly log: LogMetrics;
   /** Instruments a service. @returns the service to use instead */

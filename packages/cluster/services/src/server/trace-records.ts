@@ -3,7 +3,7 @@ import { ApplicationRecords } from '@synod/log/internal';
 import type { LiveDigest } from '../state/live-digest.js';
 import type { SessionStateMachine } from '../state/machine.js';
 
-/** Writes records to the member's trace (docs/store/tracing.md). */
+/** Writes records to the member's trace (docs/internals/segment-format.md). */
 export type TraceRecords = ApplicationRecords & { readonly digestState?: DigestState | undefined };
 
 /** Starts a digest of the application's live state. */

@@ -6,7 +6,7 @@ import { type BenchmarkTarget, freePorts, type Server, startServer } from './tar
 
 const program = (name: string): string => fileURLToPath(new URL(`../programs/${name}.js`, import.meta.url));
 
-/** `synod serve` sets this flag itself, and docs/store/client.md recommends it for applications that embed a member. */
+/** `synod serve` sets this flag itself, and docs/reference/state-machine-api.md recommends it for applications that embed a member. */
 const heapGrowthFlag = '--heap-growing-percent=300';
 
 /** A replicated log whose application is a key-value map: see `programs/log-member.ts`. */

@@ -18,7 +18,7 @@ export function divergenceProblems(all: readonly ServiceStatus[], flags: string)
   const isSettled = divergence.members.some((id) => quarantined.includes(id));
   const advice =
     'Any of them may hold the only correct state, so do not delete a data directory. Copy the data directories of the ' +
-    'members that are down, and then start them: their state may decide it. Otherwise see "Diverged members" in docs/store/operations.md';
+    'members that are down, and then start them: their state may decide it. Otherwise see "Diverged members" in docs/store/recovery.md';
   const isBetweenMembers = divergence.in === 'answers' || divergence.in === 'state';
   const text = `${describe(divergence)}${isBetweenMembers && !isSettled ? `. ${advice}` : ''}`;
   return [
