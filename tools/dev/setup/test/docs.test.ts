@@ -81,7 +81,7 @@ it('docs/internals/replication.md refers to and quotes only code that exists', (
   const page = 'docs/internals/replication.md';
   const text = read(page);
   const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];
-  const sources = new Map(links.map(([, , path = '']) => [path, read(join('docs', path))]));
+  const sources = new Map(links.map(([, , path = '']) => [path, read(join(dirname(page), path))]));
   const isDefined = (name: string, path: string): boolean => {
     const source = sources.get(path) ?? '';
     if (path.endsWith(name)) return true;
