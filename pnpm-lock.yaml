@@ -19,6 +19,9 @@ importers:
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
+      '@sinonjs/fake-timers':
+        specifier: 15.5.0
+        version: 15.5.0
       '@sveltejs/acorn-typescript':
         specifier: 1.0.13
         version: 1.0.13(acorn@8.19.0)
@@ -194,6 +197,37 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+
+  packages/checker/schedules:
+    dependencies:
+      '@sinonjs/fake-timers':
+        specifier: 15.5.0
+        version: 15.5.0
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
+      '@synod/model-testing':
+        specifier: workspace:*
+        version: link:../model-testing
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../trace-validation
+    devDependencies:
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../explorer
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../../shared/testing
 
   packages/checker/spec:
     dependencies:
@@ -397,6 +431,9 @@ importers:
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
+      '@synod/schedules':
+        specifier: workspace:*
+        version: link:../../checker/schedules
       '@synod/testing':
         specifier: workspace:*
         version: link:../../shared/testing
@@ -721,6 +758,9 @@ importers:
       '@synod/runtime':
         specifier: workspace:*
         version: link:../../../packages/cluster/runtime
+      '@synod/schedules':
+        specifier: workspace:*
+        version: link:../../../packages/checker/schedules
       '@synod/services':
         specifier: workspace:*
         version: link:../../../packages/cluster/services
@@ -2163,6 +2203,12 @@ packages:
   '@shikijs/vscode-textmate@10.1.0':
     resolution: {integrity: sha512-cVBuhDQjBZaNMTwBquYfPydrUP+E3hE6oYGasx8h6ZrODIM7/r+gxLDXdd66oszbrggZHEntdE6j+5gYIVyMWQ==}
 
+  '@sinonjs/commons@3.0.1':
+    resolution: {integrity: sha512-K3mCHKQ9sVh8o1C9cxkwxaOmXoAMlDxC1mYyHrjqOWEcBjYr76t96zL2zlj5dUGZ3HSw240X1qgH3Mjf1yJWpQ==}
+
+  '@sinonjs/fake-timers@15.5.0':
+    resolution: {integrity: sha512-i7HpIYIsUmdSTQbtBjs2b3VqMgDsVDWfzVPV3MuUrXVqJNZmzFB8YJeM9SPms2bGg5zg7HvKH31sPS1WoLLRFg==}
+
   '@standard-schema/spec@1.1.0':
     resolution: {integrity: sha512-l2aFy5jALhniG5HgqrD6jXLi/rUWrKvqN/qJx6yoJsgKhblVd+iqqU4RCXavm/jPityDo5TCvKMnpjKnOriy0w==}
 
@@ -3350,6 +3396,10 @@ packages:
     resolution: {integrity: sha512-AI4UJbUE/2cVZdoXJ4PODc8qvrjhQQX9Fa93eKGOI6Ims/w7+kUIb9T1jhlgSnZcf+gtUruci/ohSwqtNNC5Yw==}
     hasBin: true
 
+  type-detect@4.0.8:
+    resolution: {integrity: sha512-0fr/mIH1dlO+x7TlcMy+bIDqKPsw/70tVyeHW787goQjhmqaZe10uwLujubK9q9Lg6Fiho1KUKDYz0Z7k7g5/g==}
+    engines: {node: '>=4'}
+
   typed-query-selector@2.12.4:
     resolution: {integrity: sha512-lF6/OY655DSWZeuNovde8TZhju6QyC0Xtav57b07oZQ1EQvfSowA3+WfLEhvFJOc9sVfAtW5hie1lGIppOqbpQ==}
 
@@ -4410,6 +4460,14 @@ snapshots:
       '@types/hast': 3.0.5
 
   '@shikijs/vscode-textmate@10.1.0': {}
+
+  '@sinonjs/commons@3.0.1':
+    dependencies:
+      type-detect: 4.0.8
+
+  '@sinonjs/fake-timers@15.5.0':
+    dependencies:
+      '@sinonjs/commons': 3.0.1
 
   '@standard-schema/spec@1.1.0': {}
 
@@ -5524,6 +5582,8 @@ snapshots:
       '@turbo/linux-arm64': 2.11.11
       '@turbo/windows-64': 2.11.11
       '@turbo/windows-arm64': 2.11.11
+
+  type-detect@4.0.8: {}
 
   typed-query-selector@2.12.4: {}
 

@@ -33,7 +33,7 @@ export function install(scope) {
   const options = ['--frozen-lockfile', '--prefer-offline', '--ignore-scripts'];
   // npm may have created node_modules first, as it does when it installs from a git URL.
   options.push('--config.confirmModulesPurge=false');
-  if (scope === 'cli') options.push('--filter', '@synod/trace...');
+  if (scope === 'cli') options.push('--filter', '@synod/trace...', '--filter', '@synod/schedules');
   // Deleting this file makes pnpm restore the links that npm has removed.
   rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
   runQuietly('the installation', [...npm, ...pnpm, 'install', ...options]);
@@ -80,7 +80,8 @@ export function build(scope) {
 function buildCli() {
   // The TypeScript specifications are type-checked, because users edit them.
   runQuietly('the build', [...tsc, '-b', 'packages/paxos']);
-  runQuietly('the build', [...tsc, '-b', '--noCheck', 'tools/trace']);
+  // The tarball also needs the one package that no command imports.
+  runQuietly('the build', [...tsc, '-b', '--noCheck', 'tools/trace', 'packages/checker/schedules']);
   for (const script of buildScripts) runQuietly('the build', [process.execPath, script]);
 }
 

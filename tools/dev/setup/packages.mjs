@@ -9,6 +9,7 @@ export const recommendedEntryPoints = [
   'synod/conformance',
   'synod/conformance/vitest',
   'synod/conformance/fast-check',
+  'synod/schedules',
   'synod/validate',
   'synod/recorder',
   'synod/linearizable',

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { packageDirs } from './packages.mjs';
 
 /**
- * `cli` covers the `synod` command and its dependencies. `workspace` adds the other packages and the development tools.
+ * `cli` covers the `synod` command, its dependencies and `schedules`. `workspace` adds the other packages and the development tools.
  *
  * @typedef {'cli' | 'workspace'} Scope
  */

@@ -50,6 +50,7 @@ const testCommands = (seed) => {
     ],
     ['specification mutants', `${synod} mutants`],
     ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
+    ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
     ['protocol mutants', `${synod} mutants --protocol`],
     [
       'compiler vs. TLC',

@@ -8,6 +8,7 @@ import { assertEquivalent } from '../../../packages/checker/conformance/src/asse
 import { toCover } from '../../../packages/checker/conformance/src/vitest/to-cover.js';
 import { toConformTo } from '../../../packages/checker/conformance/src/vitest/trace-matchers.js';
 import { assertConforms } from '../../../packages/checker/model-testing/src/drive/assert-conforms.js';
+import { assertSchedules } from '../../../packages/checker/schedules/src/index.js';
 import { openSpecification } from '../../../packages/checker/state-space/src/model/open-specification.js';
 import { checkTranscription } from '../../../packages/checker/tlc-comparison/src/transcription/check.js';
 import { findCounterexample } from '../../page/src/worker/find-counterexample.js';
@@ -235,6 +236,16 @@ const frontEnds = {
         limit: fault.hasLimit ? 1 : undefined,
       });
     }),
+  assertSchedules: (dir, fault) =>
+    assertion(async () => {
+      await assertSchedules(
+        join(dir, 'Dial.tla'),
+        ({ choose, log }) => {
+          for (let steps = fault.isEmpty ? 0 : choose([1, 3]); steps > 0; steps--) log('Up');
+        },
+        { ...unknown(fault), maxSchedules: fault.hasLimit ? 1 : undefined },
+      );
+    }),
 } satisfies Record<string, (dir: string, fault: Fault) => Promise<Cell>>;
 
 // One letter per front end, in the order above:
@@ -243,36 +254,36 @@ const frontEnds = {
 //   P  passes: it applies the entry as TLC does, or there is no fault
 //   -  does not apply: the front end has no such option, or reads no files
 const table: readonly [string, string, Fault, RegExp][] = [
-  ['P P P P P P P P P P P P P P', 'no fault', {}, /./],
-  ['F F F F F F F F F F F W F F', 'a false ASSUME', { start: 2 }, /Sane/],
-  ['F W F F W W W W W F F W F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
-  ['F W F F W W W W W F F W F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
-  ['F W F F W W W W W F F W F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
-  ['F W W W W W W W W F F W F W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
+  ['P P P P P P P P P P P P P P P', 'no fault', {}, /./],
+  ['F F F F F F F F F F F W F F F', 'a false ASSUME', { start: 2 }, /Sane/],
+  ['F W F F W W W W W F F W F F F', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
+  ['F W F F W W W W W F F W F F F', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
+  ['F W F F W W W W W F F W F F F', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
+  ['F W W W W W W W W F F W F W W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
   [
-    'P F F F F W F F W P P P P W',
+    'P F F F F W F F W P P P P W F',
     'a step beyond a CONSTRAINT',
     { cfg: 'CONSTRAINT Small' },
     /CONSTRAINT Small/,
   ],
   [
-    'P F F F F W F F W P P P P W',
+    'P F F F F W F F W P P P P W F',
     'a step beyond an ACTION_CONSTRAINT',
     { cfg: 'ACTION_CONSTRAINT Gentle' },
     /ACTION_CONSTRAINT Gentle/,
   ],
-  ['F W W W W W W W W F W W F W', 'a deadlock', { wraps: false }, /deadlock/i],
-  ['F W W W W W W W W F W W F W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
-  ['P W W W F F W F F P F W P P', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['P W W W F F W F F P F W P F', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
-  ['F F F F F F F F F - F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
-  ['F F F - F W F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
-  ['F F F - F F F F F - F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
+  ['F W W W W W W W W F W W F W W', 'a deadlock', { wraps: false }, /deadlock/i],
+  ['F W W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
+  ['P W W W F F W F F P F W P P W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P W W W F F W F F P F W P F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
+  ['F F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
+  ['F F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  ['F F F - F F F F F - F F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
   [
-    'W F F F F F F F F F F F W F',
+    'W F F F F F F F F F F F W F F',
     'nothing to check',
     { isEmpty: true },
-    /no (?:initial state|states|events|transitions|safety theorem)|nothing was examined/,
+    /no (?:initial state|states|events|step|transitions|safety theorem)|nothing was examined/,
   ],
 ];
 

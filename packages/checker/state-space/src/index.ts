@@ -31,9 +31,22 @@ export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { infinityIn, stateLimitError } from './model/enumeration.js';
 export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from './model/fields.js';
-export { growthOf, type ModelOfOptions, modelOf, modulesModel, specSpace } from './model/from-spec.js';
+export {
+  engineModel,
+  growthOf,
+  type ModelOfOptions,
+  modelOf,
+  modulesModel,
+  specSpace,
+} from './model/from-spec.js';
 export type { Model, ResultCache } from './model/model.js';
-export { checkHeader, extendedModules, type OpenedEngine, type OpenedModule } from './model/module.js';
+export {
+  checkHeader,
+  compiledEngine,
+  extendedModules,
+  type OpenedEngine,
+  type OpenedModule,
+} from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {

@@ -30,6 +30,7 @@ export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
+export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';

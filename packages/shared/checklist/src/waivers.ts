@@ -4,8 +4,8 @@
  */
 export const waivers = {
   /**
-   * `explore`, `validate`, `drive`, `checkTranscription`: An option disabled or limited the check: `--check`, `--until`,
-   * `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`.
+   * `explore`, `validate`, `drive`, `checkTranscription`, `assertSchedules`: An option disabled or limited the check:
+   * `--check`, `--until`, `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`, `idle`.
    */
   option: 'disabled by an option',
   /**
@@ -13,7 +13,7 @@ export const waivers = {
    * evaluated. A deadlock does not fail a transcription.
    */
   'not-enforced': 'not enforced without --invariants',
-  /** `validate`: A finite trace cannot violate liveness. */
+  /** `validate`, `assertSchedules`: A finite trace cannot violate liveness. */
   'finite-trace': 'a finite trace cannot violate liveness',
   /** All but `explore`: The check needs all states of the model, as deadlock does. Run `synod explore`. */
   'needs-search': 'requires a search of all states ("synod explore")',
@@ -56,7 +56,10 @@ export const waivers = {
    * sample of the disabled steps is requested.
    */
   unbounded: 'the model has no complete state graph',
-  /** `drive --replay`: The program does not follow the counterexample, but may reach the same violation by other steps. */
+  /**
+   * `drive --replay`, `assertSchedules`: The program does not follow the counterexample, but may reach the same violation
+   * by other steps.
+   */
   'not-reproduced': 'only this counterexample was replayed',
   /** `simulate --replay`: Some moves of the schedule were not enabled, so the saved run was not reproduced. */
   'skipped-moves': 'some moves were not enabled, and were skipped',
@@ -108,7 +111,7 @@ export const waivers = {
    * `SPECIFICATION`.
    */
   'not-applied': 'has no effect here',
-  /** `explore`, `drive`: Random walks are not exhaustive. */
+  /** `explore`, `drive`, `assertSchedules`: Random walks and schedules are not exhaustive. */
   simulation: 'random walks are not exhaustive',
   /** `explore`: `TLCSet("exit", TRUE)` left states unexplored. */
   exit: 'TLCSet("exit", TRUE) left states unexplored',
@@ -135,6 +138,16 @@ export const waivers = {
   'no-abstract-step': 'the abstract specification never takes a step',
   /** `explore`, `validate`, `prove`: A `PROPERTY` or theorem is a state predicate. List it under `INVARIANT`, or write `[]P`. */
   'initial-states-only': 'a state predicate is checked only in the initial states',
+  /** `assertSchedules`: The code read a clock after mocked I/O, which could have taken longer. */
+  'virtual-time': 'it shows the earliest possible time. To reach an expiry, set a timer in the scenario',
+  /** `assertSchedules`: The code called `Math.random` or a random function of `crypto`. */
+  'random-values': 'only one was drawn. If it affects the behaviour, mock it with choose()',
+  /** `assertSchedules`: An interval or a chain of timers was cut off at `maxRepeats` or `maxTurns`. */
+  'timer-bound': 'a repeating timer was cut off',
+  /** `assertSchedules`: A rerun had the same steps but other microtasks, so not every schedule started from the same state. */
+  'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
+  /** `assertSchedules`: No schedule logged this action of the specification. */
+  'not-logged': 'not logged in any schedule',
 } as const;
 
 export type Waiver = keyof typeof waivers;

@@ -77,10 +77,10 @@ export const exclusions: Readonly<Record<string, readonly Exclusion[]>> = {
 
 /** The test files that stages run again with other releases of Node. */
 export const repeatedTests: ReadonlyMap<string, RegExp> = new Map([
-  ['node20', /^packages\/paxos\//],
+  ['node20', /^packages\/(?:paxos\/|checker\/schedules\/(?!.*\.long\.))|\/async-code\.long\./],
   ['node22', /^packages\/cluster\//],
   [
     'node24',
-    /^packages\/(?:consensus|voting|paxos|checker\/(?:spec|compiler|liveness|explorer))\/(?!.*\.long\.)/,
+    /^packages\/(?:consensus|voting|paxos|checker\/(?:spec|compiler|liveness|explorer|schedules))\/(?!.*\.long\.)|\/async-code\.long\./,
   ],
 ]);

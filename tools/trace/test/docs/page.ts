@@ -59,7 +59,8 @@ function createSandbox(from?: string): Sandbox {
         encoding: 'utf8',
         env: { ...inherited, PATH: path, NO_COLOR: '1', PYTHONDONTWRITEBYTECODE: '1', ...env },
       });
-      return { status: status ?? -1, output: stdout.replaceAll(`${actualRoot}/`, `${expectedRoot}/`) };
+      const output = stdout.replaceAll(relative(dir, sharedNodeModules()), 'node_modules');
+      return { status: status ?? -1, output: output.replaceAll(`${actualRoot}/`, `${expectedRoot}/`) };
     },
     remove: () => rmSync(scratch, { recursive: true, force: true }),
   };

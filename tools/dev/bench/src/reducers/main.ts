@@ -1,11 +1,10 @@
 // Mutation testing of examples/reducers, with `assertEquivalent` as the only test. `npm run trials` calls it.
-import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runInNewContext } from 'node:vm';
+import { installExample } from '../install-example.js';
 import { withTempDir } from '../measure/temp-dir.js';
 import { mutantMarkers, replaceTable } from '../output/performance-page.js';
 import { eventsByExample } from './events.js';
@@ -18,7 +17,7 @@ const examples = join(root, 'examples/reducers');
 const { values } = parseArgs({ options: { write: { type: 'boolean' } } });
 
 const results = await withTempDir(tmpdir(), async (project) => {
-  install(project);
+  installExample('reducers', project, strykerPackages);
   const byExample = new Map<string, readonly JudgedMutant[]>();
   for (const [example, events] of Object.entries(eventsByExample))
     byExample.set(example, await judgeMutants(project, example, events));
@@ -28,20 +27,6 @@ const table = outcomeTable(results);
 console.log(table);
 if (![...results.values()].flat().every(isConfirmed)) process.exitCode = 1;
 else if (values.write) await replaceTable(join(examples, 'README.md'), table, mutantMarkers);
-
-function install(project: string): void {
-  const tarball = execFileSync(process.execPath, [join(root, 'tools/dev/setup/tarball.mjs')], {
-    encoding: 'utf8',
-  });
-  cpSync(examples, project, {
-    recursive: true,
-    filter: (file) => !/(?:node_modules|package-lock\.json)$/.test(file),
-  });
-  // npm exports its configuration to scripts, which would change the behaviour of a nested npm.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
-  const options = ['--no-audit', '--no-fund', '--prefer-offline', '--ignore-scripts', '--save-dev'];
-  execFileSync('npm', ['install', ...options, tarball.trim(), ...strykerPackages], { cwd: project, env });
-}
 
 async function judgeMutants(
   project: string,

@@ -1,0 +1,102 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import { printUnchecked } from '@synod/model-testing/drive/internal';
+import { type FileReference, pathOf } from '@synod/state-space/node/internal';
+import { InputError, SynodError } from '@synod/tla';
+import { checklistOf, schedulesCheck } from './conclude.js';
+import type { LoggedEvent } from './events.js';
+import { boundsOf, checkArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
+import { withGlobals } from './run/globals.js';
+import { Sandbox } from './run/sandbox.js';
+import { Turns } from './run/turns.js';
+import type { Scenario } from './scenario.js';
+import type { Failure } from './search/failure.js';
+import { Search } from './search/search.js';
+import { openModel } from './specifications.js';
+import { failureText, runText } from './story.js';
+import { Validator } from './validator.js';
+
+/** What a passing search covered. */
+export interface ScheduleReport {
+  /** `exhaustive`: every schedule within `bounds` was run. */
+  readonly mode: 'exhaustive' | 'random' | 'replay';
+  /** The number of schedules, without reruns. A random search may draw one more than once. */
+  readonly schedules: number;
+  readonly bounds: ScheduleBounds;
+  readonly coverage: {
+    /** The number of the specification's states that some schedule is known to have reached. */
+    readonly states: number;
+    /** The actions that some schedule logged. */
+    readonly actions: readonly string[];
+    readonly missedActions: readonly string[];
+  };
+  /** What the verdict does not cover, and why. */
+  readonly unchecked: readonly Unchecked[];
+}
+
+/**
+ * Runs a scenario under every order of its tasks, mocked I/O and timers, and validates the steps that each run logs
+ * against a specification and the invariants and safety properties of its cfg file. It prints what it did not check.
+ *
+ * @param module the path or URL of a TLA+ module, or `Limiter`, `Pool` or `SingleFlight`
+ * @throws SynodError `diverges` for a violation, a hang or an unhandled error, with the schedule and a replay token
+ * @throws InputError if the model or an option is invalid, or the result is `inconclusive`, as it is after real I/O
+ */
+export async function assertSchedules(
+  module: FileReference,
+  scenario: Scenario,
+  options: ScheduleOptions = {},
+): Promise<ScheduleReport> {
+  checkArguments(module, scenario, options);
+  if (Sandbox.active !== undefined)
+    throw new InputError('options', 'a scenario cannot call assertSchedules.');
+  const { replay, seed, saveTrace } = options;
+  const { model, actions } = await openModel(module, options);
+  const validator = new Validator(model, actions);
+  const { table, space } = validator;
+  const logsIdle = options.idle !== false && space.actions.get('Idle')?.arity === 0;
+  const idle = logsIdle ? (table.intern('Idle') as LoggedEvent) : undefined;
+  const bounds = boundsOf(options);
+  const search = new Search({ scenario, bounds, table, idle, doubts: {}, turns: new Turns() }, validator);
+  await withGlobals(() => (replay === undefined ? search.explore(options) : search.replay(replay)));
+
+  const conclusion = checklistOf(search, options).conclude({ deny: options.deny });
+  if (conclusion.verdict === 'inconclusive')
+    throw new InputError('inconclusive', `${model.name}: ${inconclusiveText(conclusion, search)}`);
+  if (conclusion.verdict === 'violated') {
+    const failure = search.failure as Failure;
+    const saved =
+      saveTrace === undefined ? '' : `\n${await save(pathOf(saveTrace), table.text(failure.run.events))}`;
+    const message = `${model.name}: ${failureText(failure)}${saved}`;
+    throw new SynodError('diverges', message, 'cause' in failure ? { cause: failure.cause } : {});
+  }
+  search.setup.doubts.hasPassed = true;
+  const { unchecked } = conclusion;
+  printUnchecked(unchecked, model.name);
+  const mode = replay !== undefined ? 'replay' : seed !== undefined ? 'random' : 'exhaustive';
+  return { mode, schedules: search.schedules, bounds, coverage: validator.coverage(), unchecked };
+}
+
+function inconclusiveText({ unchecked }: Conclusion, { failure, escapedRun, undecided }: Search): string {
+  const open = unchecked.filter(({ status }) => status === 'undecided');
+  // An unfinished search leaves every invariant open too, which would only distract.
+  const cause = open.find(({ name }) => name === schedulesCheck.name);
+  const text = ['the result is inconclusive', ...uncheckedLines(cause === undefined ? open : [cause])].join(
+    '\n',
+  );
+  if (failure !== undefined) return `${text}\n\nThis failure could not be confirmed: ${failureText(failure)}`;
+  const run = escapedRun ?? undecided?.run;
+  return run === undefined ? text : `${text}\n\n${runText(run)}`;
+}
+
+/** Returns a line for the report. An unwritable file must not hide the failure. */
+async function save(file: string, text: string): Promise<string> {
+  try {
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, text);
+    return `The trace is in ${file}.`;
+  } catch (error) {
+    return `The trace could not be saved: ${(error as Error).message}`;
+  }
+}

@@ -1,0 +1,67 @@
+import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import type { FileReference } from '@synod/state-space/node/internal';
+import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
+
+/** The bounds within which a search is exhaustive. */
+export interface ScheduleBounds {
+  /** How many tasks per schedule may start in the same turn as another step, as under `Promise.all`. Default: 1. */
+  readonly maxOverlaps: number;
+  /** How many microtasks after that step such a task may start. Default: 2. */
+  readonly maxMicrotasks: number;
+  /** How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3. */
+  readonly maxRepeats: number;
+  /** The most turns of the event loop in one schedule. Default: 200. */
+  readonly maxTurns: number;
+}
+
+/** Options for `assertSchedules`. */
+export interface ScheduleOptions extends DenyOption, Partial<ScheduleBounds> {
+  /** The cfg file. Default: the one beside the module, with the same name. */
+  readonly cfg?: FileReference | undefined;
+  /** Directories and archives to search for modules that are not in the module's directory. */
+  readonly library?: readonly string[] | undefined;
+  /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
+  readonly idle?: boolean | undefined;
+  /** An exhaustive search that needs more is inconclusive. Default: 100,000, or 1,000 with `seed`. */
+  readonly maxSchedules?: number | undefined;
+  /** Runs `maxSchedules` random schedules instead of all. */
+  readonly seed?: number | undefined;
+  /** The token of a failure. Runs only that schedule, once. */
+  readonly replay?: string | undefined;
+  /** Where to write the trace of a failure, for `synod page` or `synod validate`. */
+  readonly saveTrace?: FileReference | undefined;
+}
+
+function integerUpTo(max: number): readonly [string, (value: unknown) => boolean] {
+  return [
+    `an integer from 1 to ${max}`,
+    (value) => Number.isInteger(value) && Number(value) >= 1 && Number(value) <= max,
+  ];
+}
+
+const optionKinds: OptionKinds<ScheduleOptions> = {
+  deny: denyKind,
+  cfg: 'path',
+  library: 'strings',
+  idle: 'boolean',
+  maxOverlaps: 'count',
+  maxMicrotasks: 'count',
+  maxRepeats: 'count',
+  maxTurns: integerUpTo(100_000),
+  maxSchedules: integerUpTo(Number.MAX_SAFE_INTEGER),
+  seed: 'count',
+  replay: 'string',
+  saveTrace: 'path',
+};
+
+/** @throws InputError `unknown-option`, `options` */
+export function checkArguments(module: unknown, scenario: unknown, options: ScheduleOptions): void {
+  checkOptions(options, optionKinds, 'assertSchedules');
+  if ((typeof module !== 'string' && !('href' in Object(module))) || typeof scenario !== 'function')
+    rejectOptions('assertSchedules takes the name, path or URL of a specification, and then a function.');
+}
+
+export function boundsOf(options: ScheduleOptions): ScheduleBounds {
+  const { maxOverlaps = 1, maxMicrotasks = 2, maxRepeats = 3, maxTurns = 200 } = options;
+  return { maxOverlaps, maxMicrotasks, maxRepeats, maxTurns };
+}

@@ -1,0 +1,111 @@
+import { AsyncResource } from 'node:async_hooks';
+import { Zone } from './zone.js';
+
+type JobKind = 'task' | 'pause' | 'immediate' | 'timeout' | 'interval';
+
+/** A callback that waits for its turn. As in Node, it runs in the AsyncLocalStorage context in which it was created. */
+export class Job extends AsyncResource {
+  readonly kind: JobKind;
+  readonly label: string;
+  readonly callback: () => void;
+  readonly delay: number;
+  /** The turn in which it was last queued. */
+  queuedIn = 0;
+  /** Whether a timer queued it. */
+  isRepeat = false;
+  isCancelled = false;
+
+  constructor(kind: JobKind, label: string, callback: () => void, delay = 0) {
+    super('SynodJob', { requireManualDestroy: true });
+    this.kind = kind;
+    this.label = label;
+    this.callback = callback;
+    this.delay = delay;
+  }
+
+  get isTimer(): boolean {
+    return this.kind === 'timeout' || this.kind === 'interval';
+  }
+}
+
+/** The orders that Node's event loop allows. It cycles through timers, I/O (`poll`) and immediates (`check`). */
+export class EventLoop {
+  readonly zone: Zone = new Zone();
+  /** Spawned tasks and pauses, which count as I/O. */
+  readonly io: Job[] = [];
+  readonly timers: Job[] = [];
+  readonly #immediates: Job[] = [];
+  turn = 0;
+  /** Anything can follow this phase, as it can follow a main module. */
+  #phase: 'timers' | 'poll' | 'check' = 'check';
+  #phaseStart = 0;
+
+  /** Whether the program is waiting, and has not merely deferred work with an immediate or a zero timeout. */
+  get isIdle(): boolean {
+    return (
+      this.#immediates.length === 0 &&
+      !this.timers.some(({ kind, delay }) => kind === 'timeout' && delay === 1)
+    );
+  }
+
+  /** Queues a job, or restarts a timer. */
+  add(job: Job): void {
+    if (job.isCancelled) return;
+    this.#remove(job);
+    job.queuedIn = this.turn;
+    job.isRepeat = job.isTimer && this.#phase === 'timers';
+    this.#queueOf(job).push(job);
+    if (job.isTimer) this.zone.add(job.delay);
+  }
+
+  cancel(job: Job): void {
+    job.isCancelled = true;
+    this.#remove(job);
+  }
+
+  /** The jobs that can take the next turn. */
+  ready(): readonly Job[] {
+    const [immediate] = this.#immediates;
+    const timers = this.timers.filter((_, index) => this.zone.canExpire(index));
+    if (immediate === undefined) return this.io.concat(timers);
+    if (this.#phase === 'poll') return [...this.io, immediate];
+    if (this.#phase === 'timers')
+      return [...this.io, immediate, ...timers.filter((timer) => this.#precedesPhase(timer))];
+    return this.#precedesPhase(immediate) ? [immediate] : [...this.io, immediate, ...timers];
+  }
+
+  /** Moves to the phase and the time of a ready job. */
+  beginTurn(job: Job): void {
+    this.turn += 1;
+    const phase = job.isTimer ? 'timers' : job.kind === 'immediate' ? 'check' : 'poll';
+    const continuesPhase = phase === this.#phase && this.#precedesPhase(job);
+    // With no immediate pending, the loop may have gone round unnoticed.
+    if (!continuesPhase || this.#immediates.length === 0) this.#phaseStart = this.turn;
+    this.#phase = phase;
+    if (job.isTimer) this.zone.expire(this.timers.indexOf(job));
+    else this.zone.elapse();
+  }
+
+  run(job: Job): void {
+    this.#remove(job);
+    job.runInAsyncScope(job.callback);
+    if (job.kind === 'interval') this.add(job);
+  }
+
+  #precedesPhase(job: Job): boolean {
+    return job.queuedIn < this.#phaseStart;
+  }
+
+  #remove(job: Job): void {
+    const queue = this.#queueOf(job);
+    const index = queue.indexOf(job);
+    if (index < 0) return;
+    queue.splice(index, 1);
+    if (job.isTimer) this.zone.remove(index);
+  }
+
+  #queueOf(job: Job): Job[] {
+    if (job.isTimer) return this.timers;
+    return job.kind === 'immediate' ? this.#immediates : this.io;
+  }
+}

@@ -1,0 +1,216 @@
+// Replaces Node's sources of nondeterminism. Outside a run, each replacement calls the original, so the test runner and
+// concurrent tests are not affected.
+import { createHook } from 'node:async_hooks';
+import crypto from 'node:crypto';
+import dgram from 'node:dgram';
+import { syncBuiltinESMExports } from 'node:module';
+import net from 'node:net';
+import timers from 'node:timers';
+import timerPromises from 'node:timers/promises';
+import { runInThisContext } from 'node:vm';
+import { BroadcastChannel, MessagePort } from 'node:worker_threads';
+import zlib from 'node:zlib';
+import { type Clock, createClock } from '@sinonjs/fake-timers';
+import { InputError } from '@synod/tla';
+import { captureStack } from './location.js';
+import { realWorkText } from './resources.js';
+import { Sandbox } from './sandbox.js';
+import { Timer, type TimerKind, timeoutSignal, timerPromise } from './timers.js';
+
+type Callable = (...args: unknown[]) => unknown;
+type Replacement = (sandbox: Sandbox, args: unknown[], callOriginal: () => unknown, self: unknown) => unknown;
+
+const startTime = Date.UTC(2030, 0, 1);
+/** `performance.now()` is never 0 in a real program, and some code takes 0 for "not set". */
+const uptimeMs = 1000;
+
+const hook = createHook({
+  init: (id, type, triggerId, resource) => Sandbox.active?.resources.onInit(id, type, triggerId, resource),
+  before: (id) => Sandbox.active?.resources.onCallback(id),
+});
+const restorers: (() => void)[] = [];
+let searches = 0;
+let installedTimers: readonly unknown[] = [];
+
+/** Runs a search with the globals replaced. Concurrent searches share the replacements. */
+export async function withGlobals<Result>(search: () => Promise<Result>): Promise<Result> {
+  if (currentTimers().some((timer) => 'clock' in timer))
+    throw new InputError('fake-timers', 'assertSchedules has its own clock. Turn off the fake timers first.');
+  try {
+    if (searches++ === 0) install();
+    return await search();
+  } finally {
+    if (--searches === 0) uninstall();
+  }
+}
+
+/** Whether another fake clock has taken over, whose timers the scheduler cannot see. */
+export function areTimersReplaced(): boolean {
+  return currentTimers().some((timer, index) => timer !== installedTimers[index]);
+}
+
+function currentTimers(): readonly object[] {
+  return [setTimeout, setInterval, setImmediate, queueMicrotask, Reflect.get(process, 'nextTick')];
+}
+
+function install(): void {
+  // Mocks of fetch use Response, whose first use compiles WebAssembly in the background.
+  Reflect.get(globalThis, 'Response');
+  replaceTimers();
+  replaceClocks();
+  watchRandomness();
+  watchUntrackedWork();
+  interceptErrorsAndOutput();
+  installedTimers = currentTimers();
+  syncBuiltinESMExports();
+  hook.enable();
+}
+
+function uninstall(): void {
+  hook.disable();
+  for (const restore of restorers.splice(0).toReversed()) restore();
+  syncBuiltinESMExports();
+}
+
+function activeSandbox(): Sandbox | undefined {
+  return Sandbox.active?.resources.isPrinting === false ? Sandbox.active : undefined;
+}
+
+function define(owner: object, name: string, value: unknown): void {
+  const original = Object.getOwnPropertyDescriptor(owner, name);
+  const enumerable = original?.enumerable ?? false;
+  if (!Reflect.defineProperty(owner, name, { value, enumerable, configurable: true, writable: true })) return;
+  restorers.push(() =>
+    original ? Reflect.defineProperty(owner, name, original) : Reflect.deleteProperty(owner, name),
+  );
+}
+
+/** Replaces those of the named functions that this version of Node has. */
+function replace(owner: object | undefined, names: readonly string[], replacement: Replacement): void {
+  if (owner === undefined) return;
+  const apply = (original: Callable, self: unknown, args: unknown[]): unknown => {
+    const sandbox = activeSandbox();
+    const callOriginal = (): unknown => Reflect.apply(original, self, args);
+    return sandbox === undefined ? callOriginal() : replacement(sandbox, args, callOriginal, self);
+  };
+  for (const name of names) {
+    const original: unknown = Reflect.get(owner, name);
+    if (typeof original === 'function') define(owner, name, new Proxy(original as Callable, { apply }));
+  }
+}
+
+function timerSetter(kind: TimerKind): Replacement {
+  return (sandbox, [callback, ...args], callOriginal) => {
+    // Node throws its usual error.
+    if (typeof callback !== 'function') return callOriginal();
+    const delay = kind === 'immediate' ? undefined : args.shift();
+    const timer: Timer = new Timer(sandbox, kind, () => Reflect.apply(callback, timer, args), delay);
+    return timer;
+  };
+}
+
+function replaceTimers(): void {
+  for (const owner of [globalThis, timers]) {
+    replace(owner, ['setTimeout'], timerSetter('timeout'));
+    replace(owner, ['setInterval'], timerSetter('interval'));
+    replace(owner, ['setImmediate'], timerSetter('immediate'));
+    replace(owner, ['clearTimeout', 'clearInterval', 'clearImmediate'], (sandbox, [handle], callOriginal) => {
+      const timer = Timer.find(sandbox, handle);
+      if (timer === undefined) callOriginal();
+      else timer.close();
+    });
+  }
+  replace(timerPromises, ['setTimeout'], (sandbox, args) => timerPromise(sandbox, 'timeout', args));
+  replace(timerPromises, ['setImmediate'], (sandbox, args) =>
+    timerPromise(sandbox, 'immediate', [0, ...args]),
+  );
+  replace(timerPromises.scheduler, ['yield'], (sandbox) => timerPromise(sandbox, 'immediate', []));
+  replace(timerPromises.scheduler, ['wait'], (sandbox, [delay, options]) =>
+    timerPromise(sandbox, 'timeout', [delay, undefined, options]),
+  );
+  replace(AbortSignal, ['timeout'], (sandbox, [delay], callOriginal) =>
+    Number.isInteger(delay) && Number(delay) >= 0 ? timeoutSignal(sandbox, delay) : callOriginal(),
+  );
+}
+
+function replaceClocks(): void {
+  const clock: Clock = createClock(startTime - uptimeMs);
+  const read = (sandbox: Sandbox): number => (clock.now = startTime + sandbox.readClock());
+  const forward = (owner: object | undefined, fake: unknown, names: readonly string[]): void => {
+    for (const name of names) {
+      replace(owner, [name], (sandbox, args) => {
+        read(sandbox);
+        return Reflect.apply(Reflect.get(fake as object, name), fake, args);
+      });
+    }
+  };
+  forward(Date, clock.Date, ['now']);
+  forward(globalThis, clock, ['Date']);
+  forward(performance, clock.performance, ['now']);
+  forward(process.hrtime, clock.hrtime, ['bigint']);
+  forward(process, clock, ['hrtime']);
+  const fakeNow = clock.Temporal?.Now ?? {};
+  forward(Reflect.get(globalThis, 'Temporal')?.Now, fakeNow, Object.keys(fakeNow));
+  replace(process, ['uptime'], (sandbox) => (uptimeMs + sandbox.readClock()) / 1000);
+  const construct = (original: DateConstructor, args: unknown[], target: Callable): object => {
+    const sandbox = args.length === 0 ? activeSandbox() : undefined;
+    return Reflect.construct(original, sandbox === undefined ? args : [read(sandbox)], target);
+  };
+  define(globalThis, 'Date', new Proxy(Date, { construct }));
+  define(Date.prototype, 'constructor', Date);
+}
+
+const draw: Replacement = (sandbox, _, generate) => {
+  sandbox.doubts.randomDraw ??= captureStack();
+  return generate();
+};
+
+function watchRandomness(): void {
+  const isMocked = !String(Math.random).includes('[native code]');
+  replace(Math, ['random'], isMocked ? draw : (sandbox, args) => draw(sandbox, args, sandbox.random, Math));
+  replace(crypto, ['randomBytes', 'randomFillSync', 'randomInt', 'randomUUID'], draw);
+  replace(crypto.webcrypto, ['getRandomValues', 'randomUUID'], draw);
+}
+
+/** These start background work, or use a channel that is already open, without creating an asynchronous resource. */
+function watchUntrackedWork(): void {
+  // Reading these opens them, which must not happen during a run.
+  const outputs = new Set<unknown>([process.stdout, process.stderr]);
+  const watch = (title: string, owner: object | undefined, names: readonly string[]): void =>
+    replace(owner, names, (sandbox, _, callOriginal, self) => {
+      if (!outputs.has(self)) sandbox.escape(realWorkText(title, captureStack()));
+      return callOriginal();
+    });
+  // A mock of fetch is not real I/O.
+  if (/undici/i.test(String(globalThis.fetch))) watch('fetch', globalThis, ['fetch']);
+  watch('a timer', Object.getPrototypeOf(timers.setTimeout(() => undefined).close()), ['refresh']);
+  // All compression streams inherit from one base class.
+  watch('zlib', Object.getPrototypeOf(Object.getPrototypeOf(Reflect.get(zlib, 'Gzip').prototype)), [
+    '_transform',
+  ]);
+  watch('a socket', net.Socket.prototype, ['write', 'end']);
+  watch('a socket', dgram.Socket.prototype, ['send']);
+  watch('postMessage', MessagePort.prototype, ['postMessage']);
+  watch('postMessage', BroadcastChannel.prototype, ['postMessage']);
+  watch('Atomics.waitAsync', Atomics, ['waitAsync']);
+  watch('WebAssembly', Reflect.get(globalThis, 'WebAssembly'), ['compile', 'instantiate']);
+  watch('Web Crypto', crypto.subtle, Object.keys(Object.getPrototypeOf(crypto.subtle)));
+}
+
+function interceptErrorsAndOutput(): void {
+  // A listener would not keep the error from the test runner's listeners. Jest gives a test only a copy of `process`.
+  replace(runInThisContext('process'), ['emit'], (sandbox, [event, cause], callOriginal) => {
+    if (event === 'unhandledRejection') sandbox.errors.push({ title: 'unhandled rejection', cause });
+    else if (event === 'uncaughtException') sandbox.errors.push({ title: 'uncaught exception', cause });
+    else return callOriginal();
+    return true;
+  });
+  replace(console, ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir'], ({ resources }, _, print) => {
+    resources.isInConsole = true;
+    try {
+      return print();
+    } finally {
+      resources.isInConsole = false;
+    }
+  });
+}

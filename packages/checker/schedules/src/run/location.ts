@@ -1,0 +1,26 @@
+import { isAbsolute, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const ownDirectories = ['src', 'dist'].map((name) =>
+  fileURLToPath(new URL(`../../${name}/`, import.meta.url)),
+);
+
+/** Captures the stack, deep enough to reach through Node's own frames. Formatting it costs more, and is left for later. */
+export function captureStack(): Error {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 40;
+  const error = new Error('stack');
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
+}
+
+/** ` at FILE:LINE` for the innermost frame of the program under test; empty if the stack has none. */
+export function locationText(error: unknown): string {
+  const stack = String((error as Partial<Error> | undefined)?.stack);
+  for (const [, source = '', line] of stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)) {
+    const file = source.startsWith('file:') ? fileURLToPath(source) : source;
+    if (isAbsolute(file) && !ownDirectories.some((directory) => file.startsWith(directory)))
+      return ` at ${relative('.', file)}:${line}`;
+  }
+  return '';
+}

@@ -1,0 +1,66 @@
+import { inspect, types } from 'node:util';
+import { conjunctText } from '@synod/state-space/internal';
+import { noColours } from '@synod/state-space/text/internal';
+import { firstMismatch, mismatchText, shorten, type TraceReport } from '@synod/trace-validation/internal';
+import { locationText } from '../run/location.js';
+import type { Run, StoryEntry } from '../run/run.js';
+
+export interface Failure {
+  readonly run: Run;
+  /** Shrinking keeps this the same, so that it does not drift to another bug. */
+  readonly kind: string;
+  readonly title: string;
+  readonly details: readonly string[];
+  /** The run's story up to the failure. */
+  readonly story: readonly StoryEntry[];
+  readonly cause?: unknown;
+}
+
+/** @param report the validator's, if the events do not conform */
+export function failureOf(run: Run, report: TraceReport | undefined): Failure | undefined {
+  if (report?.verdict === 'diverges') return violationOf(run, report) ?? divergenceOf(run, report);
+  const { story, unfinished, sandbox } = run;
+  const [error] = sandbox.errors;
+  if (error !== undefined) {
+    const { title, cause } = error;
+    const text = types.isNativeError(cause) || cause instanceof Error ? String(cause) : inspect(cause);
+    return { run, story, kind: title, title: title + locationText(cause), details: [text], cause };
+  }
+  if (unfinished.length === 0 || run.isTruncated) return undefined;
+  const title = `hang: ${unfinished.join(', ')} never finished`;
+  return { run, story, kind: 'hang', title, details: ['No task, pause or timer is left to run.'] };
+}
+
+function violationOf(run: Run, { invariants }: TraceReport): Failure | undefined {
+  const violation = invariants?.find(({ status }) => status === 'violated');
+  if (violation === undefined) return undefined;
+  const title = `${violation.names.join(' or ')} is violated`;
+  return { run, kind: title, title, details: [], story: storyUpTo(run, violation.line ?? 0) };
+}
+
+function divergenceOf(run: Run, { divergence, matched, reason }: TraceReport): Failure {
+  const story = storyUpTo(run, matched + 1);
+  const found = divergence && firstMismatch(divergence);
+  if (found === undefined) return { run, story, kind: 'diverges', title: reason ?? 'diverges', details: [] };
+  const { mismatch, prefix } = found;
+  const { action = '', text } = mismatch.event;
+  const conjuncts = mismatch.conjuncts
+    .slice(0, 4)
+    .map((conjunct) => `false conjunct: ${conjunctText(conjunct)}`);
+  const details = [
+    ...(conjuncts.length > 0 ? conjuncts : mismatchText(mismatch, noColours)),
+    ...(divergence?.bound === undefined ? [] : [divergence.bound]),
+    prefix.stateCount > 1 ? 'one possible state before that step:' : 'state before that step:',
+    ...Object.entries(prefix.states[0] ?? {}).map(([name, value]) => `  ${name} = ${shorten(value, 200)}`),
+  ];
+  const title =
+    action === 'Idle'
+      ? 'the program is idle, but the specification requires progress'
+      : `the specification does not allow ${text} here`;
+  return { run, story, kind: action, title, details };
+}
+
+function storyUpTo({ story }: Run, eventCount: number): readonly StoryEntry[] {
+  const positions = story.flatMap((entry, index) => ('line' in entry ? [index] : []));
+  return story.slice(0, (positions[eventCount - 1] ?? -1) + 1);
+}

@@ -1,0 +1,97 @@
+import { getOrCreate, type Model, onDemandOf, type StateSpace } from '@synod/state-space/internal';
+import { reportTrace, SharedSearch, type TraceReport } from '@synod/trace-validation/internal';
+import { EventTable, type LoggedEvent } from './events.js';
+
+/** The position after some events that conform, with the events that are known to conform next. */
+interface Position {
+  readonly progress: ReturnType<SharedSearch['start']>;
+  readonly next: WeakMap<LoggedEvent, Position>;
+}
+
+const enforcement = { strict: true, invariants: true } as const;
+const maxSearchSize = 200_000;
+
+/** Validates the runs of one search. They pass through the same states, so most events cost one lookup. */
+export class Validator {
+  readonly table: EventTable;
+  readonly space: StateSpace;
+  /** The states that some run is known to have reached. */
+  readonly #states = new Set<number>();
+  /** The actions that some run has logged. */
+  readonly #actions = new Set<string | undefined>();
+  /** The full report on a conforming run, which says what validation leaves unchecked. */
+  sample: TraceReport | undefined;
+  readonly #model: Model;
+  readonly #modelActions: readonly string[];
+  readonly #positions = new Map<string, Position>();
+  #start: Position;
+
+  constructor(model: Model, modelActions: readonly string[]) {
+    this.#modelActions = modelActions;
+    this.#model = model;
+    this.table = new EventTable(model.spec);
+    this.space = (onDemandOf(model) ?? model).space;
+    this.#start = this.#newSearch();
+    if (this.space.initial.length === 1) this.#states.add(this.space.initial[0] as number);
+  }
+
+  /** Returns a report unless the events conform. Its line numbers count the events from 1. */
+  check(events: readonly LoggedEvent[]): TraceReport | undefined {
+    if (events.length === 0 || (this.#isClean(events) && this.sample !== undefined)) return undefined;
+    const numbered = events.map(({ parsed }, index) => ({
+      ...parsed,
+      place: { file: 'event', line: index + 1 },
+    }));
+    const trace = { header: this.table.header, events: numbered, warnings: [] };
+    const report = reportTrace(trace, this.#model, ['the schedule'], enforcement);
+    if (report.verdict !== 'conforms') return report;
+    for (const { parsed } of events) this.#actions.add(parsed.action);
+    this.sample ??= report;
+    return undefined;
+  }
+
+  coverage(): { states: number; actions: readonly string[]; missedActions: readonly string[] } {
+    const all = this.#modelActions;
+    // An event may omit the prefix of an instance.
+    const actions = all.filter(
+      (name) => this.#actions.has(name) || this.#actions.has(name.split('!').at(-1)),
+    );
+    return {
+      states: this.#states.size,
+      actions,
+      missedActions: all.filter((name) => !actions.includes(name)),
+    };
+  }
+
+  #newSearch(): Position {
+    this.#positions.clear();
+    return {
+      progress: new SharedSearch(this.table.header, this.space, enforcement).start(),
+      next: new WeakMap(),
+    };
+  }
+
+  #isClean(events: readonly LoggedEvent[]): boolean {
+    if (this.#start.progress.search.size > maxSearchSize) this.#start = this.#newSearch();
+    let position: Position | undefined = this.#start;
+    for (const event of events) {
+      position = position.next.get(event) ?? this.#advance(position, event);
+      if (position === undefined) return false;
+    }
+    return true;
+  }
+
+  #advance(from: Position, event: LoggedEvent): Position | undefined {
+    const progress = { ...from.progress, history: [] };
+    const { search } = progress;
+    search.push(progress, event.parsed);
+    if (!progress.isClean || search.warnings.length > 0) return undefined;
+    const states = search.states(progress);
+    if (states?.length === 1) this.#states.add(states[0] as number);
+    this.#actions.add(event.parsed.action);
+    const key = `${progress.frontier} ${progress.safeFrontier}`;
+    const to = getOrCreate(this.#positions, key, () => ({ progress, next: new WeakMap() }));
+    from.next.set(event, to);
+    return to;
+  }
+}

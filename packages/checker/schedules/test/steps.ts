@@ -1,0 +1,48 @@
+import { beforeEach, vi } from 'vitest';
+import {
+  assertSchedules,
+  type Scenario,
+  type ScenarioContext,
+  type ScheduleOptions,
+  type ScheduleReport,
+} from '../src/index.js';
+
+export const steps = new URL('Steps.tla', import.meta.url);
+
+export function silenceWarnings(): void {
+  beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => undefined));
+}
+
+/** Checks a scenario that need not log anything. */
+export function check(scenario: Scenario, options: ScheduleOptions = {}): Promise<ScheduleReport> {
+  const logging: Scenario = (context) => {
+    context.log('Ok');
+    return scenario(context);
+  };
+  return assertSchedules(steps, logging, options);
+}
+
+/** `passed`, or the error's code and message. */
+export function outcome(result: Promise<unknown>): Promise<string> {
+  return result.then(
+    () => 'passed',
+    ({ code, message }: NodeJS.ErrnoException) => `${code}: ${message}`,
+  );
+}
+
+export function waiversOf({ unchecked }: ScheduleReport): readonly unknown[] {
+  return unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'not-logged');
+}
+
+export type Program = (mark: (name: string) => void, context: ScenarioContext) => unknown;
+
+/** The distinct orders in which a program sets its marks. */
+export async function orders(program: Program, options: ScheduleOptions = {}): Promise<readonly string[]> {
+  const runs: string[][] = [];
+  await check((context) => {
+    const marks: string[] = [];
+    runs.push(marks);
+    return program((name) => void marks.push(name), context);
+  }, options);
+  return [...new Set(runs.map((marks) => marks.join('')))].toSorted();
+}
