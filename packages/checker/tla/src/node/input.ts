@@ -1,8 +1,8 @@
 import { type BigIntStats, createReadStream, statSync } from 'node:fs';
-import { addAbortSignal, Readable } from 'node:stream';
-import { createGunzip } from 'node:zlib';
+import { addAbortSignal } from 'node:stream';
 import { InputError } from '../error.js';
 import { decodeText } from '../text/encoding.js';
+import { gunzip } from './gunzip.js';
 import { fileError, isGzip, maxUncompressedBytes, utf8Bytes } from './read-file.js';
 import { readPipe } from './read-pipe.js';
 
@@ -53,7 +53,10 @@ export function openInput(path: string): Input {
     let length = 0;
     try {
       isCompressed = await startsWithGzip(raw);
-      for await (const chunk of utf8Bytes(isCompressed ? gunzip(raw.chunks()) : raw.chunks(), name)) {
+      for await (const chunk of utf8Bytes(
+        isCompressed ? gunzip(raw.chunks(), chunkSize) : raw.chunks(),
+        name,
+      )) {
         length += chunk.length;
         yield chunk;
       }
@@ -161,17 +164,6 @@ async function startsWithGzip(raw: Input): Promise<boolean> {
     if (start.length >= 2) break;
   }
   return isGzip(start);
-}
-
-async function* gunzip(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const source = Readable.from(chunks, { objectMode: false });
-  const decompressed = createGunzip({ chunkSize });
-  source.on('error', (error) => decompressed.destroy(error));
-  try {
-    yield* source.pipe(decompressed);
-  } finally {
-    source.destroy();
-  }
 }
 
 function standardInputError(cause: unknown): unknown {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { gunzipSync } from 'node:zlib';
 import { InputError } from '../error.js';
 import { decodeText, detectEncoding, utf16Decoder } from '../text/encoding.js';
+import { gunzipBuffer } from './gunzip.js';
 
 /** The limit for an input that is read into memory. */
 export const maxUncompressedBytes: number = 512 * 1024 * 1024;
@@ -13,10 +13,10 @@ export const maxUncompressedBytes: number = 512 * 1024 * 1024;
  * @throws InputError
  */
 export function readBytesSync(path: string): Uint8Array {
-  let bytes: Buffer;
+  let bytes: Uint8Array;
   try {
     bytes = readFileSync(path);
-    if (isGzip(bytes)) bytes = gunzipSync(bytes, { maxOutputLength: maxUncompressedBytes });
+    if (isGzip(bytes)) bytes = gunzipBuffer(bytes, maxUncompressedBytes);
   } catch (error) {
     throw fileError(error, path);
   }
