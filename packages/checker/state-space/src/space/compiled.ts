@@ -336,6 +336,8 @@ function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaV
   const resolved = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
     resolveModelValues(interpretation, modelValue),
   );
+  if (pattern.type === 'whole')
+    for (const alternative of pattern.alternatives ?? []) resolved?.push(valuesOf(alternative, modelValue));
   return resolved?.every((values) => values !== undefined) === true ? resolved.flat() : undefined;
 }
 

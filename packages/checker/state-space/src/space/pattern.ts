@@ -27,6 +27,8 @@ export type Pattern =
       readonly hasEmptyObject?: true;
       /** The JSON contains an object such as `{"1": …}`, which also equals a function on integers. */
       readonly hasIntegerKeys?: true;
+      /** Other values that the JSON may denote, if it contains variants in ITF's encoding. */
+      readonly alternatives?: readonly Pattern[];
       readonly json: Json;
     }
   /** The value is a function or record that matches at these arguments. Without entries, the empty set matches too. */
@@ -61,6 +63,7 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
       return (
         traceKey(value) === pattern.key ||
         (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
+        pattern.alternatives?.some((alternative) => matches(alternative, value)) === true ||
         ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true && equalsLogged(pattern.value, value))
       );
     case 'at':
@@ -265,11 +268,17 @@ export function exactPattern(value: TlaValue, json: Json): Pattern & { readonly 
   return { type: 'whole', value: normalized, key: key(normalized), json };
 }
 
-/** Like `exactPattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`. */
-export function typedPattern(value: TlaValue, json: Json): Pattern {
+/**
+ * Like `exactPattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`.
+ *
+ * @param others further values that the JSON may denote
+ */
+export function typedPattern(value: TlaValue, json: Json, others: readonly TlaValue[] = []): Pattern {
   const whole = exactPattern(value, json);
   const untyped = untypedKey(whole.value);
-  return untyped === whole.key ? whole : { ...whole, untyped };
+  const isTyped = untyped !== whole.key;
+  const alternatives = others.map((other) => (isTyped ? typedPattern : exactPattern)(other, json));
+  return { ...whole, ...(isTyped && { untyped }), ...(others.length > 0 && { alternatives }) };
 }
 
 const traceKeys = new WeakMap<object, string>();

@@ -6,6 +6,7 @@ import {
   type Json,
   type Place,
   parseErrorTrace,
+  type TlaValue,
   type TraceStep,
 } from '@synod/tla';
 import * as z from 'zod';
@@ -14,6 +15,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
 import { parseExactly } from './exact-numbers.js';
 import { abbreviate, appendToPath, printable } from './field-errors.js';
+import { unqualifiedNames, variantReadings } from './quint.js';
 import { repeatedKeyError } from './repeated-key-error.js';
 import { elements, linesOf, members } from './scan-json.js';
 
@@ -27,12 +29,12 @@ export function readItf(text: string, file: string): Trace {
   const place: Place = { file };
   const itf = readItfFile(text, place);
   const addedBy = addedByTool(itf.vars);
-  const variables = new Set(itf.vars.filter((name) => addedBy(name) === undefined));
+  const variables = unqualifiedNames(itf.vars.filter((name) => addedBy(name) === undefined));
   const locations = stateLocations(text, place);
   const observed = itf.states.map((state, index) => {
     const location = locations[index] ?? place;
     const specVariables = Object.keys(state).filter((name) => addedBy(name) === undefined);
-    checkNames(specVariables, [...variables, ...(itf.params ?? [])], `states[${index}]`, location);
+    checkNames(specVariables, [...variables.keys(), ...(itf.params ?? [])], `states[${index}]`, location);
     return { state: observe(state, variables, `states[${index}]`, location), place: location };
   });
   const [initial = { state: new Map(), place }, ...later] = observed;
@@ -77,12 +79,12 @@ function addedByTool(variables: readonly string[]): (name: string) => 'Quint' | 
 
 function observe(
   state: ItfFile['states'][number],
-  variables: ReadonlySet<string>,
+  variables: ReadonlyMap<string, string>,
   field: string,
   place: Place,
 ): Observation {
   return new Map(
-    [...variables].map((name): [string, Pattern] => {
+    [...variables].map(([name, variable]): [string, Pattern] => {
       if (!Object.hasOwn(state, name)) {
         throw new InputError(
           'itf',
@@ -91,7 +93,8 @@ function observe(
         );
       }
       const json = state[name] as Json;
-      return [name, typedPattern(readCompleteValue(json, appendToPath(field, name), place), json)];
+      const read = (reading: Json): TlaValue => readCompleteValue(reading, appendToPath(field, name), place);
+      return [variable, typedPattern(read(json), json, variantReadings(json).map(read))];
     }),
   );
 }

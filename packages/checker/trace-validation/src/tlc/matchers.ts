@@ -46,6 +46,8 @@ export function createMatchers(
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
+        if (pattern.alternatives !== undefined)
+          return emitter.define(anyOf([exact(pattern.value), ...pattern.alternatives.map(of)]));
         return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? lenient : exact)(pattern.value);
       case 'at': {
         if (pattern.entries.length === 0) return anyOf([emitter.isFunction, exact(set([]))]);
