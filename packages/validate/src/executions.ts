@@ -99,7 +99,8 @@ export async function* eachExecution(
   const parts: string[] = [];
   const joined = await tryRead(files, async () => {
     const traces: Trace[] = [];
-    const logs = mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files);
+    const logs =
+      mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
     for (const log of logs) {
       const result = await tryRead(log.files, () => read(log.files.at(-1) as string, log));
       if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });

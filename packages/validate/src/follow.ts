@@ -1,4 +1,4 @@
-import { waivers } from '@synod/checklist/internal';
+import { type Waiver, waivers } from '@synod/checklist/internal';
 import { counted } from '@synod/tla';
 import { type Input, openInput, streamInput } from '@synod/tla/node/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
@@ -20,10 +20,15 @@ export function followFile(path: string, context: EngineContext): Promise<TraceR
   return untilStopped(context, async (stop) => {
     const following: Following = { hooks: {}, stop };
     const losses = new Set<string>();
-    const input = await openGrowing(path, following, (message) => void losses.add(message));
+    const unread: string[] = [];
+    const input = await openGrowing(path, following, {
+      mayChangeName: context.mapping !== undefined,
+      onLoss: (message) => void losses.add(message),
+      onUnread: (file) => void unread.push(file),
+    });
     try {
       const found = await followInput(await classify(input, context.mapping, true), context, following);
-      const report = { ...found, warnings: [...losses, ...found.warnings] };
+      const report = { ...withUnreadFiles(found, unread), warnings: [...losses, ...found.warnings] };
       const timeout = `${input.name}: timed out after ${counted(report.events, 'event')}; increase --timeout`;
       const isLate = stop.signal.reason === 'timeout';
       return withUnreadLines(report, isLate ? timeout : undefined, [...losses], context.options);
@@ -36,13 +41,17 @@ export function followFile(path: string, context: EngineContext): Promise<TraceR
 async function openGrowing(
   path: string,
   { hooks, stop }: Following,
-  onLoss: (message: string) => void,
+  listener: Parameters<typeof tail>[2],
 ): Promise<Input> {
   const input = openInput(path);
   if (!input.canReopen) return streamInput(input, untilAborted(input.chunks(), stop.signal));
   await peekStart(input);
   if (input.isGzipFile()) return input;
-  return streamInput(input, tail(path, stop.signal, { onIdle: () => hooks.onIdle?.(), onLoss }));
+  return streamInput(input, tail(path, stop.signal, { onIdle: () => hooks.onIdle?.(), ...listener }));
+}
+
+function withUnreadFiles(report: TraceReport, files: readonly string[]): TraceReport {
+  return files.length === 0 ? report : withWaiver(report, files.join(', '), 'unread-files');
 }
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */
@@ -55,12 +64,10 @@ function withUnreadLines(
   const reason = timeout ?? loss;
   if (reason === undefined || report.verdict !== 'conforms') return report;
   if (timeout !== undefined || strict === true) return { ...report, verdict: 'could not tell', reason };
-  const lost = {
-    kind: 'comparison',
-    name: 'the lines lost in a rotation',
-    status: 'waived',
-    waiver: 'not-strict',
-    reason: waivers['not-strict'],
-  } as const;
-  return { ...report, unchecked: [...(report.unchecked ?? []), lost] };
+  return withWaiver(report, 'the lines lost in a rotation', 'not-strict');
+}
+
+function withWaiver(report: TraceReport, name: string, waiver: Waiver): TraceReport {
+  const check = { kind: 'comparison', name, status: 'waived', waiver, reason: waivers[waiver] } as const;
+  return { ...report, unchecked: [...(report.unchecked ?? []), check] };
 }

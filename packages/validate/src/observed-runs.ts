@@ -2,10 +2,11 @@
 
 import { rejectOptions } from '@synod/tla/internal';
 import { openInput } from '@synod/tla/node/internal';
-import type { TraceReport } from '@synod/trace-validation/internal';
+import type { TraceReport, TraceSource } from '@synod/trace-validation/internal';
 import type { EngineContext, Findings } from './context.js';
-import { loadMapping, openTraceStream } from './executions.js';
-import { type ClassifiedInput, classify } from './inputs.js';
+import { loadMapping, openTraceStream, sourceOf } from './executions.js';
+import { type ClassifiedInput, classify, inputFinder } from './inputs.js';
+import { groupRotatedLogs } from './rotated-logs.js';
 
 export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
@@ -47,13 +48,20 @@ async function validateRun(
     rejectOptions(
       `the validator of ${spec} does not support "partitionBy" in a mapping: select one group with "when", and ignore the others`,
     );
-  const sources = run.map(({ path, name, chunks }) => ({
-    file: path,
-    open: () => openTraceStream(mapping, { chunks: chunks(), file: name, part: options.together }),
+  const files = run.map(({ path }) => path);
+  const logs = mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files);
+  const inputAt = inputFinder(run);
+  const sources = logs.map((log) => ({
+    file: log.files.at(-1) as string,
+    open() {
+      const archives = log.files.map(inputAt).map(sourceOf);
+      const source = { ...(archives.pop() as TraceSource), part: options.together };
+      return openTraceStream(mapping, { ...source, ...(archives.length > 0 && { archives }) });
+    },
   }));
   const { validateObserved } = await import('@synod/monitors/internal');
   try {
-    return await validateObserved(spec, sources, options, { openProject, expired, progress });
+    return { ...(await validateObserved(spec, sources, options, { openProject, expired, progress })), files };
   } finally {
     // A stream that is abandoned after its header does not close its file.
     for (const input of run) input.close();

@@ -40,7 +40,7 @@ export function logsToStream(
   if (mapping?.header.partition === undefined) return [];
   const files = inputs.map(({ path }) => path);
   if (options.together !== true) return files.map((file) => ({ files: [file] }));
-  const logs = groupRotatedLogs(files);
+  const logs = groupRotatedLogs(files, mapping);
   return logs.length === 1 ? logs : [];
 }
 

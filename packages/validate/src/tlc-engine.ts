@@ -11,6 +11,7 @@ import {
   lineOrderReason,
   type MatchReport,
   type ModelValidation,
+  reorderedAt,
   strictReasons,
   type TraceReport,
   traceReportFields,
@@ -84,6 +85,7 @@ export async function validateWithTlcEngine(
         space: checks,
         safety,
         uncompared: [...strictReasons(trace), ...outcome.warnings],
+        reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
       };
       reports.set(

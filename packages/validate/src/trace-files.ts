@@ -1,7 +1,9 @@
 import { type BigIntStats, type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describeFileError, InputError } from '@synod/tla';
+import { logPartOf } from '@synod/trace-validation/internal';
 import type { ReadResult } from './executions.js';
+import type { Settings } from './options.js';
 import type { SkippedFile } from './result.js';
 
 /** The files that the given paths expand to. */
@@ -44,7 +46,9 @@ const maxFiles = 100_000;
 export function traceFiles(
   paths: readonly string[],
   optionFiles: readonly (string | undefined)[] = [],
+  { map, together }: Pick<Settings, 'map' | 'together'> = {},
 ): TraceFiles {
+  const readsArchives = map !== undefined && together === true;
   const files: string[] = [];
   const ambiguousFiles = new Set<string>();
   const namesInDirectory = new Map<string, string>();
@@ -59,7 +63,8 @@ export function traceFiles(
     for (const file of walkFiles(name, new Set(excluded))) {
       // A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block.
       const isFile = tryStat(file)?.isFile() ?? true;
-      const isTrace = isFile && (hasTraceExtension(file) || ambiguousExtension.test(file));
+      const log = readsArchives ? logPartOf(file).log : file;
+      const isTrace = isFile && (hasTraceExtension(log) || ambiguousExtension.test(log));
       (isTrace ? files : skipped).push(file);
       if (!namesInDirectory.has(file)) namesInDirectory.set(file, relative(name, file));
       if (isTrace && !hasTraceExtension(file)) ambiguousFiles.add(file);

@@ -21,6 +21,7 @@ import { assertSupportsPartition } from './partitioned-logs.js';
 import type { Shard, ValidateTracesResult } from './result.js';
 import { followDirectories, followsDirectories, rejectFollowedSegment } from './segments.js';
 import { asSkipped, assertDivisible, filesOfShard } from './shard.js';
+import { withSkippedArchives } from './skipped-archives.js';
 import { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 
 /**
@@ -78,7 +79,7 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   if (options.shard !== undefined) assertDivisible(paths, options);
   if (followsDirectories(paths, options)) return followDirectories(paths, context);
   const { map, graph, spec, cfg, tlcOutput, exclude = [] } = options;
-  const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, ...exclude.map(pathOf)]);
+  const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, ...exclude.map(pathOf)], options);
   const files = inputs.files.filter((file) => segmentName(file) === undefined);
   if (files.length < inputs.files.length && options.follow === true) rejectFollowedSegment();
   assertValidOptions(files, options);
@@ -121,7 +122,10 @@ async function validateFiles(found: TraceFiles, context: EngineContext): Promise
     const classified: ClassifiedInput[] = [];
     for (const input of inputs) classified.push(await classify(input, context.mapping));
     const { executions, skippedFiles } = await validateInputs(classified, context);
-    return { executions, skippedFiles: [...skippedByName(found), ...skippedFiles] };
+    return {
+      executions: executions.map((report) => withSkippedArchives(report, found.skipped)),
+      skippedFiles: [...skippedByName(found), ...skippedFiles],
+    };
   } finally {
     for (const input of inputs) input.close();
   }

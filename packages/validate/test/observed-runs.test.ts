@@ -71,6 +71,20 @@ const earlyCommit: Line[] = [
 ];
 const orders = ['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].map((order) => order.split(''));
 
+it('reads a rotated log as one', async () => {
+  const lines = [{ action: '$.action', params: '$.params' }];
+  const [map] = write({ 'map.json': JSON.stringify({ map: 1, spec: 'ObservedRaft', ...total, lines }) });
+  const rotated = (steps: readonly Line[]) => {
+    const events = steps.map(eventOf);
+    return check(
+      { 'run.log': ndjson(events.slice(5)), 'run.log.1': ndjson(events.slice(0, 5)) },
+      { map, ...together },
+    );
+  };
+  expect(await rotated(correct)).toMatchObject({ verdict: 'conforms', events: correct.length });
+  expect(await rotated(earlyCommit)).toMatchObject({ verdict: 'diverges' });
+});
+
 it('infers the servers, and needs no model', async () => {
   expect(await check({ 'run.ndjson': trace(correct) }, { strict: true })).toMatchObject({
     verdict: 'conforms',

@@ -15,6 +15,7 @@ import {
   ignoredConjunctReason,
   modelChecklist,
 } from '@synod/state-space/internal';
+import type { Place } from '@synod/tla';
 import type { SafetyResult } from './invariants.js';
 import { earlierLoss, lossText } from './losses.js';
 import { unusedReason } from './record-counts.js';
@@ -51,6 +52,8 @@ export interface TraceEvidence {
   readonly uncompared?: readonly string[] | undefined;
   /** Whether timestamps order the events, and not their lines. */
   readonly byTime?: boolean | undefined;
+  /** Set if the trace may conform only because events within one millisecond were reordered. */
+  readonly reordered?: Place | undefined;
 }
 
 interface Enforcement {
@@ -68,7 +71,7 @@ export const reportedVerdicts = {
 /** Decides the model's checks for one trace, and derives the verdict from them. */
 export function concludeTrace(
   match: MatchReport,
-  { space, safety: found, byTime, uncompared: [uncompared] = [] }: TraceEvidence = {},
+  { space, safety: found, byTime, reordered, uncompared: [uncompared] = [] }: TraceEvidence = {},
   { strict, invariants: enforce }: Enforcement = {},
 ): TraceReport {
   const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
@@ -79,6 +82,15 @@ export function concludeTrace(
     checklist.add(check);
     if (strict === true) checklist.leaveUndecided(check, uncompared);
     else checklist.waive(check, 'not-strict');
+  }
+  if (isMatched && reordered !== undefined) {
+    const place = reordered.line === undefined ? '' : ` (${reordered.file}:${reordered.line})`;
+    const check = {
+      kind: 'comparison',
+      name: `the order of the events within a millisecond${place}`,
+    } as const;
+    checklist.add(check);
+    checklist.waive(check, 'coarse-times');
   }
   const unused = recordUnused(checklist, match);
   const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);

@@ -39,6 +39,7 @@ export { counterexampleLines, type SavedViolation, savedViolationOf } from './re
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { readTrace } from './read/parser.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
+export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
 export { type Line, splitLines } from './read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
@@ -67,6 +68,7 @@ export {
   inconclusiveVerdict,
   type ModelValidation,
   type ReportOptions,
+  reorderedAt,
   type TraceValidator,
   traceReportFields,
   validateAgainstModel,

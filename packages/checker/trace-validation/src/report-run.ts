@@ -7,7 +7,8 @@ import {
   onDemandOf,
   type Vocabulary,
 } from '@synod/state-space/internal';
-import { formatError, InputError } from '@synod/tla';
+import { formatError, InputError, type Place } from '@synod/tla';
+import { withoutTruncationOverlap } from './coarse-times.js';
 import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from './conclude-trace.js';
 import {
   type BoundAdvice,
@@ -126,7 +127,10 @@ export function reportRun(
     const uncompared = [...strictReasons(trace), ...validation.warnings];
     const bounds = ballots === undefined ? {} : { ballots };
     const found = { ...common, matched: outcome.matched, ...bounds, ...match, seconds: seconds() };
-    const evidence = { space, safety, uncompared, byTime: trace.header.byTime };
+    const reordered = outcome.conforms
+      ? reorderedAt(trace, model, options, safety?.problems.length === 0)
+      : undefined;
+    const evidence = { space, safety, uncompared, reordered, byTime: trace.header.byTime };
     return { report: concludeTrace(found, evidence, options), result, evidence };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -137,6 +141,31 @@ export function reportRun(
       seconds: seconds(),
     });
     return { report, result: error };
+  }
+}
+
+/**
+ * Finds where a conforming trace needs events within one millisecond to be reordered. The place is empty if that cannot be
+ * decided.
+ *
+ * @param isSafe whether the invariants held, so that they may depend on the order too
+ */
+export function reorderedAt(
+  trace: Trace,
+  model: Model<Vocabulary> | TraceValidator | undefined,
+  options: ReportOptions,
+  isSafe: boolean,
+): Place | undefined {
+  const ordered = withoutTruncationOverlap(trace);
+  if (ordered === undefined) return undefined;
+  if (model === undefined) return {};
+  try {
+    const { validation } = validateAgainstModel(model, ordered, options);
+    if (!validation.outcome.conforms) return validation.outcome.first?.place ?? {};
+    return isSafe ? checkSafety(validation, options).problems[0] : undefined;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return {};
   }
 }
 

@@ -66,7 +66,8 @@ function burstsOf({ events, isBatched }: TimedLog): readonly Burst[] {
   const latest = new Map<string | undefined, Burst>();
   // Log viewers export the newest line first.
   for (const event of isBatched !== true && isNewestFirst(events) ? events.toReversed() : events) {
-    const writer = inInstance(event, event.process);
+    const { process, scope } = event;
+    const writer = inInstance(event, scope === undefined ? process : `${scope}${process}`);
     const burst = latest.get(writer);
     const isSameWriter =
       isBatched !== true || event.process !== undefined || burst?.[0].place.line === event.place.line;

@@ -25,6 +25,8 @@ export interface TraceEvent {
   readonly exact?: ExactTimes | undefined;
   /** In a trace that is ordered by time, the process that logged the event. `process` is then one of its lanes. */
   readonly laneOf?: string | undefined;
+  /** Identifies the resource and the scope of an OTLP record. A batch keeps the order of records only within a scope. */
+  readonly scope?: string | undefined;
   /** Set if the event is marked with `midRun`: steps before it were not traced. */
   readonly midRun?: true;
   /** In a partitioned log, the key of the event's instance: its text or, for a list of paths, a JSON array of texts. */

@@ -22,6 +22,11 @@ export const waivers = {
    * that lines are out of order or missing. `validate --strict` makes this inconclusive.
    */
   'not-strict': 'allowed without --strict',
+  /** `validate`: OpenTelemetry events whose times are truncated to a millisecond were taken in another order than the file's. */
+  'coarse-times':
+    'their timestamps do not order them, and the order in the file was not shown to conform. Log a sequence number, and name it in "orderBy"',
+  /** `validate --follow`: A file beside the log may continue it, or may be another process's log. */
+  'unread-files': 'the followed log may continue there, but these files were not read',
   /**
    * `validate`, `coverage`, `drive`: The model is a state graph or a TypeScript specification, without a TLA+ module and a
    * cfg file.

@@ -261,6 +261,7 @@ const conversionFields = [
   'maxOpenInstances',
   'format',
   'decode',
+  'continuation',
   'split',
   'timeZone',
   'tables',

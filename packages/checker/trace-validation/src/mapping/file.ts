@@ -22,6 +22,8 @@ export interface MappingFile {
   readonly maxOpenInstances?: number | undefined;
   readonly format?: unknown;
   readonly decode?: { readonly [path: string]: unknown } | undefined;
+  /** A regular expression for the lines that belong to the record before them. */
+  readonly continuation?: string | undefined;
   readonly split?: string | undefined;
   readonly timeZone?: string | undefined;
   readonly tables?: { readonly [name: string]: unknown } | undefined;

@@ -1,13 +1,15 @@
-import type { Json, Place } from '@synod/tla';
+import { type Chunks, InputError, type Json, type Place } from '@synod/tla';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { type Line, rotatingLines } from '../read/split-lines.js';
 import type { TraceSource } from '../read/stream.js';
 import type { RecordCounts } from '../record-counts.js';
 import type { SkippedLines } from '../trace.js';
+import { assertNoEventInArray } from './arrays.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
 import { ignoresNotice } from './journald.js';
 import type { ClockTally } from './logged-clocks.js';
+import { scopeOf } from './otlp.js';
 import { forgetCounts, instanceCounts, keyOfLine } from './partition.js';
 import { withField } from './path.js';
 import { type LogRecord, RecordReader } from './records.js';
@@ -36,6 +38,7 @@ export interface MappedLine {
   readonly place: Place;
   /** With `partitionBy`, the key of the event's instance. */
   readonly key?: string | undefined;
+  readonly scope?: string | undefined;
 }
 
 /** A log converted to trace JSON. */
@@ -67,7 +70,12 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
   const log = { mapping, file: source.file, counts: source.counts ?? new Map<string, number>(), clocks };
   function* events(records: readonly LogRecord[], text: string): Generator<MappedLine> {
     for (const record of records) {
-      const tally = tallies.findLast(({ file }) => file === record.place.file) as LogTally;
+      let tally = tallies.findLast(({ file }) => file === record.place.file);
+      if (tally === undefined) {
+        // A followed log has continued under another name.
+        tally = new LogTally(mapping, record.place.file as string, totals);
+        tallies.push(tally);
+      }
       const line = account(record, text, log, tally);
       if (line !== undefined) yield line;
     }
@@ -78,7 +86,8 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
   async function* batches(): AsyncGenerator<Iterable<MappedLine>> {
     for (const [index, { file, chunks }] of files.entries()) {
       const splitter = rotatingLines(file, true);
-      for await (const chunk of chunks) yield mapped(splitter.push(chunk));
+      for await (const chunk of files.length > 1 ? allowingEmpty(chunks) : chunks)
+        yield mapped(splitter.push(chunk));
       yield mapped(splitter.end());
       yield events(reader.endFile(index === files.length - 1), '');
     }
@@ -94,6 +103,15 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
     skippedLines: totals.skippedLines,
     records,
   };
+}
+
+/** Right after a rotation, the current file is empty. */
+async function* allowingEmpty(chunks: Chunks): AsyncGenerator<Uint8Array | string> {
+  try {
+    yield* chunks;
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'empty') throw error;
+  }
 }
 
 /** What the records of a log share. */
@@ -132,6 +150,7 @@ function mapRecord(item: LogValue, text: string, log: LogContext, tally: LogTall
   if (mapping.usesFileName === true) withField(json, '#file', log.file);
   const matched = firstMatchingRule(mapping.rules, json);
   if (matched === undefined || matched.rule.ignore) {
+    if (matched?.rule.conditions.length === 0) assertNoEventInArray(mapping.rules, json);
     clocks?.addOtherLine(createContext(mapping, json, matched?.groups ?? new Map()), place);
     if (matched?.rule.gap === true) tally.addGap(place, declaredLoss(matched.rule));
     else tally.add(item, text, matched?.rule);
@@ -145,7 +164,7 @@ function mapRecord(item: LogValue, text: string, log: LogContext, tally: LogTall
   tally.add(item, text, rule);
   const numbered = rule.counted ? withSeq(event, instanceCounts(counts, key)) : event;
   if (key !== undefined && rule.final === true && mapping.header.order === 'total') forgetCounts(counts, key);
-  return { json: numbered, rule, place, key };
+  return { json: numbered, rule, place, key, scope: mapping.timeOrder && scopeOf(json) };
 }
 
 /**

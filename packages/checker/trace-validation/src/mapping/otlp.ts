@@ -33,6 +33,17 @@ export function otlpRecords(batch: Json): readonly Json[] {
   );
 }
 
+const scopeNames = new WeakMap<Fields, string>();
+
+/** Identifies the resource and the instrumentation scope of a record, if it is from an OTLP batch. */
+export function scopeOf(record: Json): string | undefined {
+  const parent = isFields(record) ? record['#parent'] : undefined;
+  if (!isFields(parent)) return undefined;
+  if (otlpBatches.every(([, , records]) => parent[records] === undefined)) return scopeOf(parent);
+  const resource = (parent['#parent'] as Fields | undefined)?.['resource'];
+  return getOrCreate(scopeNames, parent, () => JSON.stringify([resource, parent['scope']]));
+}
+
 function notOtlp(reason: string): Json {
   return stored(new Unreadable(`the line is not an OTLP batch: ${reason}`));
 }

@@ -136,7 +136,7 @@ export function droppedAttributes({ droppedAttributesCount: count }: Fields): Un
     : undefined;
 }
 
-function stepInto(json: Reading, key: PathStep): Reading {
+export function stepInto(json: Reading, key: PathStep): Reading {
   if (typeof json !== 'object' || json === null) return undefined;
   if (json instanceof Unreadable) {
     const { isList, candidates } = json.known;

@@ -86,7 +86,7 @@ function createEventReader({ header, file }: Mapping, { part: isPart }: LogSourc
   const sequenceChecker =
     isPart === true || header.partition !== undefined ? undefined : createSequenceChecker(order);
   return {
-    read({ json, place, rule, key }: MappedLine): TraceEvent {
+    read({ json, place, rule, key, scope }: MappedLine): TraceEvent {
       let event: TraceEvent;
       try {
         event = readEvent(json, patternReader, place);
@@ -100,6 +100,7 @@ function createEventReader({ header, file }: Mapping, { part: isPart }: LogSourc
       }
       checkOrder(event, order);
       sequenceChecker?.add(event);
+      if (scope !== undefined) Object.assign(event, { scope });
       return key === undefined ? event : Object.assign(event, { key, final: rule.final });
     },
     /** Call after the last event. */

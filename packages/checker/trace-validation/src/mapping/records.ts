@@ -4,6 +4,7 @@ import { JsonValueScanner, type LogItem, type LogValue, type NonJsonLine } from 
 import { encodingError, type Line } from '../read/split-lines.js';
 import { bytesOf, decodeBytes } from './characters.js';
 import { criFormat, criPart, dockerEnvelope, joinCriLines, withoutInnerTimestamps } from './containers.js';
+import { type Continuation, ContinuationJoiner, readContinuation } from './continuation.js';
 import { type Envelope, type Fields, isFields } from './envelope.js';
 import type { Fail } from './errors.js';
 import type { MappingFile } from './file.js';
@@ -24,14 +25,16 @@ export interface LogLayout {
   readonly decode: readonly { readonly path: FieldPath; readonly format: LineFormat }[];
   /** The nested arrays to split into records. Each path is relative to an element of the previous array. */
   readonly split: readonly FieldPath[];
+  readonly continuation?: Continuation | undefined;
 }
 
 /**
- * Compiles the fields `format`, `decode` and `split` of a mapping file.
+ * Compiles the fields `format`, `decode`, `continuation` and `split` of a mapping file.
  *
  * @param fail throws an error for an invalid field
  */
-export function readLayout({ format = 'json', decode = {}, split }: MappingFile, fail: Fail): LogLayout {
+export function readLayout(mapping: MappingFile, fail: Fail): LogLayout {
+  const { format = 'json', decode = {}, split } = mapping;
   const arrays = split?.replace(/\[\*\]$/, '').split('[*]') ?? [];
   const system = systemFormatNames.find((name) => name === format);
   if (system === 'otlp' && /^\$\.resource(?:Spans|Logs)/.test(split ?? ''))
@@ -40,6 +43,7 @@ export function readLayout({ format = 'json', decode = {}, split }: MappingFile,
   return {
     format: system === 'cri' ? criFormat : isJson ? undefined : readFormat(format, 'format', fail),
     system,
+    continuation: readContinuation(mapping, fail),
     decode: Object.entries(decode).map(([text, inner]) => {
       const mappingPath = `decode[${JSON.stringify(text)}]`;
       const path = parsePath(text);
@@ -80,6 +84,7 @@ export class RecordReader {
   readonly #required: Envelope | undefined;
   readonly #lines = new PartJoiner<Line>();
   readonly #entries = new PartJoiner<Entry>();
+  readonly #joiner: ContinuationJoiner<LogRecord> | undefined;
   #scanner: JsonValueScanner;
   /** The length of the lines that the scanner has consumed since it last returned something. */
   #scannedLength = 0;
@@ -92,6 +97,7 @@ export class RecordReader {
       journald: journalEnvelope(system === 'journald'),
     };
     this.#layout = layout;
+    this.#joiner = layout.continuation && new ContinuationJoiner(layout.continuation);
     this.#required = system === 'docker' || system === 'journald' ? envelopes[system] : undefined;
     // A pattern for CRI lines yields the same fields as Docker, without the newlines.
     const candidates =
@@ -101,9 +107,9 @@ export class RecordReader {
     this.#scanner = this.#newScanner();
   }
 
-  /** The number of lines so far that continued a split message. */
+  /** The number of lines so far that continued a message. */
   get continuations(): number {
-    return this.#lines.continuations + this.#entries.continuations;
+    return this.#lines.continuations + this.#entries.continuations + (this.#joiner?.count ?? 0);
   }
 
   /** @throws InputError if the line is not UTF-8 */
@@ -115,7 +121,7 @@ export class RecordReader {
     if (line.bytes !== undefined && part === undefined) throw encodingError(line.place);
     const records: LogRecord[] = [];
     for (const message of this.#lines.push(line, line.text.length, part)) this.#addLine(message, records);
-    return records;
+    return this.#joiner?.release(records, false) ?? records;
   }
 
   /** Call after the last line of each file. */
@@ -125,7 +131,7 @@ export class RecordReader {
     for (const item of this.#scanner.end()) this.#addItem(item, 0, records);
     this.#scanner = this.#newScanner();
     if (isLast) for (const message of this.#entries.end()) this.#addMessage(message, records);
-    return records;
+    return this.#joiner?.release(records, isLast) ?? records;
   }
 
   #newScanner(): JsonValueScanner {
@@ -147,6 +153,8 @@ export class RecordReader {
         records,
       );
     }
+    const mayContinue = this.#layout.system === undefined && !this.#scanner.isInsideValue;
+    if (mayContinue && this.#joiner?.take(text, records) === true) return;
     if (format !== undefined)
       return this.#addItem(parse(format, text, place, isUnterminated), text.length, records);
     const items = this.#scanner.line(line);
@@ -183,6 +191,9 @@ export class RecordReader {
   #addRecords(item: LogItem, records: LogRecord[]): void {
     const layout = this.#layout;
     const { json, place } = item;
+    const message =
+      layout.system !== undefined && isFields(json) ? (json['log'] ?? json['MESSAGE']) : undefined;
+    if (typeof message === 'string' && this.#joiner?.take(message, records) === true) return;
     const isBatch = layout.system === 'otlp' && json !== undefined && !(json instanceof Unreadable);
     for (const outer of isBatch ? otlpRecords(json).map((record) => ({ json: record, place })) : [item]) {
       const line = decodeFields(outer, layout);

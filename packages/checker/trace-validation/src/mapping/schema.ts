@@ -158,6 +158,7 @@ function layoutFields(format: z.ZodType) {
       .record(z.string(), format, mustBeObject)
       .optional()
       .describe('The formats of string fields that contain encoded data, keyed by path. Decoded in order.'),
+    continuation: text.describe('A regular expression for the lines that belong to the record before them.'),
     split: text.describe('A path with [*] that selects several records in one line.'),
     timeZone: text.describe('The default time zone for timestamps: "UTC", "+02:00" or "Europe/Paris".'),
   };

@@ -23,6 +23,8 @@ const maxListedLines = 5;
 /** The maximum number of groups per file. Reasons quote the log, so their number is not bounded otherwise. */
 const maxGroups = 12;
 
+const continuationAdvice = String.raw`. If indented lines belong to the record before them, set "continuation": "^\\s" in the mapping`;
+
 /** What a mapping made of a log so far, over all of its files. Each record is counted exactly once. */
 export class LogTotals {
   readonly counts: Record<'events' | 'ignored' | 'skipped' | 'unreadable' | 'gaps', number> = {
@@ -284,5 +286,6 @@ function linesText({ count, lines: listed }: LineGroup): string {
 function describeOtherLine(line: NonJsonLine, count: number): string {
   const { place, cause, text, isTruncated } = line;
   const reason = isTruncated ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
-  return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${structureAdvice(line)}`;
+  const advice = line.isCorrupt && /^\s/.test(text) ? continuationAdvice : structureAdvice(line);
+  return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${advice}`;
 }

@@ -55,6 +55,7 @@ export class Summary {
   readonly #warnings = new Set<string>();
   #omitsWarnings = false;
   #uncompared: string | undefined;
+  #reordered: TraceEvidence['reordered'];
   #space: TraceEvidence['space'];
   #safety: Omit<SafetyResult, 'problems'> | undefined;
 
@@ -67,7 +68,7 @@ export class Summary {
 
   /** Records the evidence of an instance that had a validation of its own. `count` adds it to the totals. */
   record(key: InstanceKey, rank: number, run: ReportedRun, afterFinal = false): InstanceOutcome {
-    const { report, result, evidence: { space, safety } = {} } = run;
+    const { report, result, evidence: { space, safety, reordered } = {} } = run;
     const { verdict, matched, invariants = [] } = report;
     if (this.lists(verdict, rank)) {
       const listed = this.#listed[verdict];
@@ -78,6 +79,7 @@ export class Summary {
       if (!invariants.some(({ message }) => message === warning)) this.#warn(warning);
     if (!(result instanceof InputError)) this.addUncompared(result.validation.warnings);
     this.#space ??= space;
+    this.#reordered ??= reordered;
     if (safety !== undefined && !(result instanceof InputError) && result.validation.outcome.conforms)
       this.#addSafety(safety);
     if (verdict === 'conforms' && invariants.length === 0) this.hasCleanEvidence = true;
@@ -116,6 +118,7 @@ export class Summary {
       .toSorted((a, b) => Number(b.status === 'violated') - Number(a.status === 'violated'));
     const evidence = {
       space: this.#space,
+      reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },
       uncompared: [...strictReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],
     };

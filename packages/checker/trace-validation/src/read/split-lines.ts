@@ -34,11 +34,14 @@ export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<L
 /** The push-based equivalent of `readLines`. */
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
 
-/** A sentinel chunk, compared by identity, that marks a log rotation: the following chunks belong to a new file. */
-export const rotationMarker: Uint8Array = new Uint8Array();
+/** An empty chunk that marks a log rotation: the following chunks belong to a new file. */
+export class RotationMarker extends Uint8Array {
+  /** The name of that file, if it differs from the first one's. */
+  file: string | undefined;
+}
 
 /**
- * Like `splitLines`, but restarts the line numbers at each {@link rotationMarker}.
+ * Like `splitLines`, but restarts the line numbers at each {@link RotationMarker}.
  *
  * @param keepsBytes whether a line that is not UTF-8 is returned with its `bytes`, instead of being an error
  */
@@ -67,7 +70,7 @@ export function rotatingLines(file: string, keepsBytes = false): Pick<LineSplitt
   };
   return {
     *push(chunk) {
-      if (chunk !== rotationMarker) {
+      if (!(chunk instanceof RotationMarker)) {
         for (const line of splitter.push(chunk)) {
           if (isFirst) yield* firstAfterRotation(line);
           else yield line;
@@ -76,7 +79,7 @@ export function rotatingLines(file: string, keepsBytes = false): Pick<LineSplitt
       }
       const last = end().map((line) => ({ ...line, isUnterminated: false }));
       fragment = last.length > 0 && !endsInObject((last.at(-1) as Line).text) ? last.pop() : undefined;
-      [splitter, isFirst] = [new LineSplitter(file, keepsBytes), true];
+      [splitter, isFirst] = [new LineSplitter(chunk.file ?? file, keepsBytes), true];
       yield* last;
     },
     end,

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { rotationMarker } from './split-lines.js';
+import { RotationMarker } from './split-lines.js';
 import { streamTrace } from './stream.js';
 import { tail } from './tail.js';
 
@@ -27,7 +27,8 @@ beforeEach(() => {
 /** Concatenates the chunks, with `|` marking each rotation. */
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   const parts: Uint8Array[] = [];
-  for await (const chunk of chunks) parts.push(chunk === rotationMarker ? Buffer.from('|') : chunk.slice());
+  for await (const chunk of chunks)
+    parts.push(chunk instanceof RotationMarker ? Buffer.from('|') : chunk.slice());
   return Buffer.concat(parts).toString();
 }
 

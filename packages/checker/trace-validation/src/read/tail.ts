@@ -1,17 +1,22 @@
 import { type BigIntStats, fstatSync, readdirSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { basename, dirname, extname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describeFileError, InputError } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
-import { rotationMarker } from './split-lines.js';
+import { byLabel, hasGap, isArchive, laterParts, logPartOf } from './rotation.js';
+import { RotationMarker } from './split-lines.js';
 
-/** Callbacks of {@link tail}. */
+/** Options and callbacks of {@link tail}. */
 export interface TailListener {
   /** Called whenever the reader has caught up with the writer. */
   readonly onIdle?: () => void;
   /** Called if lines may have been missed because of a log rotation. */
   readonly onLoss?: (message: string) => void;
+  /** Whether the log may continue under the next number or date, as from `app.log` to `app1.log`. */
+  readonly mayChangeName?: boolean;
+  /** With `mayChangeName`, called at the end for each unread file in which the log may have continued. */
+  readonly onUnread?: (file: string) => void;
 }
 
 const pollIntervalMs = 100;
@@ -21,7 +26,7 @@ const chunkBytes = 65_536;
 const fingerprintBytes = 1024;
 
 /**
- * Reads a log as UTF-8 while it is written, and follows it across rotation. A `rotationMarker` chunk precedes each new
+ * Reads a log as UTF-8 while it is written, and follows it across rotation. A `RotationMarker` chunk precedes each new
  * file. When the signal is aborted, it reads what has been written by then and ends.
  *
  * @throws InputError if the log cannot be read
@@ -37,8 +42,9 @@ export async function* tail(
     while (file !== undefined) {
       yield* utf8Bytes(log.read(file), path);
       file = log.queue.shift();
-      if (file !== undefined) yield rotationMarker;
+      if (file !== undefined) yield Object.assign(new RotationMarker(), { file: log.path });
     }
+    for (const unread of log.unreadFiles()) listener.onUnread?.(unread);
   } finally {
     await log.close();
   }
@@ -57,7 +63,10 @@ interface OpenFile {
 class FollowedLog {
   /** The files to read after the current one, oldest first. */
   readonly queue: OpenFile[] = [];
-  readonly #path: string;
+  /** The name of the file that is being written. */
+  path: string;
+  /** What a higher number or a later date in a file name means. Only an observed rename shows that it is older. */
+  #laterNames: 'newer' | 'older' | 'unknown';
   readonly #signal: AbortSignal;
   readonly #listener: TailListener;
   /** The archives that existed at the start or have been read. */
@@ -66,10 +75,20 @@ class FollowedLog {
   #retired: OpenFile | undefined;
 
   constructor(path: string, signal: AbortSignal, listener: TailListener) {
-    this.#path = path;
+    this.path = path;
     this.#signal = signal;
     this.#listener = listener;
-    this.#seenArchives = new Set(archivesOf(path).map(({ stats }) => identity(stats)));
+    this.#seenArchives = new Set(archivesOf(path, true).map(({ stats }) => identity(stats)));
+    this.#laterNames = listener.mayChangeName === true ? meaningOfLaterNames(path) : 'unknown';
+  }
+
+  unreadFiles(): readonly string[] {
+    if (this.#listener.mayChangeName !== true) return [];
+    const stats = statOf(this.path);
+    const archives = stats === undefined ? [] : this.#newArchives(stats);
+    return [...archives, ...(this.#laterNames === 'older' ? [] : laterFiles(this.path))].map(
+      ({ path }) => path,
+    );
   }
 
   /** Reads one generation, until it is rotated or the signal is aborted. */
@@ -90,8 +109,11 @@ class FollowedLog {
   async *#follow(file: OpenFile): AsyncGenerator<Uint8Array> {
     for (;;) {
       const isLastPoll = this.#signal.aborted;
-      const current = statOf(this.#path);
+      const later = this.#listener.mayChangeName === true ? laterFiles(this.path) : [];
+      const current = statOf(this.path);
       const stats = await file.handle.stat({ bigint: true });
+      const isRenamed = current === undefined ? stats.nlink > 0n : !isSameFile(current, stats);
+      if (isRenamed && later.length > 0) this.#laterNames = 'older';
       // The writer may keep using a renamed file until it reopens the log, so an empty new file does not yet count as a rotation.
       const isReplaced =
         current !== undefined &&
@@ -101,11 +123,24 @@ class FollowedLog {
       const isIntact = yield* readToEnd(file);
       const isEmptied = stats.size === 0n && file.position === 0 && this.#hasSkippedGeneration(stats);
       if ((!isIntact || isReplaced || isEmptied) && (yield* this.#rotate(file, isIntact))) return;
+      if (!isRenamed && (await this.#moveOn(file, later))) return;
       if (isLastPoll) return;
       if (file.position > before) continue;
       this.#listener.onIdle?.();
       await pause(pollIntervalMs, undefined, { signal: this.#signal }).catch(() => {});
     }
+  }
+
+  /** Queues the first of the later files that is not compressed. Returns false if there is none. */
+  async #moveOn(file: OpenFile, later: readonly Archive[]): Promise<boolean> {
+    const next = later.find(({ path }) => !path.endsWith('.gz'))?.path;
+    if (next === undefined || this.#laterNames !== 'newer') return false;
+    if (next !== later[0]?.path || hasGap(logPartOf(this.path), logPartOf(next)))
+      this.#listener.onLoss?.(`${next}: the file before it was compressed or deleted, and was not checked`);
+    this.queue.push(await openFile(next));
+    await this.#retire(file);
+    this.path = next;
+    return true;
   }
 
   /**
@@ -116,8 +151,8 @@ class FollowedLog {
    */
   async *#rotate(file: OpenFile, isIntact: boolean): AsyncGenerator<Uint8Array, boolean> {
     const stats = await file.handle.stat({ bigint: true });
-    const live = await openFile(this.#path).catch((error: unknown) => {
-      if (statOf(this.#path) !== undefined) throw error;
+    const live = await openFile(this.path).catch((error: unknown) => {
+      if (statOf(this.path) !== undefined) throw error;
     });
     // The log was renamed again in the meantime.
     if (live === undefined) return false;
@@ -137,7 +172,7 @@ class FollowedLog {
       yield* this.read({ ...copy, isArchive: true });
     } else if (!isIntact) {
       this.#listener.onLoss?.(
-        `${this.#path}: the log was truncated and no uncompressed copy was found next to it, so lines written just before the truncation may not have been checked`,
+        `${this.path}: the log was truncated and no uncompressed copy was found next to it, so lines written just before the truncation may not have been checked`,
       );
     }
     return true;
@@ -152,7 +187,7 @@ class FollowedLog {
     this.#seenArchives.add(identity(stats));
     if (stats.size <= previous.position) return;
     this.#listener.onLoss?.(
-      `${this.#path}: lines were appended to the old file after the log was rotated, and were not checked`,
+      `${this.path}: lines were appended to the old file after the log was rotated, and were not checked`,
     );
   }
 
@@ -167,7 +202,7 @@ class FollowedLog {
       this.#retired === undefined
         ? [current]
         : [current, fstatSync(this.#retired.handle.fd, { bigint: true })];
-    return archivesOf(this.#path).filter(
+    return archivesOf(this.path, this.#laterNames === 'older').filter(
       ({ stats }) =>
         stats.size > 0n &&
         !openFiles.some((openStats) => isSameFile(stats, openStats)) &&
@@ -176,11 +211,11 @@ class FollowedLog {
   }
 }
 
-async function openFile(path: string, isArchive = false): Promise<OpenFile> {
+async function openFile(path: string, isComplete = false): Promise<OpenFile> {
   const handle = await open(path).catch((cause: unknown) => {
     throw unreadable(path, cause);
   });
-  return { handle, isArchive, position: 0, fingerprint: Buffer.alloc(0) };
+  return { handle, isArchive: isComplete, position: 0, fingerprint: Buffer.alloc(0) };
 }
 
 function unreadable(file: string, cause: unknown): InputError {
@@ -227,26 +262,41 @@ interface Archive {
   readonly stats: BigIntStats;
 }
 
-/** The uncompressed archives next to a log, oldest first: `app.log.1`, `app.log-20260301`, `app-2026-03-01T12.log`. */
-function archivesOf(path: string): readonly Archive[] {
-  const [directory, name, extension] = [dirname(path), basename(path), extname(path)];
-  const stem = basename(path, extension);
-  const archives = namesIn(directory).flatMap((other) => {
-    const isSuffixed = other.startsWith(name) && /^[._-]\d[\dT:._-]*$/.test(other.slice(name.length));
-    // Only a date is accepted before the extension: `node-1.log` is more likely another process's log than an archive of `node.log`.
-    const isDated =
-      other.startsWith(stem) &&
-      /^[._-]\d{4}-?\d\d-?\d\d[\dT:._-]*$/.test(basename(other, extension).slice(stem.length));
-    const stats = isSuffixed || isDated ? statOf(join(directory, other)) : undefined;
-    return stats?.isFile() === true ? [{ path: join(directory, other), stats }] : [];
-  });
-  return archives.toSorted((a, b) => Number(a.stats.mtimeNs - b.stats.mtimeNs) || byName(a.path, b.path));
+/**
+ * The uncompressed archives next to a log, oldest first.
+ *
+ * @param mayBeNumbered whether `app1.log` is an archive of `app.log`, rather than a later file or another process's log
+ */
+function archivesOf(path: string, mayBeNumbered: boolean): readonly Archive[] {
+  const parts = siblingsOf(path)
+    .filter((file) => file !== path && !file.endsWith('.gz'))
+    .map(logPartOf)
+    .filter((part) => part.log === path && (mayBeNumbered || isArchive(part)))
+    // Breaks ties between modification times: an earlier date is older, and so is a higher number.
+    .toSorted((a, b) => (a.style === 'dated' ? byLabel(a, b) : byLabel(b, a)));
+  return existing(parts).toSorted((a, b) => Number(a.stats.mtimeNs - b.stats.mtimeNs));
 }
 
-/** Breaks ties between modification times: an earlier date is older, and so is a higher generation number. */
-function byName(a: string, b: string): number {
-  const order = a.localeCompare(b, 'en', { numeric: true });
-  return /\.\d{1,4}$/.test(a) ? -order : order;
+/** The files with a higher number or a later date. An empty one does not count, because the writer may not have moved yet. */
+function laterFiles(path: string): readonly Archive[] {
+  return existing(laterParts(path, siblingsOf(path))).filter(({ stats }) => stats.size > 0n);
+}
+
+/** Without `node.log`, `node2.log` may be another process's log, and so may a `node.2.log` that exists already. */
+function meaningOfLaterNames(path: string): 'newer' | 'unknown' {
+  const { style, log } = logPartOf(path);
+  const highest = laterFiles(path).at(-1);
+  if (style === 'dotted' || style === 'dated') return highest === undefined ? 'newer' : 'unknown';
+  const plain = statOf(log) ?? statOf(`${log}.gz`);
+  if (plain === undefined) return 'unknown';
+  return highest !== undefined && highest.stats.mtimeNs < plain.mtimeNs ? 'unknown' : 'newer';
+}
+
+function existing(parts: readonly { readonly file: string }[]): readonly Archive[] {
+  return parts.flatMap(({ file: path }) => {
+    const stats = statOf(path);
+    return stats?.isFile() === true ? [{ path, stats }] : [];
+  });
 }
 
 /**
@@ -269,9 +319,10 @@ function statOf(path: string): BigIntStats | undefined {
   }
 }
 
-function namesIn(directory: string): readonly string[] {
+/** The files in the same directory, which is spelt as in `path`. */
+function siblingsOf(path: string): readonly string[] {
   try {
-    return readdirSync(directory);
+    return readdirSync(dirname(path)).map((name) => path.slice(0, -basename(path).length) + name);
   } catch {
     // A log can be readable in a directory that cannot be listed.
     return [];

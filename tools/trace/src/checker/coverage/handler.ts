@@ -62,7 +62,11 @@ export async function coverageCommand(
     timeoutMs: (options.timeout ?? Number.POSITIVE_INFINITY) * 1000,
   });
   const { map, graph, spec, tlcOutput, html, out, merge = [] } = options;
-  const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge]);
+  const inputs = traceFiles(
+    paths,
+    [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge],
+    options,
+  );
   if ((options.model ?? graph ?? spec) === undefined && (await hasObservedTrace(inputs.files, map)))
     return situationCoverage(openProject, paths, options);
   const earlierReports: EarlierReport[] = [];
