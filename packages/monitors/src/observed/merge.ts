@@ -53,6 +53,8 @@ export interface MergeResult {
   readonly matched: number;
   /** Of the lines that cannot be taken, the likeliest cause. The others mostly wait for it. */
   readonly failure?: Failure;
+  /** Those others, likeliest first. */
+  readonly waiting?: readonly Failure[];
   /** A line that was taken although it violated a rule at that point, and whose damage later lines repaired. */
   readonly repaired?: Failure;
   /** Whether the merge ever had more than one line to choose from. */
@@ -174,8 +176,9 @@ function resultOf(
     const message = "the clocks or timestamps contradict the order of a server's lines.";
     throw new InputError('trace-clock', message, waiting.event.place);
   }
-  const [cause] = blocked.toSorted((a, b) => (a.violation.rank ?? 0) - (b.violation.rank ?? 0));
-  if (cause !== undefined) return { cursors, matched, failure: failureOf(cause) };
+  const [cause, ...others] = blocked.toSorted((a, b) => (a.violation.rank ?? 0) - (b.violation.rank ?? 0));
+  if (cause !== undefined)
+    return { cursors, matched, failure: failureOf(cause), waiting: others.map(failureOf) };
   const unrepaired = monitor.unrepaired?.();
   if (unrepaired !== undefined) {
     const rejection = { ...(forced.get(unrepaired.step) as Rejection), violation: unrepaired.violation };

@@ -42,7 +42,8 @@ export const loggingMistakes: { readonly [rule: string]: string } = {
   CommitNeverDecreases: `a Restart line is missing; ${unlocked}; a follower logs the commit index of a message instead of its own`,
   ReplicasAgree:
     'the digest depends on the order of a hash table or on local data; the index and the state are not read together',
-  UsesOnlyCommitted: 'the Commit, Apply or Decide line of the entry is missing, or comes later',
+  UsesOnlyCommitted:
+    'the Commit, Apply or Decide line of the entry is missing, or comes later; Read has the commit index instead of that of the last Apply line',
   ExecutedOnce: `two requests share an id; a suppressed duplicate is logged; the client retries, and the library does not promise to deduplicate; ${resumed}`,
   AcknowledgedIsExecuted:
     'Execute is logged after the reply, or with another form of the id; a failure is logged as Acknowledge',

@@ -4,8 +4,9 @@ import { formatError, InputError } from '@synod/tla';
 import type { TraceEvent, TraceReport } from '@synod/trace-validation/internal';
 import { EntryTable } from './entry-table.js';
 import { fileLane, serverLanes } from './lanes.js';
+import { machineRules } from './machine/rules.js';
 import { type Failure, type Lane, type MergeResult, merge } from './merge.js';
-import type { Leniency, Precedes } from './monitor.js';
+import type { Leniency, Monitor, ObservedSpecification, Precedes } from './monitor.js';
 import type { Run } from './run.js';
 import { Situations } from './situations.js';
 import type { Survey } from './survey.js';
@@ -62,12 +63,44 @@ async function inPartialOrder(
   order: Attempt['order'],
   precedes: Precedes | undefined,
 ): Promise<Attempt> {
-  const first = await attempt(run, serverLanes(run, survey), order, precedes);
+  const first = await mergeServers(run, survey, order, precedes);
   if (!dependsOnOrder(first.failure) || !first.hadChoice || survey.configurations.size === 0) return first;
-  const lenient = await attempt(run, serverLanes(run, survey), order, precedes, survey);
+  const lenient = await mergeServers(run, survey, order, precedes, survey);
   if (lenient.failure !== undefined) return lenient;
   const doubt = `That depends on the order of a Configure line and the lines of other servers. ${askForOrder}`;
   return { ...first, doubt };
+}
+
+/** If lines of the log and of a client wait for each other, the client's is the cause unless the log also fails on its own. */
+async function mergeServers(
+  run: Run,
+  survey: Survey,
+  order: Attempt['order'],
+  precedes: Precedes | undefined,
+  leniency?: Leniency,
+): Promise<Attempt> {
+  const whole = await attempt(run, serverLanes(run, survey), order, precedes, leniency);
+  const failure = whole.waiting?.find(({ rule }) => rule in machineRules);
+  if (failure === undefined || (whole.failure as Failure).rule in machineRules) return whole;
+  const specification = withoutMachineRules(run.specification);
+  const log = await attempt({ ...run, specification }, serverLanes(run, survey), order, precedes, leniency);
+  return log.failure === undefined ? { ...whole, failure } : log;
+}
+
+function withoutMachineRules(specification: ObservedSpecification): ObservedSpecification {
+  return {
+    ...specification,
+    createMonitor(context): Monitor {
+      const monitor = specification.createMonitor(context);
+      return {
+        ...monitor,
+        step(step, force) {
+          const violation = monitor.step(step, force);
+          return violation !== undefined && violation.rule in machineRules ? undefined : violation;
+        },
+      };
+    },
+  };
 }
 
 async function inLineOrderByDefault(run: Run, survey: Survey): Promise<Attempt> {

@@ -33,13 +33,13 @@ const properties: ReadonlySet<string> = new Set([
   'ReadIsFresh',
 ]);
 
+function unharmed(finding: string): Safety {
+  return { lost: false, reason: `this rule only protects it, and ${finding}` };
+}
+
 /** @param isTotal whether the only file has the lines in the order in which they happened */
 export async function assessSafety(run: Run, { rule }: Failure, isTotal: boolean): Promise<Safety> {
   if (properties.has(rule)) return { lost: true, reason: `${rule} is itself a safety property` };
-  const unharmed = (finding: string): Safety => ({
-    lost: false,
-    reason: `this rule only protects it, and ${finding}`,
-  });
   if (run.survey === undefined) return unharmed('--follow does not read the rest of the run');
   const table = new EntryTable();
   try {
@@ -50,10 +50,14 @@ export async function assessSafety(run: Run, { rule }: Failure, isTotal: boolean
       situations: new Situations(),
       order: isTotal ? 'total' : undefined,
     });
+    // Without the rules of the log, nothing else bounds the gap before an applied entry.
+    const maxApplied = run.constants.firstIndex + 16 * run.survey.events;
     let events = 0;
     for (const { lines } of isTotal ? [fileLane(run)] : serverLanes(run, run.survey)) {
       for await (const { step } of { [Symbol.asyncIterator]: () => lines }) {
-        const loss = logs.conflict(step as RaftStep | LogStep) ?? wrongResult(machines, step, isTotal);
+        const line = step as RaftStep | LogStep;
+        const isResult = line.action === 'Apply' ? line.index <= maxApplied : line.action !== 'Commit';
+        const loss = logs.conflict(line) ?? (isResult ? wrongResult(machines, step, isTotal) : undefined);
         if (loss !== undefined)
           return { lost: true, reason: `${step.place.file}:${step.place.line}: ${loss}` };
         events += 1;
@@ -70,8 +74,6 @@ export async function assessSafety(run: Run, { rule }: Failure, isTotal: boolean
 }
 
 function wrongResult(machines: StateMachines, step: Step, isTotal: boolean): string | undefined {
-  // Without the rules of the log, nothing bounds the gap before an applied entry.
-  if (step.action === 'Apply' || step.action === 'Commit') return undefined;
   const violation = machines.check(step, Number.POSITIVE_INFINITY);
   if (violation === undefined) machines.record(step, false);
   return isTotal || violation?.status === 'final' ? violation?.explain().message : undefined;

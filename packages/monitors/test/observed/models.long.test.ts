@@ -28,10 +28,14 @@ const smallModels: readonly (readonly [...Variant, number])[] = [
 
 const largeModels: typeof smallModels = [
   ['MCObservedRaft', '', 66_351],
-  ['MCObservedRaft', `MaxLen = 2 ${uncovered} ${orderly}`, 10_821],
-  ['MCObservedRaft', `MaxTerm = 3 ${uncovered} ${buffered}`, 0],
-  ['MCObservedRaft', `Server = {s1, s2, s3, s4} Voters = {s1, s2, s3, s4} Quorums <- Flexible ${orderly}`, 0],
-  ['MCObservedRaft', `MaxTerm = 4 ${uncovered} ${orderly}`, 272_868],
+  ['MCObservedRaft', `MaxLen = 2 ${uncovered} ${orderly}`, 11_923],
+  ['MCObservedRaft', `MaxTerm = 3 ${uncovered} ${buffered}`, 245_042],
+  [
+    'MCObservedRaft',
+    `Server = {s1, s2, s3, s4} Voters = {s1, s2, s3, s4} Quorums <- Flexible ${orderly}`,
+    18_958,
+  ],
+  ['MCObservedRaft', `MaxTerm = 4 ${uncovered} ${orderly}`, 400_802],
   ['MCRaftObserved', `MaxLen = 2 ${constrained}`, 108_408],
   ['MCRaftObserved', `Term = {1, 2, 3} ${constrained}`, 582_687],
 ];

@@ -119,6 +119,21 @@ describe('a read is compared only with what is known to precede it', () => {
   });
 });
 
+it.each([
+  ['Acknowledge a r; Store a 4 1 x; Store b 4 1 x; Commit b 4', 'AcknowledgedIsExecuted'],
+  ['Acknowledge a r; Store b 4 1 x; Commit b 4; Execute b 4 r', 'CommitRule'],
+])('with a file per server, %s is blamed on %s', async (script, rule) => {
+  const spec = 'ObservedRaft';
+  const events = eventsOf(`${raftLog}; ${script}`);
+  const files = ['a', 'b'].map((server) =>
+    fileOf(
+      { spec },
+      events.filter(({ params }) => params[0] === server),
+    ),
+  );
+  expect(outcomeOf(await validateTexts(spec, files))).toBe(rule);
+});
+
 it('finds every request after the table has grown and moved to a file', () => {
   const table = new EntryTable(8);
   onTestFinished(() => table.close());

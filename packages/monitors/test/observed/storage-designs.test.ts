@@ -110,6 +110,8 @@ describe('a report says whether the run goes on to lose safety', () => {
     [deposed, true],
     ['Apply b 2 2 z', true],
     ['Store a 2 2 z', true],
+    ['Apply a 1 1 x; Apply b 2 1 y', true],
+    ['Apply b 1000000000000 1 y', false],
     ['Store c 2 2 z; Snapshot c 2 1; Commit c 2', false],
     ['Digest a 2 p; Digest b 2 q', true],
     ['Execute a 2 r; Acknowledge a r; StartRead b 1; Read b 1 1', true],

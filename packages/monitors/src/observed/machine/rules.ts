@@ -19,9 +19,13 @@ export function violated(rule: Rule, message: string, ...evidence: Explanation['
   return { rule, status: 'final', explain: () => ({ message, evidence }) };
 }
 
-/** A violation unless another server provides what is missing. If a line about the log waits too, that is the likelier cause. */
+/** A violation unless another server provides what is missing. It ranks after the rules of the log. */
 export function pending(rule: Rule, message: string): Violation {
-  return { ...violated(rule, message), status: 'pending', rank: Number.MAX_SAFE_INTEGER };
+  return {
+    ...violated(rule, message),
+    status: 'pending',
+    rank: 2 ** 52 + Object.keys(machineRules).indexOf(rule),
+  };
 }
 
 export function uncommitted(
