@@ -15,13 +15,20 @@ export interface LoggedEvent {
   readonly parsed: TraceEvent;
 }
 
+/** A trie, because looking up a few short keys is several times faster than serializing an event. */
+interface Entry {
+  readonly children: Map<unknown, Entry>;
+  event?: LoggedEvent;
+}
+
 const maxEntries = 20_000;
 
 /** Parses each distinct event once. */
 export class EventTable {
   readonly header: TraceHeader;
   readonly #headerLine: string;
-  readonly #events = new Map<string, LoggedEvent>();
+  readonly #root: Entry = { children: new Map() };
+  #size = 0;
 
   constructor(spec: string) {
     this.#headerLine = JSON.stringify({ trace: 1, spec });
@@ -33,14 +40,12 @@ export class EventTable {
     if (typeof action !== 'string') return 'log takes the name of an action';
     const source = { action, params, state };
     try {
-      const { line, key } = serialize(source);
-      const known = this.#events.get(key);
-      if (known !== undefined) return known;
+      const entry = this.#entry((state === undefined && flatKeys(action, params)) || serialize(source));
+      if (entry.event !== undefined) return entry.event;
+      const [line] = serialize(source);
       const parsed = withExactMaps(this.#parse(line).events[0] as TraceEvent, source);
-      const event = { line, parsed: { ...parsed, place: {} } };
-      if (this.#events.size === maxEntries) this.#events.clear();
-      this.#events.set(key, event);
-      return event;
+      entry.event = { line, parsed: { ...parsed, place: {} } };
+      return entry.event;
     } catch (error) {
       return `cannot log ${action}: ${(error as Error).message}`;
     }
@@ -51,20 +56,30 @@ export class EventTable {
     return [this.#headerLine, ...events.map(({ line }) => line), ''].join('\n');
   }
 
+  #entry(keys: readonly unknown[]): Entry {
+    if (this.#size > maxEntries) {
+      this.#root.children.clear();
+      this.#size = 0;
+    }
+    let entry = this.#root;
+    for (const key of keys) entry = entry.children.get(key) ?? this.#addChild(entry, key);
+    return entry;
+  }
+
+  #addChild(parent: Entry, key: unknown): Entry {
+    const child: Entry = { children: new Map() };
+    parent.children.set(key, child);
+    this.#size += 1;
+    return child;
+  }
+
   #parse(line: string): Trace {
     return readExecutionSync(this.text([{ line }]), 'log');
   }
 }
 
-/** A Map has the same JSON as an object, but is compared in full, so the key also says which values are Maps. */
-function serialize(source: { readonly params: unknown; readonly state: unknown }): {
-  line: string;
-  key: string;
-} {
-  if (source.state === undefined && isFlat(source.params)) {
-    const line = JSON.stringify(source);
-    return { line, key: line };
-  }
+/** A Map has the same JSON as an object, but is compared in full, so `maps` marks the values that are Maps. */
+function serialize(source: object): readonly [line: string, maps: string] {
   let maps = '';
   const line = JSON.stringify(source, function (this: unknown, name, value: unknown) {
     // JSON would omit the field, and an omitted field matches any value.
@@ -73,14 +88,17 @@ function serialize(source: { readonly params: unknown; readonly state: unknown }
     maps += isMap(value) ? '1' : '0';
     return rejectEmptyJson(encodeNative(value));
   });
-  return { line, key: line + maps };
+  return [line, maps];
 }
 
-/** Most parameters need no replacer, which makes JSON.stringify several times slower. */
-function isFlat(params: unknown): boolean {
-  if (params === undefined) return true;
-  return (
-    params?.constructor === Object &&
-    Object.values(params).every((value) => ['string', 'number', 'boolean'].includes(typeof value))
-  );
+/** The action, names and values of an event whose parameters are all named primitives; otherwise undefined. */
+function flatKeys(action: string, params: object = {}): readonly unknown[] | undefined {
+  if (Object.getPrototypeOf(params) !== Object.prototype) return undefined;
+  const keys: unknown[] = [action];
+  for (const name of Object.keys(params)) {
+    const value: unknown = Reflect.get(params, name);
+    if (typeof value === 'object' || typeof value === 'function') return undefined;
+    keys.push(name, value);
+  }
+  return keys;
 }

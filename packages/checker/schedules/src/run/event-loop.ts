@@ -65,9 +65,9 @@ export class EventLoop {
 
   /** The jobs that can take the next turn. */
   ready(): readonly Job[] {
-    const [immediate] = this.#immediates;
+    const immediate = this.#immediates[0];
     const timers = this.timers.filter((_, index) => this.zone.canExpire(index));
-    if (immediate === undefined) return this.io.concat(timers);
+    if (immediate === undefined) return [...this.io, ...timers];
     if (this.#phase === 'poll') return [...this.io, immediate];
     if (this.#phase === 'timers')
       return [...this.io, immediate, ...timers.filter((timer) => this.#precedesPhase(timer))];

@@ -34,7 +34,8 @@ let installedTimers: readonly unknown[] = [];
 
 /** Runs a search with the globals replaced. Concurrent searches share the replacements. */
 export async function withGlobals<Result>(search: () => Promise<Result>): Promise<Result> {
-  if (currentTimers().some((timer) => 'clock' in timer))
+  // These are the marks of vitest's and Jest's fake timers, and of those of node:test.
+  if (currentTimers().some((timer) => 'clock' in timer || timer.name.includes('#createTimer')))
     throw new InputError('fake-timers', 'assertSchedules has its own clock. Turn off the fake timers first.');
   try {
     if (searches++ === 0) install();
@@ -49,7 +50,7 @@ export function areTimersReplaced(): boolean {
   return currentTimers().some((timer, index) => timer !== installedTimers[index]);
 }
 
-function currentTimers(): readonly object[] {
+function currentTimers(): readonly { readonly name: string }[] {
   return [setTimeout, setInterval, setImmediate, queueMicrotask, Reflect.get(process, 'nextTick')];
 }
 

@@ -61,7 +61,12 @@ export class Timer {
     return undefined;
   }
 
-  /** The same for clearImmediate. */
+  /** Later versions of clearImmediate ignore a handle without this. */
+  get _onImmediate(): boolean {
+    return !this.#job.isTimer;
+  }
+
+  /** Like `_onTimeout`, for clearImmediate. */
   get _destroyed(): boolean {
     if (!this.#job.isTimer) this.close();
     return this.#job.isCancelled;

@@ -1,6 +1,5 @@
 import { inspect, types } from 'node:util';
-import { conjunctText } from '@synod/state-space/internal';
-import { noColours } from '@synod/state-space/text/internal';
+import { conjunctText, noColours } from '@synod/state-space/text/internal';
 import { firstMismatch, mismatchText, shorten, type TraceReport } from '@synod/trace-validation/internal';
 import { locationText } from '../run/location.js';
 import type { Run, StoryEntry } from '../run/run.js';

@@ -11,7 +11,7 @@ export function deviationsOf(decisions: readonly Decision[]): number {
 }
 
 /** Each pass repeats the one before, which is cheap only while passes grow at least this fast. */
-const minGrowth = 5;
+const minGrowth = 10;
 /** A pass of this size is always cheap to repeat. */
 const smallPass = 50;
 

@@ -79,7 +79,7 @@ export class Search {
   #examine(run: Run): void {
     if (this.#hasEscaped) return;
     this.schedules += 1;
-    this.hasLogged ||= run.events.some((event) => event !== this.setup.idle);
+    this.hasLogged ||= run.events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
     const report = this.validator.check(run.events);
     this.failure = failureOf(run, report);
     if (this.failure !== undefined || (report === undefined && !run.isTruncated)) return;
