@@ -40,6 +40,24 @@ THEOREM Safe == Spec => []TypeOK
 ====
 `;
 
+/** Only the rows of `doubts` have these, because the transcription lacks them. */
+const doubtDefinitions = String.raw`Full == n = 3
+Fills == <>Full
+Fair == Spec /\ WF_n(Up)
+Unfair == Fair /\ WF_n(n' = 7)
+HighIsFull == n > 2 => Full
+BeyondIsFull == n > 3 => Full
+Blinks == ~Full /\ [][Full' = ~Full]_Full
+Broken == n = 7
+Dark == ~Broken /\ [][Broken' = ~Broken]_Broken
+AlwaysTypeOK == []TypeOK
+Whole == <<n>>
+AnyKnob == \A k \in Knobs : <<n, k>> # <<7, k>>
+FirstKnob == \A k \in Knobs : <<n, k>> # <<7, CHOOSE j \in Knobs : TRUE>>
+Draws == Init /\ [][n' = RandomElement(0..3)]_n
+Picks == Init /\ [][n' \in 0..3]_n
+`;
+
 const program = `import { createInterface } from 'node:readline';
 let n = 0;
 for await (const line of createInterface({ input: process.stdin })) {
@@ -80,6 +98,9 @@ const transcription: Specification<Constants, { readonly n: number }> = {
 
 interface Fault {
   readonly cfg?: string;
+  readonly specification?: string;
+  /** Added to the module. */
+  readonly definitions?: string;
   readonly start?: number;
   readonly wraps?: boolean;
   readonly file?: string;
@@ -94,13 +115,16 @@ interface Cell {
   readonly text: string;
 }
 
-function writeFiles(dir: string, { cfg = '', start = 0, wraps = true, file, isEmpty }: Fault): void {
+function writeFiles(
+  dir: string,
+  { cfg = '', specification = 'Spec', definitions = '', start = 0, wraps = true, file, isEmpty }: Fault,
+): void {
   const events = isEmpty ? [] : Array.from({ length: 3 - start }, () => ({ action: 'Up' }));
   const files = {
     'Dial.tla': isEmpty
       ? dialModule.replace('n = Start', String.raw`n \in {}`).replace(/THEOREM.*/, '')
-      : dialModule,
-    'Dial.cfg': `CONSTANTS Start = ${start} Wraps = ${String(wraps).toUpperCase()} Knobs = {a, b} SPECIFICATION Spec INVARIANT TypeOK ${cfg}`,
+      : dialModule.replace('THEOREM', `${definitions}THEOREM`),
+    'Dial.cfg': `CONSTANTS Start = ${start} Wraps = ${String(wraps).toUpperCase()} Knobs = {a, b} SPECIFICATION ${specification} INVARIANT TypeOK ${cfg}`,
     'run.ndjson': [{ trace: 1, spec: 'Dial' }, ...events].map((line) => `${JSON.stringify(line)}\n`).join(''),
     'dial.mjs': program,
     'runner/synod/node_modules/.bin/synod': `#!/bin/sh\nexec '${process.execPath}' '${main}' "$@"\n`,
@@ -275,7 +299,7 @@ const table: readonly [string, string, Fault, RegExp][] = [
   ['F W W W W W W W W F W W F W W', 'a deadlock', { wraps: false }, /deadlock/i],
   ['F W W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
   ['P W W W F F W F F P F W P P W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
-  ['P W W W F F W F F P F W P F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
+  ['W W W W F F W F F W F W W F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
   ['F F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
   ['F F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
   ['F F F - F F F F F - F F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
@@ -299,6 +323,70 @@ describe.each(table)('%s: %s', (letters, _, fault, cause) => {
       expect(passed, text).toBe(letter !== 'F');
       const reported = letter === 'W' ? text.slice(text.search(/not checked|"waived"/i)) : text;
       expect(reported).toMatch(letter === 'P' ? /^/ : cause);
+    }),
+  );
+});
+
+// Passes that show less than they seem to: the letters of `explore`, `page` and `tlc`, the fault, and its correct twin.
+const doubts: readonly [string, string, Fault, Fault, RegExp][] = [
+  [
+    'W F W',
+    'no fair behaviour',
+    { specification: 'Unfair', cfg: 'PROPERTY Fills' },
+    { specification: 'Fair', cfg: 'PROPERTY Fills' },
+    /no fair behaviour.*WF_n\(n' = 7\)/,
+  ],
+  [
+    'W W W',
+    'an unreached premise',
+    { cfg: 'INVARIANT BeyondIsFull' },
+    { cfg: 'INVARIANT HighIsFull' },
+    /premise `n > 3`/,
+  ],
+  ['W F W', 'no abstract step', { cfg: 'PROPERTY Dark' }, { cfg: 'PROPERTY Blinks' }, /every step stutters/],
+  [
+    'W F W',
+    'a state predicate as a PROPERTY',
+    { cfg: 'PROPERTY Small' },
+    { cfg: 'PROPERTY AlwaysTypeOK' },
+    /only in the initial states/,
+  ],
+  [
+    'W W W',
+    'a SYMMETRY that moves a constant',
+    { cfg: 'SYMMETRY Perms INVARIANT FirstKnob' },
+    { cfg: 'SYMMETRY Perms INVARIANT AnyKnob' },
+    /changes the constant/,
+  ],
+  [
+    'W W W',
+    'a VIEW that hides a variable',
+    { cfg: 'VIEW Parity INVARIANT Small' },
+    { cfg: 'VIEW Whole' },
+    /add n to the view/,
+  ],
+  ['W W W', 'a random choice', { specification: 'Draws' }, { specification: 'Picks' }, /RandomElement/],
+];
+
+describe.each(doubts)('%s: %s', (letters, _, fault, twin, cause) => {
+  const cells = (['explore', 'page', 'tlc'] as const).map(
+    (name, i) => [name, letters.split(' ')[i]] as const,
+  );
+  it.for(cells)('%s: %s', ([name, letter], { skip }) =>
+    withFolder(async (dir) => {
+      skip(name === 'tlc' && !hasTlc);
+      const run = async (model: Fault): Promise<Cell> => {
+        writeFiles(dir, { ...model, definitions: doubtDefinitions });
+        if (name !== 'tlc') return frontEnds[name](dir, model);
+        // The JSON does not depend on the engine, so one start of Java is enough.
+        const { status, stdout } = await synod(['explore', 'Dial.tla', '--engine', 'tlc'], { cwd: dir });
+        return { passed: status === 0, text: stdout };
+      };
+      expect(await run(fault)).toEqual({ passed: letter === 'W', text: expect.stringMatching(cause) });
+      expect(await run(twin)).toEqual({
+        passed: true,
+        text: expect.not.stringMatching(/not checked|waived|warning/),
+      });
     }),
   );
 });

@@ -56,6 +56,8 @@ export interface Engine {
   readonly constraints: readonly StatePredicate[];
   readonly actionConstraints: readonly StepPredicate[];
   readonly properties: readonly EngineProperty[];
+  /** Those of `Lowered.probes` that are about states or steps. */
+  readonly probes?: (() => readonly EngineProperty[]) | undefined;
   /** The fairness conditions of the specification, and the liveness parts of the properties. */
   readonly behaviour?: () => Behaviour;
   /** The value of the cfg file's VIEW, which identifies a state. */
@@ -191,6 +193,8 @@ export interface Behaviour {
   readonly fairness: readonly Temporal[];
   /** The liveness part of each PROPERTY that has one: the part that cannot be checked on single states and steps. */
   readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
+  /** Those of `Lowered.probes` that are about behaviours. */
+  readonly probes?: Behaviour['liveness'];
 }
 
 /** The type of the deprecated `Engine.table`: operators that were evaluated together. */

@@ -2,13 +2,15 @@
 import {
   type Checklist,
   type Conclusion,
+  type Evidence,
   type Check as ListedCheck,
   type Waiver,
   waivers,
 } from '@synod/checklist/internal';
 import { checklistFor, isPureLiveness } from '@synod/compiler/internal';
+import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
-import { noStatesReason, type PhaseResults } from './phases.js';
+import { type Doubt, noStatesReason, type PhaseResults } from './phases.js';
 import { explorePolicy } from './policy.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
 
@@ -21,7 +23,7 @@ export interface Decision extends Pick<ResultDetails, 'passed' | 'unchecked'> {
 type Incomplete = Pick<IncompleteCheck, 'status' | 'reason'> & { readonly waiver?: Waiver };
 
 type Outcome =
-  | { readonly status: 'passed'; readonly examined: number }
+  | { readonly status: 'passed'; readonly examined: number; readonly unit?: Evidence['unit'] }
   | { readonly status: 'violated' }
   | Incomplete;
 
@@ -58,7 +60,15 @@ export function decideChecks(
   }
   if (results.liveness?.isConstrained === true) waiveUnfairPrefixes(checklist, job);
   const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
-  return record(checklist, job, (check) => outcomeOf(check, job, results), isInterrupted);
+  const doubts = doubtsAbout(job, results);
+  const decide = (check: ListedCheck): Outcome => {
+    const outcome = outcomeOf(check, job, results);
+    const doubt = doubts.find(({ kind, name }) => kind === check.kind && name === check.name);
+    return outcome.status === 'passed' && doubt
+      ? { ...partial(doubt.reason), waiver: doubt.waiver }
+      : outcome;
+  };
+  return record(checklist, job, decide, isInterrupted, doubts);
 }
 
 /**
@@ -105,11 +115,13 @@ function record(
   request: Request,
   decide: (check: ListedCheck) => Outcome,
   isInterrupted: boolean,
+  doubts: readonly Doubt[] = [],
 ): Decision {
   const incomplete: IncompleteCheck[] = [];
   for (const check of checklist.pending()) {
     const outcome = skipped(check, request) ?? decide(check);
-    if (outcome.status === 'passed') checklist.pass(check, { unit: 'states', count: outcome.examined });
+    if (outcome.status === 'passed')
+      checklist.pass(check, { unit: outcome.unit ?? 'states', count: outcome.examined });
     else if (outcome.status === 'violated') checklist.fail(check);
     else {
       const { status, reason, waiver } = outcome;
@@ -117,6 +129,10 @@ function record(
       else checklist.waive(check, waiver, reason);
       if (isPublic(check)) incomplete.push({ ...check, status, reason });
     }
+  }
+  for (const doubt of doubts) {
+    checklist.add(doubt);
+    checklist.waive(doubt, doubt.waiver, doubt.reason);
   }
   const conclusion = checklist.conclude({ isInterrupted, deny: request.options.deny });
   const unchecked = ['partial', 'undecided', 'skipped'].flatMap((status) =>
@@ -207,9 +223,31 @@ function propertyOutcome(name: string, job: Job, results: PhaseResults): Outcome
   const open = liveness?.undecided.find(isNamed);
   if (open !== undefined) return undecided(open.reason);
   const safety = inAllStates(job, results);
-  if (safety.status !== 'passed' || !job.model.unchecked.some(isNamed)) return safety;
-  if ([...(search.judged ?? []), ...(liveness?.held ?? [])].includes(name)) return safety;
+  if (safety.status !== 'passed' || search.judged?.includes(name) === true) return safety;
+  if (!job.model.unchecked.some(isNamed)) return byAbstractSteps(name, job, results) ?? safety;
+  if (liveness?.held.includes(name) === true) return byFairBehaviours(results) ?? safety;
   return outcome.type === 'liveness' ? partial('the liveness check stopped at another violation') : notRun;
+}
+
+/** Undefined unless the property is a refinement whose abstract steps were sought. One of each specification is enough. */
+function byAbstractSteps(
+  property: string,
+  { probes }: Job,
+  { search: { witnessed } }: PhaseResults,
+): Outcome | undefined {
+  const own = probes.filter(({ role, check }) => role === 'abstract step' && check.name === property);
+  if (own.length === 0 || witnessed === undefined) return undefined;
+  return {
+    status: 'passed',
+    unit: 'abstract steps',
+    examined: own.filter(({ name }) => witnessed.has(name)).length,
+  };
+}
+
+/** Undefined if it is not known whether there is a fair behaviour, which `doubtsAbout` lists. */
+function byFairBehaviours({ liveness }: PhaseResults): Outcome | undefined {
+  const fair = liveness?.fairBehaviours;
+  return fair && { status: 'passed', unit: 'fair behaviours', examined: fair.unsatisfiable ? 0 : 1 };
 }
 
 /** The outcome of a check that has a phase of its own. */

@@ -1,10 +1,10 @@
 import {
   type CompiledModel,
-  compileModel,
   type Modules,
   rejectUnavailableStatistics,
   withTimeLimit,
 } from '@synod/compiler/explore';
+import { compileLowered, lower, type Probe, vacuityProbes } from '@synod/compiler/internal';
 import { type Config, InputError } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
 import type { Check, Violation } from './result.js';
@@ -36,6 +36,7 @@ export interface Job extends Request {
   /** The parsed cfg file, with the disabled checks removed. */
   readonly config: Config;
   readonly model: CompiledModel;
+  readonly probes: readonly Probe[];
 }
 
 /** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
@@ -77,6 +78,17 @@ export function symmetryName({ source, options }: Request): string | undefined {
   return source.config.symmetry ?? (options.symmetry === true ? 'symmetric constants' : undefined);
 }
 
+/** The cfg sections that can hide reachable states from a complete search. Undefined if there are none. */
+export function searchRestrictions({ model: { engine } }: Job): string | undefined {
+  const sections = [
+    ...(engine.constraints.length > 0 ? ['CONSTRAINT'] : []),
+    ...(engine.actionConstraints.length > 0 ? ['ACTION_CONSTRAINT'] : []),
+    ...(engine.view === undefined ? [] : ['VIEW']),
+    ...(engine.representative === undefined ? [] : ['SYMMETRY']),
+  ];
+  return sections.length === 0 ? undefined : sections.join(' and ');
+}
+
 /**
  * @returns undefined if the deadline passed during compilation
  * @throws InputError if the model is invalid or unsupported, or `until` does not name a definition without parameters
@@ -91,7 +103,9 @@ function compileJob(request: Request): Job {
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
   const config = { ...remainingConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
-  const model = compileModel({
+  const lowered = lower(modules, root, config);
+  const probes = vacuityProbes(lowered);
+  const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
     modules,
     root,
     config,
@@ -108,5 +122,5 @@ function compileJob(request: Request): Job {
   // The compiler turns the deadlock check off for a module without variables.
   const { checkDeadlock } = model.engine;
   const compiled = { ...request, source: { ...source, config: { ...source.config, checkDeadlock } } };
-  return { ...compiled, config: remainingConfig(compiled), model };
+  return { ...compiled, config: remainingConfig(compiled), model, probes };
 }

@@ -1,9 +1,16 @@
+import type { Check, Waiver } from '@synod/checklist/internal';
 import type { Ending } from '@synod/compiler/explore';
 import type { Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';
 import type { PostconditionResult } from './postcondition.js';
 import type { AlwaysPossibleResult } from './result.js';
 import { hasTemporalProperties, notStarted, type Search, searchStates } from './search.js';
+
+/** A waiver for a check of the model, or for a part of the run that is listed only if it is in doubt. */
+export interface Doubt extends Check {
+  readonly waiver: Waiver;
+  readonly reason: string;
+}
 
 /** The raw results of all phases of a check. */
 export interface PhaseResults {
@@ -14,6 +21,8 @@ export interface PhaseResults {
   /** The result of checking that a goal is reachable from every reachable state (AG EF), if requested. */
   readonly alwaysPossible: AlwaysPossibleResult | undefined;
   readonly postconditions: readonly PostconditionResult[];
+  /** What another engine leaves in doubt. */
+  readonly doubts?: readonly Doubt[];
   readonly durationMs: number;
 }
 

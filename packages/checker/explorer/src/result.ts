@@ -48,7 +48,8 @@ export interface InconclusiveResult extends ResultDetails {
  *   every initial state, or a check that needs states was requested for a module without variables.
  * - `simulated`: random walks found no violation.
  * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.
- * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists.
+ * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists, or a temporal
+ *   property was not tested, because the model has no fair behaviour.
  */
 export type InconclusiveReason =
   | 'error'
@@ -102,7 +103,7 @@ export interface ResultDetails {
   readonly passed: readonly Check[];
   /** The checks that were not run, or not completed. */
   readonly unchecked: readonly IncompleteCheck[];
-  /** Likely mistakes in the specification or the cfg file, and caveats about the result, such as a PlusCal translation that was not checked. */
+  /** Likely mistakes in the specification or the cfg file, and caveats about the result, such as a premise that is never true. */
   readonly warnings: readonly string[];
   /** The cfg sections that have no effect here, such as `_PERIODIC`. */
   readonly ignored: readonly string[];

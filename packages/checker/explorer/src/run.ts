@@ -21,7 +21,8 @@ export interface LoadedRun {
 
 /** The verdict for a display: a run that passes only by a waiver such as `no-states` is shown as inconclusive. */
 export function strictVerdict({ conclusion, result }: LoadedRun): Conclusion['verdict'] {
-  return conclusion.verdict === 'passed' && result.verdict !== 'holds' ? 'inconclusive' : conclusion.verdict;
+  const isInDoubt = result.verdict !== 'holds' || result.unchecked.some(({ status }) => status === 'partial');
+  return conclusion.verdict === 'passed' && isInDoubt ? 'inconclusive' : conclusion.verdict;
 }
 
 /** Concludes a run from the evidence so far, as if it had just been stopped. */

@@ -5,12 +5,13 @@ import {
   describeCheck,
   type Unchecked,
   uncheckedLines,
+  type Waiver,
 } from '@synod/checklist/internal';
 import { formatError, thousands } from '@synod/tla';
 import { actionCoverage, neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
-import { type Job, type Request, symmetryName } from './job.js';
+import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
 import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
 import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
@@ -74,12 +75,26 @@ async function resultOf(
   return { verdict: 'inconclusive', reason, message, ...details };
 }
 
+/** With these waivers the checks hold as the model states them, although that may not be what its author meant. */
+const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
+  'unreached-premise',
+  'no-abstract-step',
+  'initial-states-only',
+  'vacuity-unknown',
+  'asymmetric-constant',
+  'hidden-variable',
+  'random-choice',
+  'beyond-cross-check',
+]);
+
+const isCaveat = ({ kind, waiver }: Unchecked): boolean => kind === 'translation' || caveats.has(waiver);
+
 /** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested. */
 function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
-  const isAccepted = ({ kind, waiver }: Unchecked): boolean =>
-    kind === 'translation' ||
-    waiver === 'not-applied' ||
-    (waiver === 'option' && options.until !== undefined);
+  const isAccepted = (check: Unchecked): boolean =>
+    isCaveat(check) ||
+    check.waiver === 'not-applied' ||
+    (check.waiver === 'option' && options.until !== undefined);
   return verdict === 'passed' && unchecked.every(isAccepted);
 }
 
@@ -88,9 +103,9 @@ export function otherWarnings({ result, conclusion }: Concluded): readonly strin
   return result.warnings.filter((warning) => !conclusion.unchecked.some(({ reason }) => reason === warning));
 }
 
-/** Reports a PlusCal translation that was not checked, for which `unchecked` has no kind, in `warnings` and `message`. */
+/** Reports the caveats, for most of which `unchecked` has no kind, in `warnings` and `message`. */
 export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
-  const lines = uncheckedLines(conclusion.unchecked.filter(({ kind }) => kind === 'translation'));
+  const lines = uncheckedLines(conclusion.unchecked.filter(isCaveat));
   const message = [result.message, ...(result.verdict === 'holds' ? lines : [])].join('; ');
   return { ...result, message, warnings: [...otherWarnings({ result, conclusion }), ...lines] };
 }
@@ -227,17 +242,6 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
       ? ['TLCSet("exit", TRUE) left states unexplored, so POSTCONDITION covers only part of the model']
       : []),
   ];
-}
-
-/** The cfg sections that can hide reachable states from a complete search. Undefined if there are none. */
-function searchRestrictions({ model: { engine } }: Job): string | undefined {
-  const sections = [
-    ...(engine.constraints.length > 0 ? ['CONSTRAINT'] : []),
-    ...(engine.actionConstraints.length > 0 ? ['ACTION_CONSTRAINT'] : []),
-    ...(engine.view === undefined ? [] : ['VIEW']),
-    ...(engine.representative === undefined ? [] : ['SYMMETRY']),
-  ];
-  return sections.length === 0 ? undefined : sections.join(' and ');
 }
 
 async function counterexampleOf(job: Job, results: PhaseResults, { kind }: Violation): Promise<Trace> {

@@ -153,6 +153,16 @@ export const waivers = {
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
   /** `assertSchedules`: No schedule logged this action of the specification. */
   'not-logged': 'not logged in any schedule',
+  /** `explore`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */
+  'vacuity-unknown': 'the pass may be vacuous',
+  /** `explore`: The `SYMMETRY` changes a constant that an action or a check uses, so it may hide a violation. */
+  'asymmetric-constant': 'the symmetry changes a constant',
+  /** `explore`: The `VIEW` hides a variable that a check or a guard reads, so it may hide a violation. */
+  'hidden-variable': 'the view hides a variable that is read',
+  /** `explore`: An operator such as `RandomElement` or `Guess` gave the search only one of its outcomes. */
+  'random-choice': 'only one outcome of a random choice was tried',
+  /** `explore --engine tlc`: Synod's own search confirmed only a part of TLC's result. */
+  'beyond-cross-check': 'only TLC checked this',
 } as const;
 
 export type Waiver = keyof typeof waivers;

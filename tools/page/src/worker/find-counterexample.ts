@@ -81,6 +81,8 @@ function failureText({ result }: LoadedRun, { violation, states }: Behaviour, ma
   }
   if (result.reason === 'max-states')
     return `Inconclusive: the search stopped at its limit of ${thousands(maxStates)} states. "synod explore" has no such limit.`;
+  if (result.verdict === 'holds' || result.reason === 'skipped')
+    return 'Inconclusive: no violation was found, but not everything was checked.';
   if (result.reason === 'undecided') return 'Inconclusive: some checks could not be decided.';
   return `Inconclusive: ${result.message.replace(`${result.model}: `, '')}.`;
 }

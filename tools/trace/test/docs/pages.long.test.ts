@@ -10,6 +10,7 @@ testPages([
   ['docs/check/model-checking.md'],
   ['docs/check/refinement.md'],
   ['docs/check/large-models.md'],
+  ['docs/reference/vacuity.md'],
   ['docs/check/ci.md'],
   ['docs/check/web-ui.md'],
   ['docs/check/pluscal.md', undefined, 'TLC'],

@@ -52,7 +52,7 @@ Fair == WF_x(Next)`;
     const cfg = 'INIT Init NEXT More VIEW One CHECK_DEADLOCK FALSE PROPERTY Low Ends';
     const { status, stdout, stderr } = await explore(`${counterSpec}\n${endless}`, cfg);
     expect(status).toBe(2);
-    expect(stdout.split('\n').at(-1)).toMatch(/^not checked: property Ends: VIEW merges states/);
+    expect(stdout).toMatch(/^not checked: property Ends: VIEW merges states/m);
     expect(stdout).toContain('  checked  properties Low\n');
     expect(stderr).toBe('synod: M: all states explored, no violation found; not checked: property Ends');
   });

@@ -14,14 +14,15 @@ Moves == <>(n = 1)
 ====`;
 
 it.each([
-  ['Unfair', 'StaysZero', 1, undefined],
-  ['Fair', 'StaysZero', 0, 'constraint'],
-  ['Fair', 'Moves', 0, undefined],
-])('under a constraint, %s and %s exit with %i and the waiver %s', (spec, property, exitCode, waiver) =>
+  ['Unfair', 'StaysZero', 1, []],
+  ['Fair', 'StaysZero', 0, ['no-fair-behaviour', 'constraint']],
+  ['Fair', 'Moves', 0, ['no-fair-behaviour']],
+])('under a constraint, %s and %s exit with %i and the waivers %j', (spec, property, exitCode, waivers) =>
   withFolder(async (dir) => {
     writeFileSync(join(dir, 'Counter.tla'), counter);
     writeFileSync(join(dir, 'Counter.cfg'), `SPECIFICATION ${spec} CONSTRAINT Bound PROPERTY ${property}`);
     const result = JSON.parse((await synod(['explore', 'Counter.tla', '--json'], { cwd: dir })).stdout);
-    expect([result.exitCode, result.unchecked[0]?.waiver]).toEqual([exitCode, waiver]);
+    const waived = result.unchecked.flatMap(({ waiver }: { waiver?: string }) => waiver ?? []);
+    expect([result.exitCode, waived]).toEqual([exitCode, waivers]);
   }),
 );

@@ -164,6 +164,16 @@ describe.skipIf(!hasTlc)('with TLC', () => {
     }),
   );
 
+  it('lists what lies beyond the cross-check, and calls no premise unreached that may be true there', () =>
+    withFolder(async (cwd) => {
+      const tree = `Init == n = 1\nNext == n' \\in {(2 * n) % 110000, (2 * n + 1) % 110000}\nLate == n = 109999 => n > 0`;
+      write(cwd, tree, 'INIT Init NEXT Next INVARIANT Late');
+      expect(JSON.parse((await synod([...onTlc, '--json'], { cwd })).stdout)).toMatchObject({
+        exitCode: 0,
+        unchecked: [{ waiver: 'vacuity-unknown' }, { waiver: 'beyond-cross-check' }],
+      });
+    }));
+
   it('passes no temporal property that an unknown jar of TLC 2.18 checked with two threads', () =>
     withFolder(async (cwd) => {
       write(cwd, ring, 'SPECIFICATION Spec PROPERTY Returns');

@@ -154,6 +154,7 @@ function engineCode(
   hasEffects: boolean,
 ): string {
   const { init, next, invariants, properties, view, symmetry } = lowered;
+  const probes = lowered.probes?.filter(({ temporal }) => temporal.length === 0);
   const actionIndices = new Map(lowered.actions.map(({ name }, index) => [name, index]));
   const onState: PlanContext['onState'] = (out, label) => {
     const labelCode = ({ action, parameters }: PlanLabel): string => {
@@ -190,6 +191,9 @@ function engineCode(
     actionConstraints: all(lowered.actionConstraints),
     assumptions: all(lowered.assumptions),
     properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),
+    probes:
+      probes &&
+      w.function([], (inner) => arrayCode(probes.map((item) => propertyCode(inner, item, isMemoized)))),
     view: view && w.stateFunction((inner) => inner.concrete(view.body)),
     symmetry: symmetry && w.thunk(symmetry.body),
     behaviour: temporalFormulasCode(w, lowered),

@@ -1,6 +1,6 @@
 import type { Temporal } from '../engine.js';
 import { angleAction, type Formula } from '../ir/formula.js';
-import type { Lowered } from '../ir/model.js';
+import type { Lowered, Property } from '../ir/model.js';
 import { inlineCall } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { enabledDisjunctsCode, predicateDisjunctsCode, subscriptVariables } from './atoms.js';
@@ -13,19 +13,24 @@ import { arrayCode, type CodeWriter, objectCode } from './writer.js';
  * each property. The function's `atom` callback assigns an index to each atom (state or action predicate) in those
  * formulas.
  */
-export function temporalFormulasCode(w: CodeWriter, { fairness, properties }: Lowered): string {
+export function temporalFormulasCode(w: CodeWriter, { fairness, properties, probes = [] }: Lowered): string {
   // Fairness is evaluated only for a liveness property.
   const isMemoized = w.memo && properties.some(({ temporal }) => temporal.length > 0);
   const scope: Scope = { wrap: (inner) => inner, constants: new Set(), isMemoized };
   return w.function(['atom'], (inner) => {
-    const liveness = properties.flatMap(({ name, temporal }) => {
+    const named = ({ name, temporal }: Property): readonly string[] => {
       const [first, second] = temporal;
       if (first === undefined) return [];
       const formula: Formula = second ? { op: 'and', items: temporal, span: first.span } : first;
       return [objectCode({ name: JSON.stringify(name), formula: temporalCode(inner, formula, scope) })];
-    });
+    };
+    const liveness = properties.flatMap(named);
     const conditions = fairness.map((item) => temporalCode(inner, item, scope));
-    return objectCode({ fairness: arrayCode(conditions), liveness: arrayCode(liveness) });
+    return objectCode({
+      fairness: arrayCode(conditions),
+      liveness: arrayCode(liveness),
+      probes: arrayCode(probes.flatMap(named)),
+    });
   });
 }
 

@@ -174,6 +174,11 @@ export function newDefinition({ nextId }: IdSource, name: string, body: Formula)
   return { name, id: nextId(), parameters: [], body, inner: true };
 }
 
+/** Whether a module-level definition comes from a bundled module or a substitution, and not from the user's text. */
+export function isLibrary({ inner, action }: Definition): boolean {
+  return !inner && action === undefined;
+}
+
 export function constant(value: TlaValue, span: Span): Formula<'constant'> {
   return { op: 'constant', value, span };
 }

@@ -29,6 +29,22 @@ function usedFormulas(lowered: Lowered, skippedOperands: ReadonlyMap<string, num
     ...temporal,
   ]);
   const roots = [init, next ?? [], named.map(({ body }) => body), properties, lowered.fairness].flat();
+  return reachableFormulas(roots, (formula) =>
+    formula.op === 'builtin' && skippedOperands.has(formula.name)
+      ? formula.arguments.filter((_, index) => index !== skippedOperands.get(formula.name))
+      : undefined,
+  );
+}
+
+/**
+ * The formulas in `roots` and in the definitions that they use, outermost first.
+ *
+ * @param partsOf selects the parts of a formula to visit, or returns undefined for all
+ */
+export function reachableFormulas(
+  roots: readonly Child[],
+  partsOf?: (formula: Formula) => readonly Formula[] | undefined,
+): readonly Formula[] {
   // Iterating over a set also visits the elements that are added meanwhile.
   const reached = new Set<Child>(roots);
   const add = (child: Child): Child => {
@@ -36,8 +52,8 @@ function usedFormulas(lowered: Lowered, skippedOperands: ReadonlyMap<string, num
     return child;
   };
   for (const node of reached) {
-    if ('op' in node && node.op === 'builtin' && skippedOperands.has(node.name))
-      node.arguments.filter((_, index) => index !== skippedOperands.get(node.name)).forEach(add);
+    const parts = 'op' in node ? partsOf?.(node) : undefined;
+    if (parts !== undefined) parts.forEach(add);
     else if ('op' in node || 'step' in node) mapChildren(node, add);
     else if ('body' in node) add(node.body);
   }

@@ -21,7 +21,7 @@ import { describeFormula, type Specification, splitProperty, splitSpecification 
 /**
  * Lowers a specification and its cfg file to the intermediate representation (IR).
  *
- * @param modules the result of {@link loadModules}
+ * @param modules the result of `loadModules`
  * @throws InputError `tla-unsupported` for an unsupported construct, with its location; `cfg` for a name in the cfg
  * file that the module does not define; `tla-constant` for a constant without a value; `tla-too-large` if inlining does
  * not terminate or makes the specification too large

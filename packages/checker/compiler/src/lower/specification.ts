@@ -174,6 +174,6 @@ function stateFormula(name: string, formula: Formula, { facts: analysis }: Lower
 }
 
 /** The text of a formula with its location, for a message. */
-export function describeFormula({ span: { text, file, line } }: Formula): string {
+export function describeFormula({ span: { text, file, line } }: Pick<Formula, 'span'>): string {
   return `\`${truncate(text, 60, '…')}\` (${file}, line ${line})`;
 }

@@ -1,5 +1,5 @@
 import { ensureCapacity } from '@synod/spec';
-import type { Engine } from '../engine.js';
+import type { Engine, EngineProperty } from '../engine.js';
 import type { WithTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
 import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
@@ -14,15 +14,16 @@ export interface MemoizableProgram {
   readonly invariants: readonly { readonly tests: SplitChecks }[];
   readonly constraints: readonly { readonly tests: SplitChecks }[];
   readonly properties: readonly { readonly tests: SplitChecks; readonly terms?: () => ActionOverTerms }[];
+  readonly probes?: () => readonly (EngineProperty & MemoizableProgram['properties'][number])[];
 }
 
 /** The invariants, constraints and properties of an engine, memoized by read set. */
 export function memoizeChecks(
   engine: Engine,
-  { invariants, constraints, properties }: MemoizableProgram,
+  { invariants, constraints, properties, probes }: MemoizableProgram,
   memoizer: Memoizer,
   withInternTable: WithTable,
-): Pick<Engine, 'invariants' | 'constraints' | 'properties'> {
+): Pick<Engine, 'invariants' | 'constraints' | 'properties' | 'probes'> {
   const memoized = (tests: SplitChecks, holds: StateFunction<boolean>): StateFunction<boolean> => {
     const passesMemoized = memoizePredicate(tests, memoizer, withInternTable);
     // Unless all memoized checks pass, evaluate the original formula.
@@ -33,20 +34,22 @@ export function memoizeChecks(
       ...item,
       holds: memoized((parts[index] as (typeof parts)[number]).tests, item.holds),
     }));
+  const memoizedProperty = (
+    item: EngineProperty,
+    { tests, terms }: (typeof properties)[number],
+  ): EngineProperty => ({
+    ...item,
+    always: item.always && memoized(tests, item.always),
+    step:
+      item.step && terms ? memoizeActionProperty(terms(), item.step, memoizer, withInternTable) : item.step,
+  });
   return {
     invariants: memoizedAll(engine.invariants, invariants),
     constraints: memoizedAll(engine.constraints, constraints),
-    properties: engine.properties.map((item, index) => {
-      const { tests, terms } = properties[index] as (typeof properties)[number];
-      return {
-        ...item,
-        always: item.always && memoized(tests, item.always),
-        step:
-          item.step && terms
-            ? memoizeActionProperty(terms(), item.step, memoizer, withInternTable)
-            : item.step,
-      };
-    }),
+    properties: engine.properties.map((item, index) =>
+      memoizedProperty(item, properties[index] as (typeof properties)[number]),
+    ),
+    probes: probes && (() => withInternTable(() => probes().map((item) => memoizedProperty(item, item)))),
   };
 }
 

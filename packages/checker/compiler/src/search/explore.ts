@@ -9,6 +9,7 @@ import { reductionsOf, withReductionsOf } from './state-keys.js';
 import { outOfMemory, type SearchEnd } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
+import type { WitnessSearch } from './witnesses.js';
 
 /**
  * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
@@ -81,6 +82,19 @@ function isFailure(end: SearchEnd): boolean {
   return typeof end !== 'string' && end.reason.type !== 'limit' && end.reason.type !== 'memory';
 }
 
+/** Runs outside the context of the search, so that a probe adds no warning. */
+function findWitnesses(
+  witnesses: WitnessSearch,
+  options: EngineExploreOptions,
+): Promise<ReadonlySet<string> | 'cancelled'> {
+  return runTimeSliced(
+    options,
+    (work) => work(),
+    () => witnesses.step(),
+    () => undefined,
+  );
+}
+
 async function search(
   engine: Engine,
   options: EngineExploreOptions,
@@ -109,13 +123,21 @@ async function search(
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
     const end = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
-    if (options.steps !== true || isFailure(end)) return run.result(end);
+    const witnessed =
+      end === 'complete' && run.witnesses ? await findWitnesses(run.witnesses, options) : undefined;
+    const result = (last: SearchEnd): EngineExploration => ({
+      ...run.result(last),
+      ...(typeof witnessed === 'object' && { witnessed }),
+    });
+    if (options.steps !== true || isFailure(end)) return result(end);
     // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated
     // mid-task could leave the engine locked.
     const isDrained = await parallel?.pool?.drain(
       end === 'cancelled' ? { deadline: performance.now() + drainAfterCancelMs } : options,
     );
-    return run.result(end === 'complete' && isDrained === false ? 'cancelled' : end);
+    return result(
+      end === 'complete' && (isDrained === false || witnessed === 'cancelled') ? 'cancelled' : end,
+    );
   } catch (error) {
     if (isOutOfMemory(error)) return run.result(outOfMemory);
     throw error;

@@ -8,6 +8,7 @@ import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, PathState } from './types.js';
+import { WitnessSearch } from './witnesses.js';
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
 
@@ -23,6 +24,7 @@ type HighestScoring = NonNullable<EngineExploration['highest']>;
 export abstract class StateSearch implements StateSink {
   readonly seen: SeenSet;
   readonly limit: number;
+  readonly witnesses: WitnessSearch | undefined;
   defersChecks = false;
   /** The level that is being expanded. The initial states are level 1. */
   depth = 0;
@@ -42,8 +44,11 @@ export abstract class StateSearch implements StateSink {
     tlcRuntime.search = this;
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     const keys = stateKeys(this.engine);
-    this.checks = selectChecks(this.engine, options.check);
     this.seen = new SeenSet(keys.layout);
+    this.witnesses =
+      model.probes && options.check?.properties !== false ? new WitnessSearch(model, this.seen) : undefined;
+    const checks = selectChecks(this.engine, options.check);
+    this.checks = this.witnesses?.observing(checks) ?? checks;
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
     this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
     this.#maxBytes = options.memory ?? machineMemory() / 2;

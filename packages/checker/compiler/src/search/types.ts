@@ -35,6 +35,8 @@ export interface EngineExploration {
   readonly left?: number;
   /** The names of the temporal properties that the search has already decided: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
+  /** The names of the `Engine.probes` that a state or a step violates. Absent unless all of them were decided. */
+  readonly witnessed?: ReadonlySet<string> | undefined;
   /** For trace validation: the path to the last state found at the deepest level. */
   readonly furthest?: () => readonly PathState[];
   /** For trace validation: up to `count` of the states with the highest score, the most recently found first. */

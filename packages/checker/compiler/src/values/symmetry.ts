@@ -131,6 +131,13 @@ export class GroupAction {
     this.wholeGroup = this.#coset(group.identity, this.#internSubgroup(group));
   }
 
+  /** Whether every permutation maps the value to itself. */
+  preserves(value: ConcreteValue): boolean {
+    return this.wholeGroup.subgroup.group.generators.every(
+      (item) => this.#renaming(item).apply(value) === value,
+    );
+  }
+
   /** Returns the orbit representative of `value` under `coset`, and the permutations that map the value to it. */
   narrow(coset: Coset, value: ConcreteValue): readonly [ConcreteValue, Coset] {
     const { representative, renaming, subgroup, size } = coset;

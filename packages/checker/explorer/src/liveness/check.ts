@@ -13,6 +13,7 @@ import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
 import { explainViolation } from './explain.js';
+import { type FairBehaviours, falseFormula, findFairBehaviours } from './witnesses.js';
 
 /** An infinite behaviour that violates a property. */
 export interface LivenessViolation {
@@ -43,6 +44,8 @@ export interface LivenessResult {
   readonly unfairLassos: readonly UnfairLasso[];
   /** Whether a constraint removed steps, so that some behaviours were not examined. */
   readonly isConstrained: boolean;
+  /** The evidence that `held` is not vacuous. Absent unless the graph is complete and the search for it finished. */
+  readonly fairBehaviours?: FairBehaviours | undefined;
 }
 
 /** Checks the temporal properties after the search. Unless the graph is complete, they are reported as undecided. */
@@ -81,6 +84,7 @@ export function checkTemporalProperties(
   try {
     withTimeLimit({ deadline })(() =>
       checkGraph(graph, {
+        isComplete: true,
         skip: alreadyDecided,
         explainFairness: options.explainFairness,
         atomCache,
@@ -191,8 +195,7 @@ function hasFairLasso(graph: ExploredGraph): boolean {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined) return false;
   const check = temporalChecker(graph, bindAtoms(formulas.atoms, graph));
-  // Every fair behaviour violates FALSE, the empty disjunction.
-  return !check({ given: formulas.fairness, property: { type: 'or', items: [] } }).holds;
+  return !check({ given: formulas.fairness, property: falseFormula }).holds;
 }
 
 /** A state graph on which temporal formulas can be evaluated. */
@@ -206,6 +209,7 @@ interface TemporalGraph {
 type Property = Behaviour['liveness'][number];
 
 interface GraphCheckOptions {
+  readonly isComplete?: boolean;
   /** The names of the properties that are already decided. */
   readonly skip?: readonly string[];
   readonly explainFairness?: boolean | undefined;
@@ -216,7 +220,7 @@ interface GraphCheckOptions {
 
 function checkGraph(
   graph: ExploredGraph,
-  { skip = [], explainFairness = false, atomCache, onResult }: GraphCheckOptions,
+  { isComplete = false, skip = [], explainFairness = false, atomCache, onResult }: GraphCheckOptions,
 ): void {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined)
@@ -255,6 +259,11 @@ function checkGraph(
   }
   for (const condition of fairness) probeFairness(temporal, condition);
   onResult(result);
+  if (isComplete)
+    onResult({
+      ...result,
+      fairBehaviours: attempt(() => findFairBehaviours(graph, formulas, temporal.check)),
+    });
   explainHeld();
 }
 

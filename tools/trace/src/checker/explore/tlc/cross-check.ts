@@ -18,7 +18,8 @@ const minDurationMs = 10_000;
  */
 export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseResults> {
   // These operators may write files or run commands, which must not happen twice.
-  if (usedBuiltins(job.model.lowered).some(({ name }) => needsJavaOverride(name))) return passed;
+  if (usedBuiltins(job.model.lowered).some(({ name }) => needsJavaOverride(name)))
+    return unconfirmed(passed, 'the cross-check', 'Synod cannot repeat a search that has side effects');
   const now = performance.now();
   const remainingMs = (job.deadline ?? Number.POSITIVE_INFINITY) - now;
   const own = await runPhases({
@@ -28,7 +29,10 @@ export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseR
   });
   const { outcome, search } = own;
   if (outcome.type === 'error' && outcome.assertion === undefined)
-    return warned(passed, `TLC accepts what Synod cannot evaluate: ${formatError(outcome.error)}`);
+    return warned(
+      withEvidenceOf(own, passed),
+      `TLC accepts what Synod cannot evaluate: ${formatError(outcome.error)}`,
+    );
   if ('path' in outcome)
     return warned(own, `${passed.search.externalEngine} missed this violation, which Synod's search found`);
   const endedWith = (ending: PhaseResults['search']['ending']): PhaseResults => ({
@@ -38,11 +42,36 @@ export async function crossCheck(job: Job, passed: PhaseResults): Promise<PhaseR
   });
   if (job.options.signal?.aborted === true) return endedWith({ type: 'cancelled' });
   const { distinct } = passed.search;
-  if (search.distinct <= distinct || !hasExactCount(job)) return passed;
+  if (search.distinct <= distinct || !hasExactCount(job)) return withEvidenceOf(own, passed);
   const difference = `TLC found ${thousands(distinct)} distinct states, but Synod finds at least ${thousands(search.distinct)}`;
   if (outcome.type === 'complete')
     return warned(own, `${difference}, so this is the result of Synod's search`);
   return endedWith(failed(difference));
+}
+
+/** Adds to TLC's results what Synod's search found out about vacuity, and lists what that search did not confirm. */
+function withEvidenceOf({ outcome, search, liveness }: PhaseResults, passed: PhaseResults): PhaseResults {
+  const remedy = 'run without --engine tlc to confirm it';
+  if (outcome.type !== 'complete')
+    return unconfirmed(
+      passed,
+      `the states beyond Synod's cross-check of the first ${thousands(Math.min(search.distinct, maxStates))}`,
+      remedy,
+    );
+  const results = {
+    ...passed,
+    search: { ...passed.search, witnessed: search.witnessed },
+    liveness: passed.liveness && { ...passed.liveness, fairBehaviours: liveness?.fairBehaviours },
+  };
+  const [open] = liveness?.undecided ?? [];
+  return open === undefined
+    ? results
+    : unconfirmed(results, 'the cross-check of the temporal properties', open.reason);
+}
+
+function unconfirmed(passed: PhaseResults, name: string, detail: string): PhaseResults {
+  const reason = `the result rests on ${passed.search.externalEngine} alone, and TLC's releases have known defects that hide violations; ${detail}`;
+  return { ...passed, doubts: [{ kind: 'comparison', name, waiver: 'beyond-cross-check', reason }] };
 }
 
 function warned(results: PhaseResults, warning: string): PhaseResults {

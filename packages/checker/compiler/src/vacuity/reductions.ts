@@ -1,0 +1,135 @@
+// Finds the reasons why a search that ends normally may not have covered the model.
+import { EvaluationError, InputError } from '@synod/tla';
+import { getOrCompute } from '../cache.js';
+import { createWriter } from '../codegen/formula.js';
+import { bindInternTable, runCode } from '../codegen/run.js';
+import { runtime } from '../codegen/runtime.js';
+import { assemble } from '../codegen/writer.js';
+import { type Formula, isLibrary } from '../ir/formula.js';
+import type { Lowered } from '../ir/model.js';
+import type { Plan } from '../ir/plan.js';
+import { componentsOf } from '../ir/substitute.js';
+import { subplans } from '../ir/traverse.js';
+import { reachableFormulas } from '../ir/used-formulas.js';
+import { fromTla } from '../values/convert.js';
+import { InternTable } from '../values/intern-table.js';
+import { GroupAction } from '../values/symmetry.js';
+import { isLazy, type Value } from '../values/types.js';
+
+/** What the reduced search evaluates in its states and steps. Liveness is checked on the unreduced graph. */
+function safetyFormulas({ invariants, properties }: Lowered): readonly Formula[] {
+  return [
+    ...invariants.map(({ body }) => body),
+    ...properties.flatMap(({ initial, always, steps }) => [
+      ...initial,
+      ...always,
+      ...steps.map(({ action }) => action),
+    ]),
+  ];
+}
+
+function constraintFormulas({ constraints, actionConstraints }: Lowered): readonly Formula[] {
+  return [...constraints, ...actionConstraints].map(({ body }) => body);
+}
+
+/** A constant expression whose value the SYMMETRY changes. Init need not be symmetric for the reduction to be sound. */
+export function asymmetricConstant(lowered: Lowered): Formula | undefined {
+  const { symmetry, next, lowering, texts } = lowered;
+  if (symmetry === undefined) return undefined;
+  return bindInternTable(new InternTable(texts, false))(() => {
+    const values = new Map<object, Value | undefined>();
+    const valueOf = (formula: Formula): Value | undefined => {
+      const identity = formula.op === 'call' && formula.arguments.length === 0 ? formula.definition : formula;
+      return getOrCompute(values, identity, () =>
+        formula.op !== 'lambda' && lowering.facts.isConstant(formula)
+          ? evaluate(formula, lowered)
+          : undefined,
+      );
+    };
+    const permutations = valueOf(symmetry.body);
+    if (permutations === undefined) return undefined;
+    const group = new GroupAction(permutations, 'first');
+    // `{a, b}` is symmetric although its parts are not. A lazy set may be infinite, so it is judged by its parts.
+    const isPreserved = (formula: Formula): boolean | undefined => {
+      const value = valueOf(formula);
+      return value === undefined || isLazy(value) ? undefined : group.preserves(value);
+    };
+    const roots = [...safetyFormulas(lowered), ...constraintFormulas(lowered), next ?? []].flat();
+    return reachableFormulas(roots, (formula) => (isPreserved(formula) === undefined ? undefined : [])).find(
+      (formula) => isPreserved(formula) === false,
+    );
+  });
+}
+
+/** Undefined if the constant has no value, which is no error as long as the search does not need it. */
+function evaluate(formula: Formula, { lowering, variables, texts }: Lowered): Value | undefined {
+  if (formula.op === 'constant') return fromTla(formula.value);
+  try {
+    const writer = createWriter({ lowering, variables, texts, sets: new Set() });
+    const { code, data } = assemble(writer, [`return ${writer.thunk(formula)};`]);
+    return (runCode(code, data, runtime, {}) as () => Value)();
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** A use of a variable that the VIEW does not determine: in a check or, if the VIEW omits it entirely, in a guard. */
+export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefined {
+  const { view, next, lowering } = lowered;
+  if (view === undefined) return undefined;
+  const kept = new Set(keptBy(view.body, lowered).map(identityOf));
+  const hiddenIn = (roots: readonly Formula[]): readonly Formula<'variable'>[] =>
+    reachableFormulas(roots, (formula) => (kept.has(identityOf(formula)) ? [] : undefined))
+      .filter((formula) => formula.op === 'variable')
+      .filter(({ index }) => !kept.has(index));
+  const { now: viewed } = lowering.facts.reads(view.body);
+  const guards = next === undefined ? [] : guardsOf(next);
+  return hiddenIn(safetyFormulas(lowered))[0] ?? hiddenIn(guards).find(({ index }) => !viewed.has(index));
+}
+
+function identityOf(formula: Formula): number | string {
+  return formula.op === 'variable'
+    ? formula.index
+    : `${formula.op} ${formula.span.text.replaceAll(/\s/g, '')}`;
+}
+
+/** The expressions that are equal in two states with the same view. */
+function keptBy(view: Formula, lowered: Lowered): readonly Formula[] {
+  return [
+    view,
+    ...componentsOf(view, lowered.lowering).flatMap((part) => {
+      if (part.op === 'record') return part.fields.flatMap(({ value }) => keptBy(value, lowered));
+      if (part.op === 'let') return keptBy(part.body, lowered);
+      const isName =
+        part.op === 'call' &&
+        part.arguments.length === 0 &&
+        !lowered.lowering.facts.isRecursive(part.definition);
+      return isName ? [part, ...keptBy(part.definition.body, lowered)] : [part];
+    }),
+  ];
+}
+
+function guardsOf(plan: Plan): readonly Formula[] {
+  return [...('condition' in plan ? [plan.condition] : []), ...subplans(plan).flatMap(guardsOf)];
+}
+
+/** The library's operators that yield one of several possible values. */
+const samplers: ReadonlySet<string> = new Set([
+  'RandomElement',
+  'RandomSubset',
+  'RandomSetOfSubsets',
+  'Guess',
+  'OptionGuess',
+]);
+
+/** A choice of which the search tries only one outcome. */
+export function sampledChoice(lowered: Lowered): Formula | undefined {
+  const { init, next } = lowered;
+  const roots = [init, next ?? [], safetyFormulas(lowered), constraintFormulas(lowered)].flat();
+  return reachableFormulas(roots).find((formula) =>
+    formula.op === 'call'
+      ? isLibrary(formula.definition) && samplers.has(formula.definition.name.replace(/.*!/, ''))
+      : formula.op === 'builtin' && samplers.has(formula.name),
+  );
+}

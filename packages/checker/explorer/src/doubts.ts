@@ -1,0 +1,135 @@
+// Lists the reasons why a search without a violation shows less than it seems to.
+import type { Waiver } from '@synod/checklist/internal';
+import {
+  asymmetricConstant,
+  describeFormula,
+  hiddenVariable,
+  type Probe,
+  sampledChoice,
+} from '@synod/compiler/internal';
+import { bestEffort } from './best-effort.js';
+import { type Job, searchRestrictions } from './job.js';
+import type { Doubt, PhaseResults } from './phases.js';
+
+/** Empty for a run that failed or was stopped, which claims nothing. */
+export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
+  const { outcome, search } = results;
+  if ((outcome.type !== 'complete' && outcome.type !== 'walked') || search.distinct === 0) return [];
+  // What random walks do not reach may still be reachable, and they apply no reduction.
+  const isExhaustive = outcome.type === 'complete' && (search.left ?? 0) === 0;
+  return [
+    ...statePredicates(job),
+    ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
+    ...(isExhaustive ? [...missingWitnesses(job, results), ...unsoundReductions(job)] : []),
+    ...(results.doubts ?? []),
+  ];
+}
+
+function statePredicates({ model: { lowered } }: Job): readonly Doubt[] {
+  return lowered.properties.flatMap(({ name, initial: [predicate], always, steps, temporal }) => {
+    if (predicate === undefined || always.length + steps.length + temporal.length > 0) return [];
+    if (lowered.lowering.facts.isConstant(predicate)) return [];
+    const reason = `${describeFormula(predicate)} is a state predicate, so it was checked only in the initial states; list it under INVARIANT, or write []${name}`;
+    return [{ kind: 'property', name, waiver: 'initial-states-only', reason }];
+  });
+}
+
+/** The one missing witness that takes no search to establish. */
+function isConstantMapping({ role, always }: Probe, { model }: Job): boolean {
+  return role === 'abstract step' && always.some((part) => model.lowered.lowering.facts.isConstant(part));
+}
+
+function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonly Doubt[] {
+  const restrictions = searchRestrictions(job);
+  const scope = restrictions === undefined ? '' : ` under ${restrictions}`;
+  const fair = liveness?.fairBehaviours;
+  const held = job.model.unchecked.map(({ name }) => name).filter((name) => liveness?.held.includes(name));
+  const hasWitness = (name: string): boolean =>
+    search.witnessed?.has(name) === true || fair?.witnessed.has(name) === true;
+  const unknown = new Set(fair === undefined && job.model.lowered.fairness.length > 0 ? held : []);
+  const doubts = held.flatMap((name) => withoutFairBehaviour(name, liveness));
+  for (const probe of job.probes) {
+    const { name, role, check, parent } = probe;
+    const isTemporal = probe.temporal.length > 0;
+    if (role === 'guard' || hasWitness(name) || isConstantMapping(probe, job)) continue;
+    if (isTemporal && (!held.includes(check.name) || fair?.unsatisfiable !== undefined)) continue;
+    if ((isTemporal ? fair : search.witnessed) === undefined) unknown.add(check.name);
+    else if (parent === undefined || hasWitness(parent)) doubts.push(withoutWitness(probe, scope));
+  }
+  if (unknown.size === 0) return doubts;
+  const reason =
+    search.externalEngine === undefined
+      ? 'the test for a vacuous pass was stopped, or could not be evaluated'
+      : 'TLC does not detect vacuous passes; check a smaller model too';
+  return [
+    ...doubts,
+    { kind: 'search', name: `the vacuity of ${[...unknown].join(', ')}`, waiver: 'vacuity-unknown', reason },
+  ];
+}
+
+function withoutFairBehaviour(name: string, liveness: PhaseResults['liveness']): readonly Doubt[] {
+  const conditions = liveness?.fairBehaviours?.unsatisfiable?.map(describeFormula).join(' and ');
+  if (conditions === undefined) return [];
+  const [scope, remedy] =
+    liveness?.isConstrained === true
+      ? [
+          ' within the constraints',
+          'weaken the fairness, or bound the model with guards instead of a constraint',
+        ]
+      : ['', 'weaken the fairness, or add the missing steps to Next'];
+  const reason = `there is no fair behaviour${scope}, because none satisfies ${conditions}; ${remedy}`;
+  return [{ kind: 'property', name, waiver: 'no-fair-behaviour', reason }];
+}
+
+function withoutWitness({ check, role, subject, steps, temporal, isInitial }: Probe, scope: string): Doubt {
+  const text = describeFormula(subject);
+  if (role === 'abstract step') {
+    const reason = `every step${scope} stutters in the abstract specification, so ${text} is never taken; correct the refinement mapping, or enlarge the model`;
+    return { ...check, waiver: 'no-abstract-step', reason };
+  }
+  const unit = temporal.length > 0 ? 'fair behaviour' : steps.length > 0 ? 'step' : 'reachable state';
+  const { line, column } = subject.span;
+  return {
+    // The rest of the check has passed.
+    kind: check.kind,
+    name: `the implication at ${line}:${column} in ${check.name}`,
+    waiver: 'unreached-premise',
+    reason: isInitial
+      ? `its premise ${text} is false at the start of every ${unit}${scope}; use a model that starts there, or write ~> or [](… => …) to cover later states`
+      : `its premise ${text} is true in no ${unit}${scope}; correct it, or use a model that reaches it`,
+  };
+}
+
+function unsoundReductions({ model: { lowered }, config, deadline }: Job): readonly Doubt[] {
+  const doubts: Doubt[] = [];
+  const add = (name: string, waiver: Waiver, reason: string): void => {
+    doubts.push({ kind: 'search', name, waiver, reason });
+  };
+  if (lowered.symmetry !== undefined) {
+    const name = `the states that ${config.symmetry === undefined ? 'symmetry' : `SYMMETRY ${config.symmetry}`} merges`;
+    const result = bestEffort(deadline)(() => ({ moved: asymmetricConstant(lowered) }));
+    if (result === undefined)
+      add(name, 'asymmetric-constant', 'its effect on the constants could not be evaluated');
+    else if (result.moved !== undefined)
+      add(
+        name,
+        'asymmetric-constant',
+        `it changes the constant ${describeFormula(result.moved)}, so they are not equivalent; permute only interchangeable values`,
+      );
+  }
+  const hidden = hiddenVariable(lowered);
+  if (hidden !== undefined)
+    add(
+      `the states that VIEW ${config.view} merges`,
+      'hidden-variable',
+      `they may differ in ${describeFormula(hidden)}, which a check or a guard reads; add ${lowered.variables[hidden.index]} to the view`,
+    );
+  const choice = sampledChoice(lowered);
+  if (choice !== undefined)
+    add(
+      'the other outcomes of a random choice',
+      'random-choice',
+      `${describeFormula(choice)} tries only one; use a quantifier to try them all`,
+    );
+  return doubts;
+}

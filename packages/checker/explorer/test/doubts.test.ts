@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { type CheckModelOptions, checkModel } from '../src/index.js';
+import { runCheck } from '../src/internal.js';
+import { writeModel } from './write-model.js';
+
+const { raw } = String;
+
+const counter = raw`---- MODULE Counter ----
+EXTENDS Naturals
+VARIABLE c
+Spec == c = 0 /\ [][c' = c + 1]_c
+====`;
+
+function model(definition: string, cfg: string): string {
+  const text = raw`---- MODULE M ----
+EXTENDS Naturals, TLC, Apalache, Randomization
+CONSTANTS N, a, b, c
+VARIABLES x, y
+Node == {a, b, c}
+Init == x = 0 /\ y = 0
+Right == x < N /\ x' = x + 1 /\ y' = y
+Up == y < N /\ y' = y + 1 /\ x' = x
+Safe == Init /\ [][Right \/ Up]_<<x, y>>
+Spec == Safe /\ WF_x(Right) /\ WF_y(Up)
+Noisy == Init /\ [][(Right \/ Up) /\ TLCSet(1, x)]_<<x, y>>
+C(e) == INSTANCE Counter WITH c <- e
+P == ${definition}
+====`;
+  const specification = /SPECIFICATION|INIT/.test(cfg) ? '' : 'SPECIFICATION Spec';
+  // 1,681 states are enough for the memoizing engine, and for a witness to be outside the sample.
+  return writeModel(
+    'M',
+    { M: text, Counter: counter },
+    `CONSTANTS N = 40 a = a b = b c = c CHECK_DEADLOCK FALSE ${specification} ${cfg}`,
+  );
+}
+
+async function waiversOf(definition: string, cfg: string, options: CheckModelOptions = {}) {
+  const { conclusion, result } = await runCheck(model(definition, cfg), options, {
+    optionName: (name) => name,
+    aroundSearch: (search) => search(),
+  });
+  expect(conclusion.verdict, result.message).toBe('passed');
+  return conclusion.unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'simulation');
+}
+
+/** In each definition, `«fault¦twin»` marks where the faulty model differs from the correct one. */
+const pairs: Record<string, readonly [string, string][]> = {
+  'unreached-premise': [
+    ['INVARIANT P', raw`x = «41¦17» /\ y = 23 => x > 0`],
+    ['INVARIANT P', raw`\A i \in «41¦40»..42 : LET At(k) == x = k => x > 0 IN y >= 0 /\ At(i)`],
+    ['INVARIANT P', raw`LET At(k) == x = k => x > 0 IN At(50) /\ At(«51¦1»)`],
+    ['INVARIANT P', 'x > 5 => (x < «3¦9» => y >= 0)'],
+    ['INVARIANT P', 'x > «50¦5» => (y > 0 => y >= 1)'],
+    ['INVARIANT P', 'N «=¦#» 40 => (x > 50 => y = 0)'],
+    ['INVARIANT P', 'IF x «<¦>=» 0 THEN TRUE ELSE (y > 50 => x = 0)'],
+    ['INVARIANT P', 'x > 50 => «y = 0¦FALSE»'],
+    ['PROPERTY P', '[](x = «41¦40» => x > 0)'],
+    ['PROPERTY P', '[][x = «41¦40» => UNCHANGED x]_x'],
+    ['PROPERTY P', raw`\A i \in {23} : [][x = 17 /\ x' = «19¦18» /\ y = i => y' = y]_x`],
+    ['PROPERTY P', raw`\A i \in {«41¦40», 42} : x = i /\ y = 0 ~> y = N`],
+    ['PROPERTY P', 'x = 1 «=> <>¦~> »(y = N)'],
+    ['PROPERTY P', '[]<>(x = «39¦40») => <>(y = N)'],
+    ['PROPERTY P', '«[]<>¦<>[]»(x < N) => []<><<Right>>_x'],
+  ],
+  'no-fair-behaviour': [
+    ['SPECIFICATION P PROPERTY Q', raw`Spec /\ SF_x(«x' = 50¦Right») Q == x = 1 ~> y = N`],
+    ['PROPERTY P CONSTRAINT Q', '<>(y = N) Q == x «<¦<=» N'],
+  ],
+  'no-abstract-step': [
+    ['PROPERTY P', 'C(«0¦x»)!Spec'],
+    ['PROPERTY P', raw`C((x + y) \div «81¦80»)!Spec`],
+    ['PROPERTY P', raw`C(y)!Spec /\ C(x \div «41¦40»)!Spec`],
+    ['PROPERTY P', raw`\A i \in {«41¦40», 42} : C(x \div i)!Spec`],
+    ['PROPERTY P', raw`x = 0 /\ [][«Right¦FALSE»]_(x > 50)`],
+    ['SPECIFICATION Noisy PROPERTY P', raw`C(x \div «41¦40»)!Spec`],
+  ],
+  'initial-states-only': [
+    ['PROPERTY P', '«¦[]»(x >= 0)'],
+    ['PROPERTY P', '«x¦N» >= 0'],
+  ],
+  'asymmetric-constant': [
+    ['INVARIANT P SYMMETRY Q', raw`\A n \in Node : <<x, n>> # <<50, c>> Q == Permutations(«Node¦{a, b}»)`],
+    [
+      'INVARIANT P SYMMETRY Q',
+      raw`\A f \in [«{a}¦Node» -> {x}] : f \in [DOMAIN f -> Nat] Q == Permutations(Node)`,
+    ],
+  ],
+  'hidden-variable': [
+    ['INVARIANT P VIEW Q', 'y >= 0 Q == [first |-> x, second |-> «0¦y»]'],
+    ['INVARIANT P VIEW Q', '«y¦y % 2» >= 0 Q == <<x, y % 2>>'],
+    ['VIEW P', '<<x«¦, y»>>'],
+    ['INIT Init NEXT P VIEW Q INVARIANT R', raw`x' = 1 - x /\ y' = y + 1 Q == x R == «y¦x» < 5`],
+  ],
+  'random-choice': [
+    ['INIT Init NEXT P', raw`y' = y /\ x' «= Guess¦\in »(1..3)`],
+    ['INIT P NEXT Up', raw`y = 0 /\ x \in «RandomSubset(2, 1..3)¦1..3»`],
+  ],
+};
+
+describe.each(Object.entries(pairs))('%s', (waiver, rows) => {
+  it.each(rows)('%s: %s', async (cfg, text) => {
+    expect(await waiversOf(text.replace(/«(.*)¦.*»/, '$1'), cfg)).toEqual([waiver]);
+    expect(await waiversOf(text.replace(/«.*¦(.*)»/, '$1'), cfg)).toEqual([]);
+  });
+});
+
+it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
+  'reports the same with %j',
+  async (options) => {
+    const property = raw`C(x)!Spec /\ C(y \div 41)!Spec /\ [](x = N => x > 0) /\ (x > N ~> y = 0)`;
+    expect(await waiversOf(property, 'PROPERTY P', options)).toEqual([
+      'no-abstract-step',
+      'unreached-premise',
+    ]);
+  },
+);
+
+it('reports after a simulation only what needs no search', async () => {
+  const definitions = raw`x = 0 Q == C(0)!Spec R == C(x \div N)!Spec /\ [](x = N => x > 0)`;
+  expect(await waiversOf(definitions, 'PROPERTY P Q R', { simulate: { walks: 1, depth: 3 } })).toEqual([
+    'initial-states-only',
+    'no-abstract-step',
+  ]);
+});
+
+it('holds with a located warning, unless the waiver is denied', async () => {
+  const file = model('x > N => y = 0', 'INVARIANT P');
+  expect(await checkModel(file)).toMatchObject({
+    verdict: 'holds',
+    warnings: [expect.stringMatching(/`x > N` \(.*M\.tla, line 13\)/)],
+  });
+  expect(await checkModel(file, { deny: ['vacuous'] })).toMatchObject({ verdict: 'inconclusive' });
+});
+
+it('is inconclusive without a fair behaviour, and names the condition', async () => {
+  expect(await checkModel(model('<>(x = 50) Q == y < 3', 'PROPERTY P CONSTRAINT Q'))).toMatchObject({
+    verdict: 'inconclusive',
+    passed: [],
+    unchecked: [{ name: 'P', reason: expect.stringContaining('none satisfies `WF_y(Up)`') }],
+  });
+});
