@@ -1,4 +1,4 @@
-import { interruptible, type TraceHeader } from '@synod/state-space/internal';
+import { interruptible, onDemandOf, type TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { Input } from '@synod/tla/node/internal';
 import {
@@ -165,7 +165,7 @@ function createEventValidator(
   target.checkHeader?.({ header });
   // Prefer the state space that is explored on demand, if there is one.
   const follower = interruptible(search.expired, () =>
-    followTrace(header, (target.onDemand ?? target).space, search),
+    followTrace(header, (onDemandOf(target) ?? target).space, search),
   );
   return (event) => interruptible(search.expired, () => follower.push(event));
 }
@@ -181,7 +181,9 @@ function createInvariantValidator(
 ): ((event: TraceEvent) => boolean) | undefined {
   if (options.invariants === false || header.order !== 'total' || 'judge' in target) return undefined;
   const { expired } = options;
-  const space = interruptible(expired, () => withoutViolations((target.onDemand ?? target).space, options));
+  const space = interruptible(expired, () =>
+    withoutViolations((onDemandOf(target) ?? target).space, options),
+  );
   if (space === undefined) return undefined;
   const follower = followTrace(header, space, options);
   const push = (event: TraceEvent): boolean => {

@@ -50,7 +50,7 @@ export async function openTlcChecks(
   };
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
-    checks: { modules, config, assumptions: [], ignoredConjuncts: formulas.ignoredConjuncts },
+    checks: { modules, root: module, config, assumptions: [], ignoredConjuncts: formulas.ignoredConjuncts },
     async constraintCause(trace) {
       const names = [...constraints, ...actionConstraints];
       if (names.length === 0) return {};

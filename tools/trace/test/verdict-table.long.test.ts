@@ -390,3 +390,110 @@ describe.each(doubts)('%s: %s', (letters, _, fault, twin, cause) => {
     }),
   );
 });
+
+const inner = (body: string): string => `---- MODULE Inner ----\n${body}\n====\n`;
+const instance = (k: number): Fault => ({
+  definitions: `${inner('CONSTANT K ASSUME Positive == K > 0')}I(p) == INSTANCE Inner WITH K <- ${k}\n`,
+});
+const property = (formula: string): Fault => ({ definitions: `P == ${formula}\n`, cfg: 'PROPERTY P' });
+const statement = (text: string): Fault => ({ definitions: `${text}\n` });
+const terminating = statement(
+  '(* PlusCal options (termination) --algorithm A { { skip } } *) Termination == <>(n = 0)',
+);
+
+type Letters = Partial<Record<keyof typeof frontEnds, 'W' | 'F'>>;
+
+// Input that is easy to drop: the letters of some front ends, the fault, and its correct twin.
+const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
+  [
+    'a false ASSUME of an instance',
+    { explore: 'W', page: 'W', toConformTo: 'W', assertEquivalent: 'W' },
+    instance(0),
+    instance(1),
+    /Positive/,
+  ],
+  [
+    'an override that matches nothing',
+    { explore: 'W', page: 'W', enforcing: 'W' },
+    { cfg: 'CONSTANT Smal = TRUE' },
+    { cfg: 'CONSTANT Small = TRUE' },
+    /CONSTANT Smal/,
+  ],
+  [
+    "PlusCal's termination option",
+    { page: 'W' },
+    terminating,
+    { ...terminating, cfg: 'PROPERTY Termination' },
+    /Add PROPERTY Termination/,
+  ],
+  [
+    'an ASSUME over an infinite set',
+    { page: 'F', enforcing: 'W', assertConforms: 'W' },
+    statement(String.raw`ASSUME \A k \in Nat : k >= 0`),
+    statement(String.raw`ASSUME \A k \in 0..3 : k >= 0`),
+    /infinite set/,
+  ],
+  [
+    'a state predicate as the PROPERTY of a trace',
+    { enforcing: 'W' },
+    property('Small'),
+    property('[]TypeOK'),
+    /only in the initial states/,
+  ],
+  [
+    'a violated [](P => []Q)',
+    { enforcing: 'F' },
+    property('[](n = 1 => []Small)'),
+    property('[](n = 1 => [](n > 0))'),
+    /property P/,
+  ],
+  [
+    'a state predicate as a theorem',
+    { prove: 'W' },
+    statement('THEOREM Spec => Small'),
+    statement('THEOREM Spec => [](n < 4)'),
+    /only in the initial states/,
+  ],
+  [
+    'a theorem of another module',
+    { prove: 'W' },
+    statement(`${inner('THEOREM Wrong == 1 = 2')}INSTANCE Inner`),
+    statement(`${inner('Wrong == 1 = 2')}INSTANCE Inner`),
+    /theorem Wrong/,
+  ],
+];
+
+describe.each(omissions)('omission: %s', (_, letters, fault, twin, cause) => {
+  it.each(Object.entries(letters))('%s: %s', (name, letter) =>
+    withFolder(async (dir) => {
+      const run = async (model: Fault): Promise<Cell> => {
+        writeFiles(dir, model);
+        if (name !== 'prove') return frontEnds[name as keyof typeof frontEnds](dir, model);
+        // Starting the solver again for the JSON would double the time.
+        const { status, stdout } = await synod(['prove', 'Dial.tla'], { cwd: dir });
+        return { passed: status === 0, text: stdout };
+      };
+      expect(await run(fault)).toEqual({ passed: letter === 'W', text: expect.stringMatching(cause) });
+      const doubt = new RegExp(`${cause.source}|warning`);
+      expect(await run(twin)).toEqual({ passed: true, text: expect.not.stringMatching(doubt) });
+    }),
+  );
+});
+
+it.each([
+  ['does not know the action', 'false', true],
+  ['has a guard', "step === 'Add' && params.k === 1 && ++n > 0", false],
+])('a replay against a program that %s', (_, accepts, isListed) =>
+  withFolder(async (dir) => {
+    const definitions = String.raw`Add(k) == n' = n + k Adds == Init /\ [][\E k \in {1, 4} : Add(k)]_n `;
+    writeFiles(dir, { definitions, specification: 'Adds' });
+    writeFileSync(join(dir, 'run.ndjson'), '{"trace":1,"spec":"Dial"}\n{"action":"Add","params":[4]}\n');
+    const adapter = program
+      .replace('step, observe', 'step, params, observe')
+      .replace(/const isEnabled.*\n.*/, `if (reset) n = 0; const isEnabled = !step || (${accepts});`);
+    writeFileSync(join(dir, 'dial.mjs'), adapter);
+    const args = ['drive', ...spec, '--replay', 'run.ndjson', '--', process.execPath, 'dial.mjs'];
+    const { passed, text } = await command(dir, {}, args, []);
+    expect([passed, text.includes('not checked: action Add')], text).toEqual([true, isListed]);
+  }),
+);

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { assumptionEvaluator } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
@@ -15,6 +16,7 @@ export { isPureLiveness } from './lower/liveness.js';
 export { lower } from './lower/model.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
+export { readsTlcGet } from './lower/tlc-get.js';
 export { withEventLabels } from './plan/event-labels.js';
 export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';

@@ -35,12 +35,20 @@ const undecided = (reason: string): Incomplete => ({ status: 'undecided', reason
 const partial = (reason: string): Incomplete => ({ status: 'partial', reason });
 const notRun = undecided('the checker did not run it');
 
-/** Lists the checks of the model and those that the options add. */
+/**
+ * Lists the checks of the model and those that the options add.
+ *
+ * @param isStopped whether the run has no time left to evaluate the ASSUMEs of instances. It cannot pass then.
+ */
 export function listChecks(
-  { source: { modules, config }, options: { until, alwaysPossible } }: Request,
+  { source: { modules, root, config }, options: { until, alwaysPossible } }: Request,
   assumptions: readonly { readonly name: string }[],
+  isStopped: boolean,
 ): Checklist {
-  const checklist = checklistFor({ modules, config, assumptions }, explorePolicy);
+  const checklist = checklistFor(
+    { modules, root: isStopped ? undefined : root, config, assumptions },
+    explorePolicy,
+  );
   if (alwaysPossible !== undefined) checklist.add({ kind: 'always-possible', name: alwaysPossible.name });
   checklist.add(until === undefined ? stateSpace : { kind: 'reachability', name: until });
   return checklist;
@@ -94,7 +102,7 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
 
 /** Decides the checks when the search never started. */
 export function decideWithoutSearch(request: Request, reason: string): Decision {
-  return record(listChecks(request, []), request, () => undecided(reason), false);
+  return record(listChecks(request, [], true), request, () => undecided(reason), false);
 }
 
 const publicKinds: Readonly<Record<Check['kind'], true>> = {

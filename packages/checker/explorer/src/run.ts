@@ -90,7 +90,8 @@ async function conclude(
   earlier: readonly FoundViolation[],
 ): Promise<LoadedRun> {
   const { assumptions = [], variables } = job.model.engine;
-  const { conclusion, result } = await toResult(listChecks(job, assumptions), job, results);
+  const isStopped = results.outcome.type === 'cancelled' || results.outcome.type === 'memory';
+  const { conclusion, result } = await toResult(listChecks(job, assumptions, isStopped), job, results);
   const { generated, left, uncounted, externalEngine } = results.search;
   return {
     conclusion,

@@ -85,6 +85,10 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'hidden-variable',
   'random-choice',
   'beyond-cross-check',
+  'instance-assumption',
+  'unevaluated-assumption',
+  'unused-override',
+  'pluscal-option',
 ]);
 
 const isCaveat = ({ kind, waiver }: Unchecked): boolean => kind === 'translation' || caveats.has(waiver);

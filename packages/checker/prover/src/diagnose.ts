@@ -35,7 +35,10 @@ const isInSource = (place: Place | undefined): boolean => place?.file !== undefi
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/timed out\.$/, 'Raise the time limit, or prove fewer theorems at a time.'],
   [/may change it\.$/, 'Add the variable to the subscript.'],
-  [/prover cannot use\.$/, 'Express the premise in Init and Next, or model-check the theorem.'],
+  [
+    /prover cannot use\.$/,
+    'Express the premise in Init and Next, remove it to see the counterexample, or model-check the theorem.',
+  ],
   [/could not be confirmed\.$/, 'Run "synod explore" on the model.'],
   [
     /(?:not supported[^.]*|too deeply for the prover)\.$/,

@@ -9,10 +9,11 @@ import { createDeadline } from './deadline.js';
 import type { Source } from './diagnose.js';
 import { loadHints, saveHints } from './files.js';
 import { type ProveOptions, validateOptions } from './options.js';
+import { checkInstanceAssumptions, listImportedTheorems, refinementAssumptions } from './other-modules.js';
 import { splitTheorem } from './proof/claim.js';
 import type { Hints } from './proof/discharge.js';
 import type { ProofResult, TheoremResult } from './result.js';
-import { selectTasks, type Task, taskOf } from './select.js';
+import { selectTasks, type Task } from './select.js';
 import { Session } from './session.js';
 import type { ProvedQuery } from './smt/script.js';
 import { createSolver } from './smt/solver.js';
@@ -32,11 +33,13 @@ export function verdictOf({ verdict }: Conclusion): ProofResult['verdict'] {
  *
  * @param onQueries receives each result with the queries of the proofs that were completed for it. Later theorems may
  * rest on those proofs, even if this one is not proved.
+ * @param listsImports false if the caller accounts for the theorems of other modules
  */
 export async function proveModule(
   spec: string | URL,
   options: ProveOptions,
   onQueries?: (theorem: TheoremResult, queries: readonly ProvedQuery[]) => void,
+  listsImports = true,
 ): Promise<ModuleProof> {
   validateOptions(options);
   const deadline = createDeadline(options);
@@ -49,6 +52,8 @@ export async function proveModule(
   // The ASSUMEs are premises of every theorem, so they are not checks.
   const checklist = checklistFor({ modules, config, assumptions: [] }, provePolicy);
   for (const { name } of tasks) checklist.add(theoremCheck(root, name));
+  if (listsImports && (options.theorems ?? options.invariants) === undefined)
+    listImportedTheorems(checklist, source);
   const crossCheck = model && (await createCrossCheck(source, model, options));
   const [hints, recorded]: [Hints, Hints] = [await loadHints(file), new Map()];
   const solver = createSolver(deadline);
@@ -60,17 +65,11 @@ export async function proveModule(
   const session = new Session(source, { solver, rounds, hints, recorded, onProgress, onProved });
   const inferenceConfig = options.infer === true ? config : undefined;
   const theorems: TheoremResult[] = [];
-  const checkedInstances = new Set<number>();
+  const checkedInstances = new Map<number, string>();
   const run = async (task: Task, checkClaim?: TheoremContext['crossCheck']): Promise<void> => {
     const claims = claimsOf(source.theory, task);
-    // The abstract module's theorems carry over through a refinement only if that module's assumptions hold.
-    for (const claim of 'outcome' in claims ? [] : claims) {
-      for (const instance of claim.kind === 'safety' ? claim.refinedInstances : []) {
-        if (checkedInstances.has(instance)) continue;
-        checkedInstances.add(instance);
-        for (const assumption of source.theory.assumptionsOf(instance)) await run(taskOf(assumption));
-      }
-    }
+    for (const claim of 'outcome' in claims ? [] : claims)
+      for (const assumption of refinementAssumptions(source, claim, checkedInstances)) await run(assumption);
     theorem = task.name;
     onProgress(0, 0);
     const result = await proveTheorem(
@@ -86,6 +85,7 @@ export async function proveModule(
   try {
     for (const [index, task] of tasks.entries())
       await run(task, crossCheck && ((claim) => crossCheck(index, claim)));
+    await checkInstanceAssumptions(checklist, session, tasks, checkedInstances);
   } finally {
     await solver.close();
   }

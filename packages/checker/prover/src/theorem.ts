@@ -9,6 +9,7 @@ import { type Diagnosis, placeOf, unprovedReasonPrefix, withRemedy } from './dia
 import { UnsupportedError } from './encode/encoding.js';
 import { proveByInference } from './infer/infer.js';
 import { type Claim, splitTheorem } from './proof/claim.js';
+import { isConstantLevel } from './proof/conjuncts.js';
 import { implicitAssumptions } from './proof/constants.js';
 import type { TheoremResult } from './result.js';
 import { oneLine, type Task } from './select.js';
@@ -67,6 +68,10 @@ export async function proveTheorem(
     ['failed', 'unknown', 'proved', 'not attempted'] as const
   ).flatMap((outcome) => results.filter((result) => result.outcome === outcome));
   recordOutcome(checklist, whole, worst);
+  if (worst.outcome === 'proved' && claims.every((claim) => isStatePredicate(session.source.theory, claim))) {
+    const reason = `${claims.map(({ span }) => describeSpan(span)).join(', ')} is a state predicate, so it was proved only in the initial states. Put [] before it to prove an invariant`;
+    checklist.waive(whole, 'initial-states-only', reason);
+  }
   const skipped = claims.filter(({ kind }) => kind === 'liveness');
   const inferred = results.flatMap((result) => result.inferred ?? []);
   return {
@@ -84,6 +89,13 @@ export async function proveTheorem(
   };
 }
 
+/** Whether a claim has the form `Spec => P`, which is usually a mistake for `Spec => []P`. */
+function isStatePredicate(theory: Theory, claim: Claim): boolean {
+  if (claim.kind !== 'safety') return false;
+  const { initial, always, steps } = claim.safety;
+  return always.length + steps.length === 0 && initial.some((part) => !isConstantLevel(theory, part));
+}
+
 const describeSpan = ({ text, file, line }: Span): string => `${oneLine(text)} (${basename(file)}:${line})`;
 
 async function decideClaim(
@@ -97,10 +109,8 @@ async function decideClaim(
   const { deadline } = context.session.options.solver;
   try {
     const attempt = await proveClaim(context, name, claim);
-    return withUnusedPremise(
-      claim,
-      deadline.run(() => crossChecked(context, name, attempt, index)),
-    );
+    const { theory } = context.session.source;
+    return deadline.run(() => withUnusedPremise(theory, claim, crossChecked(context, name, attempt, index)));
   } catch (error) {
     if (!deadline.signal.aborted || error !== deadline.signal.reason) throw error;
     const reason = deadline.hasTimedOut() ? 'The proof timed out.' : 'The proof was interrupted.';
@@ -172,9 +182,13 @@ function crossChecked(
 }
 
 /** A behaviour of `Init /\ [][Next]_vars` refutes a theorem only if no other premise can exclude it. */
-function withUnusedPremise(claim: ProvableClaim, result: ClaimResult): ClaimResult {
-  const premise = claim.kind === 'safety' ? claim.system.unusedPremise : undefined;
-  if (premise === undefined || result.outcome !== 'failed') return result;
+function withUnusedPremise(theory: Theory, claim: ProvableClaim, result: ClaimResult): ClaimResult {
+  const { counterexample } = result;
+  if (claim.kind !== 'safety' || counterexample === undefined) return result;
+  const { unusedPremises, next } = claim.system;
+  const constants = theory.constants.map(({ name }) => counterexample.constants[name] ?? false);
+  const premise = unusedPremises.find((part) => !theory.isMachineClosed(part, next, constants));
+  if (premise === undefined) return result;
   const reason = 'The theorem could not be proved without a temporal premise that the prover cannot use.';
   return { outcome: 'unknown', reason, at: placeOf(premise.span) };
 }

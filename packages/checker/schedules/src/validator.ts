@@ -1,4 +1,10 @@
-import { getOrCreate, type Model, onDemandOf, type StateSpace } from '@synod/state-space/internal';
+import {
+  getOrCreate,
+  isolatesRuns,
+  type Model,
+  onDemandOf,
+  type StateSpace,
+} from '@synod/state-space/internal';
 import { reportTrace, SharedSearch, type TraceReport } from '@synod/trace-validation/internal';
 import { EventTable, type LoggedEvent } from './events.js';
 
@@ -37,7 +43,9 @@ export class Validator {
 
   /** Returns a report unless the events conform. Its line numbers count the events from 1. */
   check(events: readonly LoggedEvent[]): TraceReport | undefined {
-    if (events.length === 0 || (this.#isClean(events) && this.sample !== undefined)) return undefined;
+    if (events.length === 0) return undefined;
+    // The shared search also shares its TLCSet registers.
+    if (this.#isClean(events) && this.sample !== undefined && !isolatesRuns(this.#model)) return undefined;
     const numbered = events.map(({ parsed }, index) => ({
       ...parsed,
       place: { file: 'event', line: index + 1 },

@@ -30,7 +30,13 @@ export { engineAssumptions } from './model/assumptions.js';
 export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { infinityIn, stateLimitError } from './model/enumeration.js';
-export { headerCheckOf, isCompiledModel, onDemandOf, withDeprecatedFields } from './model/fields.js';
+export {
+  headerCheckOf,
+  isCompiledModel,
+  isolatesRuns,
+  onDemandOf,
+  withDeprecatedFields,
+} from './model/fields.js';
 export {
   engineModel,
   growthOf,
@@ -46,6 +52,7 @@ export {
   extendedModules,
   type OpenedEngine,
   type OpenedModule,
+  writesRegisters,
 } from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
@@ -82,6 +89,8 @@ export type {
   ExtendedSpace,
   LabelledStates,
   NextLabels,
+  Obligation,
+  PropertyMonitor,
   SpaceProperty,
   SpaceStep,
   StateInvariant,

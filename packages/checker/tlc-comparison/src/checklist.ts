@@ -64,7 +64,7 @@ const wholeBehaviours = 'applies to whole behaviours, but only steps are compare
  * @param waivesLiveness whether liveness is left to the model checker, instead of making the result inconclusive
  */
 export function exploredChecklist(
-  { modules, config, formulas: { ignoredConjuncts } }: OpenedModule,
+  { modules, root, config, formulas: { ignoredConjuncts } }: OpenedModule,
   { evaluated, broken, deadlocks, graph, expanded, instances = [] }: EvaluatedResult,
   tlc: TlcExport | undefined,
   {
@@ -74,7 +74,7 @@ export function exploredChecklist(
 ): Checklist {
   const { assumptions, invariants, properties, temporal } = evaluated;
   const checklist = modelChecklist(
-    { space: { checks: { modules, config, assumptions, ignoredConjuncts } } },
+    { space: { checks: { modules, root, config, assumptions, ignoredConjuncts } } },
     checkPolicy,
   );
   failDivergences(checklist, broken);

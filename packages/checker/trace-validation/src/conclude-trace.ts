@@ -200,19 +200,13 @@ function recordSafety(
     const held = safety?.held.find(({ kind, name }) => kind === check.kind && name === check.name);
     if (enforce === false) checklist.waive(check, 'option', 'disabled by --no-invariants');
     else if (!isMatched) checklist.leaveUndecided(check, 'the trace did not match to its end');
-    else if (held?.hasLiveness === true)
-      checklist.waive(check, 'finite-trace', livenessReason(held.hasSafety));
+    else if (held?.remainder !== undefined)
+      checklist.waive(check, held.remainder.waiver, held.remainder.reason);
     else if (held !== undefined) checklist.pass(check, { unit: 'states', count: 1 });
     else if (check.kind === 'property' && safety?.lacksProperties === true)
       checklist.waive(check, 'no-module');
     else if (enforce !== true) checklist.waive(check, 'not-enforced');
   }
-}
-
-function livenessReason(hasSafety: boolean): string | undefined {
-  return hasSafety
-    ? 'only the safety part was checked, because a finite trace cannot violate liveness'
-    : undefined;
 }
 
 /** Returns one message per kind of skipped line, for `TraceEvidence.uncompared`. */

@@ -5,10 +5,12 @@ import {
   type StateSpace,
 } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
+import { type MonitoredSpace, withMonitors } from './monitored-space.js';
 import type { InvariantReport } from './report.js';
 import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
+import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
-import { linearization, type MatchFailure, rematch, type Validation } from './validate.js';
+import { linearization, type MatchFailure, rematch, type Validation, validateTrace } from './validate.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
@@ -29,16 +31,14 @@ export interface SafetyResult {
   readonly lacksProperties?: boolean;
 }
 
-interface HeldCheck {
+interface HeldCheck extends Pick<SpaceProperty, 'remainder'> {
   readonly kind: 'invariant' | 'property';
   readonly name: string;
-  readonly hasSafety: boolean;
-  readonly hasLiveness: boolean;
 }
 
 /** Invariants that held, for `SafetyResult.held`. */
 export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
-  return names.map((name) => ({ kind: 'invariant', name, hasSafety: true, hasLiveness: false }));
+  return names.map((name) => ({ kind: 'invariant', name }));
 }
 
 /**
@@ -46,12 +46,12 @@ export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
  * several behaviours, so one is violated only if none of them satisfies it: the trace is matched again without the
  * states and steps that violate it.
  */
-export function checkSafety(validation: Validation, options: InvariantOptions): SafetyResult {
-  const { trace, outcome, search } = validation;
-  const space: ExtendedSpace = validation.space;
+export function checkSafety(matched: Validation, options: InvariantOptions): SafetyResult {
+  const { trace, outcome, search } = matched;
   const hasBehaviour = outcome.conforms || (trace.header.order === 'total' && search.starts.length > 0);
   if (options.invariants === false || !hasBehaviour) return { problems: [], held: [] };
-  const place = { file: validation.order.event(0, 0)?.place.file };
+  const space = monitoredSpace(matched.space, options);
+  const place = { file: matched.order.event(0, 0)?.place.file };
   const { invariants } = space;
   const isEnforced = options.invariants === true;
   if (invariants === undefined) {
@@ -63,6 +63,7 @@ export function checkSafety(validation: Validation, options: InvariantOptions): 
   const evaluator = new SafetyEvaluator(invariants, properties);
   const lacksProperties = space.properties === undefined;
   try {
+    const validation = space === matched.space ? matched : revalidate(matched, space, options);
     const first = evaluator.isEmpty
       ? []
       : interruptible(options.expired, () => findProblems(validation, evaluator, options, place));
@@ -70,9 +71,7 @@ export function checkSafety(validation: Validation, options: InvariantOptions): 
     if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
     const evaluated = [
       ...heldInvariants(invariants.map(({ name }) => name)),
-      ...properties.map(({ name, initial, always, step, hasLiveness }): HeldCheck => {
-        return { kind: 'property', name, hasLiveness, hasSafety: (initial ?? always ?? step) !== undefined };
-      }),
+      ...properties.map(({ name, remainder }): HeldCheck => ({ kind: 'property', name, remainder })),
     ];
     const held = evaluated.filter(({ name }) => problems.length === 0 || !evaluator.failedNames.has(name));
     return { problems: [...problems, ...unsupported], held, lacksProperties };
@@ -83,7 +82,23 @@ export function checkSafety(validation: Validation, options: InvariantOptions): 
   }
 }
 
-/** The properties to evaluate, and a problem for each that cannot be evaluated completely. */
+/** The space in which to evaluate the enforced properties. */
+export function monitoredSpace(space: StateSpace, options: InvariantOptions): MonitoredSpace {
+  const { properties } = enforcedProperties(space, options, {});
+  if (properties.every(({ monitor }) => monitor === undefined)) return space;
+  return interruptible(options.expired, () => withMonitors(space, properties));
+}
+
+/** Matches a trace again, in a space with the same behaviours but other state IDs. */
+function revalidate({ trace, outcome }: Validation, space: StateSpace, options: SearchOptions): Validation {
+  const validation = interruptible(options.expired, () =>
+    validateTrace(trace, space, searchOptionsOf(options)),
+  );
+  if (validation.outcome.matched === outcome.matched) return validation;
+  throw new InputError('evaluation', 'the steps of the specification change from one evaluation to the next');
+}
+
+/** The properties to evaluate, or a problem if they cannot be compiled. */
 function enforcedProperties(
   space: ExtendedSpace,
   { invariants, expired }: InvariantOptions,
@@ -93,13 +108,7 @@ function enforcedProperties(
   if (invariants !== true || names.length === 0 || space.properties === undefined)
     return { properties: [], problems: [] };
   try {
-    const properties = interruptible(expired, space.properties);
-    const problems = properties.flatMap(({ name, unsupported }) => {
-      if (unsupported === undefined) return [];
-      const reason = `${unsupported} is not of the form []P or [][A]_v, and not known to be pure liveness`;
-      return [uncheckedInvariants([name], reason, place, names)];
-    });
-    return { properties, problems };
+    return { properties: interruptible(expired, space.properties), problems: [] };
   } catch (error) {
     if (!(error instanceof InputError || error instanceof EvaluationError)) throw error;
     return { properties: [], problems: [uncheckedInvariants(names, formatError(error), place, names)] };
@@ -225,14 +234,18 @@ function undecidedReport(
  * Restricts a state space to the states and steps in which no invariant or enforced property is false. Returns undefined
  * if there are none to evaluate.
  */
-export function withoutViolations(space: StateSpace, options: InvariantOptions = {}): StateSpace | undefined {
+export function withoutViolations(
+  original: StateSpace,
+  options: InvariantOptions = {},
+): StateSpace | undefined {
+  const space = monitoredSpace(original, options);
   const evaluator = safetyEvaluatorOf(space, options);
   if (evaluator.isEmpty) return undefined;
   const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
   return { ...evaluator.restrict(space, isFalse), initial };
 }
 
-/** An evaluator of the invariants and properties that the options ask for. */
+/** An evaluator of the invariants and properties that the options ask for, in the result of `monitoredSpace`. */
 export function safetyEvaluatorOf(space: StateSpace, options: InvariantOptions): SafetyEvaluator {
   const invariants = options.invariants === false ? [] : (space.invariants ?? []);
   return new SafetyEvaluator(invariants, enforcedProperties(space, options, {}).properties);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkTrace, reportTrace } from '../src/check-trace.js';
-import { modelOfText, traceOfLines } from './text-model.js';
+import { modelOfText, partitionedTrace, traceOfLines } from './text-model.js';
 
 const stock = String.raw`---- MODULE Stock ----
 EXTENDS Integers
@@ -18,6 +18,13 @@ SmallSteps == \A limit \in {1, 2} : [][n' - n <= limit]_n
 Live == <>(n = 3)
 SafeAndLive == NeverNegative /\ Live
 StaysFull == [](n = 2 => [](n = 2))
+Latched == \A k \in {1, 2} : [](n = k => [](n >= k - 1))
+OneSided == [](n >= 0) \/ ~<>(n > 0)
+Settles == [](n = 2 => [][n' > n]_n)
+Mixed == [](n < 3 /\ <>(n = 0))
+Either == [](n = 0) \/ <>(n = 3)
+Endless == \A k \in Nat : [](n = k => [](n >= k))
+BrokenLater == [](n = 1 => [](6 \div n > 0))
 Broken == [][6 \div n' > 0]_n
   ---- MODULE Counter ----
   VARIABLE c
@@ -48,6 +55,8 @@ describe('an enforced property', () => {
     ['NeverShrinks', [add(1), { action: 'Reset' }], {}, 'run:3: property NeverShrinks is violated'],
     ['SmallSteps', [add(1), add(2)], {}, 'run:3: property SmallSteps is violated'],
     ['SafeAndLive', [add(-1)], {}, 'run:2: property SafeAndLive is violated'],
+    ['StaysFull', [add(2), add(1)], {}, 'run:3: property StaysFull is violated'],
+    ['Mixed', [add(2), add(1)], {}, 'run:3: property Mixed is violated'],
     ['Refines', [add(1), add(2)], {}, 'run:3: property Refines is violated'],
     [
       'NeverShrinks',
@@ -68,7 +77,11 @@ describe('an enforced property', () => {
   });
 
   it.each([
-    ['NeverNegative NeverShrinks SmallSteps Refines StartsEmpty', []],
+    ['NeverNegative NeverShrinks SmallSteps Refines StaysFull BrokenLater', []],
+    ['StartsEmpty', [{ waiver: 'initial-states-only', reason: expect.stringMatching(/line 9.*INVARIANT/) }]],
+    ['NonNegative INVARIANT NonNegative', []],
+    ['Mixed Either', [{ waiver: 'finite-trace' }, { waiver: 'finite-trace' }]],
+    ['Endless', [{ waiver: 'needs-search' }]],
     ['Live', [{ name: 'Live', waiver: 'finite-trace' }]],
     ['SafeAndLive', [{ name: 'SafeAndLive', waiver: 'finite-trace' }]],
   ])('%s passes a correct trace with a stuttering step', async (names, unchecked) => {
@@ -78,7 +91,7 @@ describe('an enforced property', () => {
   });
 
   it.each([
-    ['StaysFull', [add(2), add(1)], 'is not of the form []P or [][A]_v'],
+    ['BrokenLater', [add(1), add(-1)], 'property BrokenLater could not be checked'],
     ['Broken', [add(1), add(-1)], 'property Broken could not be checked'],
     [
       'NeverShrinks',
@@ -92,10 +105,30 @@ describe('an enforced property', () => {
     expect(report).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining(reason) });
   });
 
-  it('agrees with an enumeration of the matching behaviours', async () => {
-    const model = await open('PROPERTY StartsEmpty NeverNegative SmallSteps');
-    const isSafe = (path: number[]) =>
-      path[0] === 0 && path.every((n, i) => n >= 0 && (i === 0 || n - (path[i - 1] as number) <= 1));
+  it.each([
+    [-1, 'diverges'],
+    [1, 'conforms'],
+  ])('has its own history in each instance of a log', async (k, verdict) => {
+    const runs = [[add(1)], [add(-1)], [add(1), add(-1), add(k)]];
+    const trace = partitionedTrace({ trace: 1, spec: 'Stock', init: { n: 0 } }, runs);
+    expect(reportTrace(trace, await open('PROPERTY Latched'), ['run'], { invariants: true }).verdict).toBe(
+      verdict,
+    );
+  });
+
+  const since = (path: number[], n: number) => (path.includes(n) ? path.slice(path.indexOf(n)) : []);
+
+  it.each<[string, (path: number[]) => boolean]>([
+    [
+      'StartsEmpty NeverNegative SmallSteps',
+      (path) =>
+        path[0] === 0 && path.every((n, i) => n >= 0 && (i === 0 || n - (path[i - 1] as number) <= 1)),
+    ],
+    ['Latched', (path) => [1, 2].every((k) => since(path, k).every((n) => n >= k - 1))],
+    ['OneSided', (path) => path.every((n) => n >= 0) || path.every((n) => n <= 0)],
+    ['Settles', (path) => since(path, 2).every((n, i, rest) => n > (rest[i - 1] ?? 0))],
+  ])('%s agrees with an enumeration of the matching behaviours', async (names, isSafe) => {
+    const model = await open(`PROPERTY ${names}`);
     const seen = new Set<string>();
     const amounts = fc.array(fc.constantFrom(undefined, 1, 1, -1, 2), { minLength: 1, maxLength: 4 });
     fc.assert(

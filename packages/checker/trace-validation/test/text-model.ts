@@ -17,3 +17,14 @@ export async function modelOfText(text: string, config: string): Promise<Model> 
 export function traceOfLines(header: object, events: readonly object[]): Trace {
   return readExecutionSync([header, ...events].map((line) => `${JSON.stringify(line)}\n`).join(''), 'run');
 }
+
+/** A partitioned log with one instance per run. */
+export function partitionedTrace(header: object, runs: readonly (readonly object[])[]): Trace {
+  const trace = traceOfLines(header, runs.flat());
+  const keys = runs.flatMap((run, index) => run.map(() => String(index)));
+  return {
+    header: { ...trace.header, partition: { by: 'id', maxOpen: runs.length } },
+    events: trace.events.map((event, index) => ({ ...event, key: keys[index] })),
+    warnings: [],
+  };
+}

@@ -129,6 +129,22 @@ export const waivers = {
   /** All: The two differ only in fairness or termination, which the translator's options also change. */
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",
+  /** All but `prove`: The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
+  'pluscal-option': 'the cfg file does not list the property that this option asks for',
+  /** All but `prove`: The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */
+  'unused-override': 'this entry of the cfg file has no effect',
+  /** All: An `ASSUME` of an instantiated module is false after substitution. TLC does not evaluate these. */
+  'instance-assumption':
+    'it is false, but as in TLC it is not enforced. Correct the substitution or the constants',
+  /**
+   * All: An `ASSUME` of an instantiated module could not be decided. Except in `explore`, which fails as TLC does, this also
+   * covers any `ASSUME` that needs to enumerate an infinite set.
+   */
+  'unevaluated-assumption': 'it cannot be evaluated',
+  /** `prove`: An extended or instantiated module has theorems. They are neither proved nor used. */
+  'other-module': 'only the theorems of the given module are proved; run "synod prove" on each module',
+  /** `drive --replay`: The outcome rests on an action that the program was never seen to perform. */
+  'unknown-action': 'the program was never seen to perform it, so its adapter may not know this name',
   /**
    * `explore`: Every temporal property holds in a model that has no fair behaviour. Usually a constraint ends each behaviour
    * while a fair action is still enabled.

@@ -2,6 +2,7 @@ import { type Check, Checklist, type Waiver } from '@synod/checklist/internal';
 import { type Config, InputError } from '@synod/tla';
 import { type ConfigSection, sectionEntries, sectionKeyword } from '@synod/tla/internal';
 import type { Modules } from '../resolve/load-modules.js';
+import { listIgnoredInput } from './ignored-input.js';
 import { listTranslations } from './translation.js';
 
 /** The sections whose entries are checks. */
@@ -36,6 +37,8 @@ export type Policy = {
 /** The parts of a model that determine its checks. */
 export interface ModelChecks {
   readonly modules: Modules;
+  /** The root module. Without it, the input that TLC ignores is not listed: a proof does not rest on the cfg file. */
+  readonly root?: string | undefined;
   /** The cfg file as the user wrote it, including the checks that options disable. */
   readonly config: Config | undefined;
   /** Every ASSUME. No policy can waive one. */
@@ -48,10 +51,11 @@ export interface ModelChecks {
  *
  * @throws InputError if the cfg file has a section that the policy rejects. The code is its keyword in lower case.
  */
-export function checklistFor({ modules, config, assumptions }: ModelChecks, policy: Policy): Checklist {
+export function checklistFor({ modules, root, config, assumptions }: ModelChecks, policy: Policy): Checklist {
   const checklist = new Checklist(assumptions.map(({ name }) => ({ kind: 'assumption', name })));
   listTranslations(checklist, modules);
   if (config === undefined) return checklist;
+  if (root !== undefined) listIgnoredInput(checklist, modules, root, config);
   for (const section of Object.keys(policy) as ConfigSection[]) {
     const treatment = policy[section];
     if (treatment === 'apply') continue;

@@ -1,4 +1,4 @@
-import { InputError, type TlaValue } from '@synod/tla';
+import { InputError, SynodError, type TlaValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
 import { type CompiledQuery, compileQuery } from '../explain/query.js';
@@ -42,7 +42,8 @@ import {
 } from './environment.js';
 import { lowerDefinition, lowerExpression } from './expression.js';
 import { isPureLiveness } from './liveness.js';
-import { splitProperty } from './specification.js';
+import { isMachineClosed } from './machine-closure.js';
+import { isRigid, splitProperty } from './specification.js';
 import { stringsInTlcOrder } from './string-order.js';
 
 /** A THEOREM, or an ASSUME of an instantiated module. */
@@ -75,15 +76,19 @@ export interface Theory {
   readonly assumptions: readonly Formula[];
   /** The theorems of the root module, in source order. */
   readonly theorems: readonly Theorem[];
+  /** The names of the theorems of the user's other modules, by module. */
+  readonly importedTheorems: ReadonlyMap<string, readonly string[]>;
   /** The names of the definitions without parameters, in source order. */
   readonly definitions: readonly string[];
   readonly analysis: StaticAnalysis;
   /**
-   * The ASSUMEs of a module that this module instantiates, after substitution.
+   * The ASSUMEs of an instantiated module, after substitution.
    *
    * @param instance the index of the INSTANCE, as listed in a `call` node's `enters`
    */
   assumptionsOf(instance: number): readonly Theorem[];
+  /** Whether an INSTANCE is written in another instantiated module. */
+  isNested(instance: number): boolean;
   /**
    * The definitions of a native operator in the user's copies of its module, which are otherwise never used.
    *
@@ -96,6 +101,8 @@ export interface Theory {
   split(formula: Formula): Property;
   /** Whether a formula has a known pure liveness form. */
   isPureLiveness(formula: Formula): boolean;
+  /** Whether, with these constants, a temporal premise is known to exclude no finite behaviour of `next`. */
+  isMachineClosed(premise: Formula, next: Formula, constants: readonly TlaValue[]): boolean;
   /** The components of a tuple of variables, such as the subscript of `[Next]_vars`. */
   components(formula: Formula): readonly Formula[];
   /**
@@ -149,6 +156,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
       table.assumptions.push(orUnsupported(() => lower(body, owner), body.span));
   }
   const replaced = new Map<string, readonly Definition[]>();
+  const evaluate = createEvaluator(variables, table, lowering, stringsInTlcOrder(modules, root, []));
   return {
     variables,
     constants: table.constants,
@@ -162,12 +170,14 @@ export function lowerTheory(modules: Modules, root: string): Theory {
         lower: () =>
           sequent ? lowerSequent(sequent, body.span, moduleEnvironment(lowering, scope)) : lower(body, scope),
       })),
+    importedTheorems: importedTheorems(scope),
     definitions: [...scope.names].flatMap(([name, entity]) => {
       if (entity.type !== 'definition' || entity.scope.module.isBuiltIn === true) return [];
       return entity.definition.parameters.length === 0 ? [name] : [];
     }),
     analysis: lowering.facts,
     assumptionsOf: (instance) => instanceAssumptions(instance, scope, lowering),
+    isNested: (instance) => scope.context.instances[instance]?.around.context !== scope.context,
     replacedDefinitions: (name) =>
       getOrCompute(replaced, name, () => replacedDefinitions(name, scope, lowering)),
     parse: async (text) => {
@@ -176,13 +186,50 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     },
     split: (body) => splitProperty({ name: 'the theorem', body }, lowering, variables.length),
     isPureLiveness: (formula) => isPureLiveness(formula, lowering, variables.length),
+    isMachineClosed: (premise, next, constants) =>
+      isMachineClosed(
+        premise,
+        next,
+        lowering,
+        constantEvaluator({ variables, evaluate }, constants, lowering),
+      ),
     components: (formula) => componentsOf(formula, lowering),
-    evaluate: createEvaluator(variables, table, lowering, stringsInTlcOrder(modules, root, [])),
+    evaluate,
   };
 }
 
 const isAssumption = ({ type, span }: Statement): boolean =>
   type === 'assume' || span.text.startsWith('AXIOM');
+
+function importedTheorems(root: Scope): Theory['importedTheorems'] {
+  const entries = root.context.all.flatMap(({ module, statements }) => {
+    const theorems = statements.filter((statement) => !isAssumption(statement));
+    if (module === root.module || module.isBuiltIn === true || theorems.length === 0) return [];
+    return [[module.name, theorems.map(({ name, span }) => name ?? `on line ${span.line}`)] as const];
+  });
+  return new Map(entries);
+}
+
+/** Returns a function that gives the value of a formula, if that depends only on the constants. */
+function constantEvaluator(
+  { variables, evaluate }: Pick<Theory, 'variables' | 'evaluate'>,
+  constants: readonly TlaValue[],
+  lowering: Lowering,
+): (formula: Formula) => TlaValue | undefined {
+  const state = [...variables.map(() => false), ...constants];
+  return (formula) => {
+    if (formula.op === 'constant') return formula.value;
+    const isValue = formula.op !== 'lambda' && lowering.facts.free(formula).size === 0;
+    try {
+      return isValue && isRigid(formula, lowering, variables.length)
+        ? evaluate(formula, state, state)
+        : undefined;
+    } catch (error) {
+      if (error instanceof SynodError) return undefined;
+      throw error;
+    }
+  };
+}
 
 /** Defers the error for an unsupported construct until the formula is used. */
 function orUnsupported(lower: () => Formula, span: Span): Formula {
@@ -284,7 +331,7 @@ function lowerSequent(
 
 function instanceAssumptions(instance: number, root: Scope, lowering: Lowering): readonly Theorem[] {
   const context = root.context.instances[instance];
-  if (context?.around.context !== root.context) return [];
+  if (context === undefined) return [];
   return [...context.scopes.values()].flatMap((owner) =>
     owner.statements.filter(isAssumption).map(({ name, span, body }) => ({
       name: `${context.path}${name ?? `ASSUME on line ${span.line}`}`,

@@ -6,6 +6,8 @@ interface ClassFile {
   readonly classes: readonly string[];
   /** The `module` elements of its annotations, such as `@TLAPlusOperator(identifier = "Op", module = "M")`. */
   readonly modules: readonly string[];
+  /** Its public static methods. A descriptor has the types of the parameters and of the result. */
+  readonly methods: readonly { readonly name: string; readonly descriptor: string }[];
 }
 
 const tags = { utf8: 1, long: 5, double: 6, class: 7 } as const;
@@ -45,6 +47,7 @@ function parseClassFile(bytes: Buffer): ClassFile {
     if (tag === tags.long || tag === tags.double) index += 1;
     offset += 1 + (tag === tags.utf8 ? 2 + operand : (constantBytes[tag] ?? 4));
   }
+  const methods = publicStaticMethods(bytes, offset, strings);
   // An annotation's string element is the index of its name, the tag `s`, and the index of its value.
   const modules: number[] = [];
   for (; offset + 5 <= bytes.length; offset++) {
@@ -53,5 +56,30 @@ function parseClassFile(bytes: Buffer): ClassFile {
   }
   const toStrings = (indexes: readonly number[]): readonly string[] =>
     indexes.flatMap((index) => strings.get(index) ?? []);
-  return { classes: toStrings(classes), modules: toStrings(modules) };
+  return { classes: toStrings(classes), modules: toStrings(modules), methods };
+}
+
+const publicStatic = 0x0009;
+
+/** @param start the end of the constant pool, which is followed by the class's flags, names and interfaces (section 4.1) */
+function publicStaticMethods(
+  bytes: Buffer,
+  start: number,
+  strings: ReadonlyMap<number, string>,
+): ClassFile['methods'] {
+  let offset = start + 8 + 2 * bytes.readUInt16BE(start + 6);
+  const readShort = (): number => {
+    offset += 2;
+    return bytes.readUInt16BE(offset - 2);
+  };
+  const readMember = (): ClassFile['methods'] => {
+    const flags = readShort();
+    const name = strings.get(readShort()) ?? '';
+    const descriptor = strings.get(readShort()) ?? '';
+    for (let attributes = readShort(); attributes > 0; attributes--)
+      offset += 6 + bytes.readUInt32BE(offset + 2);
+    return (flags & publicStatic) === publicStatic ? [{ name, descriptor }] : [];
+  };
+  for (let fields = readShort(); fields > 0; fields--) readMember();
+  return Array.from({ length: readShort() }, readMember).flat();
 }

@@ -30,6 +30,26 @@ const namedJar = Buffer.from(
   'base64',
 );
 
+/** A class file with a field `Bucket`, and one method that has an attribute. */
+function classWith(flags: number, name: string, descriptor: string): Buffer {
+  const shorts = (...values: number[]) => values.flatMap((value) => [value >> 8, value & 0xff]);
+  const pool = [name, descriptor, 'Bucket'].flatMap((text) => [
+    1,
+    ...shorts(text.length),
+    ...Buffer.from(text),
+  ]);
+  const attributes = [1, 3, 0, 2, 0];
+  const members = shorts(1, 9, 3, 2, ...attributes, 1, flags, 1, 2, ...attributes);
+  return Buffer.from([
+    ...shorts(0xcafe, 0xbabe, 0, 55, 4),
+    ...pool,
+    ...shorts(1, 0, 0, 1, 0),
+    ...members,
+    0,
+    0,
+  ]);
+}
+
 const moduleText = (name: string, body = ''): string => `---- MODULE ${name} ----\n${body}\n====`;
 
 type Files = Parameters<typeof writeFiles>[0];
@@ -82,6 +102,21 @@ describe('a Java override', () => {
     ['EXTENDS Sequences', 'lib/tlc2/module/Sequences.class'],
   ])('is accepted with "%s" and %s', async (body, file) => {
     await expect(load(body, { [file]: '' })).resolves.toMatchObject({ root: 'Root' });
+  });
+
+  it.each([
+    ['a static method of an inherited operator', classWith(9, 'Bucket', '(I)I'), 'java-override'],
+    ['a method that TLC may rename', classWith(9, 'Plus', '()Ltlc2/value/impl/Value;'), 'java-override'],
+    ['an instance method', classWith(1, 'Bucket', '(I)I'), 'loaded'],
+    ['a main method', classWith(9, 'main', '([Ljava/lang/String;)V'), 'loaded'],
+  ])('depends on the methods of the class: %s', async (_, bytes, expected) => {
+    const loading = load('EXTENDS Hashing, Naturals', { 'spec/Root.class': bytes });
+    expect(
+      await loading.then(
+        () => 'loaded',
+        (error: { code: string }) => error.code,
+      ),
+    ).toBe(expected);
   });
 
   it('is accepted if its annotations name a module that is not used', async () => {

@@ -1,10 +1,12 @@
 // TLC replaces TLA+ definitions with Java methods that it finds on its class path. Synod cannot run them, and would
 // check the definitions instead, which are often placeholders.
+
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { InputError } from '@synod/tla';
 import { readArchive } from '@synod/tla/node/internal';
-import { isImplementedModule } from '../resolve/load-modules.js';
+import { isImplementedModule, type Modules } from '../resolve/load-modules.js';
+import { standardOperators } from '../resolve/standard-modules.js';
 import { readClassFile } from './class-file.js';
 
 /** A directory or archive in which TLC would look for classes. */
@@ -22,6 +24,7 @@ interface ClassPathEntry {
  * @throws InputError `java-override`
  */
 export async function rejectJavaOverrides(
+  modules: Modules,
   files: ReadonlyMap<string, string | undefined>,
   dir: string,
   libraries: readonly string[],
@@ -32,7 +35,7 @@ export async function rejectJavaOverrides(
   const classPath = [...new Set([dir, ...besideModules, ...libraries])].flatMap(openEntry);
   const annotated = await annotatedOverrides(classPath);
   for (const module of files.keys()) {
-    const file = (await namedOverride(module, classPath)) ?? annotated.get(module);
+    const file = (await namedOverride(module, modules, classPath)) ?? annotated.get(module);
     if (file === undefined) continue;
     const message = `TLC overrides operators of module ${module} with the Java class ${basename(file)}, which Synod cannot run. Check the model with "synod tlc", or remove the class to check the TLA+ definitions`;
     throw new InputError('java-override', message, { file });
@@ -62,19 +65,49 @@ function statOf(path: string): ReturnType<typeof statSync> {
   }
 }
 
-/** Finds a class that is named after the module: in the default package, or in one of TLC's packages. */
+/** Finds an overriding class that is named after the module: in the default package, or in one of TLC's packages. */
 async function namedOverride(
   module: string,
+  modules: Modules,
   classPath: readonly ClassPathEntry[],
 ): Promise<string | undefined> {
   for (const { path, find } of classPath) {
-    if (find(module) !== undefined) return join(path, `${module}.class`);
-    const name = [`tlc2/module/${module}`, `tlc2/overrides/${module}`].find((candidate) => find(candidate));
-    // TLC's own classes do not depend on the specification's libraries.
-    if (name === undefined || find('tlc2/TLC') !== undefined || (await isImplementedModule(module))) continue;
-    return join(path, `${name}.class`);
+    for (const name of [module, `tlc2/module/${module}`, `tlc2/overrides/${module}`]) {
+      const read = find(name);
+      if (read === undefined) continue;
+      // TLC's own classes do not depend on the specification's libraries.
+      if (name !== module && (find('tlc2/TLC') !== undefined || (await isImplementedModule(module))))
+        continue;
+      const file = join(path, `${name}.class`);
+      if (overridesOperator(readClassFile(read(), file), operatorsOf(module, modules))) return file;
+    }
   }
   return undefined;
+}
+
+function overridesOperator(
+  { methods, classes, modules }: ReturnType<typeof readClassFile>,
+  operators: ReadonlySet<string>,
+): boolean {
+  // An annotation or TLC's registry can bind a method to another name, as `Plus` is bound to `+`.
+  const mayRename =
+    modules.length > 0 ||
+    classes.some((name) => name.endsWith('/TLARegistry')) ||
+    [...operators].some((name) => /\W/.test(name));
+  return methods.some(
+    ({ name, descriptor }) => operators.has(name) || (mayRename && descriptor.includes('Ltlc2/value/')),
+  );
+}
+
+/** The operators of a module and of its dependencies. */
+function operatorsOf(root: string, modules: Modules): ReadonlySet<string> {
+  const names = new Set([root]);
+  for (const name of names) for (const needed of modules.get(name)?.needs ?? []) names.add(needed.name);
+  const units = [...names].flatMap((name) => modules.get(name)?.units ?? []);
+  return new Set([
+    ...units.flatMap((unit) => (unit.type === 'definition' ? unit.name : [])),
+    ...[...standardOperators].flatMap(([name, { module }]) => (names.has(module) ? name : [])),
+  ]);
 }
 
 /** The classes that a `TLCOverrides` index lists, by the modules that their annotations name. */

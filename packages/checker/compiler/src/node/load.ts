@@ -78,7 +78,7 @@ export async function loadSpecification(
     options.translate === true
       ? await loadWithFreshTranslations(load, parse, options)
       : await withTranslationStatus(await load(parse), options);
-  await rejectJavaOverrides(files, dirname(file), libraries);
+  await rejectJavaOverrides(modules, files, dirname(file), libraries);
   return { root, file, texts, modules };
 }
 

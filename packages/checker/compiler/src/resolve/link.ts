@@ -76,13 +76,18 @@ export function link(modules: Modules, root: string, overrides: Overrides = {}):
       type === 'variable' ? { type, name, index: variables.push(name) - 1 } : { type, name, arity, span },
   };
   const scope = linkModule(root, context);
-  const assumptions = [...context.scopes.values()].flatMap((owner) =>
-    owner.statements.flatMap((item) => (item.type === 'assume' ? { scope: owner, statement: item } : [])),
-  );
+  const assumptions = assumptionsIn(context);
   const assignedDefinitions = override(scope, overrides);
   const remaining = [...scope.names.values()].filter((entity) => entity.type === 'constant');
   const constants = [...new Set([...remaining, ...assignedDefinitions])];
   return { scope, variables, constants, assumptions };
+}
+
+/** The ASSUMEs of the root module or of an instance, including those of the modules that it extends. */
+export function assumptionsIn({ scopes }: Context): Linked['assumptions'] {
+  return [...scopes.values()].flatMap((scope) =>
+    scope.statements.flatMap((statement) => (statement.type === 'assume' ? { scope, statement } : [])),
+  );
 }
 
 function linkModule(name: string, parent: Context): Scope {

@@ -157,6 +157,11 @@ function find(name: string, root: Scope): Target | undefined {
   return { entity, matches: (candidate, scope) => candidate === entity && scope === owner };
 }
 
+/** Whether a name in a cfg file is that of a constant or a definition. */
+export function hasTarget(name: string, root: Scope): boolean {
+  return find(name, root) !== undefined;
+}
+
 function findIn(module: string, name: string, root: Scope, place: Place): Target | undefined {
   const { modules, all } = root.context;
   if (!standardModules.has(module) && !modules.has(module)) {

@@ -14,6 +14,8 @@ export interface EvaluationContext {
   readonly counterexample?: (() => TlaValue) | undefined;
   /** Whether a primed expression is being evaluated, in which `TLCGet("level")` is the level of the next state. */
   readonly isPrimed?: boolean;
+  /** Whether an infinite set differs from a finite one. In TLC, comparing them is an error. */
+  readonly comparesInfiniteSets?: boolean;
   /** The registers of `TLCSet`, by the canonical text of their key. */
   readonly registers?: Map<string, TlaValue>;
   /** The generator of `RandomElement` and its relatives. */

@@ -1,6 +1,7 @@
 import { EvaluationError, InputError } from '@synod/tla';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { compare, modelValueType } from './compare.js';
+import { evaluationContext } from './context.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
 import { internFunction, internTable, shapeOn, sortedSet } from './intern-table.js';
@@ -262,6 +263,7 @@ function equalLazy(left: Value, right: Value, span: Span): boolean {
   if ([left, right].every((set) => set === naturals || set === integers)) return false;
   const [a, b] = [sizeOf(left), sizeOf(right)];
   if (a !== b && a < Infinity && b < Infinity) return false;
+  if (evaluationContext.comparesInfiniteSets === true && Math.abs(a - b) === Infinity) return false;
   const [leftBounds, rightBounds] = [boundsOf(left), boundsOf(right)];
   if (leftBounds !== undefined && rightBounds !== undefined) return leftBounds.low === rightBounds.low;
   return equal(concrete(left, span), concrete(right, span), span);

@@ -93,7 +93,8 @@ function sampleGraph(space: StateSpace, start?: number): LabelledStates {
   };
 }
 
-function sampledSteps(space: StateSpace, state: number): readonly SpaceStep[] {
+/** The transitions from a state, or a sample if there are too many. */
+export function sampledSteps(space: StateSpace, state: number): readonly SpaceStep[] {
   try {
     return Array.from(space.steps(state, sampleQuery));
   } catch (error) {

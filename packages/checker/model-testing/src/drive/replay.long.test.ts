@@ -64,7 +64,8 @@ async function replay(
   const { conclusion, report } = await replayCounterexample(model, adapter, trace);
   const verdicts = { reproduced: 'violated', 'not reproduced': 'passed', inconclusive: 'inconclusive' };
   expect(conclusion.verdict).toBe(verdicts[report.outcome]);
-  return `${report.outcome}: ${report.message}`;
+  const unknown = conclusion.unchecked.find(({ waiver }) => waiver === 'unknown-action');
+  return `${report.outcome}${unknown ? ` without ${unknown.name}` : ''}: ${report.message}`;
 }
 
 const twoUp = 'Up 1 0, Up 2 0';
@@ -102,6 +103,12 @@ describe('an invariant', () => {
   });
 });
 
+it('tells a guard from an action that the program does not know', async () => {
+  const outcome = (Down: Step) => replay('property Rising', 'Up 1 0, Down 0 0', program({ Down }));
+  expect(await outcome(() => false)).toMatch(/^not reproduced without Down:/);
+  expect(await outcome((s) => s.coin === 1 && --s.n === 0)).toMatch(/^not reproduced:/);
+});
+
 it('does not pass a program that rejects a step without a name', async () => {
   expect(await replay('invariant Small', 'Next 5 0', program())).toMatch(/^inconclusive: .*has no name/);
 });
@@ -114,7 +121,10 @@ it('reproduces an action property only if the last step violates it', async () =
 
 it('reproduces a deadlock only if the program is stuck', async () => {
   expect(await replay('deadlock', twoUp, program())).toMatch(/^reproduced/);
-  const escapes = program({ Down: () => true });
+  expect(await replay('deadlock', twoUp, program({ Down: () => true }))).toMatch(
+    /^not reproduced without Down/,
+  );
+  const escapes = program({ Down: (s) => s.n-- > 0 });
   expect(await replay('deadlock', twoUp, escapes)).toMatch(/^not reproduced: .*accepted Down/);
 });
 

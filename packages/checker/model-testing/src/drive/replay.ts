@@ -1,4 +1,5 @@
 // Replays a counterexample of the specification against an implementation, to find out whether it has the same bug.
+
 import type { Check, Checklist, Conclusion } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { type Model, modelChecklist, type SpaceStep } from '@synod/state-space/internal';
@@ -12,6 +13,7 @@ import { waiveUnobserved } from './checklist.js';
 import { type Counterexample, resolveCounterexample } from './counterexample.js';
 import { sampleLabels } from './labels.js';
 import { createObserver, differenceText, type Observation, type Observer } from './observer.js';
+import { acceptsAction } from './probe-action.js';
 
 /** The result of a replay. It is plain data. */
 export interface ReplayReport {
@@ -29,7 +31,10 @@ export interface ReplayReport {
   readonly warnings: readonly string[];
 }
 
-type Ending = Pick<ReplayReport, 'outcome' | 'message'>;
+interface Ending extends Pick<ReplayReport, 'outcome' | 'message'> {
+  /** The action on which the outcome rests, if the implementation was never seen to perform it. */
+  readonly unknownAction?: string;
+}
 
 const inconclusive = (message: string): Ending => ({ outcome: 'inconclusive', message });
 
@@ -66,7 +71,8 @@ export async function replayCounterexample(
   const report: ReplayReport = {
     spec: model.spec,
     against: model.name,
-    ...ending,
+    outcome: ending.outcome,
+    message: ending.message,
     violation: violation && [violation.kind, violation.name ?? []].flat().join(' '),
     labels: behaviour.steps.map(({ label }) => label.key),
     steps: Math.max(0, replay.candidates.length - 1),
@@ -83,7 +89,11 @@ const violatedKinds: { readonly [kind: string]: Check['kind'] } = {
   deadlock: 'deadlock',
 };
 
-function conclude(checklist: Checklist, replay: Replay, { outcome, message }: Ending): Conclusion {
+function conclude(
+  checklist: Checklist,
+  replay: Replay,
+  { outcome, message, unknownAction }: Ending,
+): Conclusion {
   const { violation, observer } = replay;
   const listed = (kind: Check['kind'], name: string): Check => {
     checklist.add({ kind, name });
@@ -96,6 +106,7 @@ function conclude(checklist: Checklist, replay: Replay, { outcome, message }: En
     checklist.fail(listed(violatedKinds[violation?.kind ?? ''] ?? 'replay', violation?.name ?? 'deadlock'));
   if (outcome === 'not reproduced')
     checklist.waive(listed('replay', 'the other paths to this violation'), 'not-reproduced');
+  if (unknownAction !== undefined) checklist.waive(listed('action', unknownAction), 'unknown-action');
   waiveUnobserved(checklist, observer);
   return checklist.conclude();
 }
@@ -148,7 +159,9 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
       observation.text() === before?.text() ? doubtAboutRejection(replay, label) : 'its state changed';
     if (doubt !== undefined) return inconclusive(`the program rejected ${step}, but ${doubt}`);
     const message = `the program rejected ${step}, so it does not follow this counterexample`;
-    return { outcome: 'not reproduced', message };
+    const isKnown =
+      hasTaken(replay, label) || (await acceptsAction(replay.adapter, space, behaviour.start, label.action));
+    return { outcome: 'not reproduced', message, ...(!isKnown && { unknownAction: label.action }) };
   }
   const { checks } = observation;
   if (!satisfiesChecks(checks, to))
@@ -165,13 +178,15 @@ async function takeStep(replay: Replay, { label, to }: SpaceStep): Promise<Endin
   return undefined;
 }
 
+/** Whether the implementation has already taken a step of this action. */
+function hasTaken({ behaviour, candidates }: Replay, { action }: Label): boolean {
+  return behaviour.steps.slice(0, candidates.length - 1).some(({ label }) => label.action === action);
+}
+
 /** Why a rejected step does not show that the implementation rules out the counterexample. */
-function doubtAboutRejection(
-  { space, behaviour, candidates, unnamed }: Replay,
-  label: Label,
-): string | undefined {
-  const taken = behaviour.steps.slice(0, candidates.length - 1);
-  if (unnamed.includes(label.action) && !taken.some((step) => step.label.action === label.action))
+function doubtAboutRejection(replay: Replay, label: Label): string | undefined {
+  const { space, candidates, unnamed } = replay;
+  if (unnamed.includes(label.action) && !hasTaken(replay, label))
     return `may not know this step: it is a part of ${label.action} that has no name. Define it as an action`;
   const current = candidates.at(-1) as readonly number[];
   return current.length > 1 && current.some((state) => stepLookup(space)(state, label).length === 0)
@@ -246,6 +261,9 @@ async function findProgress(replay: Replay, followed: string): Promise<Ending | 
       return inconclusive(`${followed}, but the specification now allows ${label.key} in the last state`);
     if (allowed.length > 0 && allowed.every(({ to }) => to === state)) continue;
     if (!(await request(replay, label, allowed[0]?.to))) continue;
+    // An adapter that returns nothing for an action that it does not know seems to accept it.
+    const before = replay.observation?.text();
+    const isKnown = hasTaken(replay, label) || (await observe(replay)).text() !== before;
     return allowed.length > 0
       ? inconclusive(
           `${followed}. The counterexample then stops forever although ${label.key} is possible, and a replay cannot show whether the program would`,
@@ -253,6 +271,7 @@ async function findProgress(replay: Replay, followed: string): Promise<Ending | 
       : {
           outcome: 'not reproduced',
           message: `${followed}, but is not stuck there: it accepted ${label.key}, which the specification does not allow`,
+          ...(!isKnown && { unknownAction: label.action }),
         };
   }
   return undefined;

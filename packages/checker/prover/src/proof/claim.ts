@@ -12,8 +12,8 @@ export interface System {
   readonly premises: readonly Formula[];
   readonly init: readonly Formula[];
   readonly next: Formula;
-  /** A temporal conjunct that is neither used nor pure liveness. It may exclude a behaviour of `init` and `next`. */
-  readonly unusedPremise: Formula | undefined;
+  /** The other temporal conjuncts. They may exclude a behaviour of `init` and `next`. */
+  readonly unusedPremises: readonly Formula[];
   /** Compared by identity. A property proved for one system holds for every system with a superset of its conjuncts. */
   readonly conjuncts: ReadonlySet<Formula>;
 }
@@ -163,7 +163,7 @@ function systemOf(
     premises: initial.filter(isConstant),
     init,
     next: step.action,
-    unusedPremise: temporal.find((part) => !theory.isPureLiveness(part)),
+    unusedPremises: temporal,
     conjuncts: new Set(premises.flatMap(leaves)),
   };
 }

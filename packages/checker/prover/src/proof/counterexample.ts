@@ -67,6 +67,8 @@ export async function findRefutation(
         // the integers outside the range do not affect the result.
         const overRange =
           overAll === 'cannot evaluate' &&
+          // The solver cannot vouch for an ASSUME that it was not given.
+          background.warnings.length === 0 &&
           !coversAllIntegerCollections(terms) &&
           confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
         return [overAll, overRange] as const;

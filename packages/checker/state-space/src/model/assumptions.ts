@@ -1,9 +1,15 @@
 import type { Engine } from '@synod/compiler';
+import { assumptionEvaluator } from '@synod/compiler/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
+import { once } from '../memoize.js';
 import type { SpaceChecks } from '../space/state-space.js';
 import type { OpenedModule } from './module.js';
 
 type Assumptions = SpaceChecks['assumptions'];
+
+/** Any other evaluation error is a mistake in the ASSUME or in the constants. */
+const isInfinite = (outcome: boolean | string): boolean =>
+  /infinite set|is infinite|too large to enumerate|iterating over/.test(String(outcome));
 
 /**
  * Evaluates the ASSUMEs of a compiled specification.
@@ -11,10 +17,17 @@ type Assumptions = SpaceChecks['assumptions'];
  * @throws InputError `assumption` if one is false
  */
 export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModule): Assumptions {
-  return assumptions.map(({ name, holds }) => {
-    const outcome = attempt(holds);
+  const { modules, root, config } = spec;
+  const lenient = once(() => config && assumptionEvaluator(modules, root, config));
+  const retry = (index: number): boolean | string | undefined => {
+    const assumption = lenient()?.linked.assumptions[index];
+    return assumption && lenient()?.evaluate(assumption);
+  };
+  return assumptions.map(({ name, holds }, index) => {
+    const first = attempt(holds);
+    const outcome = isInfinite(first) ? (retry(index) ?? first) : first;
     if (outcome === false) throw falseAssumption(name, spec);
-    return outcome === true ? { name } : { name, error: outcome };
+    return outcome === true ? { name } : { name, error: outcome, isInfinite: isInfinite(outcome) };
   });
 }
 

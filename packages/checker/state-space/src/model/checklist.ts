@@ -9,10 +9,10 @@ export type CheckedSpace = ExtendedSpace | Pick<ExtendedSpace, 'checks'>;
 
 /** What a module and its cfg file ask for. */
 export function spaceChecks(
-  { modules, config, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
+  { modules, root, config, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
   assumptions: SpaceChecks['assumptions'],
 ): SpaceChecks {
-  return { modules, config, assumptions, ignoredConjuncts, nextName };
+  return { modules, root, config, assumptions, ignoredConjuncts, nextName };
 }
 
 /** The conjuncts of the specification that a behaviour of the state space need not satisfy. */
@@ -33,10 +33,11 @@ export function modelChecklist(
   policy: Policy,
 ): Checklist {
   const checklist = checks === undefined ? new Checklist() : checklistFor(checks, policy);
-  for (const { name, error, isExported } of checks?.assumptions ?? []) {
+  for (const { name, error, isExported, isInfinite } of checks?.assumptions ?? []) {
     const check = { kind: 'assumption', name } as const;
     if (error === undefined) checklist.pass(check, { unit: 'evaluations', count: 1 });
     else if (isExported === true) checklist.waive(check, 'left-to-tlc');
+    else if (isInfinite === true) checklist.waive(check, 'unevaluated-assumption', error);
     else checklist.leaveUndecided(check, error);
   }
   for (const check of conjunctChecks({ checks })) {

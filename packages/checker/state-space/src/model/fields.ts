@@ -14,10 +14,21 @@ type Marked = Pick<Model, 'space' | 'checkHeader' | 'admit' | 'onDemand' | 'sear
 /** For each on-demand state space, the `space` that has the same behaviours. */
 const equivalentSpaces = new WeakMap<object, Model['space']>();
 
-/** Adds the deprecated names of a model's fields. Every model that Synod creates passes through here. */
-export function withDeprecatedFields<V extends Vocabulary>(model: Model<V>): Model<V> {
+/** For an on-demand state space that runs must not share, a function that creates another. */
+const factories = new WeakMap<object, () => Model['onDemand']>();
+
+/**
+ * Adds the deprecated names of a model's fields. Every model that Synod creates passes through here.
+ *
+ * @param createOnDemand given if each run needs an on-demand state space of its own
+ */
+export function withDeprecatedFields<V extends Vocabulary>(
+  model: Model<V>,
+  createOnDemand?: () => Model['onDemand'],
+): Model<V> {
   const { space, checkHeader, onDemand } = model;
   if (onDemand !== undefined) equivalentSpaces.set(onDemand, space);
+  if (onDemand !== undefined && createOnDemand !== undefined) factories.set(onDemand, createOnDemand);
   const marked: Model<V> & Marked = {
     ...model,
     ...(checkHeader && { admit: checkHeader }),
@@ -31,11 +42,17 @@ export function headerCheckOf(model: Marked): Model['checkHeader'] {
   return current(model.checkHeader, model.admit, model[original]?.checkHeader);
 }
 
-/** The model's on-demand state space, unless it has none or its `space` has been replaced. */
+/** The on-demand state space for one run, unless the model has none or its `space` has been replaced. */
 export function onDemandOf(model: Marked): Model['onDemand'] {
   const onDemand = current(model.onDemand, model.searched, model[original]?.onDemand);
   const space = onDemand && equivalentSpaces.get(onDemand);
-  return space === undefined || space === model.space ? onDemand : undefined;
+  if (onDemand === undefined || (space !== undefined && space !== model.space)) return undefined;
+  return factories.get(onDemand)?.() ?? onDemand;
+}
+
+/** Whether `onDemandOf` returns a new state space each time. */
+export function isolatesRuns({ onDemand }: Marked): boolean {
+  return onDemand !== undefined && factories.has(onDemand);
 }
 
 /** Only the model of a compiled module has an on-demand state space. */

@@ -1,4 +1,4 @@
-import type { Modules } from '@synod/compiler';
+import { loadEngine, type Modules } from '@synod/compiler';
 import { type Constants, explore, instantiate, type Specification } from '@synod/spec';
 import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -23,7 +23,14 @@ import { assertConstantsMatch, modelValuesOf } from './config.js';
 import { type Enumerated, explorationOf } from './enumeration.js';
 import { withDeprecatedFields } from './fields.js';
 import type { Model } from './model.js';
-import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import {
+  checkHeader,
+  compiledEngine,
+  moduleGuards,
+  type OpenedEngine,
+  openedModule,
+  writesRegisters,
+} from './module.js';
 import { eventLabelsOfNext, labelsOfActions, labelsOfNext } from './parameter-ranges.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -74,28 +81,44 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     },
     exploration.space,
   );
-  const onDemandModel = once(() => {
-    const onDemand = { ...specSpace(opened), checks };
-    return { space: onDemand, guards: moduleGuards(spec, onDemand) };
-  });
-  return withDeprecatedFields<V>({
+  const programs = once(() => compiledEngine(spec, file, opened.asked).programs);
+  const reopen = (): OpenedEngine => {
+    const fresh = loadEngine(programs());
+    // ASSUMEs initialize the registers.
+    engineAssumptions(fresh, spec);
+    return { ...opened, engine: fresh };
+  };
+  const model: Model<V> = {
     spec: spec.root,
     name: displayName,
     space,
     graph: exploration.graph,
     guards: moduleGuards(spec, space),
-    onDemand: {
-      get space() {
-        return onDemandModel().space;
-      },
-      get guards() {
-        return onDemandModel().guards;
-      },
-    },
+    onDemand: lazyOnDemand(() => opened, checks),
     constants: spec.constants,
     warnings: [],
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
+  };
+  return withDeprecatedFields(
+    model,
+    writesRegisters(spec.modules) ? () => lazyOnDemand(reopen, checks) : undefined,
+  );
+}
+
+function lazyOnDemand(open: () => OpenedEngine, checks: ExtendedSpace['checks']): Model['onDemand'] {
+  const create = once(() => {
+    const opened = open();
+    const space = { ...specSpace(opened), checks };
+    return { space, guards: moduleGuards(opened.spec, space) };
   });
+  return {
+    get space() {
+      return create().space;
+    },
+    get guards() {
+      return create().guards;
+    },
+  };
 }
 
 function largestNumberOf(spec: OpenedEngine['spec']): number {

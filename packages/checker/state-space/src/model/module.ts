@@ -108,6 +108,13 @@ export function extendedModules(modules: Modules, root: string): readonly string
     : [root, ...module.extends.flatMap(({ name }) => extendedModules(modules, name))];
 }
 
+/** Whether a specification may keep state in `TLCSet` registers, which one trace must not pass on to the next. */
+export function writesRegisters(modules: Modules): boolean {
+  return [...modules.values()].some(
+    ({ isBuiltIn, code }) => isBuiltIn !== true && code.some((line) => /\bTLC(?:GetAnd)?Set\b/.test(line)),
+  );
+}
+
 /** Evaluates guards in the TLA+ module, if its constants are known. */
 export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
   if (spec.constants === undefined) return undefined;

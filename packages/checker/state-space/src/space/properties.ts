@@ -1,5 +1,7 @@
 import type { Engine, Lowered } from '@synod/compiler';
-import { describeFormula, isPureLiveness } from '@synod/compiler/internal';
+import { isPureLiveness, readsTlcGet } from '@synod/compiler/internal';
+import { EvaluationError, InputError } from '@synod/tla';
+import { monitorOf } from './progression.js';
 import type { SpaceProperty } from './state-space.js';
 
 /**
@@ -15,7 +17,6 @@ export function engineProperties(
   const before = new Int32Array(engine.width);
   return engine.properties.map(({ name, initial, always, step }, index): SpaceProperty => {
     const parts = lowered.properties[index] as Lowered['properties'][number];
-    const unsupported = parts.temporal.find((part) => !isPureLiveness(part, lowered.lowering));
     return {
       name,
       initial: parts.initial.length === 0 ? undefined : (state) => initial(words(state), 0),
@@ -28,8 +29,40 @@ export function engineProperties(
           before.set(words(from));
           return step(before, 0, words(to), 0);
         }),
-      hasLiveness: parts.temporal.length > 0,
-      unsupported: unsupported && describeFormula(unsupported),
+      ...temporalParts(parts, engine, lowered, words),
     };
   });
+}
+
+function temporalParts(
+  { name, span, initial, always, steps, temporal }: Lowered['properties'][number],
+  engine: Engine,
+  { lowering, invariants }: Lowered,
+  words: (state: number) => Int32Array,
+): Pick<SpaceProperty, 'monitor' | 'remainder'> {
+  const place = `${span.file}, line ${span.line}`;
+  if (temporal.length === 0) {
+    const isStatePredicate =
+      always.length + steps.length === 0 && initial.some((part) => !lowering.facts.isConstant(part));
+    if (!isStatePredicate || invariants.some((invariant) => invariant.name === name)) return {};
+    const reason = `it is a state predicate (${place}), so it was checked only in the initial states. List it under INVARIANT, or write []${name}`;
+    return { remainder: { waiver: 'initial-states-only', reason } };
+  }
+  if (temporal.every((part) => isPureLiveness(part, lowering))) {
+    const hasSafety = initial.length + always.length + steps.length > 0;
+    const reason = 'only the safety part was checked, because a finite trace cannot violate liveness';
+    return { remainder: { waiver: 'finite-trace', ...(hasSafety && { reason }) } };
+  }
+  try {
+    const behaviour = temporal.some((part) => readsTlcGet(part, 'queue')) ? undefined : engine.behaviour?.();
+    const formula = behaviour?.liveness.find((property) => property.name === name)?.formula;
+    const monitor = behaviour && formula && monitorOf(formula, behaviour.atoms, words);
+    if (monitor?.isComplete === true) return { monitor };
+    const reason = `a finite trace cannot decide ${monitor ? 'all of ' : ''}it (${place}); "synod explore" checks it`;
+    return { monitor, remainder: { waiver: 'finite-trace', reason } };
+  } catch (error) {
+    if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
+    const reason = `its temporal part (${place}) cannot be evaluated along a trace: ${error.message}`;
+    return { remainder: { waiver: 'needs-search', reason } };
+  }
 }

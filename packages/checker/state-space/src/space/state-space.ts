@@ -1,3 +1,4 @@
+import type { Waiver } from '@synod/checklist/internal';
 import type { ModelChecks } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
@@ -140,6 +141,8 @@ export interface SpaceChecks extends ModelChecks {
     readonly name: string;
     /** Why it could not be evaluated. */
     readonly error?: string;
+    /** Whether that is because a set is infinite, or too large. */
+    readonly isInfinite?: boolean;
     /** Whether TLC evaluated it, when it exported the state graph. */
     readonly isExported?: boolean;
   }[];
@@ -155,10 +158,21 @@ export interface SpaceProperty {
   readonly initial?: ((state: number) => boolean) | undefined;
   readonly always?: ((state: number) => boolean) | undefined;
   readonly step?: ((from: number, to: number) => boolean) | undefined;
-  /** Whether it also has a liveness part. */
-  readonly hasLiveness: boolean;
-  /** A part that is neither of these, with its location. */
-  readonly unsupported?: string | undefined;
+  /** Evaluates the parts that depend on earlier states, such as `[](P => []Q)`. */
+  readonly monitor?: PropertyMonitor | undefined;
+  /** What these leave unchecked, if anything. */
+  readonly remainder?: { readonly waiver: Waiver; readonly reason?: string } | undefined;
+}
+
+/** What the rest of a behaviour must satisfy, in conjunctive normal form. An empty clause is a violation. */
+export type Obligation = readonly (readonly number[])[];
+
+/** A deterministic automaton that reads the states of a behaviour. */
+export interface PropertyMonitor {
+  /** Whether it covers all temporal parts of its property. */
+  readonly isComplete: boolean;
+  readonly start: (state: number) => Obligation;
+  readonly next: (obligation: Obligation, from: number, to: number) => Obligation;
 }
 
 /** An invariant, evaluated in the states of a space. */

@@ -1,6 +1,6 @@
 import { interruptible, type StateSpace, type TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { type InvariantOptions, safetyEvaluatorOf } from '../invariants.js';
+import { type InvariantOptions, monitoredSpace, safetyEvaluatorOf } from '../invariants.js';
 import { LineOrderChecker } from '../line-order.js';
 import { exactKind, hasWildcard } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
@@ -48,6 +48,7 @@ export class SharedSearch {
   size = 0;
   readonly #header: TraceHeader;
   readonly #options: InvariantOptions;
+  readonly #originalOf: ((state: number) => number) | undefined;
   readonly #binder: Binder;
   readonly #evaluator: SafetyEvaluator;
   readonly #frontiers: Frontiers;
@@ -62,10 +63,12 @@ export class SharedSearch {
   readonly #abandoned = new Set<string>();
 
   /** @throws InputError if the header does not fit the specification */
-  constructor(header: TraceHeader, space: StateSpace, options: InvariantOptions) {
+  constructor(header: TraceHeader, original: StateSpace, options: InvariantOptions) {
+    const space = monitoredSpace(original, options);
     const { binder, matcher, starts } = bindHeader(header, space, options);
     const evaluator = safetyEvaluatorOf(space, options);
     const safeStarts = starts.filter((state) => evaluator.failuresAtStart(state).length === 0);
+    this.#originalOf = space.originalOf;
     this.#header = header;
     this.#options = options;
     this.#binder = binder;
@@ -98,7 +101,8 @@ export class SharedSearch {
 
   /** The possible states after a run's events; undefined if there are none, or they are unknown. */
   states({ frontier }: Run): readonly number[] | undefined {
-    return frontier < 0 ? undefined : this.#frontiers.states(frontier);
+    const states = frontier < 0 ? undefined : this.#frontiers.states(frontier);
+    return this.#originalOf === undefined ? states : states?.map(this.#originalOf);
   }
 
   push(run: Run, event: TraceEvent): void {

@@ -2,6 +2,7 @@ import { getOrCreate, limitError } from '@synod/state-space/core/internal';
 import {
   headerCheckOf,
   interruptible,
+  isolatesRuns,
   type Model,
   onDemandOf,
   type Partition,
@@ -216,7 +217,11 @@ export class InstanceValidator {
    */
   #currentSearch(): SharedSearch | undefined {
     const { model, needsGraph } = this.#request;
-    if ((this.#header.order !== 'total' && this.#header.byTime !== true) || 'judge' in model)
+    if (
+      (this.#header.order !== 'total' && this.#header.byTime !== true) ||
+      'judge' in model ||
+      isolatesRuns(model)
+    )
       return undefined;
     if (this.#search !== undefined && this.#search.size < maxSearchSize) return this.#search;
     this.#summary.addUncompared(this.#search?.warnings ?? []);

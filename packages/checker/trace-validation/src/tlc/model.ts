@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { readConfig } from '@synod/state-space/files/internal';
+import { writesRegisters } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { TraceModel } from './generate-module.js';
 
@@ -28,6 +29,8 @@ interface ParsedModel {
   readonly files: ReadonlyMap<string, string>;
   /** The lines of its modules, without comments. */
   readonly code: readonly string[];
+  /** Whether each trace needs a run of its own, because it may leave values in `TLCSet` registers. */
+  readonly hasRegisters: boolean;
 }
 
 /**
@@ -65,7 +68,12 @@ export async function readTlcModel({
     constants: constants ?? new Map(),
     taken: identifiers,
   };
-  return { model, files, code: [...modules.values()].flatMap(({ code }) => code) };
+  return {
+    model,
+    files,
+    code: [...modules.values()].flatMap(({ code }) => code),
+    hasRegisters: writesRegisters(modules),
+  };
 }
 
 function identifiersOf(modules: Modules): ReadonlySet<string> {

@@ -81,7 +81,7 @@ export async function validateWithTlc(request: TlcRequest): Promise<readonly Tlc
 export async function validateEachWithTlc(
   request: TlcRequest,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
-  const { model, files, code } = await readTlcModel(request);
+  const { model, files, code, hasRegisters } = await readTlcModel(request);
   const results = new Map<Trace, TlcTraceOutcome | InputError>();
   // Reject invalid traces before TLC starts, where possible.
   const ordered = request.traces.flatMap((trace) => {
@@ -109,11 +109,14 @@ export async function validateEachWithTlc(
         tlc: request.tlc,
         dir,
         code,
+        // Each worker has its own registers.
+        workers: hasRegisters ? '1' : 'auto',
         signal,
         onProgress: request.onProgress ?? (() => {}),
         invariants: request.invariants === true ? model.config.invariants : [],
       };
-      for (const batch of toBatches([...ordered, ...exact.values()]))
+      const traces = [...ordered, ...exact.values()];
+      for (const batch of hasRegisters ? traces.map((trace) => [trace]) : toBatches(traces))
         await runBatchWithRetries(batch, model, run, results);
     });
   });
@@ -266,6 +269,7 @@ interface TlcRun {
   readonly dir: string;
   /** The lines of the model's modules, without comments. */
   readonly code: readonly string[];
+  readonly workers: string;
   readonly signal: AbortSignal;
   readonly invariants: readonly string[];
   /** Receives each of TLC's `Progress` lines. */
@@ -291,7 +295,7 @@ const printedFile = 'printed.txt';
 async function runModule(
   generated: TraceModule,
   traces: readonly OrderedTrace[],
-  { tlc, dir, code, signal, onProgress }: TlcRun,
+  { tlc, dir, code, workers, signal, onProgress }: TlcRun,
 ): Promise<(tag?: string) => AsyncIterable<ReachedCut>> {
   const { name, module, cfg } = generated;
   await writeFile(join(dir, `${name}.tla`), module);
@@ -302,7 +306,7 @@ async function runModule(
   const { java, checkStateCount } = nonAsciiGuard([...code, module, cfg]);
   const exitCode = await tlc.run({
     java: [...jvmOptions, ...java],
-    arguments: ['-tool', '-fp', '0', '-workers', 'auto', '-userFile', printedFile, name],
+    arguments: ['-tool', '-fp', '0', '-workers', workers, '-userFile', printedFile, name],
     cwd: dir,
     onLine: reader.line,
     signal,

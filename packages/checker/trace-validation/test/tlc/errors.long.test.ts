@@ -13,6 +13,27 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
   'validation errors with TLC',
   { timeout: 60_000 },
   () => {
+    it('gives each trace its own TLCSet registers', async () => {
+      const model = modelOf('Test', {
+        'Test.tla': String.raw`---- MODULE Test ----
+EXTENDS Integers, TLC
+ASSUME TLCSet(1, FALSE)
+VARIABLE n
+Init == n = 0
+Arm == n' = n + 1 /\ TLCSet(1, n >= 0)
+Fire == n' = n - 1 /\ TLCGet(1)
+Next == Arm \/ Fire
+====`,
+        'Test.cfg': 'INIT Init NEXT Next',
+      });
+      const fire = { action: 'Fire' };
+      const traces = await Promise.all([traceOf({}, { action: 'Arm' }, fire), traceOf({}, fire)]);
+      expect(await validateWithTlc({ ...model, traces, tlc })).toMatchObject([
+        { conforms: true },
+        { conforms: false },
+      ]);
+    });
+
     it('reports each invalid trace and validates the others', async () => {
       const traces = await Promise.all([
         traceOf(opened, write('a', 1)),

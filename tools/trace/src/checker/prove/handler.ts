@@ -18,6 +18,8 @@ interface Target {
   readonly theorems?: readonly string[] | undefined;
   /** Theorems that have no proof yet. They are only listed in the report. */
   readonly open?: readonly UnprovedTheorem[];
+  /** The bundled targets together account for the theorems of the modules that they use. */
+  readonly isBundled?: boolean;
 }
 
 /** The longest delay that a timer accepts. */
@@ -56,13 +58,14 @@ export async function proveCommand(
 function bundledTargets({ specs }: Project): readonly Target[] {
   return bundledModules.map(({ module, ...selection }) => ({
     ...selection,
+    isBundled: true,
     file: join(specs, `${module}.tla`),
   }));
 }
 
 /** Proves one module, and prints each theorem's result as soon as it is known. */
 async function proveTarget(
-  { file, theorems, open = [] }: Target,
+  { file, theorems, open = [], isBundled = false }: Target,
   options: ProveOptions,
   flags: ProveFlags,
   writeSmt: SmtWriter | undefined,
@@ -80,8 +83,11 @@ async function proveTarget(
   };
   const onProgress: ProveOptions['onProgress'] = ({ theorem, done, total }) =>
     progress(`${module}, ${theorem}${total === 0 ? ' …' : `: ${done} of ${total} goals proved`}`);
-  const proof = await proveModule(file, { ...options, theorems, onProgress, onResult }, (theorem, queries) =>
-    writeSmt?.(module, theorem, queries),
+  const proof = await proveModule(
+    file,
+    { ...options, theorems, onProgress, onResult },
+    (theorem, queries) => writeSmt?.(module, theorem, queries),
+    !isBundled,
   ).finally(() => progress.done());
   const { result } = proof;
   const checklist = new Checklist(open.map(({ name }) => theoremCheck(module, name)));

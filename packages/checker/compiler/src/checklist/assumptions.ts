@@ -1,0 +1,79 @@
+// Evaluates the ASSUMEs that TLC ignores or cannot evaluate.
+import { type Config, SynodError } from '@synod/tla';
+import { operations, requireBoolean } from '../builtins/table.js';
+import { bindInternTable } from '../codegen/run.js';
+import { compileQuery } from '../explain/query.js';
+import { contains } from '../ir/analysis.js';
+import { builtin, constant, type Formula } from '../ir/formula.js';
+import { inlineCall } from '../ir/substitute.js';
+import { lowerDefinition } from '../lower/expression.js';
+import { prepareLowering } from '../lower/model.js';
+import { type Linked, liftDefinition } from '../resolve/link.js';
+import type { Modules } from '../resolve/load-modules.js';
+import { newDefinition } from '../resolve/scope.js';
+import { withTimeLimit } from '../search/deadline.js';
+import { withContext } from '../values/context.js';
+import { InternTable } from '../values/intern-table.js';
+
+/** The value of an ASSUME, or the reason why it is unknown. */
+type Truth = boolean | string;
+
+interface AssumptionEvaluator {
+  readonly linked: Linked;
+  readonly evaluate: (assumption: Linked['assumptions'][number]) => Truth;
+}
+
+/** The time for all ASSUMEs of a model. Their authors had no reason to make them cheap. */
+const budgetMs = 5000;
+
+/** Evaluates each conjunct on its own, so that one without a value does not hide a false one. */
+export function assumptionEvaluator(modules: Modules, root: string, config: Config): AssumptionEvaluator {
+  const { linked, lowering, texts } = prepareLowering(modules, root, config);
+  const { facts: analysis } = lowering;
+  const context = { lowering, variables: linked.variables, texts, nextPlaceholders: [] };
+  const withTable = bindInternTable(new InternTable(texts));
+  const withinBudget = withTimeLimit({ deadline: performance.now() + budgetMs });
+  const truthOf = (formula: Formula): Truth => {
+    if (formula.op === 'call' && !analysis.isRecursive(formula.definition))
+      return truthOf(inlineCall(formula.definition, formula.arguments, lowering));
+    if (formula.op === 'and') {
+      const truths = formula.items.map(truthOf);
+      return !truths.includes(false) && (truths.find((truth) => truth !== true) ?? true);
+    }
+    if (contains(formula, hasEffects)) return 'it has side effects';
+    if (!analysis.isConstant(formula)) return 'it depends on a variable';
+    return orReason(() =>
+      withTable(() => requireBoolean(compileQuery(formula, context).value([], [], []), formula.span)),
+    );
+  };
+  const evaluate: AssumptionEvaluator['evaluate'] = ({ scope, statement: { body, span } }) => {
+    const definition = lowerDefinition(liftDefinition(newDefinition('ASSUME', body), scope), lowering);
+    const unknown = builtin('fail', [constant('it depends on a parameter of the INSTANCE', span)], span);
+    const operands = definition.parameters.map(() => unknown);
+    return withContext({ comparesInfiniteSets: true, print: undefined }, () =>
+      truthOf(inlineCall(definition, operands, lowering)),
+    );
+  };
+  return {
+    linked,
+    evaluate: (assumption) =>
+      withinBudget(() => orReason(() => evaluate(assumption)))?.value ??
+      `the assumptions take more than ${budgetMs / 1000} s to evaluate`,
+  };
+}
+
+/** Printing does not count, because its output is discarded. */
+function hasEffects(part: Formula): boolean {
+  return (
+    part.op === 'builtin' && operations.get(part.name)?.hasEffects === true && !part.name.startsWith('Print')
+  );
+}
+
+function orReason(evaluate: () => Truth): Truth {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof SynodError || error instanceof RangeError) return error.message;
+    throw error;
+  }
+}

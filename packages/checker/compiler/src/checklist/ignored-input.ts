@@ -1,0 +1,144 @@
+// Finds what the files of a model ask for, but TLC silently ignores. Each finding is a waiver, so the exit code stays TLC's.
+import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import { type Config, InputError, modelValue } from '@synod/tla';
+import { getOrCompute } from '../cache.js';
+import { findAlgorithm } from '../parse/pluscal.js';
+import { assumptionsIn, link } from '../resolve/link.js';
+import type { Modules } from '../resolve/load-modules.js';
+import { namesIn } from '../resolve/lookup.js';
+import { hasTarget } from '../resolve/override.js';
+import type { Scope } from '../resolve/scope.js';
+import { assumptionEvaluator } from './assumptions.js';
+
+interface Finding extends Check {
+  readonly waiver: Waiver;
+  readonly reason?: string;
+}
+
+/** Every trace of a batch gets a checklist of its own. */
+const findings = new WeakMap<Modules, WeakMap<Config, readonly Finding[]>>();
+
+export function listIgnoredInput(checklist: Checklist, modules: Modules, root: string, config: Config): void {
+  const byConfig = getOrCompute(findings, modules, () => new WeakMap<Config, readonly Finding[]>());
+  for (const { waiver, reason, ...check } of getOrCompute(byConfig, config, () =>
+    find(modules, root, config),
+  )) {
+    checklist.add(check);
+    checklist.waive(check, waiver, reason);
+  }
+}
+
+function find(modules: Modules, root: string, config: Config): readonly Finding[] {
+  try {
+    const { scope } = link(modules, root, config);
+    const hasAssumptions = scope.context.instances.some((instance) => assumptionsIn(instance).length > 0);
+    return [
+      ...(hasAssumptions ? instanceAssumptions(modules, root, config) : []),
+      ...unusedOverrides(scope, config),
+      ...terminationOption(scope, config),
+    ];
+  } catch (error) {
+    // The cfg file of an exported graph may be that of another module, which its front end reports.
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
+function instanceAssumptions(modules: Modules, root: string, config: Config): readonly Finding[] {
+  const { linked, evaluate } = assumptionEvaluator(modules, root, config);
+  return linked.scope.context.instances.flatMap((context) =>
+    assumptionsIn(context).flatMap((assumption): readonly Finding[] => {
+      const truth = evaluate(assumption);
+      if (truth === true) return [];
+      const { scope, statement } = assumption;
+      const name = `the assumption ${statement.name ?? `on line ${statement.span.line}`} of ${scope.module.name}`;
+      const instance = `the INSTANCE on line ${context.instance.span.line} of ${context.around.module.name}`;
+      const check = { kind: 'assumption', name: `${name}, for ${instance}` } as const;
+      if (truth !== false)
+        return [
+          {
+            ...check,
+            waiver: 'unevaluated-assumption',
+            reason: `${truth}. TLC ignores it too, so make sure that it holds`,
+          },
+        ];
+      return [{ ...check, waiver: 'instance-assumption' }];
+    }),
+  );
+}
+
+function unusedOverrides(root: Scope, config: Config): readonly Finding[] {
+  // `a = a` only declares a model value.
+  const assigned = Object.keys(config.constants).filter(
+    (name) => config.constants[name] !== modelValue(name),
+  );
+  const replaced = config.substitutions
+    .filter(({ module }) => module === undefined)
+    .map(({ constant }) => constant);
+  return [...assigned, ...replaced].flatMap((name): readonly Finding[] => {
+    const cause = whyUnused(name, root, config);
+    if (cause === undefined) return [];
+    const reason = `line ${config.places.get(name)?.line ?? 1} of the cfg file has no effect, because ${cause}`;
+    return [{ kind: 'cfg', name: `CONSTANT ${name}`, waiver: 'unused-override', reason }];
+  });
+}
+
+function whyUnused(path: string, root: Scope, config: Config): string | undefined {
+  const name = path.split('!').at(-1) as string;
+  const { all, scopes } = root.context;
+  const {
+    specification,
+    init,
+    next,
+    view,
+    symmetry,
+    invariants,
+    properties,
+    constraints,
+    actionConstraints,
+  } = config;
+  const entries = [
+    specification,
+    init,
+    next,
+    view,
+    symmetry,
+    invariants,
+    properties,
+    constraints,
+    actionConstraints,
+  ];
+  const owner = all.find((scope) => {
+    const entity = scope.names.get(name);
+    const isOriginal = entity?.type === 'definition' && entity.scope === scope;
+    return isOriginal && scope.context !== root.context && scope.module.isBuiltIn !== true;
+  })?.module.name;
+  const isMentioned = ({ module }: Scope): boolean =>
+    module.code.some((line) => line.split(/\W+/).includes(name));
+  const isUsed = (): boolean =>
+    /\W/.test(name) || entries.flat().includes(path) || [...scopes.values()].some(isMentioned);
+  if (hasTarget(path, root) && (owner === undefined || isUsed())) return undefined;
+  return owner === undefined
+    ? `${root.module.name} has no constant or definition ${path}. Correct the name, or delete the entry`
+    : `the instance of ${owner} keeps its own ${name}. Write ${name} <- [${owner}] and the name of a definition`;
+}
+
+const terminationPattern = /\bPlusCal\s+options\s*\([^)]*\btermination\b/i;
+
+/** The translator implements this option by adding a PROPERTY to the cfg file, which Synod never writes. */
+function terminationOption({ names, context }: Scope, { properties }: Config): readonly Finding[] {
+  const name = 'Termination';
+  return [...context.scopes.values()].flatMap(({ module }): readonly Finding[] => {
+    const text = module.lines.join('\n');
+    const start = text.search(terminationPattern);
+    if (start < 0 || findAlgorithm(module) === undefined) return [];
+    const used = new Set(properties);
+    for (const user of used) {
+      const entity = names.get(user);
+      if (entity?.type === 'definition') for (const inner of namesIn(entity.definition.body)) used.add(inner);
+    }
+    const line = text.slice(0, start).split('\n').length;
+    const reason = `the PlusCal options on line ${line} of ${module.name} ask for it, but the cfg file does not. Add PROPERTY ${name}`;
+    return used.has(name) ? [] : [{ kind: 'property', name, waiver: 'pluscal-option', reason }];
+  });
+}

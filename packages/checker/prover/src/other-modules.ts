@@ -1,0 +1,96 @@
+// Accounts for the statements of the modules that the root module extends or instantiates.
+
+import { basename } from 'node:path';
+import { Checklist } from '@synod/checklist/internal';
+import { builtin, contains } from '@synod/compiler/internal';
+import { InputError } from '@synod/tla';
+import type { Source } from './diagnose.js';
+import type { Claim } from './proof/claim.js';
+import { type Task, taskOf } from './select.js';
+import { Session } from './session.js';
+import { claimsOf, proveTheorem } from './theorem.js';
+
+/** A library of lemmas has hundreds. */
+const maxNamedTheorems = 5;
+
+/** Lists the theorems of other modules. No proof relies on them. */
+export function listImportedTheorems(checklist: Checklist, { theory }: Source): void {
+  for (const [module, names] of theory.importedTheorems) {
+    const which =
+      names.length > maxNamedTheorems
+        ? `${names.length} theorems`
+        : `theorem${names.length > 1 ? 's' : ''} ${names.join(', ')}`;
+    const check = { kind: 'theorem', name: `the ${which} of ${module}` } as const;
+    checklist.add(check);
+    checklist.waive(check, 'other-module');
+  }
+}
+
+/**
+ * The ASSUMEs of the modules that a claim refines, under the claim's constant premises. The theorems of such a module carry
+ * over only if they hold.
+ *
+ * @param decided the premises under which each instance was last returned. This function updates it.
+ */
+export function refinementAssumptions(
+  { theory }: Source,
+  claim: Claim,
+  decided: Map<number, string>,
+): readonly Task[] {
+  if (claim.kind !== 'safety') return [];
+  const { premises } = claim.system;
+  const key = premises.map(({ span }) => span.text).join();
+  return claim.refinedInstances.flatMap((instance) => {
+    if (theory.isNested(instance) || decided.get(instance) === key || decided.get(instance) === '') return [];
+    decided.set(instance, key);
+    return theory.assumptionsOf(instance).map(({ lower, ...assumption }) =>
+      taskOf({
+        ...assumption,
+        lower: () =>
+          premises.reduceRight((rest, premise) => builtin('=>', [premise, rest], rest.span), lower()),
+      }),
+    );
+  });
+}
+
+/**
+ * Attempts the ASSUMEs of the other instances that the theorems use. No proof relies on them either, so one that is not proved is
+ * a waiver.
+ *
+ * @param decided the instances whose ASSUMEs already have results of their own
+ */
+export async function checkInstanceAssumptions(
+  checklist: Checklist,
+  { source, options }: Session,
+  tasks: readonly Task[],
+  decided: ReadonlyMap<number, string>,
+): Promise<void> {
+  // These proofs are neither recorded nor exported.
+  const session = new Session(source, { ...options, rounds: 1, recorded: new Map(), onProved: () => {} });
+  const context = { session, checklist: new Checklist(), inferenceConfig: undefined, crossCheck: undefined };
+  for (const instance of new Set(tasks.flatMap(usedInstances))) {
+    for (const task of decided.has(instance) ? [] : source.theory.assumptionsOf(instance).map(taskOf)) {
+      const { outcome } = await proveTheorem(context, task, claimsOf(source.theory, task));
+      if (outcome === 'proved') continue;
+      const check = { kind: 'assumption', name: `${task.name} (${basename(task.span.file)})` } as const;
+      const finding = outcome === 'failed' ? 'does not follow' : 'could not be proved';
+      const reason = `it ${finding} from the assumptions of ${source.root}. Correct the substitution, or add an ASSUME`;
+      checklist.add(check);
+      checklist.waive(check, outcome === 'failed' ? 'instance-assumption' : 'unevaluated-assumption', reason);
+    }
+  }
+}
+
+function usedInstances({ lower }: Task): readonly number[] {
+  const instances: number[] = [];
+  try {
+    contains(lower(), (part) => {
+      if (part.op === 'call') instances.push(...(part.enters ?? []));
+      return false;
+    });
+  } catch (error) {
+    // The theorem's own result reports it.
+    if (!(error instanceof InputError)) throw error;
+  }
+  return instances;
+}

@@ -1,0 +1,92 @@
+import {
+  type ExtendedSpace,
+  getOrCreate,
+  type Obligation,
+  type SpaceProperty,
+} from '@synod/state-space/internal';
+import { EvaluationError, InputError } from '@synod/tla';
+
+/** A state space whose states also hold what the properties remember of the past. */
+export interface MonitoredSpace extends ExtendedSpace {
+  /** The ID of a state in the original space. Absent if this is that space. */
+  readonly originalOf?: (state: number) => number;
+}
+
+/** For each property, its obligation, or the error that ended its evaluation. */
+type Memory = readonly (Obligation | Error)[];
+
+/**
+ * The product of a state space with the monitors of its properties. A property such as `[](P => []Q)` depends on the path
+ * to a state, but is an invariant of the product.
+ */
+export function withMonitors(space: ExtendedSpace, properties: readonly SpaceProperty[]): MonitoredSpace {
+  const states: { readonly original: number; readonly memory: Memory }[] = [];
+  const byMemory = new Map<string, { readonly memory: Memory; readonly ids: Map<number, number> }>();
+  const idOf = (original: number, found: Memory): number => {
+    const key = JSON.stringify(found.map((entry) => (entry instanceof Error ? entry.message : entry)));
+    const { memory, ids } = getOrCreate(byMemory, key, () => ({
+      memory: found,
+      ids: new Map<number, number>(),
+    }));
+    return getOrCreate(ids, original, () => states.push({ original, memory }) - 1);
+  };
+  const at = (state: number): (typeof states)[number] => states[state] as (typeof states)[number];
+  const originalOf = (state: number): number => at(state).original;
+  const lift =
+    <Rest extends unknown[], T>(read: (state: number, ...rest: Rest) => T): typeof read =>
+    (state, ...rest) =>
+      read(originalOf(state), ...rest);
+  const successor = (state: number, to: number): number => {
+    const { original, memory } = at(state);
+    if (to === original) return state;
+    const next = memory.map((entry, index) =>
+      entry instanceof Error ? entry : orError(() => properties[index]?.monitor?.next(entry, original, to)),
+    );
+    return idOf(to, next);
+  };
+  const lifted = properties.map((property, index): SpaceProperty => {
+    const { initial, always, step, monitor } = property;
+    const holds = (state: number): boolean => {
+      if (always?.(originalOf(state)) === false) return false;
+      const entry = at(state).memory[index] as Memory[number];
+      if (entry instanceof Error) throw entry;
+      return entry.every((clause) => clause.length > 0);
+    };
+    return {
+      ...property,
+      initial: initial && lift(initial),
+      always: (always ?? monitor) && holds,
+      step: step && ((from, to) => step(originalOf(from), originalOf(to))),
+    };
+  });
+  const start = (state: number): Memory =>
+    properties.map(({ monitor }) => orError(() => monitor?.start(state)));
+  return {
+    ...space,
+    originalOf,
+    initial: space.initial.map((state) => idOf(state, start(state))),
+    values: (state) => space.values(originalOf(state)),
+    steps: (state, query) =>
+      Array.from(space.steps(originalOf(state), query), ({ label, to }) => ({
+        label,
+        to: successor(state, to),
+      })),
+    unfound: space.unfound && lift(space.unfound),
+    operator(name) {
+      const read = space.operator(name);
+      return read && lift(read);
+    },
+    invariants: space.invariants?.map(({ name, holds }) => ({ name, holds: lift(holds) })),
+    properties: () => lifted,
+  };
+}
+
+/** The trace may never take the step whose evaluation fails. */
+function orError(progress: () => Obligation | undefined): Memory[number] {
+  try {
+    return progress() ?? [];
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return error;
+    throw error;
+  }
+}
