@@ -147,12 +147,12 @@ async function command(
   const { status, stdout, stderr } = await synod([name, ...options, ...args], { cwd: dir });
   const json = JSON.parse((await synod([name, '--json', ...options, ...args], { cwd: dir })).stdout);
   expect(json.exitCode).toBe(status);
-  if (status === 0) {
-    for (const check of json.unchecked)
-      expect([check.status, stdout.replaceAll(/\s+/g, ' ')]).toEqual([
-        'waived',
-        expect.stringContaining(check.name),
-      ]);
+  const listed = status === 0 ? json.unchecked : [];
+  for (const check of listed) {
+    expect([check.status, stdout.replaceAll(/\s+/g, ' ')]).toEqual([
+      'waived',
+      expect.stringContaining(check.name),
+    ]);
   }
   return { passed: status === 0, text: stdout + stderr };
 }
