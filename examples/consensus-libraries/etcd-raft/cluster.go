@@ -21,6 +21,8 @@ type cluster struct {
 	waitForTerm bool
 	// A seeded storage bug, which strikes when a server crashes.
 	damage func(*server)
+	// A seeded bug: without Config.Applied, a restart replays the entries that compaction has kept.
+	replaysSnapshot bool
 
 	servers []*server
 	network []*pb.Message

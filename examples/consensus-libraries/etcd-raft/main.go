@@ -2,7 +2,7 @@
 //
 //	go run . SCENARIO SEED FILE
 //
-// The last line of the output counts the features that the run exercised.
+// The last line of the output counts the features that the run exercised. FILE.states gets the final states.
 package main
 
 import (
@@ -14,6 +14,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"strings"
 
 	"go.etcd.io/raft/v3"
 )
@@ -31,6 +32,10 @@ var scenarios = map[string]func(*cluster){
 	},
 	"forget-vote": func(c *cluster) {
 		c.damage = forgetVote
+		simulate(c, false)
+	},
+	"replay": func(c *cluster) {
+		c.replaysSnapshot = true
 		simulate(c, false)
 	},
 	"lose-tail": func(c *cluster) {
@@ -56,5 +61,10 @@ func main() {
 		config:   raft.Config{ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 8},
 	}
 	scenarios[os.Args[1]](c)
+	states := json.NewEncoder(must(os.Create(os.Args[3] + ".states")))
+	for _, s := range c.servers {
+		commands := strings.FieldsFunc(s.state, func(r rune) bool { return r == '\n' })
+		check(states.Encode(map[string]any{"server": s.id, "index": s.applied, "commands": commands}))
+	}
 	check(json.NewEncoder(os.Stdout).Encode(c.counters))
 }

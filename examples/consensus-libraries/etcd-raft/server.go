@@ -26,6 +26,8 @@ type volatile struct {
 	applied uint64
 	conf    *pb.ConfState
 	ledTerm uint64
+	// The state machine: all commands, each followed by a newline.
+	state string
 
 	// Without AsyncStorageWrites: the Ready that is being written, and whether its messages were sent first.
 	ready     *raft.Ready
@@ -37,13 +39,25 @@ type volatile struct {
 
 func (s *server) start() {
 	s.storage = &TracedStorage{Storage: s.disk, ID: s.id, Trace: s.trace}
-	snapshot := must(s.disk.Snapshot()).GetMetadata()
-	s.volatile = volatile{applied: snapshot.GetIndex(), conf: snapshot.GetConfState()}
+	snapshot := must(s.disk.Snapshot())
+	s.volatile = volatile{}
+	s.restore(snapshot)
 	config := s.config
 	config.ID, config.Storage = s.id, s.storage
+	if !s.replaysSnapshot {
+		config.Applied = s.applied
+	}
 	config.Logger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
 	s.node = must(raft.NewRawNode(&config))
 }
+
+func (s *server) restore(snapshot *pb.Snapshot) {
+	s.applied = snapshot.GetMetadata().GetIndex()
+	s.conf = snapshot.GetMetadata().GetConfState()
+	s.state = string(snapshot.GetData())
+}
+
+func (s *server) logState() { s.storage.Digest(s.applied, []byte(s.state)) }
 
 // crash loses all unfinished writes and restarts the server.
 func (s *server) crash() {
@@ -56,6 +70,7 @@ func (s *server) crash() {
 	}
 	s.start()
 	check(s.storage.Restarted())
+	s.logState()
 }
 
 func (s *server) isLeader() bool { return s.node.BasicStatus().RaftState == raft.StateLeader }
@@ -174,7 +189,8 @@ func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.Hard
 	check(s.storage.Save(snapshot, entries, state, messages))
 	if !raft.IsEmptySnap(snapshot) {
 		s.count("snapshot installed")
-		s.applied, s.conf = snapshot.GetMetadata().GetIndex(), snapshot.GetMetadata().GetConfState()
+		s.restore(snapshot)
+		s.logState()
 	}
 }
 
@@ -205,6 +221,10 @@ func (s *server) apply(entries []*pb.Entry) {
 		s.applied = entry.GetIndex()
 		s.count("apply")
 		s.storage.Applied(entry)
+		if entry.GetType() == pb.EntryNormal && len(entry.GetData()) > 0 {
+			s.state += string(entry.GetData()) + "\n"
+		}
+		s.logState()
 		if entry.GetType() != pb.EntryConfChangeV2 {
 			continue
 		}
@@ -226,7 +246,7 @@ func (s *server) compact(keep uint64) {
 	if s.applied <= must(s.disk.Snapshot()).GetMetadata().GetIndex() || s.applied > s.saved().GetCommit() {
 		return
 	}
-	must(s.storage.CreateSnapshot(s.applied, s.conf, nil))
+	must(s.storage.CreateSnapshot(s.applied, s.conf, []byte(s.state)))
 	if s.applied >= must(s.disk.FirstIndex())+keep {
 		s.count("compaction")
 		check(s.disk.Compact(s.applied - keep))

@@ -128,6 +128,11 @@ func (s *TracedStorage) Applied(entry *pb.Entry) {
 	s.log("Apply", entry.GetIndex(), entry.GetTerm(), command(entry))
 }
 
+// Digest records the state after the entries up to this index. Equal states must have equal bytes. It is optional.
+func (s *TracedStorage) Digest(index uint64, state []byte) {
+	s.log("Digest", index, fmt.Sprintf("%08x", crc32.ChecksumIEEE(state)))
+}
+
 // Elected records that the server has become leader. It is optional.
 func (s *TracedStorage) Elected(term uint64) {
 	s.log("Lead", term)

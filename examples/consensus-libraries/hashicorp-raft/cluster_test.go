@@ -21,6 +21,8 @@ type cluster struct {
 	diskLatency func() time.Duration
 	// Turns off the workaround in snapshots_test.go.
 	unguardedSnapshots bool
+	// Handles heartbeats on the transport's goroutine, as raft.NetworkTransport does.
+	fastHeartbeats bool
 
 	mutex    sync.Mutex
 	trace    io.Writer

@@ -22,10 +22,15 @@ import (
 )
 
 var scenarios = map[string]func(*cluster){
-	"faults":        func(c *cluster) { simulate(c, *seed, false) },
-	"membership":    func(c *cluster) { simulate(c, *seed, true) },
-	"torn-vote":     tornVote,
-	"stale-entries": staleEntries,
+	"faults":         func(c *cluster) { simulate(c, *seed, false) },
+	"membership":     func(c *cluster) { simulate(c, *seed, true) },
+	"torn-vote":      tornVote,
+	"stale-entries":  staleEntries,
+	"heartbeat-race": heartbeatRace,
+	"fast-heartbeats": func(c *cluster) {
+		c.fastHeartbeats = true
+		simulate(c, *seed, false)
+	},
 }
 
 var (
@@ -66,6 +71,7 @@ func TestScenario(t *testing.T) {
 		c := &cluster{config: *config, trace: trace, counters: counters}
 		run(c)
 		c.stop()
+		check(os.WriteFile(*out+".states", c.finalStates(), 0o644))
 		finished = true
 	})
 }

@@ -113,6 +113,31 @@ func tornVote(c *cluster) {
 	report(s1, 4)
 }
 
+func heartbeatRace(c *cluster) {
+	c.fastHeartbeats = true
+	sc := newScript(c, 3)
+	s1, s2, s3 := c.servers[0], c.servers[1], c.servers[2]
+
+	// Term 2: s3 learns the term from a heartbeat, whose handler stalls before it saves the term.
+	sc.connect(s1, s2)
+	sc.elect(s1)
+	s3.stallTerm.Store(true)
+	sc.connect(s1, s2, s3)
+	sc.drop(func(to *server, message any) bool { return to == s3 && !isHeartbeat(message) })
+	sc.settle()
+
+	// Term 3: the main loop of s3 votes for s2.
+	sc.connect(s1, s2, s3)
+	check(s1.node().LeadershipTransferToServer(raft.ServerID(s2.address), s2.address).Error())
+	time.Sleep(time.Second)
+	fmt.Println("s3 is in term", s3.node().CurrentTerm())
+
+	// The handler continues.
+	sc.connect()
+	sc.settle()
+	fmt.Println("s3 is in term", s3.node().CurrentTerm())
+}
+
 func staleEntries(c *cluster) {
 	c.config.TrailingLogs = 100
 	c.unguardedSnapshots = true

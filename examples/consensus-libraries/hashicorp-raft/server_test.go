@@ -3,7 +3,6 @@
 package harness
 
 import (
-	"io"
 	"runtime"
 	"slices"
 	"sync"
@@ -23,6 +22,8 @@ type server struct {
 	applied sync.Map
 	// The server will crash between the two writes of its next vote.
 	tearVote atomic.Bool
+	// The server's next write of a term will take a minute.
+	stallTerm atomic.Bool
 }
 
 // process is one run of a server, from a start to a crash. It is the library's storage, transport and state machine.
@@ -32,11 +33,14 @@ type process struct {
 	node    *raft.Raft
 	inbox   chan raft.RPC
 	crashed atomic.Bool
+	state   state
+	// The library's fast path for heartbeats.
+	onHeartbeat func(raft.RPC)
 }
 
 func (s *server) newProcess() *process {
 	storage := &TracedStorage{LogStore: s.disk, StableStore: s.disk, SnapshotStore: s.snapshots, Address: s.address, Trace: s.cluster}
-	return &process{TracedStorage: storage, server: s, inbox: make(chan raft.RPC, 1024)}
+	return &process{TracedStorage: storage, server: s, inbox: make(chan raft.RPC, 1024), state: state{Commands: []string{}}}
 }
 
 func (s *server) start() {
@@ -71,6 +75,9 @@ func (p *process) awaitDisk() {
 }
 
 func (p *process) SetUint64(key []byte, value uint64) error {
+	if p.server.stallTerm.CompareAndSwap(true, false) {
+		time.Sleep(time.Minute)
+	}
 	p.awaitDisk()
 	return p.TracedStorage.SetUint64(key, value)
 }
@@ -120,15 +127,6 @@ func (p *process) Create(version raft.SnapshotVersion, index, term uint64, conf 
 	return p.TracedStorage.Create(version, index, term, conf, confIndex, transport)
 }
 
-func (p *process) Apply(entry *raft.Log) any {
-	if !p.crashed.Load() {
-		p.server.count("apply")
-		p.Applied(entry)
-		p.server.applied.Store(entry.Index, entry.Data)
-	}
-	return nil
-}
-
 // StoreConfiguration is called with each committed configuration.
 func (p *process) StoreConfiguration(index uint64, conf raft.Configuration) {
 	if index > 1 {
@@ -138,11 +136,3 @@ func (p *process) StoreConfiguration(index uint64, conf raft.Configuration) {
 		p.server.count("learner")
 	}
 }
-
-// The state machine has no state worth saving.
-type emptySnapshot struct{}
-
-func (*process) Snapshot() (raft.FSMSnapshot, error)       { return emptySnapshot{}, nil }
-func (*process) Restore(io.ReadCloser) error               { return nil }
-func (emptySnapshot) Persist(sink raft.SnapshotSink) error { return sink.Close() }
-func (emptySnapshot) Release()                             {}

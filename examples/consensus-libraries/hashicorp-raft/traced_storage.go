@@ -75,6 +75,13 @@ func (s *TracedStorage) Applied(entry *raft.Log) {
 	s.log("Apply", entry.Index, entry.Term, command(entry))
 }
 
+// Digest records the state after the entries up to this index. Equal states must have equal bytes. It is optional.
+func (s *TracedStorage) Digest(index uint64, state []byte) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.log("Digest", index, fmt.Sprintf("%08x", crc32.ChecksumIEEE(state)))
+}
+
 func (s *TracedStorage) SetUint64(key []byte, value uint64) error {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -32,7 +32,12 @@ func call[Request, Response any](p *process, target raft.ServerAddress, request 
 		if install, ok := rpc.Command.(*raft.InstallSnapshotRequest); ok {
 			rpc.Reader = download{bytes.NewReader(data), install.LastLogIndex, receiver}
 		}
-		receiver.inbox <- rpc
+		if c.fastHeartbeats && isHeartbeat(&sent) {
+			c.count("fast heartbeat")
+			receiver.onHeartbeat(rpc)
+		} else {
+			receiver.inbox <- rpc
+		}
 		select {
 		case answer := <-reply:
 			receiver.exitIfCrashed()
@@ -97,5 +102,10 @@ func (*process) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
 }
 func (*process) DecodePeer(address []byte) raft.ServerAddress { return raft.ServerAddress(address) }
 
-// SetHeartbeatHandler declines the optional fast path, as the library's own in-memory transport does.
-func (*process) SetHeartbeatHandler(func(raft.RPC)) {}
+func (p *process) SetHeartbeatHandler(handler func(raft.RPC)) { p.onHeartbeat = handler }
+
+// isHeartbeat selects the requests that raft.NetworkTransport passes to the heartbeat handler.
+func isHeartbeat(message any) bool {
+	request, is := message.(*raft.AppendEntriesRequest)
+	return is && request.PrevLogEntry == 0 && len(request.Entries) == 0 && request.LeaderCommitIndex == 0
+}

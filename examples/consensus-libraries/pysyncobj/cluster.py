@@ -24,6 +24,7 @@ class ReplicatedList(ObservedSyncObj):
     @replicated
     def append(self, item: int, padding: str) -> None:
         self.items.append(item)
+        self.observeState(self.raftLastApplied + 1, self.items)
 
 
 class MemoryTransport(Transport):
@@ -71,6 +72,11 @@ class Cluster:
         for other in self.servers:
             self.disconnect(name, other)
         self.servers.pop(name).destroy()
+
+    def write_states(self, file: TextIO) -> None:
+        for name, server in self.servers.items():
+            server.observeState(server.raftLastApplied, server.items)
+            print(json.dumps({"server": name, "index": server.raftLastApplied, "commands": server.items}), file=file)
 
     def connect(self, a: str, b: str) -> None:
         if (a, b) in self.links or Node(a) not in self.servers[b].otherNodes or Node(b) not in self.servers[a].otherNodes:

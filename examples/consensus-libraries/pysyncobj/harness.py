@@ -86,9 +86,10 @@ def main() -> None:
     scenario = scenario.removesuffix("-fixed")
     random.seed(int(seed))
     logging.disable()
-    with open(out, "w") as trace, tempfile.TemporaryDirectory() as directory:
+    with open(out, "w") as trace, open(f"{out}.states", "w") as states, tempfile.TemporaryDirectory() as directory:
         if scenario in DIRECTED:
-            DIRECTED[scenario](Cluster(trace, directory))
+            cluster = Cluster(trace, directory)
+            DIRECTED[scenario](cluster)
         elif scenario in ("faults", "snapshots", "membership"):
             # A batch holds about three commands.
             cluster = Cluster(trace, directory, appendEntriesBatchSizeBytes=256, dynamicMembershipChange=scenario == "membership")
@@ -96,6 +97,7 @@ def main() -> None:
             print(json.dumps(cluster.counters))
         else:
             sys.exit(f"unknown scenario {scenario}")
+        cluster.write_states(states)
 
 
 if __name__ == "__main__":

@@ -88,8 +88,13 @@ class ObservedSyncObj(SyncObj):
             return sorted(node.id for node in self.otherNodes | {self.selfNode})
 
         def create(path: Optional[str]) -> ObservedJournal:
-            return ObservedJournal(createJournal(path), self.selfNode.id, trace, voters)
+            self.__journal = ObservedJournal(createJournal(path), self.selfNode.id, trace, voters)
+            return self.__journal
 
         # SyncObj has no option for a custom journal.
         with mock.patch.object(syncobj, "createJournal", create):
             super().__init__(*args, **kwargs)
+
+    def observeState(self, index: int, state: Any) -> None:
+        """Logs the state after the entries up to `index`. In a replicated method, that is `raftLastApplied + 1`."""
+        self.__journal._line("Digest", index, hashlib.sha256(json.dumps(state, sort_keys=True).encode()).hexdigest()[:16])

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use omnipaxos::messages::Message;
 use omnipaxos::storage::{Entry, Snapshot};
+use omnipaxos::util::LogEntry;
 use omnipaxos::{ClusterConfig, OmniPaxos, ServerConfig};
 use omnipaxos_storage::memory_storage::MemoryStorage;
 use serde::{Deserialize, Serialize};
@@ -43,17 +44,28 @@ pub fn config(configuration_id: u32, nodes: Vec<u64>) -> ClusterConfig {
 
 type Disk<'a> = ObservedStorage<MemoryStorage<Command>, &'a File>;
 
+/// The state machine: the list of all commands.
+#[derive(Default)]
+struct State {
+    /// The number of entries that it has applied in this configuration.
+    applied: usize,
+    commands: Vec<u64>,
+}
+
 pub struct Server<'a> {
     pub node: OmniPaxos<Command, Disk<'a>>,
     pub disk: Disk<'a>,
     pub config: ClusterConfig,
     pub offset: usize,
+    state: State,
 }
 
 pub struct Cluster<'a> {
     pub servers: BTreeMap<u64, Server<'a>>,
     /// Messages in transit, by sender and recipient.
     pub links: BTreeMap<(u64, u64), VecDeque<Message<Command>>>,
+    /// The command that was first applied in each slot. It shows a loss even if all servers share it.
+    decided: BTreeMap<usize, u64>,
     cut: BTreeSet<(u64, u64)>,
     batch_size: usize,
     trace: &'a File,
@@ -61,7 +73,8 @@ pub struct Cluster<'a> {
 
 impl<'a> Cluster<'a> {
     pub fn new(config: &ClusterConfig, batch_size: usize, trace: &'a File) -> Self {
-        let mut cluster = Self { servers: BTreeMap::new(), links: BTreeMap::new(), cut: BTreeSet::new(), batch_size, trace };
+        let mut cluster =
+            Self { servers: BTreeMap::new(), links: BTreeMap::new(), decided: BTreeMap::new(), cut: BTreeSet::new(), batch_size, trace };
         cluster.start_configuration(config, 0);
         cluster
     }
@@ -75,13 +88,17 @@ impl<'a> Cluster<'a> {
             if offset > 0 {
                 disk.joined(&config.nodes).unwrap();
             }
-            self.start(pid, config.clone(), offset, disk);
+            let state = State { applied: 0, commands: self.decided.values().copied().collect() };
+            self.start(pid, config.clone(), offset, disk, state);
         }
     }
 
     pub fn restart(&mut self, pid: u64) {
-        let Server { config, offset, disk, .. } = self.servers.remove(&pid).unwrap();
-        self.start(pid, config.clone(), offset, disk);
+        let Server { config, offset, mut disk, state, .. } = self.servers.remove(&pid).unwrap();
+        disk.restarted().unwrap();
+        // An application that trims its log has to keep its own state durable.
+        let state = if History::use_snapshots() { State::default() } else { state };
+        self.start(pid, config.clone(), offset, disk, state);
         for peer in config.nodes {
             if peer != pid && !self.cut.contains(&(pid, peer)) {
                 self.disconnect(pid, peer);
@@ -90,7 +107,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    fn start(&mut self, pid: u64, config: ClusterConfig, offset: usize, disk: Disk<'a>) {
+    fn start(&mut self, pid: u64, config: ClusterConfig, offset: usize, disk: Disk<'a>, state: State) {
         let settings = ServerConfig {
             pid,
             batch_size: self.batch_size,
@@ -101,7 +118,40 @@ impl<'a> Cluster<'a> {
             ..Default::default()
         };
         let node = config.clone().build_for_server(settings, disk.clone()).unwrap();
-        self.servers.insert(pid, Server { node, disk, config, offset });
+        self.servers.insert(pid, Server { node, disk, config, offset, state });
+    }
+
+    fn apply_decided(&mut self, pid: u64) {
+        let Server { node, disk, offset, state, .. } = self.servers.get_mut(&pid).unwrap();
+        for entry in node.read_decided_suffix(state.applied).unwrap_or_default() {
+            match entry {
+                LogEntry::Decided(command) => {
+                    disk.applied(state.applied, &command).unwrap();
+                    state.applied += 1;
+                    state.commands.push(command.0);
+                    self.decided.entry(*offset + state.applied).or_insert(command.0);
+                }
+                LogEntry::Snapshotted(entry) => {
+                    state.applied = entry.trimmed_idx;
+                    state.commands = entry.snapshot.0.iter().map(|command| command.0).collect();
+                }
+                _ => break,
+            }
+            disk.digest(state.applied, &state.commands).unwrap();
+        }
+    }
+
+    /// One line for each server, and one for the decided log.
+    pub fn final_states(&self) -> String {
+        let line = |server: &str, index: usize, commands: &[u64]| {
+            format!("{{\"server\":\"{server}\",\"index\":{index},\"commands\":{commands:?}}}\n")
+        };
+        let decided: Vec<_> = self.decided.values().copied().collect();
+        let mut lines = line("the decided log", *self.decided.keys().last().unwrap_or(&0), &decided);
+        for (pid, Server { offset, state, .. }) in &self.servers {
+            lines += &line(&pid.to_string(), offset + state.applied, &state.commands);
+        }
+        lines
     }
 
     pub fn node(&mut self, pid: u64) -> &mut OmniPaxos<Command, Disk<'a>> {
@@ -122,7 +172,9 @@ impl<'a> Cluster<'a> {
         }
     }
 
+    /// Completes a step of a server: applies what it has decided, and sends its messages.
     pub fn send(&mut self, pid: u64) {
+        self.apply_decided(pid);
         let mut messages = vec![];
         self.node(pid).take_outgoing_messages(&mut messages);
         for message in messages {

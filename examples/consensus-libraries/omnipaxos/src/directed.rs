@@ -1,7 +1,5 @@
 //! Directed runs that reproduce two bugs of OmniPaxos 0.2.4. The README has their conditions.
 
-use omnipaxos::util::LogEntry;
-
 use crate::cluster::{config, Cluster, Command};
 
 /// A follower that catches up loses decided entries from its snapshot.
@@ -11,12 +9,8 @@ pub fn delta_snapshot(cluster: &mut Cluster) {
     cluster.disconnect(follower, other);
     append(cluster, leader, [3, 4]);
     cluster.settle();
-    for (pid, server) in &mut cluster.servers {
-        let entries = server.node.read_decided_suffix(0).unwrap();
-        eprintln!("server {pid} reads {entries:?}");
-        if let LogEntry::Snapshotted(entry) = &entries[0] {
-            entry.snapshot.0.iter().enumerate().for_each(|(idx, command)| server.disk.read_decided(idx, command).unwrap());
-        }
+    for (pid, server) in &cluster.servers {
+        eprintln!("server {pid} reads {:?}", server.node.read_decided_suffix(0).unwrap());
     }
 }
 

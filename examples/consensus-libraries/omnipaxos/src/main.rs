@@ -106,5 +106,5 @@ fn main() -> std::io::Result<()> {
         "faults" | "snapshots" | "reconfiguration" => println!("{:?}", run(&mut cluster, scenario, Random(seed))),
         _ => panic!("unknown scenario {scenario}"),
     }
-    Ok(())
+    std::fs::write(format!("{out}.states"), cluster.final_states())
 }

@@ -41,10 +41,21 @@ impl<S, W: Write> ObservedStorage<S, W> {
         self.line("Configure", format!("{},{voters:?}", self.offset + 1))
     }
 
-    /// Reports the entry that the application reads as decided at `idx`. Decisions in the log are reported
-    /// without it; use it for the contents of snapshots, which the wrapper cannot interpret.
-    pub fn read_decided(&mut self, idx: usize, entry: &impl Debug) -> StorageResult<()> {
-        self.line("Decide", format!("{},{}", self.offset + idx + 1, value(entry)))
+    /// Call when the application applies the decided entry at `idx`.
+    pub fn applied(&mut self, idx: usize, entry: &impl Debug) -> StorageResult<()> {
+        self.line("Apply", format!("{},{}", self.offset + idx + 1, value(entry)))
+    }
+
+    /// Call with the application's state after each entry or snapshot, which brings it to `len` entries of this
+    /// configuration. Without it, the contents of snapshots are not checked.
+    pub fn digest(&mut self, len: usize, state: &impl Hash) -> StorageResult<()> {
+        self.line("Digest", format!("{},{}", self.offset + len, hash(state)))
+    }
+
+    /// Call before a restarted application applies entries again.
+    pub fn restarted(&mut self) -> StorageResult<()> {
+        let line = format!("{{\"action\":\"Restart\",\"params\":[{}]}}\n", self.server);
+        Ok(self.out.write_all(line.as_bytes())?)
     }
 
     fn inner(&self) -> MutexGuard<'_, S> {
@@ -106,8 +117,12 @@ impl<S, W: Write> ObservedStorage<S, W> {
 
 /// A hash keeps user data out of the trace. The `Debug` text of equal entries must be equal.
 fn value(entry: &impl Debug) -> String {
+    hash(&format!("{entry:?}"))
+}
+
+fn hash(value: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
-    format!("{entry:?}").hash(&mut hasher);
+    value.hash(&mut hasher);
     format!("\"{:016x}\"", hasher.finish())
 }
 

@@ -26,6 +26,10 @@ impl Disk {
         self.snapshot.get_metadata().index
     }
 
+    pub fn snapshot_data(&self) -> Vec<u8> {
+        self.snapshot.data.to_vec()
+    }
+
     pub fn conf(&self) -> ConfState {
         self.snapshot.get_metadata().get_conf_state().clone()
     }

@@ -155,5 +155,5 @@ fn main() -> std::io::Result<()> {
         }
     }
     println!("{:?}", counters.0.borrow());
-    Ok(())
+    std::fs::write(format!("{out}.states"), cluster.servers.iter().map(Server::final_state).collect::<String>())
 }

@@ -55,6 +55,11 @@ impl<W: Write> Observer<W> {
         self.line("Apply", format!("{},{},{}", entry.index, entry.term, command(entry)));
     }
 
+    /// Call with the state after applying an entry, loading a snapshot or restarting. Optional.
+    pub fn digest(&mut self, index: u64, state: &impl Hash) {
+        self.line("Digest", format!("{index},{}", hash(state)));
+    }
+
     /// Call with the index of a configuration change and the result of `apply_conf_change`.
     pub fn configured(&mut self, index: u64, conf: &ConfState) {
         self.line("Configure", format!("{index},{:?},{:?}", conf.voters, conf.voters_outgoing));
@@ -91,9 +96,13 @@ fn candidate(state: &HardState) -> String {
     }
 }
 
-/// A hash keeps user data out of the trace. It is the same in all processes of one binary.
 fn command(entry: &Entry) -> String {
+    hash(&(entry.get_entry_type() as i32, entry.get_data(), entry.get_context()))
+}
+
+/// A hash keeps user data out of the trace. It is the same in all processes of one binary.
+fn hash(value: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
-    (entry.get_entry_type() as i32, entry.get_data(), entry.get_context()).hash(&mut hasher);
+    value.hash(&mut hasher);
     format!("\"{:016x}\"", hasher.finish())
 }

@@ -24,6 +24,8 @@ pub struct Server<'a> {
     pub outbox: Vec<Message>,
     config: Config,
     applied: u64,
+    /// The state machine: all commands, of eight bytes each.
+    state: Vec<u8>,
     pending: VecDeque<PendingWrite>,
     observer: Observer<&'a File>,
     counters: &'a Counters,
@@ -39,6 +41,7 @@ impl<'a> Server<'a> {
             conf: durable.conf(),
             outbox: vec![],
             applied: config.applied,
+            state: durable.snapshot_data(),
             pending: VecDeque::new(),
             observer: Observer::new(config.id, trace),
             durable,
@@ -52,6 +55,12 @@ impl<'a> Server<'a> {
         self.counters.add("lost-write", !self.pending.is_empty());
         *self = Self::new(self.config.clone(), self.durable.clone(), trace, self.counters);
         self.observer.restarted(&self.durable, self.applied).unwrap();
+        self.observer.digest(self.applied, &self.state);
+    }
+
+    pub fn final_state(&self) -> String {
+        let commands: Vec<_> = self.state.chunks(8).map(|bytes| u64::from_le_bytes(bytes.try_into().unwrap())).collect();
+        format!("{{\"server\":{},\"index\":{},\"commands\":{commands:?}}}\n", self.config.id, self.applied)
     }
 
     pub fn is_leader(&self) -> bool {
@@ -79,6 +88,7 @@ impl<'a> Server<'a> {
         if installing {
             self.counters.add("install-snapshot", true);
             self.applied = snapshot.get_metadata().index;
+            self.state = snapshot.data.to_vec();
             self.conf = snapshot.get_metadata().get_conf_state().clone();
         }
         let (entries, committed) = (ready.take_entries(), ready.take_committed_entries());
@@ -90,7 +100,10 @@ impl<'a> Server<'a> {
         self.node.advance_append_async(ready);
         committed.iter().for_each(|entry| self.apply(entry));
         // raft-rs cannot campaign while a snapshot is being written, so wait for that write.
-        while installing && self.sync() {}
+        if installing {
+            while self.sync() {}
+            self.observer.digest(self.applied, &self.state);
+        }
         self.node.advance_apply_to(self.applied);
     }
 
@@ -114,7 +127,7 @@ impl<'a> Server<'a> {
             return;
         }
         self.counters.add("compaction", true);
-        let mut snapshot = Snapshot::default();
+        let mut snapshot = Snapshot { data: self.state.clone().into(), ..Default::default() };
         let meta = snapshot.mut_metadata();
         meta.index = self.applied;
         meta.term = self.node.store().term(self.applied).unwrap();
@@ -131,6 +144,10 @@ impl<'a> Server<'a> {
         self.counters.add("apply", true);
         self.observer.applied(entry);
         self.applied = entry.index;
+        if entry.get_entry_type() == EntryType::EntryNormal {
+            self.state.extend_from_slice(&entry.data);
+        }
+        self.observer.digest(self.applied, &self.state);
         if entry.get_entry_type() != EntryType::EntryConfChangeV2 {
             return;
         }

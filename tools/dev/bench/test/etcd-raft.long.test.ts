@@ -14,13 +14,17 @@ describe.skipIf(!hasGo)(`etcd-io/raft${goSuffix}`, { timeout: 600_000 }, () => {
   const library = readLibrary('etcd-raft');
 
   it('conforms under faults, and is rejected for its known bug and for seeded ones', async () => {
-    const trial = await runTrial(library, { seeds: 6, bugs: ['figure-8', 'forgotten-vote'] });
+    const trial = await runTrial(library, { seeds: 6, bugs: ['figure-8', 'forgotten-vote', 'replay'] });
     expect(problemsOf(trial)).toEqual([]);
     const rules = [...trial.scenarios, ...trial.bugs]
       .flatMap(({ runs }) => runs.flatMap(({ oneFile, perServer }) => [oneFile, perServer]))
       .filter(({ verdict }) => verdict === 'diverges')
       .map(({ reason }) => reason);
-    expect(new Set(rules)).toEqual(new Set(['LeaderHasMajority', 'CommitRule', 'PersistentState']));
+    expect(new Set(rules)).toEqual(
+      new Set(['LeaderHasMajority', 'CommitRule', 'PersistentState', 'ReplicasAgree']),
+    );
+    const replayed = trial.bugs.find(({ bug }) => bug.name === 'replay');
+    expect(replayed?.runs.some(({ wrongState }) => wrongState !== undefined)).toBe(true);
   });
 
   it('writes the same trace for the same seed', () =>

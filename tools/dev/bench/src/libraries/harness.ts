@@ -100,8 +100,8 @@ async function build(harness: Harness, command: string): Promise<Harness> {
   return harness;
 }
 
-/** Someone may have run cargo in the example. */
-const isSource = (path: string): boolean => basename(path) !== 'target';
+/** Someone may have built the example in place. */
+const isSource = (path: string): boolean => !['target', 'node_modules'].includes(basename(path));
 
 const cacheOf = ({ id }: Library): string => join(cacheDirectory(process.env), 'libraries', id);
 

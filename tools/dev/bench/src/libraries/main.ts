@@ -24,6 +24,7 @@ await new Command('libraries')
   .option('--first-seed <n>', 'first seed of the scenarios that must conform (default: 1)', positiveInteger)
   .option('--bugs <name...>', 'seed only these bugs, or "none"')
   .option('--keep <directory>', 'keep the traces in this directory', (path) => resolve(path))
+  .option('--reuse', 'validate the runs that --keep already has, instead of repeating them')
   .addOption(
     new Option('--write', 'update the tables in docs/reference/raft-results.md').conflicts([
       'seeds',
@@ -43,6 +44,7 @@ await new Command('libraries')
 
 async function main(ids: readonly string[], options: TrialOptions & { write?: true }): Promise<number> {
   if (options.write && ids.length > 0) throw new Error('--write runs all libraries; do not name any');
+  if (options.reuse && options.keep === undefined) throw new Error('--reuse needs --keep');
   const libraries = (ids.length > 0 ? ids : libraryIds()).map((id) => readLibrary(id));
   const known = new Set(['none', ...libraries.flatMap(({ bugs }) => bugs.map(({ name }) => name))]);
   const unknown = options.bugs?.find((name) => !known.has(name));

@@ -17,6 +17,8 @@ export interface Library {
   readonly buildSeeded?: string | undefined;
   readonly run: string;
   readonly seeds: number;
+  readonly exactlyOnce: boolean;
+  readonly patch: readonly Edit[];
   readonly scenarios: readonly Scenario[];
   readonly bugs: readonly Bug[];
 }
@@ -25,7 +27,15 @@ export interface Scenario {
   readonly name: string;
   readonly seeds?: number | undefined;
   readonly exercises: readonly string[];
-  readonly knownBug?: string | undefined;
+  readonly conditions: string;
+  readonly patched: boolean;
+  readonly knownBug?: KnownBug | undefined;
+}
+
+export interface KnownBug {
+  readonly description: string;
+  readonly reports: readonly string[];
+  readonly intermittent?: boolean | undefined;
 }
 
 export interface Bug {
@@ -50,11 +60,19 @@ const seeds = z.int().positive();
 
 const edit = z.strictObject({ file: text, find: text, replace: z.string() });
 
+const knownBug = z.strictObject({
+  description: text,
+  reports: z.array(z.url()),
+  intermittent: z.boolean().optional(),
+});
+
 const scenario = z.strictObject({
   name: text,
   seeds: seeds.optional(),
   exercises: z.array(text).default([]),
-  knownBug: text.optional(),
+  conditions: text,
+  patched: z.boolean().default(false),
+  knownBug: knownBug.optional(),
 });
 
 const bug = z.strictObject({
@@ -77,9 +95,14 @@ const manifest = z.strictObject({
   buildSeeded: text.optional(),
   run: text,
   seeds,
+  exactlyOnce: z.boolean().default(false),
+  patch: z.array(edit).default([]),
   scenarios: z.array(scenario).min(1),
   bugs: z.array(bug).default([]),
 });
+
+/** A scenario may be listed twice, with and without the patch. */
+export const labelOf = ({ name, patched }: Scenario): string => (patched ? `${name}-patched` : name);
 
 export const libraryIds = (): string[] =>
   readdirSync(examples)

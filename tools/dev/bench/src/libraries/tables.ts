@@ -1,58 +1,71 @@
 // The tables of docs/reference/raft-results.md.
 import { thousands } from '@synod/tla';
 import { type Cells, markdownTable } from '../output/tables.js';
+import type { KnownBug } from './manifest.js';
 import { isRejected, isRejectedPerServer } from './problems.js';
-import type { SeedResult, Trial } from './trial.js';
+import type { ScenarioResult, SeedResult, Trial } from './trial.js';
 
-export function libraryTables(trials: readonly Trial[]): string {
-  const results = markdownTable(
-    ['Library', 'Version', 'Specification', 'Scenarios', 'Runs', 'Events', 'Result'],
-    trials.flatMap(libraryRows),
-  );
-  const bugs = trials.flatMap((trial) => trial.bugs);
-  if (bugs.length === 0) return results;
-  const caught = (test: (run: SeedResult) => boolean): number =>
-    bugs.filter(({ runs }) => runs.some(test)).length;
+export const libraryTables = (trials: readonly Trial[]): string =>
+  [...trials.flatMap(librarySection), ...bugSection(trials)].join('\n\n');
+
+function librarySection({ library, scenarios }: Trial): string[] {
+  const specs = new Set(scenarios.flatMap(({ runs }) => runs.map(({ spec }) => spec)));
   return [
-    results,
-    `Of ${bugs.length} seeded bugs, ${caught(isRejected)} are caught with one file for all servers, and ${caught(isRejectedPerServer)} with one file per server.`,
+    `## ${library.name} ${library.version}`,
+    `The [harness](../../examples/consensus-libraries/${library.id}/README.md) is in ${library.language}, and records traces of \`${[...specs].join(', ')}\`.`,
     markdownTable(
-      ['Library', 'Seeded bug', 'Runs', 'Rejected, one file', 'Rejected, file per server', 'Rule'],
-      trials.flatMap(bugRows),
+      ['Scenario', 'Runs', 'Events', 'Wrong states', 'Result', 'Conditions', 'Not checked'],
+      scenarios.map(scenarioRow),
     ),
-  ].join('\n\n');
-}
-
-/** One row for the scenarios that must conform, and one for each known bug. */
-function libraryRows({ library, scenarios }: Trial): Cells[] {
-  const correct = scenarios.filter(({ scenario }) => scenario.knownBug === undefined);
-  const groups = [
-    correct,
-    ...scenarios.filter((result) => !correct.includes(result)).map((result) => [result]),
   ];
-  return groups
-    .filter((group) => group.length > 0)
-    .map((group) => {
-      const runs = group.flatMap((result) => result.runs);
-      return [
-        `${library.name} (${library.language})`,
-        library.version,
-        [...new Set(runs.map(({ spec }) => spec))].join(', '),
-        group.map(({ scenario }) => scenario.name).join(', '),
-        String(runs.length),
-        thousands(runs.reduce((sum, { events }) => sum + events, 0)),
-        resultText(runs, group[0]?.scenario.knownBug),
-      ];
-    });
 }
 
-function resultText(runs: readonly SeedResult[], knownBug: string | undefined): string {
+const scenarioRow = ({ scenario, runs }: ScenarioResult): Cells => [
+  `\`${scenario.name}\``,
+  String(runs.length),
+  thousands(runs.reduce((sum, { events }) => sum + events, 0)),
+  wrongStates(runs),
+  [resultText(runs), ...(scenario.knownBug === undefined ? [] : [bugText(scenario.knownBug)])].join(' '),
+  `${scenario.patched ? '**Patched library.** ' : ''}${scenario.conditions}`,
+  [...new Set(runs.flatMap(({ unchecked }) => unchecked))].join(', '),
+];
+
+function resultText(runs: readonly SeedResult[]): string {
   const conforming = runs.filter(
     (run) => run.oneFile.verdict === 'conforms' && run.perServer.verdict === 'conforms',
   );
-  if (conforming.length === runs.length) return 'all conform';
-  if (knownBug === undefined) return `only ${conforming.length} conform`;
-  return `${runs.filter(isRejected).length} rejected (${rulesOf(runs)}). ${knownBug}`;
+  if (conforming.length === runs.length) return 'All conform.';
+  if (!runs.some(isRejected)) return `Only ${conforming.length} conform.`;
+  return `${runs.filter(isRejected).length} rejected (${rulesOf(runs)}).`;
+}
+
+function bugText({ description, reports }: KnownBug): string {
+  if (reports.length === 0)
+    return `${description} No upstream report is known, and the maintainers have not been told.`;
+  return `${description} Upstream: ${reports.map((url) => `[#${url.split('/').at(-1)}](${url})`).join(', ')}.`;
+}
+
+function bugSection(trials: readonly Trial[]): string[] {
+  const bugs = trials.flatMap((trial) => trial.bugs);
+  if (bugs.length === 0) return [];
+  const caught = (test: (run: SeedResult) => boolean): number =>
+    bugs.filter(({ runs }) => runs.some(test)).length;
+  return [
+    '## Seeded bugs',
+    `Of ${bugs.length} seeded bugs, ${caught(isRejected)} are caught with one file for all servers, and ${caught(isRejectedPerServer)} with one file per server.`,
+    markdownTable(
+      [
+        'Library',
+        'Seeded bug',
+        'Runs',
+        'Wrong states',
+        'Rejected, one file',
+        'Rejected, file per server',
+        'Rule',
+      ],
+      trials.flatMap(bugRows),
+    ),
+  ];
 }
 
 const bugRows = ({ library, bugs }: Trial): Cells[] =>
@@ -60,10 +73,17 @@ const bugRows = ({ library, bugs }: Trial): Cells[] =>
     library.name,
     bug.description,
     String(runs.length),
+    wrongStates(runs),
     String(runs.filter(isRejected).length),
     String(runs.filter(isRejectedPerServer).length),
     runs.some(isRejected) ? rulesOf(runs) : `not caught${bug.missed === undefined ? '' : `: ${bug.missed}`}`,
   ]);
+
+function wrongStates(runs: readonly SeedResult[]): string {
+  const wrong = runs.filter(({ wrongState }) => wrongState !== undefined).length;
+  const crashed = runs.filter(({ failure }) => failure !== undefined).length;
+  return crashed === 0 ? String(wrong) : `${wrong} (${crashed} crashed)`;
+}
 
 /** The violated rules, the most frequent first. */
 function rulesOf(runs: readonly SeedResult[]): string {

@@ -1,10 +1,12 @@
 // Runs the scenarios and the seeded bugs of one library.
-import { mkdir, rm } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withTempDir } from '../measure/temp-dir.js';
+import { compareStates } from './final-states.js';
 import { buildHarness, buildSeeded, type Harness, type HarnessOutput, runHarness } from './harness.js';
-import type { Bug, Library, Scenario } from './manifest.js';
+import { type Bug, type Edit, type Library, labelOf, type Scenario } from './manifest.js';
 import { type Validated, validateRun } from './validate-run.js';
 
 export interface TrialOptions {
@@ -16,11 +18,15 @@ export interface TrialOptions {
   readonly bugs?: readonly string[] | undefined;
   /** A directory in which to keep the traces. */
   readonly keep?: string | undefined;
+  /** Validates the runs that `keep` already has, instead of repeating them. */
+  readonly reuse?: boolean | undefined;
   readonly onProgress?: ((status: string) => void) | undefined;
 }
 
 export interface SeedResult extends HarnessOutput, Validated {
   readonly seed: number;
+  /** How the replicas' final states are wrong. A harness that has crashed leaves none. */
+  readonly wrongState: string | undefined;
 }
 
 export interface ScenarioResult {
@@ -39,57 +45,88 @@ export interface Trial {
   readonly bugs: readonly BugResult[];
 }
 
+/** The runs of one scenario with one build. */
+interface Series {
+  readonly harness: () => Promise<Harness>;
+  readonly scenario: string;
+  readonly seeds: readonly number[];
+  readonly directory: string;
+}
+
 export function runTrial(library: Library, options: TrialOptions = {}): Promise<Trial> {
-  const { seeds: most = Infinity, firstSeed = 1, onProgress } = options;
+  const { seeds: most = Infinity, firstSeed = 1, reuse = false, onProgress } = options;
   const seedsFrom = (first: number, count = library.seeds): number[] =>
     Array.from({ length: Math.min(count, most) }, (_, at) => first + at);
 
   return withTempDir(tmpdir(), async (dir, signal) => {
     const traces = join(options.keep ?? join(dir, 'traces'), library.id);
-    onProgress?.('building');
-    const original = await buildHarness(library, join(dir, 'harness'), signal);
+    const original = buildOnce(() => buildHarness(library, join(dir, 'harness'), signal));
+    const edited = (edits: readonly Edit[], name: string): Series['harness'] =>
+      edits.length === 0
+        ? original
+        : buildOnce(async () => buildSeeded(await original(), edits, join(dir, name)));
+    const patched = edited(library.patch, 'patched');
 
     const scenarios: ScenarioResult[] = [];
     for (const scenario of library.scenarios) {
-      onProgress?.(`scenario ${scenario.name}`);
-      const seeds = seedsFrom(scenario.knownBug === undefined ? firstSeed : 1, scenario.seeds);
-      scenarios.push({
-        scenario,
-        runs: await runSeeds(original, scenario.name, seeds, join(traces, scenario.name)),
+      onProgress?.(`scenario ${labelOf(scenario)}`);
+      const runs = await runSeries(library, reuse, {
+        harness: scenario.patched ? patched : original,
+        scenario: scenario.name,
+        seeds: seedsFrom(scenario.knownBug === undefined ? firstSeed : 1, scenario.seeds),
+        directory: join(traces, labelOf(scenario)),
       });
+      scenarios.push({ scenario, runs });
     }
 
     const bugs: BugResult[] = [];
     for (const bug of library.bugs.filter(({ name }) => options.bugs?.includes(name) ?? true)) {
       onProgress?.(`seeded bug ${bug.name}`);
-      const harness =
-        bug.edits.length === 0
-          ? original
-          : await buildSeeded(original, bug.edits, join(dir, 'bugs', bug.name));
-      const seeds = seedsFrom(1, bug.seeds);
-      bugs.push({ bug, runs: await runSeeds(harness, bug.scenario, seeds, join(traces, 'bugs', bug.name)) });
+      const runs = await runSeries(library, reuse, {
+        harness: edited(bug.edits, join('bugs', bug.name)),
+        scenario: bug.scenario,
+        seeds: seedsFrom(1, bug.seeds),
+        directory: join(traces, 'bugs', bug.name),
+      });
+      bugs.push({ bug, runs });
     }
     return { library, scenarios, bugs };
   });
 }
 
-async function runSeeds(
-  harness: Harness,
-  scenario: string,
-  seeds: readonly number[],
-  directory: string,
-): Promise<SeedResult[]> {
+/** Builds on first use, because reused runs need no harness. */
+function buildOnce(build: Series['harness']): Series['harness'] {
+  let built: Promise<Harness> | undefined;
+  return () => (built ??= build());
+}
+
+async function runSeries(library: Library, reuse: boolean, series: Series): Promise<SeedResult[]> {
+  const { scenario, seeds, directory } = series;
   // Traces that were kept from an earlier trial must not be taken for this one's.
-  await rm(directory, { recursive: true, force: true });
+  if (!reuse) await rm(directory, { recursive: true, force: true });
   await mkdir(directory, { recursive: true });
   const runs: SeedResult[] = [];
   for (const seed of seeds) {
     const trace = join(directory, `${seed}.ndjson`);
-    const output = await runHarness(harness, scenario, seed, trace);
-    const validated = await validateRun(trace).catch((cause: unknown) => {
+    const output = await record(series, seed, trace);
+    try {
+      const wrongState =
+        output.failure === undefined
+          ? compareStates(await readFile(`${trace}.states`, 'utf8'), library.exactlyOnce)
+          : undefined;
+      runs.push({ seed, ...output, wrongState, ...(await validateRun(trace)) });
+    } catch (cause) {
       throw new Error(`${scenario}, seed ${seed}: ${String(cause)}\n${output.failure ?? ''}`, { cause });
-    });
-    runs.push({ seed, ...output, ...validated });
+    }
   }
   return runs;
+}
+
+/** Runs the harness, unless this run is already recorded. */
+async function record({ harness, scenario }: Series, seed: number, trace: string): Promise<HarnessOutput> {
+  const file = `${trace}.output`;
+  if (existsSync(file)) return JSON.parse(await readFile(file, 'utf8')) as HarnessOutput;
+  const output = await runHarness(await harness(), scenario, seed, trace);
+  await writeFile(file, JSON.stringify(output));
+  return output;
 }

@@ -12,6 +12,8 @@ export interface Outcome {
 export interface Validated {
   readonly spec: string;
   readonly events: number;
+  /** The checks that the verdict on the one file does not cover. */
+  readonly unchecked: readonly string[];
   readonly oneFile: Outcome;
   readonly perServer: Outcome;
 }
@@ -29,7 +31,8 @@ export async function validateRun(trace: string): Promise<Validated> {
     await writeFile(join(directory, `${server}.ndjson`), text);
   const parts = await validateTraces([directory], { strict: true, together: true });
   const { spec = '', events = 0 } = whole.executions[0] ?? {};
-  return { spec, events, oneFile: outcomeOf(whole), perServer: outcomeOf(parts) };
+  const unchecked = whole.unchecked.map(({ name }) => name);
+  return { spec, events, unchecked, oneFile: outcomeOf(whole), perServer: outcomeOf(parts) };
 }
 
 /** The trace that each server would have written by itself. */
