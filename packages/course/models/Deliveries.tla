@@ -1,15 +1,21 @@
 ----------------------------- MODULE Deliveries -----------------------------
-(* Paxos, with each step of an acceptor named by the message it receives.  *)
-(* A duplicate that changes nothing is a stuttering step, and is left out. *)
+(* Paxos as one acceptor sees it. The others can form a quorum without it, *)
+(* so any ballot may start, and may propose any value. A step is named by  *)
+(* the message received. A duplicate is a stuttering step, and is left out. *)
 EXTENDS Paxos
+
+Requests == [type : {"1a"}, bal : Ballot] \cup [type : {"2a"}, bal : Ballot, val : Value]
+
+Start == /\ maxBal = [a \in Acceptor |-> -1]
+         /\ maxVBal = [a \in Acceptor |-> -1]
+         /\ maxVal = [a \in Acceptor |-> None]
+         /\ msgs = Requests
 
 Receive1a(a, b) == Phase1b(a) /\ maxBal'[a] = b
 
-Receive2a(a, b, v) == Phase2b(a) /\ maxVBal'[a] = b /\ maxVal'[a] = v /\ msgs' # msgs
+Receive2a(a, b, v) == maxVBal[a] # b /\ Phase2b(a) /\ maxVBal'[a] = b /\ maxVal'[a] = v
 
-Delivery == \E b \in Ballot :
-               \/ Phase1a(b)
-               \/ \E v \in Value : Phase2a(b, v)
-               \/ \E a \in Acceptor : Receive1a(a, b)
-               \/ \E a \in Acceptor, v \in Value : Receive2a(a, b, v)
+Delivery == \E a \in Acceptor, b \in Ballot :
+               \/ Receive1a(a, b)
+               \/ \E v \in Value : Receive2a(a, b, v)
 =============================================================================

@@ -7,11 +7,31 @@ interface Line {
 
 const isMarker = (text: string, word: string): boolean => text.startsWith(`\\* ${word} ANSWER`);
 
-/** Splits the non-blank lines of a module into the given ones, and those between the answer markers. */
+/** Blanks out the comments of a module, except the answer markers. Block comments nest. */
+function withoutComments(module: string): string {
+  const inCode = /"(?:[^"\\\n]|\\.)*"|\\\*.*|\(\*|[^]/y;
+  const inComment = /\(\*|\*\)|[^]/y;
+  const openings: number[] = [];
+  let code = '';
+  while (code.length < module.length) {
+    const pattern = openings.length > 0 ? inComment : inCode;
+    pattern.lastIndex = code.length;
+    const [token = ' '] = pattern.exec(module) ?? [];
+    if (token === '(*') openings.push(code.length);
+    const isComment = openings.length > 0 || /^\\\*(?!\s+(?:BEGIN|END)\s+ANSWER)/.test(token);
+    code += isComment ? token.replaceAll(/[^\n]/g, ' ') : token;
+    if (token === '*)') openings.pop();
+  }
+  if (openings.length === 0) return code;
+  const line = module.slice(0, openings[0]).split('\n').length;
+  throw new Rejection('This comment is not closed. End it with *).', { line });
+}
+
+/** Splits the lines of code of a module into the given ones, and those between the answer markers. */
 function splitModule(module: string): { readonly given: readonly Line[]; readonly answer: readonly Line[] } {
   const [given, answer]: [Line[], Line[]] = [[], []];
   let isInAnswer = false;
-  for (const [index, line] of module.split('\n').entries()) {
+  for (const [index, line] of withoutComments(module).split('\n').entries()) {
     const text = line.trim().replaceAll(/\s+/g, ' ');
     if (isMarker(text, 'END')) isInAnswer = false;
     if (text !== '') (isInAnswer ? answer : given).push({ number: index + 1, text });
@@ -20,7 +40,7 @@ function splitModule(module: string): { readonly given: readonly Line[]; readonl
   return { given, answer };
 }
 
-/** @throws Rejection if a module differs from its starting file outside the answer markers */
+/** @throws Rejection if a module's code differs from its starting file outside the answer markers */
 export function assertOnlyAnswerChanged(module: string, start: string): void {
   const [actual, expected] = [splitModule(module).given, splitModule(start).given];
   for (let index = 0; index < Math.max(actual.length, expected.length); index++) {
@@ -40,14 +60,14 @@ export function assertOnlyAnswerChanged(module: string, start: string): void {
 
 /** @throws Rejection if the answer has a match outside its comments */
 export function forbidInAnswer(module: string, pattern: RegExp, advice: string): void {
-  const lines = splitModule(module).answer;
-  const code = lines
-    .map(({ text }) => text)
-    .join('\n')
-    .replaceAll(/\\\*.*|\(\*[^]*?\*\)/g, (comment) => comment.replaceAll(/[^\n]/g, ''));
-  for (const [index, text] of code.split('\n').entries()) {
+  for (const { number, text } of splitModule(module).answer) {
     const [match] = pattern.exec(text) ?? [];
     if (match !== undefined)
-      throw new Rejection(`This answer may not use ${match}. ${advice}`, { line: lines[index]?.number });
+      throw new Rejection(`This answer may not use ${match}. ${advice}`, { line: number });
   }
+}
+
+/** The line on which the answer defines an operator. */
+export function definitionLine(module: string, name: string): number | undefined {
+  return splitModule(module).answer.find(({ text }) => /^(\w+)[^=]*==/.exec(text)?.[1] === name)?.number;
 }

@@ -2,7 +2,7 @@ import { type Evaluator, evaluator, loadModules, type Modules } from '@synod/com
 import type { CheckResult, Trace, ViolatedResult } from '@synod/explorer';
 import { checkLoadedModel } from '@synod/explorer/internal';
 import { type Config, difference, isSubset, key, parseConfig, TlaSet, type TlaValue } from '@synod/tla';
-import { type Counterexample, type Files, type ModelSource, Rejection } from './exercise.js';
+import { type Counterexample, type Files, type Grade, type ModelSource, Rejection } from './exercise.js';
 import { describeError } from './grade.js';
 
 export type State = { readonly [variable: string]: TlaValue };
@@ -44,14 +44,16 @@ export function wrapperModel(files: Files, lines: readonly string[], cfg: string
 export async function assertHolds(
   source: ModelSource,
   file: string,
-  explain: (violated: ViolatedResult, model: LoadedModel) => string,
+  explain: (violated: ViolatedResult, model: LoadedModel) => string | Pick<Grade, 'message' | 'line'>,
 ): Promise<number> {
   const model = await load(source);
   const result = await check(source, model, file);
   if (result.verdict === 'holds') return result.stats.states;
-  const message = explain(result, model);
+  const explanation = explain(result, model);
+  const { message, line } = typeof explanation === 'string' ? { message: explanation } : explanation;
   const { counterexample: trace } = result;
   throw new Rejection(`${message}\n${traceText(trace)}`, {
+    line,
     counterexample: toCounterexample(source, trace, message),
   });
 }

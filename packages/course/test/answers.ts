@@ -79,6 +79,34 @@ const proposer =
 const recovers = ['return { id, maxBal', 'return records.at(-1) ?? { id, maxBal'] as const;
 const persists = (name: string) =>
   [`${name}, effects: [`, `${name}, effects: [{ type: 'persist', record: ${name} }, `] as const;
+const durable = edit(unchanged, recovers, persists('promised'), persists('voted'));
+/** Writes a vote as several records, which `recover` merges. */
+const inParts = (...records: readonly string[]): Answer =>
+  edit(
+    unchanged,
+    [
+      '{ id, maxBal: -1, maxVBal: -1, maxVal: null }',
+      'Object.assign({ id, maxBal: -1, maxVBal: -1, maxVal: null }, ...records)',
+    ],
+    ['promised, effects: [', "promised, effects: [{ type: 'persist', record: { maxBal: bal } }, "],
+    [
+      'voted, effects: [',
+      `voted, effects: [${records.map((fields) => `{ type: 'persist', record: { ${fields} } }, `).join('')}`,
+    ],
+  );
+const proposerWithMap: Answer =
+  () => `export const start = (bal, own, all) => ({ bal, own, quorum: Math.floor(all.length / 2) + 1, seen: new Map() });
+export function step(state, m) {
+  if (m.bal < state.bal || state.seen.size === state.quorum) return { state, effects: [] };
+  const seen = new Map(state.seen).set(m.acc, m);
+  let best = { mbal: -1, mval: state.own };
+  for (const other of seen.values()) if (other.mbal > best.mbal) best = other;
+  return { state: { ...state, seen }, effects: seen.size < state.quorum ? [] : [{ type: 'send', message: { type: '2a', bal: m.bal, val: best.mval } }] };
+}`;
+const chosenIf = (condition: string): Answer =>
+  tla(t`chosen == {v \in Value : \E b \in Ballot : ${condition}}`);
+const voters = t`{a \in Acceptor : VotedFor(a, b, v)}`;
+const otherQuorums = /right for all constants[^]*Quorum = \{\{a1, a2\}, \{a2, a3, a4\}\}/;
 const recorder =
   (fields: string): Answer =>
   () =>
@@ -118,6 +146,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
     start: tooFew,
     right: [counter],
     wrong: [
+      [edit(counter, ['< Limit', '< 2']), /count\[g\] < 2[^]*Limit = 3/],
       [edit(counter, ['< Limit', '<= Limit']), tooMany],
       [edit(counter, ['< Limit', '< 1']), /False on line \d+: count\[g\] < 1/],
       [edit(counter, [t` /\ UNCHANGED open`, '']), /open/],
@@ -246,11 +275,12 @@ export const answers: { readonly [exercise: string]: Answers } = {
   chosen: {
     start: /your chosen is \{\}, but it should be \{v\d\}/,
     right: [
-      tla(
-        t`chosen == {v \in Value : \E b \in Ballot : Cardinality({a \in Acceptor : VotedFor(a, b, v)}) > 1}`,
-      ),
+      chosenIf(t`\E Q \in Quorum : \A a \in Q : VotedFor(a, b, v)`),
+      chosenIf(t`Quorum \cap (SUBSET ${voters}) # {}`),
     ],
     wrong: [
+      [chosenIf(t`\A Q \in Quorum : \E a \in Q : VotedFor(a, b, v)`), otherQuorums],
+      [chosenIf(`Cardinality(${voters}) > 1`), otherQuorums],
       [
         tla(t`chosen == {v \in Value : \E Q \in Quorum : \A a \in Q : \E b \in Ballot : VotedFor(a, b, v)}`),
         /should be \{\}/,
@@ -265,6 +295,9 @@ export const answers: { readonly [exercise: string]: Answers } = {
   votes: {
     start: /your votes is .*, but it should be/,
     right: [
+      tla(
+        t`votes == [a \in Acceptor |-> {<<m.bal, m.val>> : m \in {n \in msgs : n.type = "2b" /\ n.acc = a}}]`,
+      ),
       tla(
         t`votes == [a \in Acceptor |-> {p \in Ballot \X Value : [type |-> "2b", acc |-> a, bal |-> p[1], val |-> p[2]] \in msgs}]`,
       ),
@@ -282,6 +315,13 @@ export const answers: { readonly [exercise: string]: Answers } = {
     right: [phase2a],
     wrong: [
       [edit(unchanged, [t`/\ TRUE`, t`/\ FALSE`]), tooFew],
+      [
+        edit(phase2a, [
+          t`\A a \in Q : \E m \in Promises(Q, b) : m.acc = a`,
+          'Cardinality(Promises(Q, b)) = 2',
+        ]),
+        otherQuorums,
+      ],
       [edit(phase2a, ['m.mbal >= n.mbal', 'TRUE']), tooMany],
       [edit(phase2a, ['m.type = "2a" /\\ m.bal = b', 'm.type = "2a" /\\ FALSE']), tooMany],
     ],
@@ -302,20 +342,36 @@ export const answers: { readonly [exercise: string]: Answers } = {
   'transcribe-phase2a': {
     start: /misses a next state/,
     right: [phase2aCode],
-    wrong: [[edit(phase2aCode, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /does not allow/]],
+    wrong: [
+      [edit(phase2aCode, ['=== Q.length', '=== 2']), otherQuorums],
+      [edit(phase2aCode, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /does not allow/],
+    ],
   },
   'find-mutants': {
     start: /Your Phase1b\(a\d\) yields/,
     right: [edit(unchanged, ...fixes)],
     wrong: [
+      [
+        edit(unchanged, ...fixes, ['mbal: s.maxVBal[a]', 'mbal: s.maxVal[a] ? s.maxBal[a] : -1']),
+        /Your Phase1b/,
+      ],
       [edit(unchanged, fixes[0]), /Your Phase2b/],
       [edit(unchanged, fixes[0], fixes[1]), /Your Phase2a\(2/],
     ],
   },
   acceptor: {
     start: /ignored a message/,
-    right: [acceptor],
+    right: [
+      acceptor,
+      edit(acceptor, ['bal >= state.maxBal', 'bal >= state.maxBal && bal !== state.maxVBal']),
+    ],
     wrong: [
+      [
+        edit(acceptor, ['mbal: state.maxVBal', 'mbal: state.maxVal === null ? -1 : state.maxBal']),
+        /Receive2a\(a1, 0, v\d\), Receive1a\(a1, 1\), Receive1a\(a1, 2\)[^]*replies so far[^]*bal \|-> 2, mbal \|-> 0/,
+      ],
+      [edit(acceptor, ['maxVal: message.val', 'maxVal: state.maxVal ?? message.val']), /In Paxos, maxVal/],
+      [edit(acceptor, ["'2b', acc", "'2b', acc: 'a1'"]), /a2 in state/],
       [edit(acceptor, [' && bal >= state.maxBal', '']), /requires it to ignore/],
       [
         edit(acceptor, ['id: acc, maxBal: bal', 'id: acc, maxBal: state.maxBal']),
@@ -327,8 +383,14 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   proposer: {
     start: /has not proposed/,
-    right: [proposer],
+    right: [proposer, proposerWithMap],
     wrong: [
+      [edit(proposer, ['promises.some(', 'promises.slice(-1).some(']), /before a quorum/],
+      [
+        edit(proposer, ['y.mbal - x.mbal', 'String(y.mbal).localeCompare(x.mbal)']),
+        /allows only[^]*ballot 12/,
+      ],
+      [edit(proposer, ['bal: state.ballot', 'bal: 2']), /not a 2a message for its ballot/],
       [edit(proposer, [' && !state.promises.some((m) => m.acc === message.acc)', '']), /before a quorum/],
       [edit(proposer, [' && message.bal === state.ballot', '']), /before a quorum/],
       [edit(proposer, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /Phase2a allows only/],
@@ -349,8 +411,22 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   restart: {
     start: /records on disk: \[\]/,
-    right: [edit(unchanged, recovers, persists('promised'), persists('voted'))],
+    right: [
+      durable,
+      inParts('maxBal: bal', 'maxVBal: bal, maxVal: message.val'),
+      edit(durable, ['bal >= maxBal', 'bal >= maxBal && bal !== maxVBal']),
+    ],
     wrong: [
+      [
+        inParts('maxBal: bal', 'maxVBal: bal', 'maxVal: message.val'),
+        /neither its old state nor its new one/,
+      ],
+      [inParts('maxVBal: bal, maxVal: message.val', 'maxBal: bal'), /neither its old state nor its new one/],
+      [edit(durable, ['state: voted', 'state']), /step returned a state/],
+      [
+        edit(durable, ['reply }]', "reply }, { type: 'persist', record: state }]"]),
+        /state that it replied in/,
+      ],
       [edit(unchanged, recovers, persists('voted')), /received \{ type: '1a'/],
       [
         edit(unchanged, recovers, ['reply }]', "reply }, { type: 'persist', record: state }]"]),

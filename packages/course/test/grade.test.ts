@@ -8,7 +8,7 @@ import {
   startingText,
   textOf,
 } from '../src/internal.js';
-import { answers, tla } from './answers.js';
+import { answers, submit, tla } from './answers.js';
 
 describe('the checks before a grader runs', () => {
   const exercise = findExercise('counter') ?? expect.unreachable();
@@ -26,7 +26,22 @@ describe('the checks before a grader runs', () => {
     expect(await grade(files)).toEqual({ verdict: 'passed', message: 'graded' });
   });
 
+  it('accepts comments outside the answer', async () => {
+    const text = start
+      .replace('open = TRUE', 'open = TRUE \\* (* a note')
+      .replace('Close ==', '(* a (* nested *)\n "note *)\nClose ==')
+      .replace('A museum', 'A zoo');
+    expect(await gradeModule(text)).toEqual({ verdict: 'passed', message: 'graded' });
+  });
+
   it.each([
+    ['a given line in a comment', start.replace('/\\ open = TRUE', '\\* $&'), /given part has changed/],
+    [
+      'code between strings that look like a comment',
+      tla('A == "(*" B == INSTANCE M C == "*)"')(start),
+      /may not use INSTANCE/,
+    ],
+    ['an unclosed comment', tla('(* (* *)')(start), /not closed/],
     ['a changed line', start.replace('open = TRUE', 'open = FALSE'), /given part has changed[^]*open = TRUE/],
     ['a removed marker', start.replace('\\* END ANSWER\n', ''), /given part has changed/],
     ['an added line', `${start}Extra == 1\n`, /Remove this line/],
@@ -45,6 +60,20 @@ describe('the checks before a grader runs', () => {
     );
     expect((await grade({})).message).toMatch(/Counter.tla is missing/);
   });
+});
+
+it.each([
+  ['a false conjunct', 'count[g] < 1', 26],
+  ['an action that allows too much', 'TRUE', 24],
+])('gives the line of %s', async (_, guard, line) => {
+  const exercise = findExercise('counter') ?? expect.unreachable();
+  const answer = tla(String.raw`Enter(g) ==
+    /\ open
+    /\ ${guard}
+    /\ count' = [count EXCEPT ![g] = @ + 1] /\ UNCHANGED open
+Reset == ~open /\ open' = TRUE /\ count' = [g \in Gate |-> 0]`);
+  const grade = await gradeWith(exercise.grader ?? expect.unreachable(), exercise, submit(exercise, answer));
+  expect(grade).toMatchObject({ verdict: 'failed', line });
 });
 
 it('every exercise has hints, tested answers and a mention in its chapter', () => {

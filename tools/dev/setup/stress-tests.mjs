@@ -49,6 +49,7 @@ const testCommands = (seed) => {
       `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
     ],
     ['specification mutants', `${synod} mutants`],
+    ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all course/test/mutants.long'],
     ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
     ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
     ['protocol mutants', `${synod} mutants --protocol`],

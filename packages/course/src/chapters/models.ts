@@ -32,22 +32,39 @@ export function cfgFile(module: string, constantsSection: string, invariant?: st
   return { [`${module}.cfg`]: `${constantsSection}\nINIT Init\nNEXT Next\n${checks}CHECK_DEADLOCK FALSE\n` };
 }
 
+/** Quorums of different sizes, which no count of acceptors describes. */
+const unevenQuorums = `CONSTANTS
+    Value = {v1, v2}
+    Acceptor = {a1, a2, a3, a4}
+    Quorum = {{a1, a2}, {a2, a3, a4}}
+    Ballot = {0}`;
+
+/** With one acceptor, a model can afford more values, and ballots in any order. */
+const oneAcceptor = (ballots: string): string => `CONSTANTS
+    Value = {v1, v2, v3}
+    Acceptor = {a1}
+    Quorum = {{a1}}
+    Ballot = ${ballots}`;
+
 export const consensus: Reference = {
   module: 'Consensus',
   files: consensusFiles,
   constants: 'CONSTANTS Value = {v1, v2, v3}',
+  variants: ['CONSTANTS Value = {red, blue}'],
 };
 
 export const voting: Reference = {
   module: 'Voting',
   files: votingFiles,
   constants: constants({ ballots: 3 }),
+  variants: [unevenQuorums, oneAcceptor('{0, 1, 2, 3}')],
 };
 
 export const paxos: Reference = {
   module: 'Paxos',
   files: paxosFiles,
   constants: constants({ ballots: 2, hasNone: true }),
+  variants: [unevenQuorums, oneAcceptor('{0, 1, 2}')].map((section) => `${section}\n    None = None`),
 };
 
 /**

@@ -47,7 +47,12 @@ export const tlaExercises: readonly Exercise[] = [
       'Reset sets every gate at once. Init has the expression for a function that is 0 everywhere. "Not" is written ~.',
     ],
     grader: sameSteps(
-      { module: 'FinishedCounter', files: filesOf('models/FinishedCounter.tla'), constants: counters },
+      {
+        module: 'FinishedCounter',
+        files: filesOf('models/FinishedCounter.tla'),
+        constants: counters,
+        variants: ['CONSTANTS Gate = {north, south, east} Limit = 3'],
+      },
       '<<count, open>>',
       [['Enter(g)', 'g \\in Gate'], ['Reset']],
     ),

@@ -2,8 +2,8 @@
 import { shownConjuncts } from '@synod/conformance/browser';
 import type { ViolatedResult } from '@synod/explorer';
 import { counted, key, parseActionLabel, type TlaSet, type TlaValue } from '@synod/tla';
-import { forbidInAnswer } from '../answer-regions.js';
-import { type Files, type Grader, type ModelSource, Rejection } from '../exercise.js';
+import { definitionLine, forbidInAnswer } from '../answer-regions.js';
+import { type Files, type Grader, type ModelSource, Rejection, type Submission } from '../exercise.js';
 import { assertHolds, check, evaluatorOf, load, wrapperModel } from '../model.js';
 
 /** The module that an answer is compared with. */
@@ -15,6 +15,30 @@ export interface Reference {
   readonly constants: string;
   /** A state predicate that keeps the model small. */
   readonly constraint?: string;
+  /** The CONSTANTS of further models, which fail an answer that fits only the first. They have no constraint. */
+  readonly variants?: readonly string[];
+}
+
+/** Runs a comparison on each model of a reference, and returns the total number of states. */
+export async function inEachModel(
+  reference: Reference,
+  compare: (model: Reference) => Promise<number>,
+): Promise<number> {
+  const { module, files, variants = [] } = reference;
+  let states = await compare(reference);
+  for (const constants of variants) {
+    try {
+      states += await compare({ module, files, constants });
+    } catch (error) {
+      if (!(error instanceof Rejection)) throw error;
+      const { message, ...details } = error.grade;
+      throw new Rejection(
+        `${message}\nAn answer must be right for all constants. This run has:\n${constants}`,
+        details,
+      );
+    }
+  }
+  return states;
 }
 
 /** A use of an operator, such as `Phase2a(b, v)`, and the ranges of its arguments, such as `b \in Ballot, v \in Value`. */
@@ -38,10 +62,10 @@ export function sameSteps(reference: Reference, variables: string, actions: read
   const implications = actions.map(
     ([call, bounds]) => `(${bounds === undefined ? '' : `\\A ${bounds} : `}${call} => OtherModule!${call})`,
   );
-  return async ({ file, files }) => {
+  const compare = async (variant: Reference, { file, text, files }: Submission): Promise<number> => {
     const refinement = (lower: string, upper: string): ModelSource =>
       modelOf(
-        reference,
+        variant,
         files,
         [
           `EXTENDS ${lower}`,
@@ -50,39 +74,37 @@ export function sameSteps(reference: Reference, variables: string, actions: read
         ],
         'INIT Init\nNEXT Next\nPROPERTY SameSteps',
       );
-    await assertHolds(
-      refinement(moduleOf(file), reference.module),
-      file,
-      (violated) =>
-        `Your answer allows a step that the task does not: the last step below, ${lastLabel(violated)}. Either a guard is missing, or the next state is wrong.`,
-    );
-    const states = await assertHolds(
-      refinement(reference.module, moduleOf(file)),
-      file,
-      (violated, model) => {
-        const { name, parameters = [] } = parseActionLabel(lastLabel(violated));
-        const [before, after] = violated.counterexample.steps.slice(-2);
-        const explanation =
-          before &&
-          after &&
-          evaluatorOf(model).explainStep(`OtherModule!${name}`, parameters, before.state, after.state);
-        const conditions = explanation?.holds === false ? shownConjuncts(explanation.conjuncts) : [];
-        return [
-          `Your answer does not allow a step that the task requires: the last step below, ${lastLabel(violated)}.`,
-          ...conditions.map(({ text, line }) => `False on line ${line}: ${text}`),
-        ].join('\n');
-      },
-    );
-    return `Your answer allows exactly the right steps in all ${counted(states, 'state')} of the model.`;
+    await assertHolds(refinement(moduleOf(file), reference.module), file, (violated) => ({
+      message: `Your answer allows a step that the task does not: the last step below, ${lastLabel(violated)}. Either a guard is missing, or the next state is wrong.`,
+      line: definitionLine(text, parseActionLabel(lastLabel(violated)).name),
+    }));
+    return assertHolds(refinement(reference.module, moduleOf(file)), file, (violated, model) => {
+      const { name, parameters = [] } = parseActionLabel(lastLabel(violated));
+      const [before, after] = violated.counterexample.steps.slice(-2);
+      const explanation =
+        before &&
+        after &&
+        evaluatorOf(model).explainStep(`OtherModule!${name}`, parameters, before.state, after.state);
+      const conditions = explanation?.holds === false ? shownConjuncts(explanation.conjuncts) : [];
+      const message = [
+        `Your answer does not allow a step that the task requires: the last step below, ${lastLabel(violated)}.`,
+        ...conditions.map((condition) => `False on line ${condition.line}: ${condition.text}`),
+      ].join('\n');
+      return { message, line: conditions[0]?.line ?? definitionLine(text, name) };
+    });
+  };
+  return async (submission) => {
+    const states = await inEachModel(reference, (variant) => compare(variant, submission));
+    return `Your answer allows exactly the right steps in all ${counted(states, 'state')} that were checked.`;
   };
 }
 
 /** Requires that an operator has the reference's value in every reachable state, for all arguments. */
 export function sameValue(reference: Reference, [call, bounds = 'unused \\in {0}']: Call): Grader {
-  const [name, parameters = ''] = call.split(/[()]/);
-  return async ({ file, files }) => {
+  const [name = '', parameters = ''] = call.split(/[()]/);
+  const compare = (variant: Reference, { file, text, files }: Submission): Promise<number> => {
     const source = modelOf(
-      reference,
+      variant,
       files,
       [
         `EXTENDS ${reference.module}`,
@@ -92,14 +114,20 @@ export function sameValue(reference: Reference, [call, bounds = 'unused \\in {0}
       ],
       'INIT Init\nNEXT Next\nINVARIANT SameValue',
     );
-    const states = await assertHolds(source, file, ({ counterexample }, model) => {
+    return assertHolds(source, file, ({ counterexample }, model) => {
       const values = evaluatorOf(model).evaluate('Values', counterexample.steps.at(-1)?.state);
       const rows = [...(values as TlaSet<readonly [readonly TlaValue[], TlaValue, TlaValue]>)];
       const [args = [], yours = '', expected = ''] = rows.find(([, a, b]) => key(a) !== key(b)) ?? [];
       const use = args.length === 0 ? name : `${name}(${args.map((value) => key(value)).join(', ')})`;
-      return `At the end of the run below, your ${use} is ${key(yours)}, but it should be ${key(expected)}.`;
+      return {
+        message: `At the end of the run below, your ${use} is ${key(yours)}, but it should be ${key(expected)}.`,
+        line: definitionLine(text, name),
+      };
     });
-    return `Your ${name} has the right value in all ${counted(states, 'state')} of the model.`;
+  };
+  return async (submission) => {
+    const states = await inEachModel(reference, (variant) => compare(variant, submission));
+    return `Your ${name} has the right value in all ${counted(states, 'state')} that were checked.`;
   };
 }
 

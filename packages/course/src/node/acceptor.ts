@@ -9,17 +9,38 @@ import { load } from '../model.js';
 import { canonical, type Message, toTraceValue } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';
 
-/** a1 alone is a quorum, so that a2 also receives proposals for ballots that it never promised. */
-const source: ModelSource = {
+/** Only a third ballot tells the last vote from the last promise. The second acceptor exposes a fixed name. */
+export const acceptors = [
+  { id: 'a1', ballots: [0, 1, 2] },
+  { id: 'a2', ballots: [0] },
+] as const;
+
+export type Setting = (typeof acceptors)[number];
+
+const sourceOf = ({ id, ballots }: Setting): ModelSource => ({
   root: 'Deliveries',
   files: { ...paxosFiles, ...filesOf('models/Deliveries.tla') },
-  cfg: `CONSTANTS Value = {v1, v2} Acceptor = {a1, a2} Quorum = {{a1}} Ballot = {0, 1} None = None
-INIT Init
+  cfg: `CONSTANTS Value = {v1, v2} Acceptor = {${id}} Quorum = {{${id}}} Ballot = {${ballots.join(', ')}} None = None
+INIT Start
 NEXT Delivery
 CHECK_DEADLOCK FALSE`,
+});
+
+/** The messages that leaders may send. */
+export const requestsOf = ({ ballots }: Setting): readonly Message[] =>
+  ballots.flatMap((bal) => [{ type: '1a', bal }, ...['v1', 'v2'].map((val) => ({ type: '2a', bal, val }))]);
+
+/** Whether two messages have different values for one ballot, which no run of Paxos has. */
+export const conflict = (a: Message, b: Message): boolean =>
+  a.bal === b.bal && a.val !== undefined && b.val !== undefined && a.val !== b.val;
+
+export type AcceptorState = {
+  readonly maxBal: number;
+  readonly maxVBal: number;
+  readonly maxVal: string | null;
 };
 
-type AcceptorState = { readonly maxBal: number; readonly maxVBal: number; readonly maxVal: string | null };
+type StepParameters = { readonly b: number; readonly v: string | undefined };
 
 interface Effect {
   readonly type: unknown;
@@ -47,93 +68,54 @@ export function callStep(
   return { state: next, effects: effects as readonly Effect[] };
 }
 
-/** Two acceptors and a network that keeps every message. */
-class Cluster {
+/** One acceptor, and a network that keeps every message. */
+class Host {
   /** The last delivery, for the report. */
-  lastDelivery = '';
+  describeDelivery = (): string => '';
   readonly #program: Program;
-  readonly #restarts: boolean;
-  readonly #nodes = new Map<string, { state: unknown; readonly disk: unknown[] }>();
-  readonly #network = new Map<string, Message>();
+  readonly #id: string;
+  readonly #network: Map<string, Message>;
+  #state: AcceptorState;
 
-  constructor(program: Program, restarts: boolean) {
+  constructor(program: Program, setting: Setting) {
+    const initial = { id: setting.id, maxBal: -1, maxVBal: -1, maxVal: null };
     this.#program = program;
-    this.#restarts = restarts;
-    for (const id of ['a1', 'a2']) this.#nodes.set(id, { state: this.#start(id, []), disk: [] });
+    this.#id = setting.id;
+    this.#state = initial;
+    this.#network = new Map(requestsOf(setting).map((message) => [canonical(message), message]));
   }
 
   /** Returns whether the step changed anything. */
-  step(
-    action: string,
-    { a, b, v }: { readonly a?: string; readonly b: number; readonly v?: string },
-  ): boolean {
+  step({ b, v }: StepParameters): boolean {
     const message = v === undefined ? { type: '1a', bal: b } : { type: '2a', bal: b, val: v };
-    const node = this.#nodes.get(a ?? '');
-    if (action.startsWith('Phase') || node === undefined) {
-      if (v !== undefined && !this.#mayPropose(b, v)) return false;
-      this.#network.set(canonical(message), message);
-      return true;
-    }
-    if (!this.#network.has(canonical(message))) return false;
-    const [before, sent] = [node.state, this.#network.size];
+    const sent = [...this.#network.values()];
+    if (sent.some((other) => other.type === '2b' && conflict(other, message))) return false;
+    const before = this.#state;
     const { state, effects } = callStep(this.#program, before, message);
-    const firstSend = effects.findIndex(({ type }) => type === 'send');
-    // The crash comes at the worst moment: just after the reply has left.
-    for (const effect of this.#restarts && firstSend >= 0 ? effects.slice(0, firstSend + 1) : effects)
+    for (const effect of effects)
       if (effect.type === 'send') this.#network.set(canonical(effect.message), effect.message);
-      else node.disk.push(this.#program.guard('Storing the record', () => structuredClone(effect.record)));
-    node.state = this.#restarts ? this.#start(a ?? '', node.disk) : state;
-    this.lastDelivery = [
-      `${a} in state ${show(before)}`,
-      `received ${show(message)}`,
-      `returned state ${show(state)}`,
-      `and effects ${show(effects)}`,
-      ...(this.#restarts
-        ? [
-            `crashed after its reply, with these records on disk: ${show(node.disk)}`,
-            `recovered as ${show(node.state)}`,
-          ]
-        : []),
-    ].join('\n  ');
-    return (
-      this.#network.size > sent ||
-      variables.some((name) => (before as AcceptorState)[name] !== (node.state as AcceptorState)[name])
-    );
+    this.#state = state as AcceptorState;
+    this.describeDelivery = () =>
+      [
+        `${this.#id} in state ${show(before)}`,
+        `received ${show(message)}`,
+        `returned state ${show(state)}`,
+        `and effects ${show(effects)}`,
+      ].join('\n  ');
+    return this.#network.size > sent.length || variables.some((name) => before[name] !== this.#state[name]);
   }
 
   observe(): object {
-    const valuesOf = (name: keyof AcceptorState): Map<string, unknown> =>
-      new Map(Array.from(this.#nodes, ([id, { state }]) => [id, (state as AcceptorState)[name] ?? 'None']));
     return {
-      ...Object.fromEntries(variables.map((name) => [name, valuesOf(name)])),
+      ...Object.fromEntries(
+        variables.map((name) => [name, new Map([[this.#id, this.#state[name] ?? 'None']])]),
+      ),
       msgs: new Set(Array.from(this.#network.values(), toTraceValue)),
     };
   }
-
-  #start(id: string, disk: readonly unknown[]): unknown {
-    if (!this.#restarts) return { id, maxBal: -1, maxVBal: -1, maxVal: null };
-    this.#program.restart();
-    const state = this.#program.call('recover', id, structuredClone(disk));
-    if (typeof state !== 'object' || state === null)
-      throw new Rejection(
-        `recover must return a state, but for the records ${show(disk)} it returned ${show(state)}.`,
-      );
-    return state;
-  }
-
-  /** The guard of Phase2a, for the only quorum. */
-  #mayPropose(ballot: number, value: string): boolean {
-    const messages = [...this.#network.values()].filter(({ bal }) => bal === ballot);
-    return (
-      !messages.some(({ type }) => type === '2a') &&
-      messages.some(
-        ({ type, acc, mbal, mval }) => type === '1b' && acc === 'a1' && (mbal === -1 || mval === value),
-      )
-    );
-  }
 }
 
-const variables = ['maxBal', 'maxVBal', 'maxVal'] as const;
+export const variables = ['maxBal', 'maxVBal', 'maxVal'] as const;
 
 const headlines = {
   refused: 'Your acceptor ignored a message that Paxos lets it answer.',
@@ -143,55 +125,63 @@ const headlines = {
   threw: 'Your acceptor returned a value that Paxos cannot have.',
 };
 
-/** With `restarts`, the acceptor crashes and recovers after every message. */
-export function drivenAcceptor({ restarts }: { readonly restarts: boolean }): ProgramGrader {
-  return async (program) => {
-    const { modules, root, config } = await load(source);
-    const model = modulesModel(modules, root, config);
-    let cluster = new Cluster(program, restarts);
-    let rejection: unknown;
-    const adapter = {
-      reset: () => void (cluster = new Cluster(program, restarts)),
-      observe: () => cluster.observe(),
-      step(action: string, parameters: Parameters<Cluster['step']>[1]): boolean {
-        try {
-          return cluster.step(action, parameters);
-        } catch (error) {
-          rejection ??= error;
-          throw error;
-        }
-      },
-    };
-    const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
-    const report = await driveBehaviours(model, adapter as unknown as NativeAdapter, behaviours);
-    const { failure, verdict, steps, refusals } = report;
-    if (verdict === 'conforms')
-      return `Your acceptor took ${counted(steps, 'step')} as Paxos specifies, and ${counted(refusals, 'disabled step')} had no effect.`;
-    if (rejection instanceof Rejection) throw rejection;
-    const { kind = 'threw', labels = [] } = failure ?? {};
-    // Shrinking may have ended on another run, so repeat the reported one.
-    adapter.reset();
-    for (const label of labels) cluster.step(label, parametersOf(label));
-    throw new Rejection(
-      [
-        headlines[kind],
-        `Run: ${labels.join(', ') || 'no steps'}`,
-        `In the last step, ${cluster.lastDelivery}`,
-        ...(kind === 'observation' ? differencesOf(failure?.report) : []),
-      ].join('\n'),
-      { counterexample: { source, path: ['', ...labels] } },
-    );
+export const drivenAcceptor: ProgramGrader = async (program) => {
+  let steps = 0;
+  for (const setting of acceptors) steps += await drive(program, setting);
+  return `Your acceptor took ${counted(steps, 'step')} as Paxos specifies, and ignored the messages that it must.`;
+};
+
+/** Returns the number of steps taken. */
+async function drive(program: Program, setting: Setting): Promise<number> {
+  const source = sourceOf(setting);
+  const { modules, root, config } = await load(source);
+  const model = modulesModel(modules, root, config);
+  let host = new Host(program, setting);
+  let rejection: unknown;
+  const adapter = {
+    reset: () => void (host = new Host(program, setting)),
+    observe: () => host.observe(),
+    step(_action: string, parameters: StepParameters): boolean {
+      try {
+        return host.step(parameters);
+      } catch (error) {
+        rejection ??= error;
+        throw error;
+      }
+    },
   };
+  const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
+  const report = await driveBehaviours(model, adapter as unknown as NativeAdapter, behaviours);
+  const { failure, verdict, steps } = report;
+  if (verdict === 'conforms') return steps;
+  if (rejection instanceof Rejection) throw rejection;
+  const { kind = 'threw', labels = [] } = failure ?? {};
+  // Shrinking may have ended on another run, so repeat the reported one.
+  adapter.reset();
+  for (const label of labels) host.step(parametersOf(label));
+  throw new Rejection(
+    [
+      headlines[kind],
+      `Run: ${labels.join(', ') || 'no steps'}`,
+      `In the last step, ${host.describeDelivery()}`,
+      ...(kind === 'observation' ? differencesOf(failure?.report) : []),
+    ].join('\n'),
+    { counterexample: { source, path: ['', ...labels] } },
+  );
 }
 
-function parametersOf(label: string): Parameters<Cluster['step']>[1] {
-  const [a, v] = [/\ba\d/.exec(label)?.[0], /\bv\d/.exec(label)?.[0]];
-  return { b: Number(/\b\d\b/.exec(label)?.[0]), ...(a && { a }), ...(v && { v }) };
+function parametersOf(label: string): StepParameters {
+  return { b: Number(/\b\d\b/.exec(label)?.[0]), v: /\bv\d/.exec(label)?.[0] };
 }
 
 function differencesOf(report: TraceReport | undefined): readonly string[] {
   const { differences = [] } = report?.divergence?.prefixes[0]?.next[0]?.nearest ?? {};
-  return differences.map(
-    ({ path, specification }) => `In Paxos, ${path} is then ${specification ?? 'undefined'}.`,
+  return differences.map(({ path, specification = 'undefined' }) =>
+    // The leaders' messages are always there, and would bury the replies.
+    path === 'msgs'
+      ? ['In Paxos, its replies so far are:', ...(specification.match(/\[acc .*?\]/g) ?? ['none'])].join(
+          '\n  ',
+        )
+      : `In Paxos, ${path} is then ${specification}.`,
   );
 }

@@ -3,6 +3,7 @@ import type { Exercise, Files, Grade, Grader } from '../exercise.js';
 import { gradeWith } from '../grade.js';
 import { inductive } from '../graders/definitions.js';
 import { drivenAcceptor } from './acceptor.js';
+import { durableAcceptor } from './crashes.js';
 import { withProgram } from './program.js';
 import { andProved } from './proof.js';
 import { safeProposer } from './proposer.js';
@@ -17,9 +18,9 @@ const graders: { readonly [exercise: string]: Grader } = {
   'find-mutants': withProgram(
     sameSuccessors([paxos, ['Phase1a', 'Phase1b', 'Phase2b']], [paxosWithThreeBallots, ['Phase2a']]),
   ),
-  acceptor: withProgram(drivenAcceptor({ restarts: false })),
+  acceptor: withProgram(drivenAcceptor),
   proposer: withProgram(safeProposer),
-  restart: withProgram(drivenAcceptor({ restarts: true })),
+  restart: withProgram(durableAcceptor),
   'record-trace': withProgram(usefulRecorder),
   'inductive-invariant': andProved(inductive(constants({}))),
 };

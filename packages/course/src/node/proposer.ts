@@ -8,67 +8,71 @@ import { callStep } from './acceptor.js';
 import { canonical, type Message } from './plain.js';
 import { frozen, type Program, type ProgramGrader, show } from './program.js';
 
-const ballot = 2;
-const orders = ['012', '021', '102', '120', '201', '210'].map((order) => Array.from(order, Number));
+interface Cluster {
+  readonly size: number;
+  readonly ballot: number;
+  /** The lower ballots that have votes. */
+  readonly voted: readonly number[];
+  /** The orders in which the acceptors answer, as their numbers. */
+  readonly orders: readonly string[];
+}
 
-const promise = (acc: string, bal: number, [mbal, mval]: readonly [number, string | null]): Message => ({
-  type: '1b',
-  acc,
-  bal,
-  mbal,
-  mval,
-});
+/**
+ * With three acceptors alone, "two", "at least half" and "all but one" would pass for a majority. Ballots 9 and 10
+ * expose a comparison of numbers as strings, which is the default of `sort`.
+ */
+const clusters: readonly Cluster[] = [
+  { size: 3, ballot: 2, voted: [0, 1], orders: ['123', '132', '213', '231', '312', '321'] },
+  { size: 4, ballot: 1, voted: [0], orders: ['4321'] },
+  { size: 5, ballot: 12, voted: [2, 9, 10], orders: ['12345'] },
+  { size: 1, ballot: 0, voted: [], orders: ['1'] },
+];
 
-/** Each combination of reported votes in each order: plain, and with a duplicate and a promise for an older ballot. */
-function* everyDelivery(acceptors: readonly string[]): Iterable<readonly Message[]> {
-  for (const [older, newer] of [
-    ['v1', 'v2'],
-    ['v2', 'v1'],
-  ] as const) {
-    const votes = [
-      [-1, null],
-      [0, older],
-      [1, newer],
-    ] as const;
+const noVote = { mbal: -1, mval: null };
+
+/** Each combination of the votes that three acceptors report, in each order. */
+function* deliveries({ ballot, voted, orders }: Cluster): Iterable<readonly Message[]> {
+  for (const shift of [0, 1]) {
+    const votes = [noVote, ...voted.map((mbal, index) => ({ mbal, mval: `v${1 + ((index + shift) % 2)}` }))];
     for (const triple of votes.flatMap((x) => votes.flatMap((y) => votes.map((z) => [x, y, z]))))
-      for (const order of orders) {
-        const promises = order.map((index) =>
-          promise(acceptors[index] ?? '', ballot, triple[index] ?? votes[0]),
+      for (const order of orders)
+        yield* withNoise(
+          Array.from(order, (n) =>
+            frozen({ type: '1b', acc: `a${n}`, bal: ballot, ...triple[Number(n) % 3] }),
+          ),
         );
-        yield promises;
-        yield promises.flatMap((message) => [promise(message.acc ?? '', 0, votes[0]), message, message]);
-      }
   }
 }
 
-/** One run for each acceptor, in which it alone reports the newer vote. */
-function someDeliveries(acceptors: readonly string[]): Iterable<readonly Message[]> {
-  return acceptors.map((newest) =>
-    acceptors.map((acc) => promise(acc, ballot, acc === newest ? [1, 'v2'] : [0, 'v1'])),
-  );
+/** The promises alone, then with duplicates and promises for an older ballot, which come early or late. */
+function withNoise(promises: readonly Message[]): readonly (readonly Message[])[] {
+  const older = (message: Message): readonly Message[] =>
+    message.bal === 0 ? [] : [{ ...message, bal: 0, ...noVote }];
+  return [
+    promises,
+    promises.flatMap((message) => [...older(message), message, message]),
+    promises.flatMap((message, index) => [message, ...older(message), ...promises.slice(0, index)]),
+  ];
 }
 
-/** With three acceptors alone, "two", "at least half" and "all but one" would pass for a majority. */
-const clusters = [
-  [3, everyDelivery],
-  [4, someDeliveries],
-  [5, someDeliveries],
-] as const;
-
-function majorityConstants(acceptors: readonly string[]): string {
+function majorityConstants(acceptors: readonly string[], ballot: number): string {
+  const ballots = Array.from({ length: ballot + 1 }, (_, b) => b);
   const quorums = acceptors
     .reduce<string[][]>((subsets, acc) => subsets.flatMap((subset) => [subset, [...subset, acc]]), [[]])
     .filter((subset) => 2 * subset.length > acceptors.length)
     .map((quorum) => `{${quorum.join(', ')}}`);
-  return `CONSTANTS Value = {v1, v2} Acceptor = {${acceptors.join(', ')}} Quorum = {${quorums.join(', ')}} Ballot = {0, 1, 2} None = None`;
+  return `CONSTANTS Value = {v1, v2} Acceptor = {${acceptors.join(', ')}} Quorum = {${quorums.join(', ')}} Ballot = {${ballots.join(', ')}} None = None`;
 }
 
 /** Whether Phase2a(ballot, value) is enabled if `msgs` has only the promises that the proposer has received. */
-function phase2aGuard(evaluator: Evaluator): (received: readonly Message[], value: string) => boolean {
+function phase2aGuard(
+  evaluator: Evaluator,
+  ballot: number,
+): (received: readonly Message[], value: string) => boolean {
   const known = new Map<string, boolean>();
   const unused = parseValue('(a1 :> -1 @@ a2 :> -1 @@ a3 :> -1)');
   return (received, value) => {
-    const id = `${value} ${canonical(received)}`;
+    const id = `${value} ${canonical(received.filter(({ bal }) => bal === ballot))}`;
     if (!known.has(id)) {
       const records = received.map(
         ({ acc, bal, mbal, mval }) =>
@@ -88,8 +92,7 @@ function phase2aGuard(evaluator: Evaluator): (received: readonly Message[], valu
 
 function checkRun(
   program: Program,
-  acceptors: readonly string[],
-  own: string,
+  [ballot, own, acceptors]: readonly [number, string, readonly string[]],
   messages: readonly Message[],
   isEnabled: ReturnType<typeof phase2aGuard>,
 ): void {
@@ -101,7 +104,7 @@ function checkRun(
       new Rejection(
         `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${own}, and it has received:\n  ${received.map(show).join('\n  ')}`,
       );
-    const allowed = ['v1', 'v2'].filter((value) => isEnabled(received, value));
+    const allowed = ['v1', 'v2'].filter((value) => proposed === undefined && isEnabled(received, value));
     const result = callStep(program, state, message);
     state = result.state;
     for (const { message: sent } of result.effects.filter(({ type }) => type === 'send')) {
@@ -135,13 +138,17 @@ function checkRun(
 
 export const safeProposer: ProgramGrader = async (program) => {
   let runs = 0;
-  for (const [size, deliveries] of clusters) {
+  for (const cluster of clusters) {
+    const { size, ballot } = cluster;
     const acceptors = Array.from({ length: size }, (_, index) => `a${index + 1}`);
-    const cfg = majorityConstants(acceptors);
-    const isEnabled = phase2aGuard(evaluatorOf(await load({ root: 'Paxos', files: paxosFiles, cfg })));
-    for (const messages of deliveries(acceptors))
+    const cfg = majorityConstants(acceptors, ballot);
+    const isEnabled = phase2aGuard(
+      evaluatorOf(await load({ root: 'Paxos', files: paxosFiles, cfg })),
+      ballot,
+    );
+    for (const messages of deliveries(cluster))
       for (const own of ['v1', 'v2']) {
-        checkRun(program, acceptors, own, messages, isEnabled);
+        checkRun(program, [ballot, own, acceptors], messages, isEnabled);
         runs++;
       }
   }

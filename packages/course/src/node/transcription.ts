@@ -1,7 +1,7 @@
 // Compares actions that the learner wrote as generators with the compiled specification, state by state.
 import { counted, key, type TlaSet, type TlaValue } from '@synod/tla';
 import { Rejection } from '../exercise.js';
-import type { Reference } from '../graders/definitions.js';
+import { inEachModel, type Reference } from '../graders/definitions.js';
 import { toCounterexample } from '../graders/run.js';
 import { wrapperModel } from '../model.js';
 import { lastOf, Stepper } from '../stepper.js';
@@ -22,7 +22,8 @@ export function sameSuccessors(
 ): ProgramGrader {
   return async (program) => {
     let states = 0;
-    for (const [reference, actions] of parts) states += await compare(program, reference, actions);
+    for (const [reference, actions] of parts)
+      states += await inEachModel(reference, (model) => compare(program, model, actions));
     return `Your code yields exactly the specification's next states in ${counted(states, 'state')}.`;
   };
 }

@@ -22,6 +22,9 @@ export interface Result extends Grade {
 
 const heapLimitMb = 1024;
 
+/** The release that wrote a TypeScript file may have worded its opening comment differently. */
+const withoutTask = (text: string): string => text.replace(/^\ufeff?(?:\/\/.*\r?\n)+/, '');
+
 export const digestOf = (files: Files): string =>
   createHash('sha256').update(JSON.stringify(files)).digest('hex');
 
@@ -45,7 +48,7 @@ export class Grading {
   }
 
   isStarted(exercise: NumberedExercise, files: Files = this.#course.read(exercise)): boolean {
-    return !isSameText(files[exercise.file] ?? '', startingText(exercise));
+    return !isSameText(withoutTask(files[exercise.file] ?? ''), withoutTask(startingText(exercise)));
   }
 
   /** The first of these exercises that does not pass. Only changed answers are graded. */
@@ -72,6 +75,9 @@ export class Grading {
     const grade = await this.#inWorker({ name: exercise.name, files });
     if (grade.verdict === 'passed')
       this.#course.writeOwn('passed', [...this.#passed.add(digestOf(files))].join('\n'));
+    // An earlier release's grader may have passed this answer.
+    else if (grade.verdict === 'failed' && this.#passed.delete(digestOf(files)))
+      this.#course.writeOwn('passed', [...this.#passed].join('\n'));
     const specification = grade.counterexample && { ...grade.counterexample, says: grade.message };
     const page = specification && this.#course.writeOwn(`${exercise.name}.html`, pageText({ specification }));
     return { ...grade, exercise, isStarted, page };

@@ -1,0 +1,127 @@
+// Crashes the learner's acceptor after each effect. The oracle is the starting file, which is correct while it stays up.
+import { inspect } from 'node:util';
+import { counted } from '@synod/tla';
+import { textOf } from '../content.js';
+import { Rejection } from '../exercise.js';
+import { type AcceptorState, acceptors, callStep, conflict, requestsOf, variables } from './acceptor.js';
+import { canonical, type Message } from './plain.js';
+import { Program, type ProgramGrader, show } from './program.js';
+
+/** Enough to vote, to be interrupted in a second vote, and to write again after the leftovers. */
+const maxDeliveries = 3;
+
+/** A message, and the number of effects that finish before a crash, if there is one. */
+type Delivery = readonly [message: Message, crashAfter?: number];
+
+/** One run of an acceptor with a disk. It throws a Rejection at the first difference from the oracle. */
+class Run {
+  readonly #program: Program;
+  readonly #oracle: Program;
+  readonly #id: string;
+  readonly #disk: unknown[] = [];
+  /** The replies of the steps taken, which may be sent again. */
+  readonly #replies = new Set<string>();
+  readonly #events: (readonly [text: string, value: unknown])[] = [];
+  #state: unknown;
+  #expected: AcceptorState;
+
+  constructor(program: Program, oracle: Program, id: string) {
+    this.#program = program;
+    this.#oracle = oracle;
+    this.#id = id;
+    this.#expected = oracle.call('recover', id, []) as AcceptorState;
+    this.#recover([this.#expected], 'With an empty disk, recover must return the initial state.');
+  }
+
+  /** Equal for runs that have the same state and disk. */
+  get key(): string {
+    return inspect([this.#state, this.#disk], { depth: null });
+  }
+
+  /** Returns the number of effects that the acceptor asked for. */
+  deliver([message, crashAfter]: Delivery): number {
+    const before = this.#expected;
+    const specified = callStep(this.#oracle, before, message);
+    const after = specified.state as AcceptorState;
+    const reply = canonical(specified.effects[0]?.message);
+    const { state, effects } = callStep(this.#program, this.#state, message);
+    this.#events.push(['received', message]);
+    this.#state = state;
+    let hasReplied = false;
+    for (const { type, message: sent, record } of effects.slice(0, crashAfter)) {
+      this.#events.push(type === 'send' ? ['  sent', sent] : ['  wrote', record]);
+      if (type !== 'send')
+        this.#disk.push(this.#program.guard('Storing the record', () => structuredClone(record)));
+      else if (canonical(sent) === reply) hasReplied = true;
+      else if (!this.#replies.has(canonical(sent)))
+        this.#reject('Your acceptor sent a reply that Paxos does not allow.');
+    }
+    if (crashAfter === undefined) {
+      this.#expect([after], 'step returned a state that is not the one that Paxos specifies.');
+      if (!hasReplied && !isSame(before, after)) this.#reject('Your acceptor did not reply.');
+    } else {
+      this.#events.push(['crashed, with these records on disk:', [...this.#disk]]);
+      // Raising only maxBal is a promise whose reply is lost.
+      const unannounced = [after, before, { ...before, maxBal: after.maxBal }];
+      if (hasReplied)
+        this.#recover([after], 'After a crash, your acceptor does not have the state that it replied in.');
+      else
+        this.#recover(unannounced, 'A crash left your acceptor with neither its old state nor its new one.');
+    }
+    if (this.#expected === after) this.#replies.add(reply);
+    return effects.length;
+  }
+
+  #recover(allowed: readonly AcceptorState[], problem: string): void {
+    this.#program.restart();
+    this.#state = this.#program.call('recover', this.#id, structuredClone(this.#disk));
+    this.#events.push(['started as', this.#state]);
+    this.#expect(allowed, problem);
+  }
+
+  #expect(allowed: readonly AcceptorState[], problem: string): void {
+    this.#expected =
+      allowed.find((state) => isSame(state, Object(this.#state) as AcceptorState)) ??
+      this.#reject(
+        problem,
+        `Its state is ${show(this.#state)}, but Paxos allows only:`,
+        ...new Set(allowed.map((state) => `  ${show(state)}`)),
+      );
+  }
+
+  #reject(problem: string, ...details: readonly string[]): never {
+    const events = this.#events.map(([text, value]) => `  ${text} ${show(value)}`);
+    throw new Rejection([problem, `In this run, ${this.#id}`, ...events, ...details].join('\n'));
+  }
+}
+
+const isSame = (a: AcceptorState, b: AcceptorState): boolean =>
+  variables.every((name) => (a[name] ?? null) === (b[name] ?? null));
+
+/** Searches breadth-first, so that a counterexample is a shortest one. */
+export const durableAcceptor: ProgramGrader = (program) => {
+  const oracle = new Program('oracle.ts', textOf('exercises/durable-acceptor.ts'));
+  let crashes = 0;
+  for (const setting of acceptors) {
+    const prefixes = new Map<string, readonly Delivery[]>([['', []]]);
+    // Each run starts afresh, because the top-level variables of the learner's module cannot be copied.
+    const extend = (prefix: readonly Delivery[], last: Delivery): number => {
+      const run = new Run(program, oracle, setting.id);
+      for (const delivery of prefix) run.deliver(delivery);
+      const effects = run.deliver(last);
+      if (prefix.length + 1 < maxDeliveries && !prefixes.has(run.key))
+        prefixes.set(run.key, [...prefix, last]);
+      return effects;
+    };
+    for (const prefix of prefixes.values())
+      for (const message of requestsOf(setting)) {
+        if (prefix.some(([earlier]) => conflict(earlier, message))) continue;
+        const effects = extend(prefix, [message]);
+        for (let finished = 1; finished <= effects; finished++) extend(prefix, [message, finished]);
+        crashes += effects;
+      }
+  }
+  return Promise.resolve(
+    `Your acceptor kept its promises and votes in ${counted(crashes, 'run')} with a crash.`,
+  );
+};

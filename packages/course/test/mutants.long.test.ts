@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { random } from '../../checker/tla/fuzz/random.js';
+import { exercises, startingText } from '../src/internal.js';
+import { gradeExercise } from '../src/node/internal.js';
+import { answers } from './answers.js';
+import { equivalentMutants } from './equivalent-mutants.js';
+import { mutantsOfAnswer } from './mutate.js';
+
+const isFullRun = process.env['SYNOD_COURSE_MUTANTS'] === 'all';
+const sampleSize = 2;
+
+it.for(exercises)(
+  '$number $name passes only the equivalent mutants of its solution',
+  { timeout: 900_000 },
+  async (exercise) => {
+    const { file, name } = exercise;
+    const solution = answers[name]?.right[0] ?? expect.unreachable();
+    const all = await mutantsOfAnswer(file, solution(startingText(exercise)));
+    const generator = random(1, all.length);
+    const mutants = isFullRun ? all : Array.from({ length: sampleSize }, () => generator.pick(all));
+    const equivalent = equivalentMutants[name] ?? [];
+    expect(all.map((mutant) => mutant.name)).toEqual(expect.arrayContaining([...equivalent]));
+    expect(mutants).not.toEqual([]);
+    for (const mutant of mutants) {
+      const { verdict, message } = await gradeExercise(exercise, { [file]: mutant.text });
+      (await import('node:fs')).appendFileSync(
+        '/tmp/w/course-mut.log',
+        `${verdict}\t${name}\t${mutant.name.replaceAll('\n', ' ')}\t${message.split('\n')[0]}\n`,
+      ); // TEMP
+      expect
+        .soft(verdict, `${mutant.name}\n${message}`)
+        .toBe(equivalent.includes(mutant.name) ? 'passed' : 'failed');
+    }
+  },
+);
