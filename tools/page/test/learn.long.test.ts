@@ -35,6 +35,16 @@ it.skipIf(chrome.path === undefined)(
     await expectText(page, 'Passed.');
     await page.reload();
     await expectText(page, '3.2 ✓');
+    await page.evaluate(() => location.assign('#learn/2-consensus/consensus-next'));
+    await expectText(page, 'Next == FALSE');
+    await page.click('.cm-line:nth-child(13)');
+    await page.keyboard.press('End');
+    for (const _ of 'FALSE') await page.keyboard.press('Backspace');
+    await page.keyboard.type("/\\ chosen' \\in SUBSET Value\n/\\ 1 = 2");
+    await expectText(page, 'False on line 14: 1 = 2');
+    const marked = await page.waitForSelector('.cm-line:nth-child(14):has(.cm-lintRange-error)');
+    expect(await marked?.evaluate((line) => line.textContent)).toBe('        /\\ 1 = 2');
+    await page.screenshot({ path: '/tmp/w/course-s-learn.png' }); // TEMP
     expect(errors).toEqual([]);
   },
 );

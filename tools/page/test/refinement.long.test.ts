@@ -3,6 +3,7 @@ import type { Page } from 'puppeteer-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { browsers, drop, expectText, launch, open, tabTo } from './browsers.js';
 import { models } from './models.js';
+import { door } from './refinement-models.js';
 
 const [chrome] = browsers;
 
@@ -41,6 +42,17 @@ it.skipIf(chrome.path === undefined)(
     await expectText(page, 'The closest is VoteFor(');
     await drop(page, models.deadlock);
     await expectText(page, 'M names no refinement');
+    await drop(page, door);
+    await expectText(page, 'unlocked == /\\ \\/ key\n               \\/ card\n            /\\ power');
+    await page.setViewport({ width: 375, height: 720 });
+    expect(await overflows(page)).toBe(false);
+    expect(await page.$eval('.bar .views', (views) => views.scrollWidth > views.clientWidth)).toBe(false);
+    await page.evaluate(() => location.assign('#code/Phase2a'));
+    await expectText(page, 'Q1bv');
+    const columns = await page.$$eval('[data-title="TLA+"] div > span', (lines) =>
+      lines.map((line) => line.offsetLeft),
+    );
+    expect(new Set(columns).size).toBeGreaterThan(4);
     expect(errors).toEqual([]);
   },
 );

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { firstFailure, imageText, levelTitle, runSummary } from '../src/refinement/describe.js';
+import { distinction } from '../src/refinement/distinguish.js';
 import { exampleRun, formatRefinementRoute, parseRefinementRoute } from '../src/refinement/route.js';
 import { weakenedModel } from '../src/refinement/weaken.js';
 import type { ModelSource } from '../src/types.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { mapStep, openRefinements } from '../src/worker/refinement.js';
 import { bundled } from './models.js';
+import { door, ring } from './refinement-models.js';
 
 async function follow(source: ModelSource, path: readonly string[], removed: readonly string[] = []) {
   const info = await openRefinements(source);
@@ -102,6 +104,56 @@ describe("a user's module", () => {
     expect([levels.length, omissions.length]).toEqual([0, 1]);
   });
 });
+
+it('blames the action whose effect is closest, and lists the ties', async () => {
+  const { images } = await follow({ root: 'Ring', files: ring, cfg: ring['Ring.cfg'] }, [
+    '0',
+    'Push(a)',
+    'Push(b)',
+  ]);
+  expect(images[2]?.[0]).toMatchObject({
+    state: { q: '<<b, a>>' },
+    label: 'Put(b)',
+    ties: ['Put(a)', 'Get'],
+  });
+  const counter = await follow(model('R == P(3 * x)!Spec'), ['0', 'Next']);
+  expect(counter.images[1]?.[0]).toMatchObject({ label: 'Inc(2)', ties: ['Inc(1)'] });
+});
+
+it('puts nested bullets in parentheses', async () => {
+  const { guards } = await openRefinements({ root: 'Door', files: door, cfg: door['Door.cfg'] });
+  expect(guards[0]?.text).toBe(String.raw`\/ (/\ (\/ key \/ card) /\ power) \/ card`);
+});
+
+it.each([
+  ['\\/ x = 1\n\\/ x = 2', '\\/ x = 1 \\/ x = 2'],
+  ['/\\ x = 1 => x = 2 \\* note\n/\\ (x = 3 \\/ x = 4)', '/\\ (x = 1 => x = 2) /\\ (x = 3 \\/ x = 4)'],
+  ['\\/ \\E n \\in {} : x = n\n\\/ x = 2', '\\/ (\\E n \\in {} : x = n) \\/ x = 2'],
+  ['~\t/\\ x = 1\n\t/\\ x = 2', '~ (/\\ x = 1 /\\ x = 2)'],
+])('keeps the meaning of %j on one line', async (formula, expected) => {
+  const { levels } = await openRefinements(model(`B == INSTANCE A WITH y <-\n${formula}\nR == B!Spec`));
+  expect(levels[0]?.mapping[0]?.expression).toBe(expected);
+});
+
+it('tells steps with the same label apart', async () => {
+  const session = await ModelSession.open(bundled.source('MCPaxosTiny'));
+  const run = session.replay({ path: ['0', 'Phase1a(0)', 'Phase1b(a1)', 'Phase1a(1)'] });
+  const { next } = session.inspect(run.at(-1)?.to ?? 0);
+  const of = (label: string) =>
+    next.filter((step) => step.label === label).map((step) => distinction(step, next));
+  expect(of('Phase1b(a1)')).toEqual(['']);
+  expect(of('Phase1b(a3)')).toEqual(['maxBal[a3] = 0', 'maxBal[a3] = 1']);
+});
+
+it.each(bundled.modelGroups[0]?.models.filter(({ root }) => root !== 'MCConsensus') ?? [])(
+  'opens $title with a run that chooses a value',
+  async ({ root }) => {
+    const { info, images } = await follow(bundled.source(root), exampleRun(root));
+    expect(firstFailure(info, images)).toBeUndefined();
+    const moved = info.levels.filter((_, level) => images.some((row) => row[level]?.kind === 'step'));
+    expect(moved.map(({ module }) => module)).toContain('Consensus');
+  },
+);
 
 it('follows one instance per slot, and the theorems of each', async () => {
   const info = await openRefinements(bundled.source('MCRaft'));

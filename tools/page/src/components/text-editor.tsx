@@ -5,6 +5,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Problem } from '../types.js';
+import { bulletIndentation } from './bullet-indentation.js';
 
 interface EditorProps {
   readonly file: string;
@@ -15,6 +16,22 @@ interface EditorProps {
 
 /** The delay before `onChange` is called: longer than the gap between keystrokes, but still responsive. */
 const debounceMs = 500;
+
+function newlineBelowBullet(editor: EditorView): boolean {
+  const { doc, selection } = editor.state;
+  const { from, to } = selection.main;
+  const indentation = bulletIndentation(doc.sliceString(doc.lineAt(from).from, from));
+  if (indentation === undefined) return false;
+  // Spaces after the cursor would push the rest of the line out of the column.
+  const spaces = doc.sliceString(to, doc.lineAt(to).to).search(/\S|$/);
+  editor.dispatch({
+    changes: { from, to: to + spaces, insert: `\n${indentation}` },
+    selection: { anchor: from + 1 + indentation.length },
+    scrollIntoView: true,
+    userEvent: 'input',
+  });
+  return true;
+}
 
 /** An editor for one file, which highlights the location of an error. */
 export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.Element {
@@ -34,8 +51,8 @@ export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.
     const extensions = [
       lineNumbers(),
       history(),
-      keymap.of([...defaultKeymap, ...historyKeymap]),
-      EditorView.contentAttributes.of({ 'aria-label': file }),
+      keymap.of([{ key: 'Enter', run: newlineBelowBullet }, ...defaultKeymap, ...historyKeymap]),
+      EditorView.contentAttributes.of({ 'aria-label': file, tabindex: '0' }),
       listener,
     ];
     const editor = new EditorView({

@@ -1,13 +1,15 @@
 import type { Guard } from '@synod/compiler/internal';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { ErrorMessage } from '../components/common.js';
 import type { SpecificationExplorer } from '../views/use-specification.js';
+import { distinction } from './distinguish.js';
 
 /** The enabled steps, as one row of buttons. */
 export function StepChoices({ explorer }: { explorer: SpecificationExplorer }): JSX.Element {
   const { next, total = 0, excludedBy = [], problem } = explorer.details;
+  const distinctions = useMemo(() => next?.map((step) => distinction(step, next)) ?? [], [next]);
   const group = useRef<HTMLDivElement>(null);
   // Taking a step replaces the buttons. The group holds the focus meanwhile, so that keyboard users keep their place.
   useLayoutEffect(() => {
@@ -16,7 +18,7 @@ export function StepChoices({ explorer }: { explorer: SpecificationExplorer }): 
   return (
     <div class="step-choices" role="group" aria-label="Enabled steps" tabIndex={-1} ref={group}>
       <span class="muted">{next?.length === 0 ? 'No enabled step changes the state.' : 'Take a step:'}</span>
-      {next?.map((step) => (
+      {next?.map((step, index) => (
         <button
           type="button"
           class="btn"
@@ -28,7 +30,7 @@ export function StepChoices({ explorer }: { explorer: SpecificationExplorer }): 
           }}
         >
           {step.label}
-          {step.occurrence !== undefined && <small> ({step.occurrence + 1})</small>}
+          {distinctions[index] !== '' && <small> {distinctions[index]}</small>}
         </button>
       ))}
       {next !== undefined && total > next.length && (

@@ -35,7 +35,9 @@ export function LevelColumn({ title, level, image, before, transcriptionOf }: Co
               {variable} {'<-'} {expression}
             </code>
             <code class="muted"> = {image?.state?.[variable] ?? '…'}</code>
-            {definition !== undefined && <Source text={definition.span.text} language="tla" />}
+            {definition !== undefined && (
+              <Source text={' '.repeat(definition.span.column - 1) + definition.span.text} language="tla" />
+            )}
             {typeScript !== undefined && <Source text={typeScript} language="typeScript" />}
           </div>
         );
@@ -44,7 +46,9 @@ export function LevelColumn({ title, level, image, before, transcriptionOf }: Co
   );
 }
 
-function Conditions({ image: { kind, label, conditions } }: { image: StepImage }): JSX.Element {
+const maxTies = 5;
+
+function Conditions({ image: { kind, label, conditions, ties = [] } }: { image: StepImage }): JSX.Element {
   const isFalse = kind === 'violation';
   return (
     <>
@@ -75,19 +79,24 @@ function Conditions({ image: { kind, label, conditions } }: { image: StepImage }
           </li>
         ))}
       </ul>
+      {ties.length > 0 && (
+        <p class="muted small">
+          With as many false conjuncts: <code>{ties.slice(0, maxTies).join(', ')}</code>
+          {ties.length > maxTies && ` and ${ties.length - maxTies} more`}
+        </p>
+      )}
     </>
   );
 }
 
-/** A column is narrow, so deeper indentation would leave no room for the text. */
-const deepIndentation = /^( {9}) +/gm;
-
 function Source({ text, language }: { text: string; language: Language }): JSX.Element {
+  // Wrapping would move bullets out of their columns, so such a text scrolls.
+  const hasColumns = language === 'tla' && text.includes('\n');
   return (
     <figure>
       <figcaption>{language === 'tla' ? 'TLA+' : 'TypeScript'}</figcaption>
-      <pre class="source">
-        <Highlighted text={text.replaceAll(deepIndentation, '$1')} language={language} />
+      <pre class={hasColumns ? 'source' : 'source wrapped'} tabIndex={hasColumns ? 0 : undefined}>
+        <Highlighted text={text} language={language} />
       </pre>
     </figure>
   );

@@ -28,6 +28,8 @@ export interface StepImage {
   readonly state: StateText | undefined;
   /** The abstract action or, for a violation, the one that comes closest. */
   readonly label: string | undefined;
+  /** The other actions with as many false conjuncts. */
+  readonly ties?: readonly string[] | undefined;
   readonly conditions: readonly ConditionText[];
   readonly problem: Problem | undefined;
 }

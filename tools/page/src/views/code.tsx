@@ -103,6 +103,8 @@ export function CodeView({ actions, route, navigate }: CodeProps): JSX.Element |
   );
 }
 
+const indentOf = (text: string): number => text.search(/\S|$/u);
+
 function CodeLines({
   lines,
   language = 'typeScript',
@@ -110,15 +112,15 @@ function CodeLines({
   lines: readonly CodeLine[];
   language?: Language;
 }): JSX.Element {
-  // Remove the common indentation, so that deeply nested conjuncts wrap less.
-  const indent = Math.min(...lines.map(({ text }) => text.search(/\S|$/u)));
+  // TLA+ keeps its columns, which relate the bullets of different rows. TypeScript wraps less without them.
+  const common = language === 'tla' ? 0 : Math.min(...lines.map(({ text }) => indentOf(text)));
   return (
     <div class="source">
       {lines.map(({ line, text }, index) => (
         <div key={index}>
           <i>{line}</i>
-          <span>
-            <Highlighted text={text.slice(indent)} language={language} />
+          <span style={{ marginLeft: `${indentOf(text) - common}ch` }}>
+            <Highlighted text={text.trimStart()} language={language} />
           </span>
         </div>
       ))}

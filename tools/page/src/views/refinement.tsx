@@ -64,6 +64,11 @@ export function RefinementView({ bundled, opened, route, onRouteChange }: Refine
           ))}
         </p>
       )}
+      {info !== undefined && (
+        <p>
+          For an example, see how <a href="#refinement/MCVoting">Voting refines Consensus</a>.
+        </p>
+      )}
     </>
   );
 }
@@ -73,7 +78,10 @@ const openModel = (root: string): void => location.assign(`#refinement/${root}`)
 function ModelMenu({ bundled, root }: { bundled: BundledContent; root: string }): JSX.Element {
   const groups = bundled.modelGroups.slice(0, 1).map(({ group, models }) => ({
     group,
-    entries: models.map((model) => ({ name: model.root, title: model.title })),
+    // Consensus is the top of every chain, and refines nothing.
+    entries: models
+      .filter((model) => model.root !== 'MCConsensus')
+      .map((model) => ({ name: model.root, title: model.title })),
   }));
   return <GroupedMenu label="All specifications" current={root} groups={groups} onSelect={openModel} />;
 }

@@ -8,9 +8,11 @@ import type { ValidatedTrace } from '../types.js';
 
 const entryPoints = [
   ['stories', 'I am new to Paxos', 'Take three short lessons'],
+  ['learn', 'I want to learn TLA+', 'Take the course'],
   ['logs', 'My CI job failed', 'Debug a diverging trace'],
   ['cluster', 'I want to break something', 'Inject faults into a cluster'],
   ['specification', 'I read specifications', 'Step through Paxos'],
+  ['refinement', 'I wonder why Paxos works', 'Follow a refinement'],
   ['code', 'I read code', 'Compare TLA+ with TypeScript'],
 ] as const;
 

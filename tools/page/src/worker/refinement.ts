@@ -26,6 +26,7 @@ export function mapStep(before: StateText | undefined, after: StateText): readon
       kind,
       state: state && Object.fromEntries(Object.entries(state).map(([name, value]) => [name, key(value)])),
       label: step?.label,
+      ties: step?.ties,
       conditions: step === undefined ? [] : conditionsOf(step),
       problem: error && toProblem(error),
     };

@@ -5,6 +5,7 @@ import { placeOf, type Span } from '../parse/syntax.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { show } from '../values/format.js';
 import { type ConcreteValue, LazyFunction, LazySet, type Value } from '../values/types.js';
+import { formulaText, oneLine } from './one-line.js';
 
 /** A conjunct, or another subformula, that determines the value of a formula. */
 export interface Conjunct {
@@ -133,8 +134,8 @@ export function explainAtomic(
   return verdict(false, sides.length === 0 ? conjunct : { ...conjunct, sides });
 }
 
-function sideOf([{ span }, value]: Detail): Side {
-  return { text: oneLine(span.text), value: formatValue(value()) };
+function sideOf([formula, value]: Detail): Side {
+  return { text: formulaText(formula), value: formatValue(value()) };
 }
 
 function verdict(holds: boolean, conjunct: Conjunct): Verdict {
@@ -143,20 +144,14 @@ function verdict(holds: boolean, conjunct: Conjunct): Verdict {
 }
 
 function conjunctOf(
-  { span }: Formula,
+  formula: Formula,
   { bindings }: ExplainContext,
   note?: string,
   because: readonly Conjunct[] = [],
 ): Conjunct {
   const rest = note === undefined ? { because } : { note, because };
-  return { text: oneLine(span.text), place: placeOf(span), span, bindings, ...rest };
-}
-
-/** Removes comments, and collapses whitespace outside strings. */
-export function oneLine(text: string): string {
-  return text
-    .replace(/("(?:[^"\\\n]|\\.)*")|(?:\\\*.*|\(\*[\s\S]*?\*\)|\s)+/g, (_, quoted?: string) => quoted ?? ' ')
-    .trim();
+  const { span } = formula;
+  return { text: formulaText(formula), place: placeOf(span), span, bindings, ...rest };
 }
 
 /** A short note on why an equation or an UNCHANGED is false. */
@@ -313,7 +308,7 @@ export function explainCall(
   const inner = definition(formula.definition.inner ? context : { ...context, bindings: {} });
   const [first, second] = inner.conjuncts;
   // Do not report the same call twice if an operator calls itself or calls an instance's operator of the same name.
-  const isSame = second === undefined && first?.text === oneLine(formula.span.text);
+  const isSame = second === undefined && first?.text === formulaText(formula);
   const because = isSame ? first.because : inner.conjuncts;
   return { ...inner, conjuncts: [conjunctOf(formula, context, undefined, because)] };
 }

@@ -1,5 +1,7 @@
 import { EvaluationError, key, type TlaValue } from '@synod/tla';
-import { type Conjunct, oneLine, type Verdict } from '../explain/explainers.js';
+import type { Conjunct, Verdict } from '../explain/explainers.js';
+import { innermostConjuncts } from '../explain/innermost-conjuncts.js';
+import { formulaText } from '../explain/one-line.js';
 import { contains } from '../ir/analysis.js';
 import type { Formula, Local } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
@@ -33,6 +35,8 @@ export interface AbstractStep {
   readonly holds: boolean;
   /** All conjuncts if the action holds, and otherwise the false ones. */
   readonly conditions: readonly Condition[];
+  /** The labels of the other actions with as many false guards and effects, closest first. */
+  readonly ties?: readonly string[];
 }
 
 /** One disjunct of a next-state relation. */
@@ -59,6 +63,7 @@ const maxCandidates = 2000;
 /**
  * Returns a function that finds the disjunct of a next-state relation or an initial predicate that holds. If none does,
  * it prefers one that has the right effect and a false guard, because that is the step that the implementation attempted.
+ * Among equals, it prefers the one whose next values most resemble the actual ones.
  */
 export function stepFinder(
   relation: Formula,
@@ -77,8 +82,41 @@ export function stepFinder(
     const steps = (taken ? [taken] : candidates.slice(0, maxCandidates)).flatMap(
       ({ body, describe, inputs }) => attempt(() => describe(body.explain(inputs), inputs)) ?? [],
     );
-    return steps.toSorted((a, b) => effects(a) - effects(b) || a.conditions.length - b.conditions.length)[0];
+    const [closest, ...others] = steps
+      .map((step) => ({ step, distance: effectDistance(step) }))
+      .toSorted((a, b) => byFalseConjuncts(a.step, b.step) || a.distance - b.distance)
+      .map(({ step }) => step);
+    if (closest === undefined) return undefined;
+    const ties = others.filter(
+      (step) => step.label !== closest.label && byFalseConjuncts(step, closest) === 0,
+    );
+    return { ...closest, ties: [...new Set(ties.map(({ label }) => label))] };
   };
+}
+
+const byFalseConjuncts = (a: AbstractStep, b: AbstractStep): number =>
+  effects(a) - effects(b) || a.conditions.length - b.conditions.length;
+
+/** Each false effect counts from 0 to 1, by how much its two sides differ. */
+function effectDistance({ conditions }: AbstractStep): number {
+  const explanations = conditions.filter(({ isGuard }) => !isGuard).map(({ explanation }) => explanation);
+  return innermostConjuncts(explanations).reduce(
+    (sum, { sides: [left, right] = [] }) =>
+      sum + (left && right ? valueDistance(left.value, right.value) : 1),
+    0,
+  );
+}
+
+/** Grows with the gap between two integers. For other values, it is the share of their tokens that only one has. */
+function valueDistance(left: string, right: string): number {
+  const gap = Math.abs(Number(left) - Number(right));
+  if (!Number.isNaN(gap)) return gap / (gap + 1);
+  const [tokens = [], others = []] = [left, right].map((text): string[] => text.match(/\w+|\S/g) ?? []);
+  const total = tokens.length + others.length;
+  let shared = 0;
+  for (const token of tokens)
+    if (others.includes(token)) shared += others.splice(others.indexOf(token), 1).length;
+  return 1 - (2 * shared) / total;
 }
 
 const effects = ({ conditions }: AbstractStep): number => conditions.filter((item) => !item.isGuard).length;
@@ -125,7 +163,7 @@ function compile({ formula, call, locals, wrap, union }: Disjunct, queries: Quer
       const query = queries.compile(wrap(operand), locals);
       return (inputs) => attempt(() => key(query.value(inputs))) ?? operand.span.text;
     });
-  const name = call?.definition.action?.split('!').at(-1) ?? oneLine(formula.span.text);
+  const name = call?.definition.action?.split('!').at(-1) ?? formulaText(formula);
   const conditionOf = conditionReader(formula, queries);
   return {
     arguments: queries.compile(union(singletonOf(locals, formula))),
@@ -141,15 +179,21 @@ function compile({ formula, call, locals, wrap, union }: Disjunct, queries: Quer
 /** Returns a function that relates the conjuncts of an explanation to the formulas that they come from. */
 function conditionReader(root: Formula, { lowering }: Queries): (conjunct: Conjunct) => Condition {
   const actions = new Set<Span>();
+  const formulas = new Map<Span, Formula>();
   const quantifiers: Formula<'forall' | 'exists'>[] = [];
   contains(root, (part) => {
-    if (lowering.facts.reads(part).next.size > 0) actions.add(part.span);
+    if (lowering.facts.reads(part).next.size > 0 || hasPrime(part)) actions.add(part.span);
+    if (!formulas.has(part.span)) formulas.set(part.span, part);
     if (part.op === 'forall' || part.op === 'exists') quantifiers.push(part);
     return false;
   });
   const withQuantifiers = (span: Span): Span => {
     const outer = quantifiers.find((quantifier) => quantifier.body.span === span && quantifier.span !== span);
     return outer === undefined ? span : withQuantifiers(outer.span);
+  };
+  const textOf = ({ span, text }: Conjunct): string => {
+    const formula = formulas.get(withQuantifiers(span));
+    return formula === undefined ? text : formulaText(formula);
   };
   const witnessOf = ({ span, bindings, because }: Conjunct): Condition['witness'] => [
     ...Object.entries(bindings).filter(([name]) =>
@@ -163,13 +207,19 @@ function conditionReader(root: Formula, { lowering }: Queries): (conjunct: Conju
     ...because.flatMap(witnessOf),
   ];
   return (explanation) => ({
-    text: oneLine(withQuantifiers(explanation.span).text),
+    text: textOf(explanation),
     isGuard: !actions.has(explanation.span),
     witness: [
       ...new Map(witnessOf(explanation).map((entry) => [`${entry[0]} ${key(entry[1])}`, entry])).values(),
     ],
     explanation,
   });
+}
+
+/** In an instance with parameters, an effect may prime only a parameter, and so read no variable itself. */
+function hasPrime(formula: Formula): boolean {
+  const has = (...ops: readonly Formula['op'][]): boolean => contains(formula, ({ op }) => ops.includes(op));
+  return has('prime', 'unchanged') && !has('enabled');
 }
 
 function isInside(part: Span, whole: Span): boolean {

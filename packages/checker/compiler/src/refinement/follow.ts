@@ -1,12 +1,12 @@
 import { type Config, key, SynodError, type TlaValue } from '@synod/tla';
 import type { State } from '../explain/evaluator.js';
-import { oneLine } from '../explain/explainers.js';
+import { groupedText } from '../explain/one-line.js';
 import { call, type Formula } from '../ir/formula.js';
 import { moduleEnvironment } from '../lower/environment.js';
 import { lowerDefinition, lowerExpression } from '../lower/expression.js';
 import { definitionNamed, prepareLowering } from '../lower/model.js';
 import { splitProperty } from '../lower/specification.js';
-import type { Span } from '../parse/syntax.js';
+import { type Span, subexpressions } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { callOf, type DefinitionEntity } from '../resolve/scope.js';
 import { type AbstractStep, stepFinder } from './abstract-step.js';
@@ -166,7 +166,7 @@ function toMappedVariable({ definition: { name: variable, body }, scope }: Defin
   const expression =
     body.type === 'apply' && name !== undefined && body.arguments.length === 0
       ? name
-      : oneLine(body.span.text);
+      : groupedText(body, subexpressions);
   const entity = name === undefined ? undefined : scope.names.get(name);
   if (
     entity?.type !== 'definition' ||

@@ -1,4 +1,4 @@
-import { oneLine } from '../explain/explainers.js';
+import { formulaText } from '../explain/one-line.js';
 import { contains } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
@@ -42,7 +42,7 @@ export function guardsOf(
         if (isAction(item) || hasConjuncts(item)) visit(item, action);
         else if (!excluded.has(span) && !isTypeTest(item)) {
           excluded.add(span);
-          found.push({ action, text: oneLine(span.text), span });
+          found.push({ action, text: formulaText(item), span });
         }
       }
     } else if (formula.op === 'exists' || formula.op === 'let') visit(formula.body, action);
