@@ -1,1 +1,28 @@
-export const equivalentMutants = {};
+/** The mutants of each exercise's first solution that are correct answers too (model-labelled). */
+export const equivalentMutants: { readonly [exercise: string]: readonly string[] } = {
+  'transcribe-phase2a': [
+    // Only a 2b message also has a sender, and there is none before its ballot's proposal.
+    "23: m.type === '1b' → dropped",
+  ],
+  'find-mutants': [
+    // A ballot that has any message has a 1a message.
+    "12: m.type !== '1a' → dropped",
+    // A promise without a vote has no value, and the lowest mbal.
+    '27: Q1bv in Q1bv.some → Q1b',
+    '27: Q1bv in Q1bv.every → Q1b',
+    // Phase2b sets every variable.
+    '36: ...s → left out',
+  ],
+  // A missing field is falsy.
+  proposer: ['18: hasProposed: false → left out'],
+  // Each only omits parameters, which the recorded message determines.
+  'record-trace': [
+    '1: a: m.acc → left out',
+    '1: b: m.bal → left out',
+    '1: v: m.val → left out',
+    '1: m.val? → always',
+    '1: m.val? → never',
+    '1: m.acc? → always',
+    '1: params: m.acc ? { a: m.acc } : m.val ? { b: m.bal, v: m.val } : { b: m.bal } → left out',
+  ],
+};

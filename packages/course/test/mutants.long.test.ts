@@ -23,10 +23,6 @@ it.for(exercises)(
     expect(mutants).not.toEqual([]);
     for (const mutant of mutants) {
       const { verdict, message } = await gradeExercise(exercise, { [file]: mutant.text });
-      (await import('node:fs')).appendFileSync(
-        '/tmp/w/course-mut.log',
-        `${verdict}\t${name}\t${mutant.name.replaceAll('\n', ' ')}\t${message.split('\n')[0]}\n`,
-      ); // TEMP
       expect
         .soft(verdict, `${mutant.name}\n${message}`)
         .toBe(equivalent.includes(mutant.name) ? 'passed' : 'failed');

@@ -44,7 +44,6 @@ it.skipIf(chrome.path === undefined)(
     await expectText(page, 'False on line 14: 1 = 2');
     const marked = await page.waitForSelector('.cm-line:nth-child(14):has(.cm-lintRange-error)');
     expect(await marked?.evaluate((line) => line.textContent)).toBe('        /\\ 1 = 2');
-    await page.screenshot({ path: '/tmp/w/course-s-learn.png' }); // TEMP
     expect(errors).toEqual([]);
   },
 );

@@ -1,5 +1,14 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -53,6 +62,22 @@ it('--check gives an exit code and JSON, and links a failure to its counterexamp
   expect(readFileSync(exercises[1].counterexample, 'utf8')).toContain(
     '"violation":{"headline":"Your answer does not',
   );
+});
+
+it("--check withdraws an earlier release's pass, and ignores its wording of the task", async () => {
+  await learn('--write');
+  const text = read(generator).replace('// Write the action', '// Complete the action');
+  write(generator, text);
+  mkdirSync(join(dir, '.synod'), { recursive: true });
+  write(
+    '.synod/passed',
+    createHash('sha256')
+      .update(JSON.stringify({ 'consensus.ts': text }))
+      .digest('hex'),
+  );
+  const { stdout } = await learn('--check', '--exercise', '2.2', '--json');
+  expect(JSON.parse(stdout).exercises).toMatchObject([{ verdict: 'failed', started: false }]);
+  expect(read('.synod/passed')).toBe('');
 });
 
 it('an endless loop is inconclusive', async () => {
