@@ -249,9 +249,6 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
-      fastest-levenshtein:
-        specifier: 1.0.16
-        version: 1.0.16
       picocolors:
         specifier: 1.1.1
         version: 1.1.1
@@ -265,6 +262,9 @@ importers:
       '@synod/options':
         specifier: workspace:*
         version: link:../../shared/options
+      fastest-levenshtein:
+        specifier: 1.0.16
+        version: 1.0.16
     devDependencies:
       '@synod/testing':
         specifier: workspace:*

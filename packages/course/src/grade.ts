@@ -1,4 +1,6 @@
+import { parseModule } from '@synod/compiler';
 import { EvaluationError, InputError } from '@synod/tla';
+import { withExcerpt } from '@synod/tla/internal';
 import { assertOnlyAnswerChanged } from './answer-regions.js';
 import { textOf } from './content.js';
 import { type Exercise, type Files, type Grade, type Grader, Rejection } from './exercise.js';
@@ -31,13 +33,19 @@ export async function gradeWith(grader: Grader, exercise: Exercise, files: Files
     if (file.endsWith('.tla')) assertOnlyAnswerChanged(text, startingText(exercise));
     return { verdict: 'passed', message: await grader({ file, text, files: { ...given, [file]: text } }) };
   } catch (error) {
-    if (error instanceof Rejection) return error.grade;
+    if (error instanceof Rejection) return withWarnings(error.grade, file, files[file] ?? '');
     if (error instanceof InputError || error instanceof EvaluationError)
       return { verdict: 'failed', ...describeError(error, file) };
     if (error instanceof RangeError)
       return { verdict: 'failed', message: `${error.message}. Does a definition recurse forever?` };
     throw error;
   }
+}
+
+/** Adds the parser's warnings, because a misaligned bullet fails an answer that looks right. */
+async function withWarnings(grade: Grade, file: string, text: string): Promise<Grade> {
+  const module = await parseModule(text, file).catch(() => undefined);
+  return { ...grade, message: [grade.message, ...(module?.warnings ?? [])].join('\n') };
 }
 
 /** Describes an error in TLA+, with its line if it is in the learner's file. */
@@ -47,7 +55,7 @@ export function describeError(
 ): Pick<Grade, 'message' | 'line'> {
   const kind = error instanceof InputError ? 'The module is not valid' : 'The module cannot be evaluated';
   return {
-    message: `${kind}: ${error.message}`,
+    message: withExcerpt(`${kind}: ${error.message}`, error.place.file === file ? error.place : {}),
     line: error.place.file === file ? error.place.line : undefined,
   };
 }

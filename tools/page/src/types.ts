@@ -64,6 +64,8 @@ export interface Problem {
   readonly file?: string;
   readonly line?: number;
   readonly column?: number;
+  /** The source line, with a caret under the column. */
+  readonly excerpt?: string | undefined;
 }
 
 /** The pairs of ballot and value for which the module's `ChosenAt` and `SafeAt` hold, if it defines them. */
@@ -103,6 +105,8 @@ export interface Behaviour {
 export interface SearchResult extends Behaviour {
   readonly verdict: Verdict;
   readonly summary: string;
+  /** The source line of an evaluation error. */
+  readonly excerpt?: string | undefined;
   readonly unchecked: readonly Unchecked[];
   readonly warnings: readonly string[];
 }

@@ -49,7 +49,7 @@ export const baseEnv: NodeJS.ProcessEnv = {
 /** Asserts exit code 2 and a single line on standard error, without a stack trace. */
 export function expectOneLine(run: Run, ...patterns: readonly RegExp[]): void {
   expect(run.status, run.stderr).toBe(2);
-  expect(run.stderr.trimEnd().split('\n'), run.stderr).toHaveLength(1);
+  expect(withoutExcerpt(run.stderr).trimEnd().split('\n'), run.stderr).toHaveLength(1);
   expect(run.stderr).not.toMatch(/\n\s+at /);
   for (const text of patterns) expect(run.stderr).toMatch(text);
 }
@@ -202,4 +202,9 @@ export async function withFolder(action: (dir: string) => void | Promise<void>):
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }
+}
+
+/** Removes the source line and the caret that follow an error in a module or a cfg file. */
+export function withoutExcerpt(stderr: string): string {
+  return stderr.replace(/\n +\d+ \| .*\n +\|\s+\^/, '');
 }

@@ -17,6 +17,7 @@ export { lower } from './lower/model.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { readsTlcGet } from './lower/tlc-get.js';
+export { syntaxWarnings } from './parse/syntax.js';
 export { withEventLabels } from './plan/event-labels.js';
 export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type Checklist, type Conclusion, describeCheck } from '@synod/checklist/internal';
-import { checklistFor, lowerTheory } from '@synod/compiler/internal';
+import { checklistFor, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
 import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, counted, InputError } from '@synod/tla';
 import { provePolicy, theoremCheck } from './checklist.js';
@@ -94,7 +94,8 @@ export async function proveModule(
     options.invariants !== undefined ||
     deadline.signal.aborted;
   if (options.record === true) await saveHints(file, isPartial ? new Map([...hints, ...recorded]) : recorded);
-  return conclude(checklist, { module: root, theorems, warnings: [...session.warnings] }, options);
+  const warnings = [...syntaxWarnings(modules), ...session.warnings];
+  return conclude(checklist, { module: root, theorems, warnings }, options);
 }
 
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */

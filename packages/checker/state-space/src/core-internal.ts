@@ -5,8 +5,8 @@
  * @packageDocumentation
  */
 
+export { closestMatch, didYouMean } from '@synod/tla/internal';
 export { type Deadline, deadlineAt, limitError, timeoutMessage } from './deadline.js';
-export { closestMatch, didYouMean } from './did-you-mean.js';
 export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
 export { isArray } from './is-array.js';
 export { lookAhead, lookaheadLength } from './look-ahead.js';

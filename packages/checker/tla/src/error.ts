@@ -21,7 +21,7 @@ export interface Place {
 }
 
 /**
- * Invalid input. The message says what is wrong and what to do, and `place` says where. The CLI prints it on one line
+ * Invalid input. The message says what is wrong and what to do, and `place` says where. The CLI prints it
  * and exits with code 2.
  */
 export class InputError extends SynodError {
@@ -31,6 +31,7 @@ export class InputError extends SynodError {
   constructor(code: string, message: string, place: Place = {}, options?: ErrorOptions) {
     super(code, message, options);
     this.place = place;
+    addFrame(this);
   }
 }
 
@@ -50,7 +51,48 @@ export class EvaluationError extends SynodError {
   constructor(message: string, place: Place = {}, options?: ErrorOptions) {
     super('evaluation', message, options);
     this.place = place;
+    addFrame(this);
   }
+}
+
+/** Kept beside the places, because programs compare and serialize those. */
+const sourceLines = new WeakMap<Place, string>();
+
+/** Records the text of a place's line, so that errors at that place can show it. */
+export function withSourceLine(place: Place, text: string | undefined): Place {
+  if (text !== undefined && text.length <= maxSourceLineLength) sourceLines.set(place, text);
+  return place;
+}
+
+/** A longer line is generated, and would fill the screen. */
+export const maxSourceLineLength = 400;
+
+export function sourceLineOf(place: Place): string | undefined {
+  return sourceLines.get(place);
+}
+
+/** The source line of a place with a caret under its column, if the line is known. */
+export function excerptOf(place: Place): string | undefined {
+  const text = sourceLines.get(place)?.replaceAll(/(?!\t)[\p{Cc}\p{Cf}]/gu, '\ufffd');
+  if (text === undefined || text.trim() === '') return undefined;
+  const number = String(place.line);
+  const indent = text.slice(0, (place.column ?? 1) - 1).replaceAll(/[^\t]/gu, ' ');
+  return `  ${number} | ${text.trimEnd()}\n  ${' '.repeat(number.length)} | ${indent}^`;
+}
+
+/** A message, followed by the excerpt of a place if there is one. */
+export function withExcerpt(message: string, place: Place): string {
+  const excerpt = excerptOf(place);
+  return excerpt === undefined ? message : `${message}\n${excerpt}`;
+}
+
+/** Shows the source line if the error is not caught. Vitest prints `frame`, and Node.js and other test runners `stack`. */
+function addFrame(error: InputError | EvaluationError): void {
+  const { place, message } = error;
+  if (!sourceLines.has(place)) return;
+  const frame = withExcerpt([place.file, place.line, place.column].filter(Boolean).join(':'), place);
+  Object.defineProperty(error, 'frame', { value: frame, writable: true, configurable: true });
+  if (error.stack !== undefined) error.stack = error.stack.replace(message, () => `${message}\n${frame}`);
 }
 
 const reasons: { readonly [code: string]: string } = {

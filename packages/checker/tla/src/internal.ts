@@ -7,7 +7,9 @@
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
 export { className, hidesState, rejectEmptyJson } from '@synod/options/internal';
 export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
+export { excerptOf, maxSourceLineLength, withExcerpt, withSourceLine } from './error.js';
 export { checkOptions, rejectOptions } from './options.js';
+export { closestMatch, didYouMean } from './text/did-you-mean.js';
 export { detectEncoding } from './text/encoding.js';
 export { nonAsciiGuard } from './tlc-output/non-ascii.js';
 export { assertRecord, isReadableAsRecord } from './values/record.js';

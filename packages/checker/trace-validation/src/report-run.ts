@@ -8,6 +8,7 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { formatError, InputError, type Place } from '@synod/tla';
+import { excerptOf } from '@synod/tla/internal';
 import { withoutTruncationOverlap } from './coarse-times.js';
 import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from './conclude-trace.js';
 import {
@@ -233,6 +234,7 @@ export function traceReportFields(
 }
 
 /** The verdict and reason for a trace that could not be validated. */
-export function inconclusiveVerdict(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
-  return { verdict: 'could not tell', reason: formatError(error) };
+export function inconclusiveVerdict(error: InputError): Pick<TraceReport, 'verdict' | 'reason' | 'excerpt'> {
+  const excerpt = excerptOf(error.place);
+  return { verdict: 'could not tell', reason: formatError(error), ...(excerpt !== undefined && { excerpt }) };
 }

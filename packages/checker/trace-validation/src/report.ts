@@ -15,6 +15,8 @@ export interface TraceReport {
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /** Why the result is inconclusive (`could not tell`), or why the trace diverges if no single event is the cause. */
   readonly reason?: string;
+  /** If the reason is an error in a module or a cfg file, its source line with a caret. */
+  readonly excerpt?: string;
   /** The largest ballot number of the model, if `engine` is `model`. */
   readonly ballots?: number;
   // How the events are ordered: totally, by vector clocks, or by time intervals.

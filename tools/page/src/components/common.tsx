@@ -126,11 +126,12 @@ export function Progress({ children }: { children: ComponentChildren }): JSX.Ele
 
 /** Shows an error with its source location. */
 export function ErrorMessage({ problem }: { problem: Problem }): JSX.Element {
-  const { file, line, column, message } = problem;
+  const { file, line, column, message, excerpt } = problem;
   const location = [file, line, column].filter((part) => part !== undefined).join(':');
   return (
     <p class="error" role="alert">
       {location !== '' && <code>{location}</code>} {message}
+      {excerpt !== undefined && <code class="excerpt">{excerpt}</code>}
     </p>
   );
 }

@@ -5,14 +5,16 @@ import type { Verdict } from '../types.js';
 interface VerdictProps {
   readonly verdict: Verdict;
   readonly summary: string;
+  readonly excerpt?: string | undefined;
   readonly unchecked: readonly Unchecked[];
 }
 
 /** Shows a verdict together with what was not checked. This is the page's only green message. */
-export function VerdictMessage({ verdict, summary, unchecked }: VerdictProps): JSX.Element {
+export function VerdictMessage({ verdict, summary, excerpt, unchecked }: VerdictProps): JSX.Element {
   return (
     <p class={verdict === 'violated' ? 'error' : `notice ${verdict}`} role="status">
       {summary}
+      {excerpt !== undefined && <code class="excerpt">{excerpt}</code>}
       {uncheckedLines(unchecked).map((line) => (
         <small key={line}>{line}</small>
       ))}

@@ -8,6 +8,7 @@ import {
   strictVerdict,
 } from '@synod/explorer/internal';
 import { counted, formatError, thousands } from '@synod/tla';
+import { excerptOf } from '@synod/tla/internal';
 import { toBehaviour } from '../describe/check-result.js';
 import { maxSearchStates } from '../limits.js';
 import type { Behaviour, ModelSource, SearchResult } from '../types.js';
@@ -44,6 +45,7 @@ export async function findCounterexample(
     ...behaviour,
     verdict,
     summary: verdict === 'passed' ? passedText(run) : failureText(run, behaviour, maxStates),
+    excerpt: result.verdict === 'inconclusive' ? result.error && excerptOf(result.error.place) : undefined,
     unchecked: conclusion.unchecked,
     warnings: otherWarnings(run),
   };

@@ -1,4 +1,5 @@
 import { EvaluationError, InputError } from '@synod/tla';
+import { excerptOf } from '@synod/tla/internal';
 import type { Problem } from '../types.js';
 
 /** Converts an error to plain data that can be sent to the page. */
@@ -8,6 +9,7 @@ export function toProblem(error: unknown): Problem {
   const { file, line, column } = error.place;
   return {
     message: error.message,
+    excerpt: excerptOf(error.place),
     ...(file === undefined ? {} : { file }),
     ...(line === undefined ? {} : { line }),
     ...(column === undefined ? {} : { column }),

@@ -1,17 +1,26 @@
 import { getHeapStatistics } from 'node:v8';
-import { describeFileError, formatError, InputError, isOutOfMemory, SynodError } from '@synod/tla';
+import {
+  describeFileError,
+  EvaluationError,
+  formatError,
+  InputError,
+  isOutOfMemory,
+  type Place,
+  SynodError,
+} from '@synod/tla';
+import { withExcerpt } from '@synod/tla/internal';
 import { CommanderError } from 'commander';
 import { failureJson, hasJsonFlag } from './json-result.js';
 
 /**
- * Prints an error as one line and returns the exit code. Anything other than a user error is a bug: its stack trace is
+ * Prints an error, with its source line if that is known, and returns the exit code. Anything other than a user error is a bug: its stack trace is
  * printed, and it also exits with 2, so that it is not mistaken for a failed check.
  *
  * @param hasPrintedJson whether the command has already printed its JSON result, which must be the only JSON output
  */
 export function reportFailure(error: unknown, hasPrintedJson: boolean): number {
-  const fail = (message: string): number => {
-    console.error(`synod: ${message}`);
+  const fail = (message: string, place: Place = {}): number => {
+    console.error(withExcerpt(`synod: ${message}`, place));
     if (!hasPrintedJson && hasJsonFlag(process.argv.slice(2))) console.log(failureJson(message));
     return 2;
   };
@@ -21,7 +30,8 @@ export function reportFailure(error: unknown, hasPrintedJson: boolean): number {
     if (error.code === 'commander.help') return 2;
     return fail(error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' '));
   }
-  if (error instanceof InputError) return fail(formatError(error));
+  if (error instanceof InputError || error instanceof EvaluationError)
+    return fail(formatError(error), error.place);
   if (error instanceof SynodError) return fail(error.message);
   const { code, path, syscall } = error as NodeJS.ErrnoException;
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());

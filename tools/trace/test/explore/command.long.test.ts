@@ -125,7 +125,7 @@ not checked: deadlock: not all states were explored
       const { status, stdout, stderr } = await lift('SPECIFICATION Past', '--tier', tier);
       expect(status).toBe(2);
       expect(stdout).toContain("    /\\ floor' = 1\n");
-      expect(stderr).toMatch(/^synod: .*Lift\.tla:20:\d+: .*1.*\n$/);
+      expect(stderr).toMatch(/^synod: .*Lift\.tla:20:\d+: .*1.*\n {2}20 \| .+\n +\| +\^\n$/);
     }
   });
 

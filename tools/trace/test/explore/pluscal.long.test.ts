@@ -93,7 +93,10 @@ describe.skipIf(tlc === undefined)('checking an algorithm', () => {
   it('locates generated code at the start of the algorithm if Java has no compiler', async () => {
     const cwd = directory({ 'Till.tla': till.replace('<= cash', '<= chas'), 'Till.cfg': cfg });
     const env = { JDK_JAVA_OPTIONS: '--limit-modules java.base' };
-    expectOneLine(await synod(['explore', 'Till.tla'], { cwd, env }), /Till.tla:3:4: `chas` is not defined/);
+    expectOneLine(
+      await synod(['explore', 'Till.tla'], { cwd, env }),
+      /Till.tla:3:4: `chas` is not defined.*\n +3 \| .*--algorithm Till/,
+    );
   });
 
   it.each([

@@ -47,7 +47,7 @@ describe('synod specrefs', () => {
     await withProject(async (project) => {
       const page = join(project, 'docs/reference/spec-to-code.md');
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(0);
-      expect(readFileSync(page, 'utf8')).toContain('[specs/Paxos.tla:114](../specs/Paxos.tla#L114)');
+      expect(readFileSync(page, 'utf8')).toContain('[specs/Paxos.tla:114](../../specs/Paxos.tla#L114)');
       rmSync(page);
       edit(project, ...guardEdit);
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(1);
@@ -77,7 +77,7 @@ describe('synod specrefs', () => {
       edit(project, 'Paxos.tla', 'Send(m) ==', 'Send(m ==');
       const { status, stderr } = await synod(['--project', project, 'specrefs']);
       expect(status).toBe(2);
-      expect(relativize(stderr, project)).toMatch(/^synod: specs\/Paxos\.tla:\d+:\d+: [^\n]+$/);
+      expect(relativize(stderr, project)).toMatch(/^synod: specs\/Paxos\.tla:\d+:\d+: .+(?:\n +\d* \|.*)*$/);
     });
   });
 });

@@ -1,5 +1,6 @@
 import { EvaluationError } from '@synod/tla';
 import { type Operations, predicate, pure } from '../builtins/operation.js';
+import { domainRemedy, fieldRemedy, typeRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { warn } from '../values/context.js';
 import { fail, requireInteger } from '../values/errors.js';
@@ -30,7 +31,12 @@ import { requireSet } from './sets.js';
 
 export function requireFunction(operator: string, value: Value, span: Span): InternedValue {
   const f = forceFunction(value, span);
-  return isFunction(f) ? f : fail(span, `${operator} expects a function, got ${show(value)}`);
+  return isFunction(f)
+    ? f
+    : fail(
+        span,
+        `${operator} expects a function, got ${show(value)}${typeRemedy('function', operator, value)}`,
+      );
 }
 
 /** `f[argument]` */
@@ -52,8 +58,8 @@ function applySlowPath(f: Value, argument: Value, span: Span): Value {
   } else if (f instanceof LazyFunction) {
     const value = f.cache.get(key) ?? (isIn(key, f.domain, span) ? applyLazy(f, key) : undefined);
     if (value !== undefined) return value;
-  } else fail(span, `cannot apply ${show(f)}: it is not a function`);
-  return fail(span, `${show(argument)} is outside the domain of ${show(f)}`);
+  } else fail(span, `cannot apply ${show(f)}: it is not a function${typeRemedy('function', '', f)}`);
+  return fail(span, `${show(argument)} is outside the domain of ${show(f)}${domainRemedy(f, argument)}`);
 }
 
 /**
@@ -71,8 +77,12 @@ export function field(f: Value, name: InternedValue, span: Span): Value {
 
 function missingField(f: Value, name: InternedValue, span: Span): Value {
   if (f instanceof LazyFunction) return apply(f, name, span);
-  if (!isFunction(f)) return fail(span, `cannot select a field of ${show(f)}: it is not a record`);
-  return fail(span, `${show(f)} has no field ${textOf(name)}`);
+  if (!isFunction(f))
+    return fail(
+      span,
+      `cannot select a field of ${show(f)}: it is not a record${fieldRemedy(f, textOf(name))}`,
+    );
+  return fail(span, `${show(f)} has no field ${textOf(name)}${fieldRemedy(f, textOf(name))}`);
 }
 
 /** Returns the operand of EXCEPT as a function. It stays lazy if its domain cannot be enumerated. */
@@ -100,7 +110,11 @@ function reportUpdateOutsideDomain(f: InternedValue, argument: Value, span: Span
   if (size > 0 && kind === 'record' && !isString(argument))
     fail(span, `EXCEPT on ${show(f)} expects a field name, got ${show(argument)}`);
   checkArgument(f, argument, span);
-  warn(span, () => `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}`);
+  warn(
+    span,
+    () =>
+      `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}${argument === 0 && kind === 'tuple' ? domainRemedy(f, argument) : ''}`,
+  );
 }
 
 /** The value of `@`, at the index from {@link indexForUpdate}. */
@@ -145,7 +159,12 @@ export function recordWithLazyFields(shape: Shape, fields: readonly Value[], spa
 
 export function requireSequence(operator: string, value: Value, span: Span): readonly ConcreteValue[] {
   const item = forceFunction(value, span);
-  return isTuple(item) ? item.items : fail(span, `${operator} expects a sequence, got ${show(value)}`);
+  return isTuple(item)
+    ? item.items
+    : fail(
+        span,
+        `${operator} expects a sequence, got ${show(value)}${typeRemedy('sequence', operator, value)}`,
+      );
 }
 
 type Items = string | readonly ConcreteValue[];
@@ -202,14 +221,15 @@ export const functionOperations: Operations = {
   ),
   Head: pure.unary((value, span) => {
     const [first] = itemsOf('Head', value, span);
-    if (first === undefined) return fail(span, 'cannot apply Head to the empty sequence');
+    if (first === undefined)
+      return fail(span, 'cannot apply Head to the empty sequence: test `s # <<>>` first');
     return typeof first === 'string' ? internString(first) : first;
   }),
   Tail: pure.unary((value, span) => {
     const items = itemsOf('Tail', value, span);
     return items.length > 0
       ? sequenceOf(items.slice(1))
-      : fail(span, 'cannot apply Tail to the empty sequence');
+      : fail(span, 'cannot apply Tail to the empty sequence: test `s # <<>>` first');
   }),
   SubSeq: pure.ternary((value, from, to, span) => {
     const items = itemsOf('SubSeq', value, span);
@@ -217,7 +237,10 @@ export const functionOperations: Operations = {
     const end = requireInteger('SubSeq', to, span);
     if (start > end) return sequenceOf(items.slice(0, 0));
     if (start >= 1 && end <= items.length) return sequenceOf(items.slice(start - 1, end));
-    return fail(span, `SubSeq range ${start}..${end} is out of bounds for ${show(value)}`);
+    return fail(
+      span,
+      `SubSeq range ${start}..${end} is out of bounds for ${show(value)}${domainRemedy(value, start)}`,
+    );
   }),
   SelectSeq: {
     run: (value: Value, test: (element: Value) => boolean, span: Span) => {

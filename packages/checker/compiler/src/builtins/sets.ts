@@ -1,5 +1,6 @@
 import { effectful, type Operations, predicate, pure } from '../builtins/operation.js';
 import { getOrCompute, lazily } from '../cache.js';
+import { typeRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { fail, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
@@ -40,7 +41,7 @@ import {
 
 export function requireSet(operator: string, value: Value, span: Span): InternedValue | LazySet {
   if (isEnumerated(value) || value instanceof LazySet) return value;
-  return fail(span, `${operator} expects a set, got ${show(value)}`);
+  return fail(span, `${operator} expects a set, got ${show(value)}${typeRemedy('set', operator, value)}`);
 }
 
 /** Whether a set exceeds the enumeration limit, or may be infinite. */

@@ -1,4 +1,6 @@
 import { type Operation, predicate, pure } from '../builtins/operation.js';
+import { earlyReadRemedy } from '../diagnose/unassigned.js';
+import { typeRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { queryOperations } from '../plan/query/operators.js';
 import { fail, overflow, requireInteger } from '../values/errors.js';
@@ -14,7 +16,9 @@ import { tlcOperations } from './tlc.js';
 
 /** Returns the value if it is a Boolean, and fails otherwise. */
 export function requireBoolean(value: Value, span: Span): boolean {
-  return typeof value === 'boolean' ? value : fail(span, `expected a Boolean, got ${show(value)}`);
+  return typeof value === 'boolean'
+    ? value
+    : fail(span, `expected a Boolean, got ${show(value)}${typeRemedy('boolean', '', value)}`);
 }
 
 function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) => number): Operation {
@@ -55,9 +59,10 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     Int: pure.nullary(() => integers),
     Any: pure.nullary(() => anySet),
     // Not a TLA+ operator: the planner substitutes it for a read of an unassigned variable.
-    'unassigned variable': pure.unary((name, span) =>
-      fail(span, `${textOf(name as InternedValue)} is used before it is assigned`),
-    ),
+    'unassigned variable': pure.unary((name, span) => {
+      const message = `${textOf(name as InternedValue)} is used before it is assigned`;
+      return fail(span, message + earlyReadRemedy(message, span));
+    }),
     '~': predicate.unary((value, span) => !requireBoolean(value, span)),
     '=>': predicate.binary((left, right, span) => !requireBoolean(left, span) || requireBoolean(right, span)),
     '<=>': predicate.binary(

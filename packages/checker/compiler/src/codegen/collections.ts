@@ -100,7 +100,11 @@ export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choos
   writeLoops(w, [bound], (element, label) =>
     w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
   );
-  const failure = w.call('fail', span, `'no element satisfies the CHOOSE predicate'`);
+  const failure = w.call(
+    'fail',
+    span,
+    JSON.stringify('no element satisfies the CHOOSE predicate: test with `\\E` first'),
+  );
   w.push(`if (${result} === undefined) ${failure};`);
   return result;
 }

@@ -1,3 +1,4 @@
+import { earlyReadRemedy, unassignedRemedy } from '../diagnose/unassigned.js';
 import type { Formula, Local } from '../ir/formula.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
@@ -89,11 +90,15 @@ function writeIncomplete(context: PlanContext, plan: Plan<'incomplete'>): void {
     copyVariables(w, unchanged, w.states.now);
     return onState(w, label);
   }
-  const missing = variables.map((index) => w.variables[index]).join(', ');
-  const stateName = w.states.next === undefined ? 'an initial state' : 'the next state';
+  const names = variables.map((index) => w.variables[index] as string);
+  const missing = names.join(', ');
+  const isInit = w.states.next === undefined;
+  const stateName = isInit ? 'an initial state' : 'the next state';
   const text = message ?? `${missing} ${variables.length === 1 ? 'is' : 'are'} not assigned in ${stateName}`;
   const action = label === undefined ? '' : ` (${label.action})`;
-  w.push(`${w.call('fail', span, JSON.stringify(text + action))};`);
+  const remedy =
+    message === undefined ? `: ${unassignedRemedy(names, isInit)}` : earlyReadRemedy(message, span);
+  w.push(`${w.call('fail', span, JSON.stringify(text + action + remedy))};`);
 }
 
 /** Assigns variables the values that they have in another state. */

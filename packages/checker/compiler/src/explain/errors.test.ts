@@ -66,7 +66,11 @@ describe('an evaluation error', () => {
 
   it('points to the subexpression that failed', async () => {
     expect(await valuesOf(['x + Len(y[5])'])).toMatchObject([
-      { message: '5 is outside the domain of <<2, 3>>', place: { file: 'T.tla', line: 7, column: 11 } },
+      {
+        message:
+          '5 is outside the domain of <<2, 3>>: the indices of a sequence start at 1 and end at `Len(s)`',
+        place: { file: 'T.tla', line: 7, column: 11 },
+      },
     ]);
   });
 

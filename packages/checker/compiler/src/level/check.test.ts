@@ -54,7 +54,10 @@ describe('a level error', () => {
       'k == x\nv == y\nI == INSTANCE P',
       'the substitution for the constant `k` of P must be at most a constant expression (level 0)',
     ],
-    ['R(n) == R(n - 1)', '`R` is not defined inside its own definition (declare it RECURSIVE'],
+    [
+      'R(n) == R(n - 1)',
+      '`R` is not defined inside its own definition: for recursion, write `RECURSIVE R(_)`',
+    ],
     ['D == LET g(n) == g(n - 1) IN g(1)', '`g` is not defined'],
     ['D == @', '`@` is allowed only inside EXCEPT'],
   ])('in %s names the rule and the cause', async (units, message) => {

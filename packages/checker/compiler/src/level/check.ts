@@ -1,6 +1,7 @@
-import type { Config, Place as TextPlace } from '@synod/tla';
+import type { Config, InputError, Place as TextPlace } from '@synod/tla';
 import { operations } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
+import { arityRemedy, undefinedNameRemedy } from '../diagnose/names.js';
 import { catchStackOverflow, errorAt } from '../parse/errors.js';
 import { isUntranslated, untranslatedHint } from '../parse/pluscal.js';
 import {
@@ -139,6 +140,14 @@ function firstPrimedArgument(
   return parameters.slice(liftedParameterCount).findIndex(({ maxLevel }) => maxLevel < 2) + 1;
 }
 
+/** By the section of the cfg file and the level of its formula. */
+const sectionRemedies: Readonly<Record<string, string>> = {
+  'INIT 2': ': write the initial values without primes or UNCHANGED',
+  'INIT 3': ': name it under SPECIFICATION, in place of INIT and NEXT',
+  'INVARIANT 2': ': write it without primes, or check `[][A]_vars` as a PROPERTY',
+  'INVARIANT 3': ': list it under PROPERTY',
+};
+
 /** Checks the levels of the formulas in a cfg file, as TLC does. */
 function checkConfig(
   { names, context }: Scope,
@@ -159,7 +168,12 @@ function checkConfig(
       if (info.level <= maxLevel) continue;
       // TLC rejects a temporal NEXT only on evaluating it, which never happens without an initial state.
       const prefix = kind === 'NEXT' ? 'a temporal formula as NEXT is not supported: ' : '';
-      throw levelError(`${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`, place, info);
+      throw levelError(
+        `${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`,
+        place,
+        info,
+        sectionRemedies[`${kind} ${info.level}`],
+      );
     }
   };
   check('INIT', [config.init], 1);
@@ -283,7 +297,8 @@ function levelOfApplication(expression: Application, env: LevelEnvironment): Lev
   const denotation = bound ?? levelOfName(resolution?.entity, expression, env);
   const { arguments: actuals } = resolution?.call ?? expression;
   const arities = isOperator(denotation) ? denotation.arities : [];
-  if (actuals.length !== arities.length) throw arityError(span, arities.length, actuals.length);
+  if (actuals.length !== arities.length)
+    throw arityError(span, arities.length, actuals.length, arityRemedy(expression, arities.length));
   // The name denotes a value, not an operator, so its level is already known.
   if (!isOperator(denotation)) return denotation;
   const operands = actuals.map((operand, index) => {
@@ -299,12 +314,23 @@ function operatorArgument(argument: Expression, arity: number, env: LevelEnviron
   if (argument.type === 'lambda') checkNoShadowing(namesOf(argument.parameters), argument.span, env);
   const lambda = asLambda(argument, arity);
   if (lambda?.parameters.length !== arity) {
-    throw arityError(argument.span, arity, lambda?.parameters.length ?? 0);
+    const hint = lambda === undefined ? ': pass the name of an operator, or write `LAMBDA x : …`' : '';
+    throw arityError(argument.span, arity, lambda?.parameters.length ?? 0, hint);
   }
   const name = argument.type === 'apply' ? argument.name : 'LAMBDA';
   const operator = signatureOf(newDefinition(name, lambda.body, lambda.parameters), () => env);
   operator.body();
   return operator;
+}
+
+function undefinedName(expression: Application, { scope, names }: LevelEnvironment): InputError {
+  const { path, name, span } = expression;
+  if (isUntranslated(scope.module)) return unknownName(name, span, `: the module's ${untranslatedHint}`);
+  const remedy =
+    path.length === 0
+      ? undefinedNameRemedy(expression, [...names.keys(), ...scope.names.keys()], scope.module)
+      : undefined;
+  return unknownName(name, span, remedy && `: ${remedy}`);
 }
 
 /** The level or the level signature of a module-level or built-in name. */
@@ -329,12 +355,7 @@ function levelOfName(entity: Entity | undefined, expression: Application, env: L
       return builtinOperator(name, actuals.length);
     case undefined: {
       const rule = path.length === 0 ? languageOperators.get(name) : undefined;
-      if (rule === undefined)
-        throw unknownName(
-          name,
-          span,
-          isUntranslated(env.scope.module) ? `: the module's ${untranslatedHint}` : undefined,
-        );
+      if (rule === undefined) throw undefinedName(expression, env);
       return builtinOperator(name, rule.operands, rule.maxLevel, rule.minLevel);
     }
   }

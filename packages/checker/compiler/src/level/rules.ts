@@ -50,14 +50,19 @@ export function highestLevel(levels: readonly LevelInfo[]): LevelInfo {
 }
 
 /** A level error that names the violated rule and the cause. */
-export function levelError(description: string, place: Place, { level, cause }: LevelInfo): InputError {
+export function levelError(
+  description: string,
+  place: Place,
+  { level, cause }: LevelInfo,
+  hint = '',
+): InputError {
   const causeText =
     cause === undefined
       ? ''
       : ` because of \`${truncate(cause.text, 40, '...')}\` on line ${cause.line} of ${cause.file}`;
   return new InputError(
     'tla-level',
-    `${description}, but this is ${describeLevel(level)}${causeText}`,
+    `${description}, but this is ${describeLevel(level)}${causeText}${hint}`,
     place,
   );
 }
@@ -70,7 +75,10 @@ export function requireLevel(
   description: string,
   requirement: string = `at most ${describeLevel(level)}`,
 ): LevelInfo {
-  if (info.level > level) throw levelError(`${description} must be ${requirement}`, placeOf(span), info);
+  if (info.level > level) {
+    const hint = info.level === 2 && /`(?:'|UNCHANGED)`/.test(description) ? ': remove the inner prime' : '';
+    throw levelError(`${description} must be ${requirement}`, placeOf(span), info, hint);
+  }
   for (const parameter of info.dependsOn) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
   return info;
 }

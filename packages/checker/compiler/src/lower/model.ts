@@ -1,4 +1,6 @@
 import { type Config, InputError, type TlaValue } from '@synod/tla';
+import { assignmentWarnings } from '../diagnose/actions.js';
+import { configNameRemedy, similarName } from '../diagnose/names.js';
 import { contains } from '../ir/analysis.js';
 import { constant, type Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named } from '../ir/model.js';
@@ -7,7 +9,7 @@ import { checkLevels } from '../level/check.js';
 import { stringsInTlcOrder } from '../lower/string-order.js';
 import { catchStackOverflow, unsupportedAt } from '../parse/errors.js';
 import { isUntranslated, translationWarning, untranslatedHint } from '../parse/pluscal.js';
-import { type Definition as DefinitionSyntax, placeOf, startOf } from '../parse/syntax.js';
+import { type Definition as DefinitionSyntax, placeOf, startOf, syntaxWarnings } from '../parse/syntax.js';
 import { countMismatchReasons } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
 import { type Linked, link } from '../resolve/link.js';
@@ -77,11 +79,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       })),
       checkDeadlock: config.checkDeadlock && variables.length > 0,
       ignored: config.periodic === undefined ? [] : [`_PERIODIC ${config.periodic}`],
-      warnings: [
-        ...[...modules.values()].flatMap((module) => translationWarning(module) ?? []),
-        ...scope.context.warnings,
-        ...behaviour.warnings,
-      ],
+      warnings: [...specificationWarnings(modules, linked, next), ...behaviour.warnings],
       unchecked: properties
         .filter(({ temporal }) => temporal.length > 0)
         .map(({ name, temporal }) => ({ name, parts: temporal.map(describeFormula) })),
@@ -95,6 +93,19 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       lowering,
     };
   });
+}
+
+function specificationWarnings(
+  modules: Modules,
+  { scope, variables }: Linked,
+  next: Lowered['next'],
+): readonly string[] {
+  return [
+    ...[...modules.values()].flatMap((module) => translationWarning(module) ?? []),
+    ...syntaxWarnings(modules),
+    ...(next === undefined ? [] : assignmentWarnings(next, variables)),
+    ...scope.context.warnings,
+  ];
 }
 
 /** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not terminate */
@@ -137,7 +148,7 @@ function behaviourSpecification(
   if (init === undefined || next === undefined) {
     const missing =
       init === next ? 'neither SPECIFICATION nor INIT and NEXT' : init === undefined ? 'no INIT' : 'no NEXT';
-    const message = `the cfg file has ${missing}, so it does not specify the model's behaviour`;
+    const message = `the cfg file has ${missing}, so it does not specify the model's behaviour: it needs \`INIT Init\` and \`NEXT Next\`, or \`SPECIFICATION Spec\`, with the names of your definitions`;
     throw new InputError('cfg', message, { file });
   }
   return { init: formulaOf(init), next: formulaOf(next), nextName: next, ...defaults };
@@ -172,9 +183,14 @@ function constantValues(
   for (const { name, arity, span } of linked.constants) {
     if (Object.hasOwn(constants, name)) values.set(name, constants[name] as TlaValue);
     else if (arity === 0) {
+      const similar = similarName(
+        name,
+        Object.keys(constants).filter((other) => !linked.scope.names.has(other)),
+      );
+      const misspelled = similar === undefined ? '' : `, which assigns ${similar}`;
       throw new InputError(
         'tla-constant',
-        `the constant ${name} has no value in the cfg file`,
+        `the constant ${name} has no value in the cfg file${misspelled}: write \`CONSTANT ${name} = …\` there`,
         placeOf(span),
       );
     }
@@ -190,12 +206,16 @@ export function definitionNamed(
 ): DefinitionSyntax {
   const entity = names.get(name);
   if (entity?.type !== 'definition') {
-    const hint = isUntranslated(module) ? `: its ${untranslatedHint}` : '';
+    const defined = [...names].flatMap(([other, { type }]) => (type === 'definition' ? [other] : []));
+    const remedy =
+      entity === undefined ? configNameRemedy(name, defined) : 'name a formula that is defined with `==`';
+    const hint = isUntranslated(module) ? `: its ${untranslatedHint}` : `: ${remedy}`;
     const message = `the cfg file refers to ${name}, which module ${module.name} does not define${hint}`;
     throw new InputError('cfg', message, places.get(name));
   }
   const { parameters, span } = entity.definition;
-  if (parameters.length > 0) throw arityError({ ...span, text: name }, parameters.length, 0);
+  const wrapper = `: the cfg file cannot pass any, so name a definition that calls it under \`\\E\` (an action) or \`\\A\` (an invariant)`;
+  if (parameters.length > 0) throw arityError({ ...span, text: name }, parameters.length, 0, wrapper);
   return entity.definition;
 }
 

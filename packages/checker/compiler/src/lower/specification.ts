@@ -77,7 +77,7 @@ export function nextStateRelation({ name, span, steps }: Property): Property['st
   const [step, second] = steps;
   if (step === undefined || second !== undefined) {
     const count = step === undefined ? 'no' : 'more than one';
-    const message = `${name} has ${count} conjunct of the form [][Next]_vars; exactly one is required`;
+    const message = `${name} has ${count} conjunct of the form [][Next]_vars; exactly one is required, as in \`Spec == Init /\\ [][Next]_vars\``;
     throw errorAt(span, message, 'tla-unsupported');
   }
   if (step.unchanged.op === 'constant') throw unsupportedAt('a next-state relation within \\A', step.span);
@@ -169,7 +169,7 @@ export function withUsedDefinitions(formula: Formula<'let'>, body: Formula): For
 function stateFormula(name: string, formula: Formula, { facts: analysis }: Lowering): Formula {
   if (analysis.reads(formula).next.size === 0) return formula;
   const text = truncate(formula.span.text, 60, '…');
-  const message = `\`${text}\` in ${name} is an action, but a temporal formula is required, such as [][${text}]_vars`;
+  const message = `\`${text}\` in ${name} is an action, but a temporal formula is required, such as [][${text}]_vars. A whole specification is \`Init /\\ [][Next]_vars\``;
   throw errorAt(formula.span, message, 'tla-level');
 }
 

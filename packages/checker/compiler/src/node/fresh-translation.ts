@@ -95,7 +95,7 @@ async function translated(
   if (output === undefined) return undefined;
   if ('error' in output) throw translatorError(source, output.error);
   const { text, locate } = spliceTranslation(source, output);
-  const module = parseGeneratedModule(text, source.file, locate);
+  const module = parseGeneratedModule(text, source.file, { text: source.text, locate });
   const state = translation !== undefined && isGenerated(translation) ? 'is stale' : 'is missing';
   const reason = `checked a temporary translation of the PlusCal algorithm in ${module.name}, because the one in the file ${state}. "synod translate" updates the file for other commands and for TLC`;
   return { ...module, translation: { type: 'translated', reason } };

@@ -14,6 +14,7 @@ export {
   loadSpecification,
   readInput,
   toPath,
+  withStarterConfig,
 } from './load.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
 export { type ModuleTranslation, translateModule } from './translate-module.js';

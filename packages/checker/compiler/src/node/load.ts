@@ -1,8 +1,10 @@
 // The loader through which every front end reads a specification from files.
+
 import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
+import { starterConfig } from '../diagnose/names.js';
 import type { parseModule } from '../parse/module.js';
 import {
   cachedParser,
@@ -95,7 +97,11 @@ export async function loadModel(
   const specification = await loadSpecification(spec, options);
   const description = 'the cfg file (which specifies Init, Next and the constants)';
   const { file, modules, root } = specification;
-  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description);
+  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description).catch(
+    (error: unknown) => {
+      throw withStarterConfig(error, specification);
+    },
+  );
   if (options.translate !== true) return { ...specification, cfg, cfgText, config };
   return {
     ...specification,
@@ -104,6 +110,19 @@ export async function loadModel(
     cfgText,
     config: withDefaultInitValue(config, modules, root),
   };
+}
+
+/** Adds the text to write to the error for a cfg file that does not exist. */
+export function withStarterConfig(
+  error: unknown,
+  { modules, root }: Pick<LoadedSpecification, 'modules' | 'root'>,
+): unknown {
+  if (!(error instanceof InputError) || (error.cause as NodeJS.ErrnoException | undefined)?.code !== 'ENOENT')
+    return error;
+  // A cfg file with another name was asked for, so its path is more likely to be wrong.
+  if (basename(error.place.file ?? '') !== `${root}.cfg`) return error;
+  const message = `${error.message.replace(/\.$/, '')}. Create it, starting from \`${starterConfig(modules, root)}\``;
+  return new InputError(error.code, message, error.place, { cause: error.cause });
 }
 
 /**

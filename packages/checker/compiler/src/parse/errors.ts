@@ -5,9 +5,15 @@ export function errorAt(span: Span, message: string, code = 'tla-syntax'): Input
   return new InputError(code, message, placeOf(span));
 }
 
+const alternatives: readonly (readonly [construct: RegExp, remedy: string])[] = [
+  [/^unbounded /, ': give the name a set to range over, as in `x \\in S :`'],
+  [/^a real number$/, ': use integers, and divide them with `\\div`'],
+];
+
 /** An error for a construct that is valid TLA+ but not supported. */
 export function unsupportedAt(construct: string, span: Span): InputError {
-  return errorAt(span, `${construct} is not supported`, 'tla-unsupported');
+  const remedy = alternatives.find(([pattern]) => pattern.test(construct))?.[1] ?? '';
+  return errorAt(span, `${construct} is not supported${remedy}`, 'tla-unsupported');
 }
 
 /**

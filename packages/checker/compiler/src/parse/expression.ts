@@ -223,6 +223,7 @@ function parseBulletedList(cursor: TokenCursor, { type, indent }: Token): Withou
   const outer = cursor.listColumn;
   const items: Expression[] = [];
   do {
+    cursor.bullets.add(cursor.peek(-1));
     cursor.listColumn = indent;
     items.push(cursor.expression());
     cursor.listColumn = outer;

@@ -1,4 +1,6 @@
-import { describeInvalidCharacter, endOfComment, InputError } from '@synod/tla';
+import { describeInvalidCharacter, endOfComment, InputError, type Place } from '@synod/tla';
+import { maxSourceLineLength, withSourceLine } from '@synod/tla/internal';
+import { withRemedy } from '../diagnose/syntax.js';
 import { operators, spellingsIn } from './operators.js';
 
 export interface Token {
@@ -37,6 +39,25 @@ export interface Source {
   readonly tokens: readonly Token[];
   /** Set if the text was generated from the file. */
   readonly locate?: Locate;
+  /** The lines of the user's file, without those that are too long to show. */
+  readonly lines: readonly (string | undefined)[];
+}
+
+/** The file that a text was generated from. */
+export interface Origin {
+  readonly text: string;
+  readonly locate: Locate;
+}
+
+/** The place in the user's file of an offset in the text. */
+export function placeAt(
+  { file, text, lines, locate }: Omit<Source, 'code' | 'tokens'>,
+  offset: number,
+): Place {
+  const before = text.slice(0, offset).split(lineEnd);
+  const position = { line: before.length, column: (before.at(-1) as string).length + 1 };
+  const { line, column } = locate?.(position) ?? position;
+  return withSourceLine({ file, line, column }, lines[line - 1]);
 }
 
 /** Line terminators. Like TLC, this accepts CRLF and CR. */
@@ -77,7 +98,11 @@ const lexemePattern = new RegExp(
 );
 
 /** Tokenizes the first module in a source file, from `---- MODULE` to the matching `====`. */
-export function tokenize(text: string, file: string): Source {
+export function tokenize(text: string, file: string, origin?: Origin): Source {
+  const lines = (origin?.text ?? text)
+    .split(lineEnd)
+    .map((item) => (item.length > maxSourceLineLength ? undefined : item));
+  const source = { file, text, lines, ...(origin && { locate: origin.locate }) };
   const tokens: Token[] = [];
   let [offset, line, lineStart, indent, depth] = [0, 1, 0, 1, 0];
   let comments: string[] = [];
@@ -103,10 +128,11 @@ export function tokenize(text: string, file: string): Source {
     const [lexeme, whitespace, commentStart] = lexemePattern.exec(text) ?? [];
     const end = commentStart === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
     if (lexeme === undefined || end === undefined) {
-      throw new InputError('tla-syntax', describeLexicalError(text, offset), {
-        file,
-        line,
-        column: offset - lineStart + 1,
+      const error = new InputError('tla-syntax', describeLexicalError(text, offset), placeAt(source, offset));
+      throw withRemedy(error, {
+        code: code + text.slice(offset, offset + 2),
+        offset,
+        placeAt: (at) => placeAt(source, at),
       });
     }
     const raw = text.slice(offset, end);
@@ -128,12 +154,12 @@ export function tokenize(text: string, file: string): Source {
     advanceTo(end);
   }
   add('end', '');
-  return { file, text, code: code + blank(text.slice(offset)), tokens };
+  return { ...source, code: code + blank(text.slice(offset)), tokens };
 }
 
 function describeLexicalError(text: string, offset: number): string {
   const character = String.fromCodePoint(text.codePointAt(offset) as number);
-  if (character === '(') return 'unterminated comment';
+  if (character === '(') return 'unterminated comment: close it with `*)`';
   if (character === '"') return 'unterminated string, or invalid `\\` escape in a string';
   return /[!-~]/.test(character)
     ? `unexpected character \`${character}\``

@@ -1,7 +1,17 @@
 import { counted, InputError } from '@synod/tla';
+import { findMisalignedBullet } from '../diagnose/bullets.js';
+import { withRemedy } from '../diagnose/syntax.js';
 import { catchStackOverflow, errorAt } from './errors.js';
 import { parseExpression } from './expression.js';
-import { documentationOf, type Locate, lineEnd, type Source, type Token, tokenize } from './lexer.js';
+import {
+  documentationOf,
+  lineEnd,
+  type Origin,
+  placeAt,
+  type Source,
+  type Token,
+  tokenize,
+} from './lexer.js';
 import { parseArgument, parseBound, parseParameter } from './names.js';
 import { type Operator, operators } from './operators.js';
 import { parseProof, parseStatementBody } from './proof.js';
@@ -33,16 +43,8 @@ export async function parseModule(text: string, file: string): Promise<Module> {
 }
 
 /** Parses text that was generated from a file. Spans and errors refer to that file. */
-export function parseGeneratedModule(text: string, file: string, locate: Locate): Module {
-  let source: Source;
-  try {
-    source = tokenize(text, file);
-  } catch (cause) {
-    if (!(cause instanceof InputError)) throw cause;
-    const { line = 1, column = 1 } = cause.place;
-    throw new InputError(cause.code, cause.message, { file, ...locate({ line, column }) }, { cause });
-  }
-  return parseSource({ ...source, locate });
+export function parseGeneratedModule(text: string, file: string, origin: Origin): Module {
+  return parseSource(tokenize(text, file, origin));
 }
 
 /** The text of a valid module, with spaces in place of its proofs. */
@@ -58,14 +60,28 @@ export function withoutProofs(text: string, file: string): string {
 function parseSource(source: Source): Module {
   const { file, locate } = source;
   if (source.tokens.length < 2) {
-    const message = 'no module found: a module starts with `---- MODULE Name ----`';
+    const message =
+      'no module found: a module starts with `---- MODULE Name ----`, in capitals and with at least four dashes on each side';
     throw new InputError('tla-syntax', message, { file });
   }
   const cursor = new ModuleParser(source, 0);
-  return catchStackOverflow(
-    () => ({ file, line: (locate?.(cursor.peek()) ?? cursor.peek()).line }),
-    () => cursor.module(),
-  );
+  try {
+    return catchStackOverflow(
+      () => ({ file, line: (locate?.(cursor.peek()) ?? cursor.peek()).line }),
+      () => cursor.module(),
+    );
+  } catch (error) {
+    if (!(error instanceof InputError) || !/^tla-(?:syntax|precedence)$/.test(error.code)) throw error;
+    const { start: offset, ...position } = cursor.peek(-1);
+    // Proofs and nested modules have parsers of their own, so this one does not know where they failed.
+    if ((locate?.(position) ?? position).line !== error.place.line) throw error;
+    throw withRemedy(error, {
+      code: source.code,
+      offset,
+      head: cursor.head?.start,
+      placeAt: (at) => placeAt(source, at),
+    });
+  }
 }
 
 class ModuleParser extends TokenCursor {
@@ -89,14 +105,18 @@ class ModuleParser extends TokenCursor {
     const extended = this.skip('EXTENDS') ? this.commaList(parseLocatedName) : [];
     const units: Unit[] = [];
     const nested: Module['nested'][number][] = [];
+    const warnings: string[] = [];
     while (!this.skip('====')) {
       if (this.peekType() === 'rule' && this.peek(1).type === 'MODULE') {
         const inner = new ModuleParser(source, this.position);
         nested.push({ module: inner.module(), before: units.length });
+        warnings.push(...(nested.at(-1)?.module.warnings ?? []));
         this.position = inner.position;
       } else if (!this.skip('rule')) {
         const documentation = documentationOf(this.peek());
+        const start = this.position;
         const unit = parseUnit(this);
+        if (unit?.type === 'definition') warnings.push(...bulletWarnings(this, start, unit));
         if (unit !== undefined) units.push({ ...unit, documentation });
       }
     }
@@ -125,8 +145,35 @@ class ModuleParser extends TokenCursor {
       text: source.text,
       lines: source.text.split(lineEnd),
       code: source.code.split(lineEnd),
+      ...(warnings.length > 0 && { warnings }),
     };
   }
+}
+
+/** @param start the position of the definition that the cursor has just passed */
+function bulletWarnings(cursor: TokenCursor, start: number, { body }: Definition): readonly string[] {
+  const { source, bullets, position } = cursor;
+  const reparse = (tokens: readonly Token[]): Expression | undefined => {
+    const parser = new ModuleParser({ ...source, tokens: [...tokens, source.tokens.at(-1) as Token] }, 0);
+    try {
+      const unit = parseUnit(parser) as Definition;
+      return parser.position === tokens.length ? unit.body : undefined;
+    } catch (error) {
+      if (error instanceof InputError) return undefined;
+      throw error;
+    }
+  };
+  const found = findMisalignedBullet(
+    { body, tokens: source.tokens.slice(start, position), bullets, reparse },
+    source,
+  );
+  if (found === undefined) return [];
+  const [token, bullet] = found;
+  const { file, line, column } = cursor.span(token);
+  const distance = `${counted(Math.abs(token.indent - bullet.indent), 'column')} ${token.indent > bullet.indent ? 'right' : 'left'}`;
+  return [
+    `${file}:${line}:${column}: this \`${token.text}\` is ${distance} of the bullet on line ${cursor.span(bullet).line}, so it is not an item of that list, which changes the meaning: align the two with spaces, or add parentheses`,
+  ];
 }
 
 function parseLocatedName(cursor: TokenCursor): Module['needs'][number] {
@@ -184,6 +231,7 @@ function parseDefinition(cursor: TokenCursor): Definition | Instance {
   const previousDependencyCount = cursor.dependencies.length;
   if (cursor.peekType() === 'INSTANCE')
     return parseInstance(cursor, first, { name: undefined, parameters: [] });
+  cursor.head = first;
   const isName = cursor.peekType() === 'name';
   let name = isName ? cursor.name() : '';
   let parameters: Parameter[] = [];
@@ -199,6 +247,7 @@ function parseDefinition(cursor: TokenCursor): Definition | Instance {
   } else parameters = cursor.inParentheses(parseParameter);
   checkDeclared(name, parameters.length, cursor);
   cursor.expect('==');
+  cursor.head = undefined;
   if (bounds === undefined && cursor.peekType() === 'INSTANCE')
     return parseInstance(cursor, first, { name, parameters });
   const body = cursor.expression();

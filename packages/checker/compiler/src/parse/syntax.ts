@@ -1,4 +1,5 @@
 import type { Place } from '@synod/tla';
+import { withSourceLine } from '@synod/tla/internal';
 
 /** A range of a module's source. Lines and columns are 1-based, and `endColumn` is exclusive. */
 export interface Span {
@@ -9,6 +10,8 @@ export interface Span {
   readonly endColumn: number;
   /** The original text, including comments and line breaks. */
   readonly text: string;
+  /** The whole line on which the span starts, for messages. */
+  readonly sourceLine?: string | undefined;
   /**
    * Set in a module with a temporary PlusCal translation: the range in the text that was parsed. The other fields then
    * give the origin in the user's file, which is for messages only, because origins are neither unique nor in order.
@@ -28,7 +31,7 @@ export function startOf(file: string, text: string = ''): Span {
 
 /** The location at which a span starts. */
 export function placeOf(span: Span): Place {
-  return { file: span.file, line: span.line, column: span.column };
+  return withSourceLine({ file: span.file, line: span.line, column: span.column }, span.sourceLine);
 }
 
 interface Spanned {
@@ -238,6 +241,8 @@ export interface Module {
   readonly lines: readonly string[];
   /** The same lines, with comments replaced by spaces. */
   readonly code: readonly string[];
+  /** Likely mistakes that are valid TLA+, such as a misaligned bullet. */
+  readonly warnings?: readonly string[];
   /** How its PlusCal algorithm compares with its translation. Set only if the module was loaded from a file. */
   readonly translation?: TranslationStatus;
 }
@@ -252,6 +257,11 @@ export type TranslationStatus =
       readonly type: 'stale' | 'differs' | 'translated' | 'not-compared' | 'undecided';
       readonly reason: string;
     };
+
+/** The parser's warnings about all modules of a specification. */
+export function syntaxWarnings(modules: ReadonlyMap<string, Module>): readonly string[] {
+  return [...modules.values()].flatMap((module) => module.warnings ?? []);
+}
 
 /** The names that an expression binds in its body. */
 export function boundBy(expression: Expression): readonly string[] {

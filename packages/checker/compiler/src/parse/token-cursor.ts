@@ -13,6 +13,10 @@ export abstract class TokenCursor {
    * The column of the innermost `/\` or `\/` list, or 0 outside lists. The tokens of an item must be to its right.
    */
   listColumn = 0;
+  /** The tokens that start list items. */
+  readonly bullets: Set<Token> = new Set();
+  /** The first token of the definition whose `==` has not been reached yet. */
+  head: Token | undefined;
   /** The RECURSIVE declarations so far, including those inside expressions. */
   readonly recursive: Module['recursive'][number][] = [];
   /** The declarations in `recursive` that have been defined. */
@@ -67,7 +71,7 @@ export abstract class TokenCursor {
    */
   expect(type: string, opener?: Token): Token {
     if (this.peekType() === type) return this.consume();
-    const expected = type === 'name' ? 'a name' : `\`${type}\``;
+    const expected = type === 'name' ? 'a name' : `\`${type === 'rule' ? '----' : type}\``;
     if (opener === undefined) throw this.unexpected(expected);
     throw this.unexpected(`${expected} to match the \`${opener.text}\` on line ${this.span(opener).line}`);
   }
@@ -116,7 +120,7 @@ export abstract class TokenCursor {
 
   /** The span from a token to the last consumed token. */
   span({ line, column, start }: Token): Span {
-    const { file, text, tokens, locate } = this.source;
+    const { file, text, tokens, lines, locate } = this.source;
     const last = tokens[this.position - 1] as Token;
     const span = {
       file,
@@ -125,6 +129,7 @@ export abstract class TokenCursor {
       endLine: last.line,
       endColumn: last.column + last.text.length,
       text: text.slice(start, last.start + last.text.length),
+      sourceLine: lines[line - 1],
     };
     if (locate === undefined) return span;
     const [from, to] = [locate(span), locate(last)];
@@ -133,6 +138,7 @@ export abstract class TokenCursor {
       ...span,
       line: from.line,
       column: from.column,
+      sourceLine: lines[from.line - 1],
       endLine: end.line,
       endColumn: end.column + last.text.length,
       parsed: { line, column, endLine: span.endLine, endColumn: span.endColumn },

@@ -73,7 +73,7 @@ export function buildPlan(
       step: 'incomplete',
       variables,
       label: end.label,
-      span,
+      span: end.label?.span ?? span,
     }));
   // The first action of `A \cdot B` may leave variables unassigned, and the caller needs to know exactly which.
   const last: Continuation = !assignsAll
@@ -301,6 +301,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
           formals,
           parameters: [...values.values()],
           within: label,
+          span: body.span,
           isHelper: labelDepth > 0 && path.isInChoice !== true,
         },
         isInChoice: false,

@@ -1,6 +1,7 @@
 import { InputError, type Place } from '@synod/tla';
 import { libraryText } from '#library';
 import { getOrCompute } from '../cache.js';
+import { similarName } from '../diagnose/names.js';
 import { parseModule } from '../parse/module.js';
 import { type Module, placeOf } from '../parse/syntax.js';
 import { standardModules } from './standard-modules.js';
@@ -88,7 +89,9 @@ export async function loadModulesWith(
       if (name === '_Possible')
         throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
       const hint = `: it is not built in, and ${name}.tla is not in the specification's directory or in a --library`;
-      const message = `cannot find module ${name}${place.line === undefined ? '' : hint}`;
+      const similar = /^Sets?$/.test(name) ? 'FiniteSets' : similarName(name, standardModules.keys());
+      const suggestion = similar === undefined ? '' : ` (did you mean ${similar}?)`;
+      const message = `cannot find module ${name}${place.line === undefined ? '' : hint + suggestion}`;
       throw new InputError('tla-unknown-module', message, place);
     }
     loading.add(name);
@@ -127,7 +130,7 @@ async function parseCached(
   if (parseCache.size > maxCachedModules) parseCache.delete(parseCache.keys().next().value as string);
   const module = await parsed;
   if (module.name === name) return module;
-  const message = `expected module ${name}, but the file contains module ${module.name}`;
+  const message = `expected module ${name}, but the file contains module ${module.name}: rename the module or the file, so that they match`;
   throw new InputError('tla-module-name', message, { file, line: 1 });
 }
 

@@ -1,4 +1,5 @@
 import { counted } from '@synod/tla';
+import { forms } from '../diagnose/foreign.js';
 import { errorAt } from '../parse/errors.js';
 import { type Application, boundBy, type Expression, subexpressions } from '../parse/syntax.js';
 import {
@@ -42,6 +43,8 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
   for (const [index, qualifier] of path.entries()) {
     const entity = currentScope.names.get(qualifier);
     const next = path[index + 1] ?? expression.name;
+    // `x != -1` parses as a reference to the operator `=` of an instance x.
+    if (next === '=') throw unknownName(`${qualifier}!`, span, `: ${forms.inequality}`);
     // A subexpression of an enclosing LET definition.
     if (entity === undefined && !/^[A-Za-z_]/.test(next))
       return resolution(unsupportedSubexpression(span.text));

@@ -122,7 +122,7 @@ function operatorOf(substitution: Substitution, { names }: Scope, all: readonly 
   const substitute = names.get(operator);
   if (substitute !== undefined && substitute.type !== 'variable' && substitute.type !== 'instance')
     return substitute;
-  const message = `cannot override ${name} with ${operator}, which is not an operator of the module`;
+  const message = `cannot override ${name} with ${operator}, which is not an operator of the module: define it there, or give a value with \`${name} = …\``;
   throw new InputError('cfg', message, place);
 }
 

@@ -189,7 +189,14 @@ export function declare(scope: Scope, name: string, entity: Entity, span: Span):
   }
   const existing = scope.names.get(name);
   if (existing !== undefined && existing !== entity && !isTransitiveImport(existing, scope.context.named)) {
-    throw errorAt(span, `\`${name}\` is declared or defined twice`, 'tla-duplicate');
+    const first = scope.since.get(name);
+    const origin = first === undefined ? '' : `, first on line ${first.line}`;
+    const remedy = /^\w+-\w/.test(span.text)
+      ? 'a name has only letters, digits and underscores'
+      : existing.type === 'variable' && entity.type === 'definition'
+        ? 'give a variable its value with `=`, in Init'
+        : 'rename or remove one';
+    throw errorAt(span, `\`${name}\` is declared or defined twice${origin}: ${remedy}`, 'tla-duplicate');
   }
   // A name is in scope from its first introduction.
   if (existing !== entity) scope.since.set(name, span);
@@ -248,23 +255,19 @@ export function arityOf(entity: Entity): number | undefined {
  * @throws InputError `tla-unknown-name`
  */
 export function checkDefinedBeforeUse(
-  { path, name, span }: Application,
+  { path, name, span, arguments: operands }: Application,
   { names, since, module }: Scope,
 ): void {
   const first = path[0] ?? name;
   const declaredAt = since.get(first);
   if (declaredAt === undefined || isBefore(declaredAt, span)) return;
   if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
+  const parameters = operands.length === 0 ? '' : `(${operands.map(() => '_').join(', ')})`;
   const hint =
     parsedRange(declaredAt).line <= parsedRange(span).line
-      ? ' inside its own definition'
-      : ` until line ${declaredAt.line}`;
-  const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
-  throw unknownName(
-    sourceName(first),
-    span,
-    isDeclared ? hint : `${hint} (declare it RECURSIVE to use it here)`,
-  );
+      ? ` inside its own definition: for recursion, write \`RECURSIVE ${sourceName(first)}${parameters}\` above it`
+      : ` until line ${declaredAt.line}: move it above its first use${names.get(first)?.type === 'definition' ? ', or declare it RECURSIVE if the two use each other' : ''}`;
+  throw unknownName(sourceName(first), span, hint);
 }
 
 /** The environment of a new binding: the module's scope, and the names bound by enclosing expressions. */
@@ -312,10 +315,10 @@ function describeEntity(entity: Entity): string {
 }
 
 /** An error for a wrong number of arguments. */
-export function arityError(span: Span, expected: number, actual: number): InputError {
+export function arityError(span: Span, expected: number, actual: number, hint = ''): InputError {
   const instanceCall = /^\w+\([^)]*\)!\S+/.exec(span.text)?.[0];
   const text = instanceCall ?? span.text.split(/[(\s]/, 1)[0] ?? '';
   const included = instanceCall === undefined ? '' : ' (including instance arguments)';
-  const message = `\`${text}\` expects ${counted(expected, 'argument')}${included}, got ${actual}`;
+  const message = `\`${text}\` expects ${counted(expected, 'argument')}${included}, got ${actual}${hint}`;
   return errorAt(span, message, 'tla-arity');
 }

@@ -1,3 +1,4 @@
+import { comparisonRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
@@ -113,7 +114,7 @@ export function modelValueType(value: Value): string | undefined {
 function incomparable(left: Value | undefined, right: Value | undefined, span: Span): never {
   if (left === undefined || right === undefined) fail(span, 'a variable is used before it is assigned');
   const [a, b] = [kindName(left), kindName(right)];
-  const kinds = `: their types differ (${a} and ${b})`;
+  const kinds = `: their types differ (${a} and ${b})${comparisonRemedy(left, right)}`;
   const types = isModelValue(left)
     ? ': they are model values of different types (the letter before _ is the type)'
     : '';

@@ -1,4 +1,5 @@
 import { EvaluationError } from '@synod/tla';
+import { typeRemedy } from '../diagnose/values.js';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { show } from './format.js';
 import { textOf } from './intern-table.js';
@@ -22,7 +23,10 @@ export function requireInteger(operator: string, value: Value, span: Span): numb
 }
 
 function notAnInteger(operator: string, value: Value, span: Span): never {
-  return fail(span, `${operator} expects integers, got ${show(value)}`);
+  return fail(
+    span,
+    `${operator} expects integers, got ${show(value)}${typeRemedy('integer', operator, value)}`,
+  );
 }
 
 export function requireString(operator: string, value: Value, span: Span): string {

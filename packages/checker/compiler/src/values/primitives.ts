@@ -1,4 +1,6 @@
 import { EvaluationError, InputError } from '@synod/tla';
+import { forms } from '../diagnose/foreign.js';
+import { infiniteSetRemedy, typeRemedy } from '../diagnose/values.js';
 import { placeOf, type Span } from '../parse/syntax.js';
 import { compare, modelValueType } from './compare.js';
 import { evaluationContext } from './context.js';
@@ -138,7 +140,7 @@ function enumerateSet(value: LazySet, span: Span, isIteration = false): Interned
   // A derived set may have to be enumerated to find its size.
   const count = value.enumerated?.items.length ?? size();
   if (enumerate === undefined || count === Infinity)
-    return fail(span, `cannot enumerate the infinite set ${show(value)}`);
+    return fail(span, `cannot enumerate the infinite set ${show(value)}${infiniteSetRemedy(span)}`);
   // TLC's limit does not apply to SUBSET S.
   const isExempt = isIteration || (value.description.powersetOf !== undefined && count <= maxIteratedSize);
   if (count > maxEnumeratedSize && !isExempt)
@@ -169,7 +171,8 @@ export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
 }
 
 function elementsOfLazy(value: Value, span: Span): readonly ConcreteValue[] {
-  if (!(value instanceof LazySet)) return fail(span, `expected a set, got ${show(value)}`);
+  if (!(value instanceof LazySet))
+    return fail(span, `expected a set, got ${show(value)}${typeRemedy('set', '', value)}`);
   const { parts } = value.description;
   if (parts !== undefined && value.enumerated === undefined) {
     const elements = concatElements(parts, span);
@@ -215,7 +218,10 @@ export function multiplySizes(a: number, b: number): number {
 export function isIn(value: Value, set: Value, span: Span): boolean {
   if (isEnumerated(set)) return has(set, concrete(value, span), span);
   if (!(set instanceof LazySet))
-    return fail(span, `the right operand of \\in must be a set, got ${show(set)}`);
+    return fail(
+      span,
+      `the right operand of \\in must be a set, got ${show(set)}${typeRemedy('set', '', set)}`,
+    );
   if (typeof value !== 'object' || isLazy(value) || value.kind <= MODEL || !internTable.cachesMembership)
     return isInLazy(value, set, span);
   // The codomains of a function set have caches too, so a type invariant rechecks only the parts of a value that are new.
@@ -229,7 +235,10 @@ function isInLazy(value: Value, { description }: LazySet, span: Span): boolean {
   if (description.isComparable === undefined || description.isComparable(element))
     return description.has(element, span);
   if (modelValueType(element) === '') return false;
-  return fail(span, `cannot compare ${show(element)} with the elements of ${description.name()}`);
+  return fail(
+    span,
+    `cannot compare ${show(element)} with the elements of ${description.name()}: their types differ; ${forms.types}`,
+  );
 }
 
 /**

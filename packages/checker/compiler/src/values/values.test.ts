@@ -129,7 +129,7 @@ describe('operations', () => {
     expect(() => apply(read('<<1>>'), 2, span)).toThrow(
       expect.objectContaining({
         place: { file: 'M.tla', line: 3, column: 5 },
-        message: '2 is outside the domain of <<1>>',
+        message: '2 is outside the domain of <<1>>: the indices of a sequence start at 1 and end at `Len(s)`',
       }),
     );
   });

@@ -59,7 +59,7 @@ const compilerKinds: readonly (readonly [RegExp, ErrorKind])[] = [
   [/overflow|32 bits|2147483647/i, 'overflow'],
   [/\\div|%|\^|exponent/, 'arithmetic'],
   [/cannot compare/, 'comparison'],
-  [/CHOOSE/, 'no choice'],
+  [/CHOOSE predicate/, 'no choice'],
   [/CASE/, 'no case'],
   [/outside the domain|has no field/, 'outside domain'],
   [/empty sequence|SubSeq range/, 'sequence'],

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
-import { loadSpecification } from '@synod/compiler/node/internal';
+import { loadSpecification, withStarterConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
 import { whileOpening } from '../interrupt.js';
@@ -39,7 +39,7 @@ export interface EngineFiles {
  * The error for a missing default cfg file. It explains cfg files, because the user may not know that one is needed.
  */
 function missingCfgError(file: string, error: InputError): InputError {
-  const message = `no such file. ${basename(file)} needs a cfg file that names Init and Next and assigns each constant a value. Use --cfg if the file has a different name`;
+  const message = `no such file. ${basename(file)} needs a cfg file that names Init and Next and assigns each constant a value. Use --cfg if the file has a different name${error.message.replace(/^[^.]*/, '')}`;
   return new InputError(error.code, message, error.place, { cause: error });
 }
 
@@ -98,7 +98,12 @@ export async function openModule(
     deadline: (expired as Partial<Deadline> | undefined)?.at,
     parse: cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
   });
-  const config = cfg === undefined ? undefined : await readConfig(cfg);
+  const config =
+    cfg === undefined
+      ? undefined
+      : await readConfig(cfg).catch((error: unknown) => {
+          throw withStarterConfig(error, { root, modules });
+        });
   return cache === undefined || readsEnvironment(modules)
     ? whileOpening(expired, () => openedModule(root, modules, config))
     : cachedModule(root, modules, config, cache);

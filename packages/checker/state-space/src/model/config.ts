@@ -10,7 +10,7 @@ import {
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
-import { didYouMean } from '../did-you-mean.js';
+import { didYouMean } from '@synod/tla/internal';
 import { isArray } from '../is-array.js';
 import { untypedKey } from '../space/pattern.js';
 import type { TraceHeader } from './trace-header.js';

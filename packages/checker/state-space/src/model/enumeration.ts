@@ -97,7 +97,7 @@ export function infinityIn(error: unknown): string | undefined {
   if (!(error instanceof InputError)) return undefined;
   const { message } = error.cause instanceof Error ? error.cause : error;
   if (/cannot enumerate|too large to enumerate|does not fit in 32 bits/.test(message))
-    return message.replace(/\.$/, '');
+    return message.replace(/\.$|: use a finite set.*/, '');
   // What follows the colon is advice for the author of a trace.
   return /^(.* ranges over .*): record /s.exec(message)?.[1];
 }

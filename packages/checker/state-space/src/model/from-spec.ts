@@ -1,4 +1,5 @@
 import { loadEngine, type Modules } from '@synod/compiler';
+import { syntaxWarnings } from '@synod/compiler/internal';
 import { type Constants, explore, instantiate, type Specification } from '@synod/spec';
 import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -96,7 +97,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     guards: moduleGuards(spec, space),
     onDemand: lazyOnDemand(() => opened, checks),
     constants: spec.constants,
-    warnings: [],
+    warnings: syntaxWarnings(spec.modules),
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
   };
   return withDeprecatedFields(

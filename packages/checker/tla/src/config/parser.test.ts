@@ -199,26 +199,38 @@ describe('parseConfig', () => {
     'a cfg file allows only non-negative integers, strings, TRUE, FALSE, model values, and sets of these. For any other value, define an operator in the module and write X <- Operator.';
 
   test.each([
-    ['SPEC Spec', '1:1: Expected a cfg keyword, got SPEC.'],
-    ['CONSTANT X = 1\r  Y 2', '2:5: Expected "=" or "<-" after Y, got 2.'],
+    ['SPEC Spec', '1:1: Expected a cfg keyword, got SPEC. Write SPECIFICATION.'],
+    ['CONSTANT X = 1\r  Y 2', '2:5: Expected "=" or "<-" after Y, got 2. Give it a value, as in Y = 3.'],
     ['CONSTANT X = {1\nSPECIFICATION Spec', '2:1: Expected "," or "}", got SPECIFICATION.'],
     ['CONSTANT X = {1,}', `1:17: Unexpected }: ${noValue}`],
     ['CONSTANT X = -3', `1:14: Unexpected -: ${noValue}`],
     ['CONSTANT X = <<1>>', `1:14: Unexpected <<: ${noValue}`],
     ['CONSTANT X = 1..3', `1:15: Unexpected ..: ${noValue}`],
     ['CONSTANT X =', `1:13: Unexpected end of file: ${noValue}`],
-    ['CONSTANT X = [M]3', '1:17: Expected an operator name, got 3.'],
+    [
+      'CONSTANT X = [M]3',
+      '1:17: Expected an operator name, got 3. Write only the names of definitions here, and put formulas and arguments in the module.',
+    ],
     [
       'CONSTANT F(1) = 2',
       '1:11: assigning to F(...) is not supported: define an operator in the module and write F <- Operator.',
     ],
     ['CONSTANT X <- [M A', '1:18: Expected "[Module]", got A.'],
-    ['CONSTANT X <- 5', '1:15: Expected an operator name, got 5.'],
-    ['CONSTANT X <- {1}', '1:15: Expected an operator name, got {.'],
+    [
+      'CONSTANT X <- 5',
+      '1:15: Expected an operator name, got 5. "<-" names a definition. To give a value, write X = 5.',
+    ],
+    [
+      'CONSTANT X <- {1}',
+      '1:15: Expected an operator name, got {. "<-" names a definition. To give a value, write X = {1}.',
+    ],
     ['INIT\nNEXT Next', '2:1: Expected a name after INIT, got NEXT.'],
     ['SPECIFICATION A\nSPECIFICATION B', '2:1: Duplicate SPECIFICATION: TLC allows only one.'],
     ['INVARIANTS A, B', '1:13: Unexpected comma: separate names with whitespace.'],
-    ['INVARIANT I!A', '1:12: Expected an operator name, got !.'],
+    [
+      'INVARIANT I!A',
+      '1:12: Expected an operator name, got !. Write only the names of definitions here, and put formulas and arguments in the module.',
+    ],
     ['CHECK_DEADLOCK no', '1:16: Expected TRUE or FALSE, got no.'],
     ['INVARIANT A _POSSIBLE B', '1:13: _POSSIBLE is not supported: remove it.'],
     ['INVARIANT A\n(* (* *)', '2:1: Unterminated comment: "*)" is missing.'],

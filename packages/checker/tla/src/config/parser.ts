@@ -1,6 +1,7 @@
 import { InputError, type Place } from '../error.js';
 import type { TlaValue } from '../values/value.js';
 import { type ConstantsDraft, readConstant, type Substitution } from './constants.js';
+import { withRemedy } from './remedies.js';
 import { ConfigCursor, type ConfigToken, unexpectedToken } from './tokenizer.js';
 
 /** A parsed TLC cfg file. Names are not resolved, because that requires the module. */
@@ -117,7 +118,11 @@ export function parseConfig(text: string, file?: string): Config {
     names: new Map(),
     places: new Map(),
   };
-  while (cursor.peek().type !== 'end') readSection(cursor, draft);
+  try {
+    while (cursor.peek().type !== 'end') readSection(cursor, draft);
+  } catch (error) {
+    throw error instanceof InputError ? withRemedy(error, [...sections.keys()]) : error;
+  }
   const { lists, names, warnings, places } = draft;
   const entries = [...draft.entries.values()];
   const initOrNext = names.get('init') ?? names.get('next');

@@ -1,4 +1,4 @@
-import { InputError, type Place } from '../error.js';
+import { InputError, type Place, withSourceLine } from '../error.js';
 import { describeInvalidCharacter } from '../text/characters.js';
 
 /** A word, string or symbol of a cfg file. */
@@ -82,7 +82,7 @@ function createLocator(text: string, file: string | undefined): (offset: number)
       line += 1;
       start = lineEnd.lastIndex;
     }
-    return { file, line, column: offset - start + 1 };
+    return withSourceLine({ file, line, column: offset - start + 1 }, text.slice(start, next?.index));
   };
 }
 

@@ -1,4 +1,5 @@
 import { formatError } from '@synod/tla';
+import { withExcerpt } from '@synod/tla/internal';
 import { exitCodeOf } from '../../terminal/conclusion.js';
 import { wrapToTerminal } from '../../terminal/display.js';
 import type { FinalOutput } from '../../terminal/supervisor.js';
@@ -11,7 +12,8 @@ export async function outputOf(report: Report): Promise<FinalOutput> {
   const exitCode = exitCodeOf(conclusion);
   const error = result.verdict === 'inconclusive' ? result.error : undefined;
   const reason = error === undefined ? (countMismatch(report) ?? outcomeLine(report)) : formatError(error);
-  const stderr = error !== undefined || exitCode === 2 ? `synod: ${reason}` : '';
+  const stderr =
+    error !== undefined || exitCode === 2 ? withExcerpt(`synod: ${reason}`, error?.place ?? {}) : '';
   return { stdout: await mainText(report), stderr, exitCode };
 }
 

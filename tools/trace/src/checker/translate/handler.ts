@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { translateModule } from '@synod/compiler/node/internal';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, describeFileError, formatError, InputError } from '@synod/tla';
-import { detectEncoding } from '@synod/tla/internal';
+import { detectEncoding, withExcerpt } from '@synod/tla/internal';
 import { editFile } from '../../terminal/write-output.js';
 
 /** Options of `synod translate`. */
@@ -27,7 +27,7 @@ export async function translateCommand(files: readonly string[], flags: Translat
       exitCode = Math.max(exitCode, await translateFile(file, flags));
     } catch (error) {
       if (!(error instanceof InputError) || error.code === 'no-java' || error.code === 'no-tlc') throw error;
-      console.error(`synod: ${formatError(error)}`);
+      console.error(withExcerpt(`synod: ${formatError(error)}`, error.place));
       exitCode = 2;
     }
   }

@@ -40,6 +40,7 @@ export async function printReports(
     for (const line of warningLines(report)) console.error(`synod: warning: ${line}`);
     const reason = reasonLine(report);
     if (reason !== undefined) console.error(`synod: ${reason}`);
+    if (report.excerpt !== undefined) console.error(report.excerpt);
   }
   if (skippedText !== undefined && strict)
     console.error(`synod: ${skippedText}: --strict does not allow skipped files`);

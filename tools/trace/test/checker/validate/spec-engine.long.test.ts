@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Run, synod, withFolder } from '../../synod.js';
+import { type Run, synod, withFolder, withoutExcerpt } from '../../synod.js';
 
 const slow = { timeout: 60_000 };
 
@@ -148,7 +148,7 @@ describe('synod validate --engine spec', slow, () => {
   ])('rejects %s with a one-line error', async (_, files, extraArgs, pattern) => {
     const { status, stderr } = await run(validateArgs(...extraArgs), files);
     expect(stderr).toMatch(pattern);
-    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+    expect(withoutExcerpt(stderr).trimEnd().split('\n')).toHaveLength(1);
     expect(status).toBe(2);
   });
 

@@ -1,0 +1,95 @@
+// Remedies for names that a module or its cfg file lacks.
+import { closestMatch } from '@synod/tla/internal';
+import { type Application, type Module, parsedRange } from '../parse/syntax.js';
+import { standardOperators } from '../resolve/standard-modules.js';
+import { foreignKeywords, foreignMembers, foreignNames, forms } from './foreign.js';
+
+const letters = (text: string): string => text.toLowerCase().split('').toSorted().join('');
+
+/** The name that a word is probably a misspelling of. Short names are all close to each other, so they must differ less. */
+export function similarName(word: string, names: Iterable<string>): string | undefined {
+  const isCandidate = (name: string): boolean =>
+    letters(name) === letters(word) ||
+    (name.length + word.length > 7 && name[0]?.toLowerCase() === word[0]?.toLowerCase());
+  return closestMatch(word, [...names].filter(isCandidate));
+}
+
+/** What to write for an undefined name, or undefined if it only lacks an EXTENDS. */
+export function undefinedNameRemedy(
+  { name, span, arguments: operands }: Application,
+  inScope: readonly string[],
+  { code }: Module,
+): string | undefined {
+  const foreign = foreignNames.get(name) ?? (operands.length > 0 ? foreignKeywords.get(name) : undefined);
+  if (foreign !== undefined || standardOperators.has(name) || /^\W/.test(name)) return foreign;
+  if (/^\d/.test(name)) return 'write a number with decimal digits only';
+  const before = span.sourceLine?.slice(0, span.column - 1) ?? '';
+  const after = span.sourceLine?.slice(span.endColumn - 1) ?? '';
+  if (before.endsWith('\\') && !before.endsWith('/\\')) return forms.operators;
+  const { line, column } = parsedRange(span);
+  const preceding = [...code.slice(0, line - 1), code[line - 1]?.slice(0, column - 1)].join('\n');
+  const definition = preceding.split(/^(?=\w)/m).at(-1) as string;
+  if (/^\w+$/.test(name) && new RegExp(String.raw`\\[AE] +${name} +\\in|LET\s+${name}\b`).test(definition))
+    return 'it is bound only in the body after its `:` or `IN`. Indent this line further than the bullet of that quantifier or LET, or nest the quantifiers';
+  const similar = similarName(name, [
+    ...inScope,
+    ...(operands.length > 0 ? ['Len', 'Append', 'Head', 'Tail', 'Cardinality', 'UNCHANGED', 'DOMAIN'] : []),
+  ]);
+  const member = operands.length > 0 ? foreignMembers.get(name.toLowerCase()) : undefined;
+  if (similar !== undefined && (member === undefined || similar.toLowerCase() === name.toLowerCase()))
+    return `did you mean ${similar}?`;
+  if (operands.length > 0)
+    return member ?? `define \`${name}(…) == …\` above its first use, or add its module to EXTENDS`;
+  if (/^\s*=>/.test(after) && /(?:,|==)\s*$/.test(before))
+    return `\`=>\` means "implies". For an arrow function, pass \`LAMBDA ${name} : …\`, or ${forms.definition}`;
+  if (before.endsWith('[') && /^\s*->/.test(after)) return `define that set, or ${forms.record}`;
+  if (after.startsWith("'")) return 'add it to VARIABLES';
+  if (name === 'vars') return 'define it as the tuple of all variables, as in `vars == <<x, y>>`';
+  return `declare it under VARIABLES or CONSTANTS, define it, or bind it with \`\\E ${name} \\in S :\`. For a string, write "${name}"`;
+}
+
+/** The end of the message for a call with the wrong number of arguments. */
+export function arityRemedy({ name, arguments: operands }: Application, arity: number): string {
+  if (/^\W/.test(name)) return operands.length === 0 ? ': an operand is missing' : '';
+  if (arity === 0) return `: to index a sequence or a function, write \`${name}[…]\``;
+  if (standardOperators.has(name)) return operands.length === 0 ? `: call it as \`${name}(…)\`` : '';
+  return operands.length === 0
+    ? `: call it as \`${name}(…)\`. To try every argument, put \`\\E x \\in S :\` before the call`
+    : '';
+}
+
+/** What to do about a name in the cfg file that is not a definition. */
+export function configNameRemedy(name: string, defined: readonly string[]): string {
+  const similar = similarName(name, [
+    ...defined,
+    'INVARIANT',
+    'PROPERTY',
+    'CONSTANT',
+    'CONSTRAINT',
+    'CHECK_DEADLOCK',
+  ]);
+  if (similar !== undefined && (name !== 'Spec' || /spec/i.test(similar))) return `did you mean ${similar}?`;
+  const body = name === 'Spec' ? 'Init /\\ [][Next]_vars' : '…';
+  return `name another definition, or add \`${name} == ${body}\` above the module's \`====\``;
+}
+
+/** A cfg file to start from, on one line, which a cfg file allows. */
+export function starterConfig(modules: ReadonlyMap<string, Module>, root: string): string {
+  const extended = new Set([modules.get(root)]);
+  for (const module of extended)
+    for (const { name } of module?.extends ?? []) extended.add(modules.get(name));
+  const units = [...extended].flatMap((module) => module?.units ?? []);
+  const defined = units.flatMap((unit) =>
+    unit.type === 'definition' && unit.parameters.length === 0 ? [unit.name] : [],
+  );
+  const named = (usual: string): string => similarName(usual, defined) ?? usual;
+  return [
+    ...units
+      .flatMap((unit) => (unit.type === 'constants' ? unit.names : []))
+      .map(({ name, arity }) => `CONSTANT ${name} ${arity === 0 ? '= 3' : '<- Operator'}`),
+    defined.includes('Spec') ? 'SPECIFICATION Spec' : `INIT ${named('Init')} NEXT ${named('Next')}`,
+    ...defined
+      .filter((name) => /^(?:TypeOK|Safe|Safety)$|Inv(?:ariant)?$/.test(name))
+      .map((name) => `INVARIANT ${name}`),
+  ].join(' ');
+}
