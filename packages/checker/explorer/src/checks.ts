@@ -67,6 +67,7 @@ export function decideChecks(
     checklist.fail(stateSpace);
   }
   if (results.liveness?.isConstrained === true) waiveUnfairPrefixes(checklist, job);
+  if (violation === undefined) waiveUnmatchedRecords(checklist, results);
   const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
   const doubts = doubtsAbout(job, results);
   const decide = (check: ListedCheck): Outcome => {
@@ -98,6 +99,20 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
       'only fair behaviours within the constraints are checked; write the property as []P or [][A]_v, or remove the fairness',
     );
   }
+}
+
+/** A trace specification that gets stuck satisfies its invariants, whatever the rest of the log says. */
+function waiveUnmatchedRecords(checklist: Checklist, { logs }: PhaseResults): void {
+  if (logs?.mismatch === undefined) return;
+  const { log, index, file, line } = logs.mismatch.record;
+  const check = { kind: 'trace', name: `the records from ${log}[${index}] on` } as const;
+  const place = file === undefined ? 'that record' : `${file}:${line}`;
+  checklist.add(check);
+  checklist.waive(
+    check,
+    'unmatched-records',
+    `no step matches ${place}, and ${waivers['unmatched-records']}`,
+  );
 }
 
 /** Decides the checks when the search never started. */

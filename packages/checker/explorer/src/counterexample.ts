@@ -17,7 +17,6 @@ import type { LivenessViolation } from './liveness/check.js';
 import { type PhaseResults, violatedPostcondition } from './phases.js';
 import { toState } from './state.js';
 import type { FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
-import { findUnmatchedLine } from './unmatched-line.js';
 
 /** A longer list of false conditions would obscure the relevant one. */
 const maxFalseConditions = 4;
@@ -31,21 +30,33 @@ export function explainOutcome(job: Job, results: PhaseResults): Trace {
   const attempt: BestEffort = job.isSnapshot === true ? () => undefined : bestEffort(job.deadline);
   const trace =
     outcome.type === 'liveness' ? lassoTrace(job, outcome, attempt) : finiteTrace(job, results, attempt);
-  return { ...trace, steps: attempt(() => withAliases(job, trace.steps, trace.loop?.start)) ?? trace.steps };
+  const steps = attempt(() => withAliases(job, trace.steps, trace.loop?.start)) ?? trace.steps;
+  const mismatch = results.logs?.mismatch;
+  if (mismatch === undefined) return { ...trace, steps };
+  const alsoUnmatched = mismatch.others.map(({ record, conjuncts }) => ({
+    ...record,
+    falseConditions: toFalseConditions(conjuncts),
+  }));
+  const explained = {
+    ...trace,
+    steps,
+    unmatched: mismatch.record,
+    ...(alsoUnmatched.length > 0 && { alsoUnmatched }),
+  };
+  if (trace.loop === undefined) return explained;
+  // A lasso may stutter, or take a dead branch, long before the unmatched record.
+  const { steps: prefix, falseConditions } = finiteTrace(job, results, attempt);
+  return {
+    ...explained,
+    falseConditions,
+    prefix: attempt(() => withAliases(job, prefix, undefined)) ?? prefix,
+  };
 }
 
 function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trace {
-  const { outcome, search } = results;
+  const { outcome, logs } = results;
   const postcondition = violatedPostcondition(results);
-  const { judged: queueProperties, left: unexpandedStates = 0 } = search;
-  // A specification that reads a log reports an unmatched line by violating its postcondition, or a property that reads
-  // `TLCGet("queue")`. If `TLCSet("exit", TRUE)` left states unexpanded, the line may be unmatched merely because the
-  // search stopped early.
-  const mayHaveUnmatchedLine =
-    postcondition === undefined
-      ? 'name' in outcome && queueProperties?.includes(outcome.name) === true
-      : unexpandedStates === 0;
-  const mismatch = mayHaveUnmatchedLine ? attempt(() => findUnmatchedLine(job, search)) : undefined;
+  const mismatch = logs?.mismatch;
   const steps = labelSteps(job, mismatch?.path ?? ('path' in outcome ? outcome.path : []), attempt);
   const falseConditions = attempt(() => {
     const conjuncts = mismatch?.conjuncts ?? postcondition?.explain?.();
@@ -54,7 +65,7 @@ function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trac
   return {
     steps,
     falseConditions: falseConditions ?? [],
-    ...(mismatch && { unmatched: mismatch.unmatched }),
+    ...(logs?.lastMatched && { lastMatched: logs.lastMatched }),
   };
 }
 

@@ -1,10 +1,12 @@
 import type { Check, Waiver } from '@synod/checklist/internal';
+import type { Conjunct, PathState } from '@synod/compiler';
 import type { Ending } from '@synod/compiler/explore';
 import type { Job } from './job.js';
 import type { LivenessResult, LivenessViolation } from './liveness/check.js';
 import type { PostconditionResult } from './postcondition.js';
 import type { AlwaysPossibleResult } from './result.js';
 import { hasTemporalProperties, notStarted, type Search, searchStates } from './search.js';
+import type { UnmatchedLine } from './trace.js';
 
 /** A waiver for a check of the model, or for a part of the run that is listed only if it is in doubt. */
 export interface Doubt extends Check {
@@ -24,6 +26,24 @@ export interface PhaseResults {
   /** What another engine leaves in doubt. */
   readonly doubts?: readonly Doubt[];
   readonly durationMs: number;
+  readonly logs?: LogMatch | undefined;
+}
+
+interface StuckRecord {
+  readonly record: UnmatchedLine;
+  readonly conjuncts: readonly Conjunct[];
+}
+
+/** How far a trace specification got in its logs. */
+export interface LogMatch {
+  readonly records: { readonly matched: number; readonly total: number };
+  /** The record that no step matches, a behaviour that leads up to it, and the next records of the other logs. */
+  readonly mismatch?:
+    | (StuckRecord & { readonly path: readonly PathState[]; readonly others: readonly StuckRecord[] })
+    | undefined;
+  /** Whether another behaviour gets further than the counterexample. */
+  readonly isDeadBranch?: boolean;
+  readonly lastMatched?: UnmatchedLine | undefined;
 }
 
 /** Gathers the evidence for a verdict. Another engine, such as TLC, replaces {@link runPhases}. */

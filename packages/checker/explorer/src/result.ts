@@ -147,6 +147,8 @@ export interface Stats {
   readonly depth: number;
   /** The number of random walks. Undefined unless this was a simulation. */
   readonly walks: number | undefined;
+  /** For a trace specification: the most records that one behaviour matched, and the length of its logs. */
+  readonly records?: { readonly matched: number; readonly total: number };
   /** The number of threads that were used, including the calling one. */
   readonly workers: number;
   /** The memory used for the set of seen states. */

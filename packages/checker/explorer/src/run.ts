@@ -1,11 +1,12 @@
 // Checks a model that is already loaded. The web UI runs this too, so nothing that it imports may need Node.
 import type { Conclusion } from '@synod/checklist/internal';
+import { evaluatedFormulas, isTlcGet, usedBuiltins } from '@synod/compiler/internal';
 import { listChecks } from './checks.js';
 import { canContinue, stoppedBetweenSearches, withViolations } from './continue.js';
 import { compile, type Job, type Request } from './job.js';
 import { type PhaseResults, type Phases, runPhases, type StopCause, stoppedResults } from './phases.js';
 import type { CheckResult, FoundViolation } from './result.js';
-import type { Search } from './search.js';
+import { recordSources, type Search } from './search.js';
 import { compileTimeoutResult, stopMessages, toResult } from './verdict.js';
 
 /** The result of a check, with the additional details that the command line and the web UI show. */
@@ -15,7 +16,13 @@ export interface LoadedRun {
   /** Undefined if the deadline passed during compilation. */
   readonly search:
     | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted' | 'externalEngine'> &
-        Pick<PhaseResults, 'outcome'> & { readonly hasVariables: boolean })
+        Pick<PhaseResults, 'outcome'> & {
+          readonly hasVariables: boolean;
+          /** The names of the built-in operators that the model uses. */
+          readonly builtins: readonly string[];
+          /** Whether it uses a feature that TLC 2.18 lacks. */
+          readonly needsNewerTlc: boolean;
+        })
     | undefined;
 }
 
@@ -81,7 +88,9 @@ async function searchOnce(
     job,
     onSnapshot && ((search, canSkip) => onSnapshot(snapshotOf(search), canSkip)),
   );
-  return conclude(job, results, earlier);
+  const logs =
+    recordSources(job).length === 0 ? undefined : (await import('./log-match.js')).matchLogs(job, results);
+  return conclude(job, { ...results, logs }, earlier);
 }
 
 async function conclude(
@@ -103,6 +112,10 @@ async function conclude(
       ...(externalEngine !== undefined && { externalEngine }),
       outcome: results.outcome,
       hasVariables: variables.length > 0,
+      builtins: usedBuiltins(job.model.lowered).map(({ name }) => name),
+      needsNewerTlc: evaluatedFormulas(job.model.lowered).some(
+        (formula) => formula.op === 'compose' || isTlcGet(formula, ['config', 'stats', 'spec']),
+      ),
     },
   };
 }

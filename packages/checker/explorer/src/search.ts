@@ -1,3 +1,4 @@
+import type { Formula } from '@synod/compiler';
 import {
   type CheckOptions,
   type CompiledModel,
@@ -6,6 +7,7 @@ import {
   exploreEngine,
   simulateEngine,
 } from '@synod/compiler/explore';
+import { evaluatedFormulas, isRecordSource } from '@synod/compiler/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
@@ -66,6 +68,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     check: engineChecks(job),
     depthFirst,
     steps: recordsGraph,
+    keepStates: recordSources(job).length > 0,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {
@@ -164,6 +167,11 @@ function threadOptions({
   const threads = model.threads(count);
   // `worth` is the number of states at which the workers start.
   return { threads: workers === undefined ? threads : { ...threads, worth: 1 } };
+}
+
+/** The formulas from which a trace specification could take its log. */
+export function recordSources({ model }: Job): readonly Formula[] {
+  return evaluatedFormulas(model.lowered).filter(isRecordSource);
 }
 
 /** Whether some property cannot be decided from single states and steps. */

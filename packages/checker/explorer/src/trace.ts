@@ -14,8 +14,14 @@ export interface Trace {
   readonly loop?: Loop | undefined;
   /** Up to four subformulas that are false at the end of the trace and cause the violation. */
   readonly falseConditions: readonly FalseCondition[];
-  /** For a specification that reads a log with `ndJsonDeserialize`: the first line that no step matches. */
+  /** For a trace specification: the first record of its log that no step matches. `falseConditions` says why. */
   readonly unmatched?: UnmatchedLine | undefined;
+  /** With a cursor for each node: the next records of the other logs. Any of them may be the wrong one instead. */
+  readonly alsoUnmatched?: readonly (UnmatchedLine & Pick<Trace, 'falseConditions'>)[] | undefined;
+  /** With `unmatched` and `loop`: the behaviour that leads up to that record, and to which `falseConditions` refers. */
+  readonly prefix?: readonly TraceStep[] | undefined;
+  /** For a trace specification that fails for another reason: the last record that the steps have consumed. */
+  readonly lastMatched?: UnmatchedLine | undefined;
 }
 
 /** A state of a trace, and the action that led to it. */
@@ -60,11 +66,15 @@ export interface FalseCondition {
   readonly note?: string;
 }
 
-/** The first line of a log that no step of the specification matches. */
+/** A record in the log of a trace specification. */
 export interface UnmatchedLine {
   /** The name of the definition that holds the log. */
   readonly log: string;
-  /** Counted from 1. */
+  /** The position of the record in the log, counted from 1. */
+  readonly index?: number;
+  /** Undefined if the specification has computed the record. */
+  readonly file?: string | undefined;
+  /** The line in `file`, counted from 1. Without a file, it equals `index`. */
   readonly line: number;
   /** The length of the log. */
   readonly lines: number;

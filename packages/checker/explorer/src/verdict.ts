@@ -89,6 +89,7 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'unevaluated-assumption',
   'unused-override',
   'pluscal-option',
+  'unmatched-records',
 ]);
 
 const isCaveat = ({ kind, waiver }: Unchecked): boolean => kind === 'translation' || caveats.has(waiver);
@@ -208,6 +209,7 @@ async function detailsOf(
       generated: search.uncounted === undefined ? search.generated : undefined,
       depth: search.depth,
       walks: search.walks,
+      ...(results.logs && { records: results.logs.records }),
       workers: search.threads,
       stateBytes: search.bytes,
       durationMs,
@@ -232,6 +234,11 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
   return [
     ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
+    ...(results.logs?.isDeadBranch === true
+      ? [
+          'another behaviour matches more records, so the trace may be valid: accept it with a POSTCONDITION, which tolerates dead branches',
+        ]
+      : []),
     ...(search.warnings ?? []),
     ...(unused.length === 0
       ? []

@@ -120,6 +120,8 @@ export const waivers = {
   simulation: 'random walks are not exhaustive',
   /** `explore`: `TLCSet("exit", TRUE)` left states unexplored. */
   exit: 'TLCSet("exit", TRUE) left states unexplored',
+  /** `explore`: No behaviour of a trace specification consumes its whole log, and no check in the cfg file requires that. */
+  'unmatched-records': 'no check in the cfg file requires the whole log to match',
   /** `explore`: The model has no states. */
   'no-states': 'the model has no states',
   /** `validate`, `simulate`: `--shard` left these files or seeds to other jobs. */

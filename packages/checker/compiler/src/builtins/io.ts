@@ -3,7 +3,7 @@ import { effectful, effectfulPredicate, type Operations, pure } from '../builtin
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
 import { nodeProcess } from '../platform.js';
-import { warn } from '../values/context.js';
+import { evaluationContext, warn } from '../values/context.js';
 import { fromTla } from '../values/convert.js';
 import { fail, requireString } from '../values/errors.js';
 import { formatValue, show } from '../values/format.js';
@@ -35,9 +35,23 @@ function jsonOf(value: Value, span: Span): string {
   return `{${texts.map((text, index) => `${keys[index]}:${text}`).join(',')}}`;
 }
 
-function parseJson(text: string, file: Value, span: Span): ConcreteValue {
+export const originField = '@origin';
+
+/** Adds their place to the objects that are lines or array elements. Other objects may be maps, whose domain matters. */
+function markOrigins(text: string, file: string, firstLine: number | undefined): string {
+  let line = firstLine ?? 1;
+  const root = firstLine === undefined ? text.search(/\S/) : -1;
+  return text.replace(/"(?:[^"\\]|\\.)*"|:\s*\{|\{(?=\s*")|\n/g, (token, offset) => {
+    line += token.split('\n').length - 1;
+    return token === '{' && offset !== root ? `{"${originField}":${JSON.stringify({ file, line })},` : token;
+  });
+}
+
+/** @param line present if the text is one line of the file */
+function parseJson(text: string, file: Value, span: Span, line?: number): ConcreteValue {
+  const place = (): string => (line === undefined ? show(file) : `line ${line} of ${show(file)}`);
   const reviver = (_key: string, json: unknown): unknown => {
-    if (json === null) fail(span, `${show(file)} contains null, which is not a value in TLA+`);
+    if (json === null) fail(span, `${place()} contains null, which is not a value in TLA+`);
     if (typeof json !== 'number') return json;
     // TLC truncates the fraction, and keeps the low 32 bits.
     const truncated = json | 0;
@@ -46,9 +60,13 @@ function parseJson(text: string, file: Value, span: Span): ConcreteValue {
     return truncated;
   };
   try {
-    return fromTla(JSON.parse(text, reviver) as TlaValue, span);
+    const json =
+      evaluationContext.marksOrigins === true
+        ? markOrigins(text, requireString('JsonDeserialize', file, span), line)
+        : text;
+    return fromTla(JSON.parse(json, reviver) as TlaValue, span);
   } catch (error) {
-    if (error instanceof SyntaxError) fail(span, `${show(file)} is not valid JSON: ${error.message}`);
+    if (error instanceof SyntaxError) fail(span, `${place()} is not valid JSON: ${error.message}`);
     throw error;
   }
 }
@@ -111,7 +129,9 @@ export const fileOperations: Operations = {
   JsonDeserialize: pure.unary((file, span) => parseJson(read('JsonDeserialize', file, span), file, span)),
   ndJsonDeserialize: pure.unary((file, span) => {
     const lines = read('ndJsonDeserialize', file, span).split('\n');
-    return tupleOf(lines.filter((line) => line.trim() !== '').map((line) => parseJson(line, file, span)));
+    return tupleOf(
+      lines.flatMap((line, index) => (line.trim() === '' ? [] : [parseJson(line, file, span, index + 1)])),
+    );
   }),
   JsonSerialize: effectfulPredicate.binary((file, value, span) => {
     return write('JsonSerialize', file, jsonOf(value, span), span);

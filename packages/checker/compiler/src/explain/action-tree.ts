@@ -1,6 +1,7 @@
 import { boundSetsCode, elementFunction } from '../codegen/collections.js';
 import { callWithArrayArguments } from '../codegen/definitions.js';
 import { arrayCode, asValue, type CodeWriter, objectCode } from '../codegen/writer.js';
+import { contains } from '../ir/analysis.js';
 import {
   call,
   constant,
@@ -13,6 +14,7 @@ import {
   newLocal,
 } from '../ir/formula.js';
 import { componentsOf, substitute } from '../ir/substitute.js';
+import { isRecordSource } from '../ir/used-formulas.js';
 import type { Span } from '../parse/syntax.js';
 import { denotedVariable } from '../plan/effects.js';
 import type { ActionTree, Node } from './nearest-step.js';
@@ -23,8 +25,8 @@ export interface ConstrainedAction {
   readonly action: Definition;
   readonly actionConstraints?: readonly Definition[];
   readonly constraints?: readonly Definition[];
-  /** How a trace specification finds its current event: by the variable with this index, or by `TLCGet("level")`. */
-  readonly position?: number | 'level';
+  /** How a trace specification finds its current event: by the variables with these indices, or by `TLCGet("level")`. */
+  readonly cursors?: readonly (number | 'level')[];
 }
 
 /** Limits the size of the tree: definitions are inlined at each use, which can take exponential space. */
@@ -38,9 +40,9 @@ class TreeTooLargeError extends Error {}
  * @returns undefined if the tree is too large
  */
 export function compileActionTree(source: ConstrainedAction, context: QueryContext): ActionTree | undefined {
-  const { action, actionConstraints = [], constraints = [], position } = source;
+  const { action, actionConstraints = [], constraints = [], cursors = [] } = source;
   const write = (w: CodeWriter): string => {
-    const tree = new TreeWriter(position);
+    const tree = new TreeWriter(cursors);
     const top: NodeScope = { bindings: [], definitions: [] };
     const part = (inner: CodeWriter, definition: Definition): string =>
       tree.inline(inner, callWithArrayArguments(inner, definition), top);
@@ -95,19 +97,22 @@ function variableReads({ analysis }: CodeWriter, formulas: readonly Formula[]): 
 }
 
 class TreeWriter {
-  readonly #position: ConstrainedAction['position'];
+  readonly #cursors: readonly (number | 'level')[];
   /** The bindings that are in scope where a LET definition or an argument appears in the source. */
   readonly #bindings = new Map<Definition, readonly Binding[]>();
   #nodes = 0;
 
-  constructor(position: ConstrainedAction['position']) {
-    this.#position = position;
+  constructor(cursors: readonly (number | 'level')[]) {
+    this.#cursors = cursors;
   }
 
   readsTrace({ analysis }: CodeWriter, formula: Formula): boolean {
-    const position = this.#position;
-    if (position === undefined) return false;
-    return position === 'level' ? analysis.hasEffects(formula) : analysis.reads(formula).now.has(position);
+    return this.#cursors.some((cursor) =>
+      cursor === 'level'
+        ? analysis.hasEffects(formula)
+        : analysis.reads(formula).now.has(cursor) ||
+          (analysis.reads(formula).next.has(cursor) && contains(formula, isRecordSource)),
+    );
   }
 
   /**
@@ -194,7 +199,7 @@ class TreeWriter {
     return node(w, 'test', (inner) => ({
       ...variableReads(inner, [formula]),
       isSelector:
-        this.readsTrace(inner, formula) && [...now, ...next].every((item) => item === this.#position),
+        this.readsTrace(inner, formula) && [...now, ...next].every((item) => this.#cursors.includes(item)),
       holds: inner.function([], (out) => out.boolean(withDefinitionsInScope(formula, scope))),
       explainer: boundExplainerCode(inner, bindings, withDefinitionsInScope(formula, scope)),
     }));

@@ -23,11 +23,11 @@ import type { Overrides } from '../resolve/override.js';
 import { callOf, type Scope, unknownName } from '../resolve/scope.js';
 import { tlcGetValues } from '../search/tlc-runtime.js';
 import type { EngineExploration } from '../search/types.js';
-import { withContext } from '../values/context.js';
+import { type InContext, withContext } from '../values/context.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
-import { compileActionTree } from './action-tree.js';
+import { type ConstrainedAction, compileActionTree } from './action-tree.js';
 import {
   type Conjunct,
   type EventExplanation,
@@ -39,9 +39,9 @@ import {
 } from './explainers.js';
 import {
   type ActionTree,
-  compareByDistance,
   countSatisfied,
   falseConditions,
+  nearestFailure,
   nearestPath,
   type SearchStart,
 } from './nearest-step.js';
@@ -170,22 +170,18 @@ export function evaluator(
   overrides: Pick<Overrides, 'substitutions'> & Pick<Config, 'texts'> = {},
   finished?: FinishedRun,
 ): Evaluator {
-  const config = { ...overrides, constants, texts: overrides.texts ?? stringsIn(constants) };
-  const { file } = modules.get(root) ?? { file: `${root}.tla` };
-  const { linked, lowering, texts } = catchStackOverflow({ file }, () =>
-    prepareLowering(modules, root, config),
+  const { linked, context, withTable, withRun } = prepareEvaluation(
+    modules,
+    root,
+    constants,
+    overrides,
+    finished,
   );
   const { scope, variables } = linked;
-  const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
-  if (unknown !== undefined)
-    throw new InputError('tla-constant', `${unknown} is not an assignable constant of module ${root}`);
+  const { lowering, nextPlaceholders } = context;
   const nowPlaceholders = variables.map(missingValue);
-  const nextPlaceholders = variables.map((name) => missingValue(`${name}'`));
-  const context: QueryContext = { lowering, variables, texts, nextPlaceholders };
   const find = queryFinder(scope, context);
   const read = stateReader(variables);
-  const withTable = bindInternTable(new InternTable(texts));
-  const withRun = finishedRunContext(finished);
 
   /**
    * Adapts a function on compiled queries, so that it accepts an operator name, and states and parameters as
@@ -232,6 +228,30 @@ export function evaluator(
         return { name, text: body.span.text, place: placeOf(body.span), holds: holds(query) };
       }),
   };
+}
+
+/** Resolves the names of a module, and creates the contexts in which its formulas are evaluated. */
+export function prepareEvaluation(
+  ...[modules, root, constants, overrides = {}, finished]: Parameters<typeof evaluator>
+): {
+  readonly linked: ReturnType<typeof prepareLowering>['linked'];
+  readonly context: QueryContext;
+  readonly withTable: InContext;
+  readonly withRun: InContext;
+} {
+  const config = { ...overrides, constants, texts: overrides.texts ?? stringsIn(constants) };
+  const { file } = modules.get(root) ?? { file: `${root}.tla` };
+  const { linked, lowering, texts } = catchStackOverflow({ file }, () =>
+    prepareLowering(modules, root, config),
+  );
+  const { variables } = linked;
+  const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
+  if (unknown !== undefined)
+    throw new InputError('tla-constant', `${unknown} is not an assignable constant of module ${root}`);
+  const nextPlaceholders = variables.map((name) => missingValue(`${name}'`));
+  const context: QueryContext = { lowering, variables, texts, nextPlaceholders };
+  const withTable = bindInternTable(new InternTable(texts));
+  return { linked, context, withTable, withRun: finishedRunContext(finished) };
 }
 
 /** Returns a function that compiles an operator on first use, and checks the number of its arguments. */
@@ -289,35 +309,36 @@ function eventExplainers(
     explainUnmatched: (traceSpec, states) =>
       withTable(() => {
         const position = traceSpec.position === undefined ? undefined : variables.indexOf(traceSpec.position);
-        const tree = traceSpecTree(traceSpec, position, scope, context);
+        const source = traceSpecAction(traceSpec, scope, context);
+        const tree = compileActionTree({ ...source, cursors: [position ?? 'level'] }, context);
         const starts = states.map(({ state, level }) => ({
           state: read(state),
           parameters: [],
           trace: { level, position },
         }));
-        return tree && explainUnmatched(tree, starts);
+        const failure = tree && nearestFailure(tree, starts);
+        return failure && { index: failure.index, conjuncts: failure.conjuncts };
       }),
   };
 }
 
-function traceSpecTree(
-  traceSpec: TraceSpecification,
-  position: number | undefined,
+/** The next-state relation and the constraints that a cfg file names. */
+export function traceSpecAction(
+  traceSpec: Omit<TraceSpecification, 'position'>,
   scope: Scope,
   context: QueryContext,
-): ActionTree | undefined {
+): Required<Omit<ConstrainedAction, 'cursors'>> {
   const { lowering } = context;
   const named = (name: string): Definition => asDefinition(definitionNamed(name, scope, context), context);
   const { body } = named(traceSpec.next);
   const next = lowering.facts.isTemporal(body)
     ? nextStateRelation(splitProperty({ name: traceSpec.next, body }, lowering)).action
     : body;
-  const source = {
+  return {
     action: asDefinition(next, context),
     actionConstraints: traceSpec.actionConstraints.map(named),
     constraints: traceSpec.constraints.map(named),
   };
-  return compileActionTree({ ...source, position: position ?? 'level' }, context);
 }
 
 function explainEvent(tree: ActionTree, start: SearchStart): EventExplanation | undefined {
@@ -326,18 +347,6 @@ function explainEvent(tree: ActionTree, start: SearchStart): EventExplanation | 
   const conjuncts = falseConditions(tree, start, path);
   const { failed, mismatches } = path;
   return { holds: failed.length === 0, conjuncts, satisfied: countSatisfied(tree, path), mismatches };
-}
-
-function explainUnmatched(
-  tree: ActionTree,
-  starts: readonly SearchStart[],
-): UnmatchedExplanation | undefined {
-  const candidates = starts.flatMap((start, index) => {
-    const path = nearestPath(tree, start);
-    return path === undefined || path.failed.length === 0 ? [] : [{ start, index, path }];
-  });
-  const [best] = candidates.toSorted((item, other) => compareByDistance(item.path, other.path));
-  return best && { index: best.index, conjuncts: falseConditions(tree, best.start, best.path) };
 }
 
 /** The names and strings that a cfg file with these constants would contain, in order. */

@@ -83,7 +83,12 @@ export interface SearchStart {
    * For a trace specification: the value of `TLCGet("level")`, and the index of the variable that points into the
    * trace.
    */
-  readonly trace?: { readonly level: number; readonly position: number | undefined };
+  readonly trace?: {
+    readonly level: number;
+    readonly position: number | undefined;
+    /** Whether a step that gives that variable this value, or an unknown one, consumes the event. */
+    readonly consumes?: (cursor: ConcreteValue | undefined) => boolean;
+  };
 }
 
 interface Frame {
@@ -112,6 +117,8 @@ export interface Path {
   readonly leadingSelectorPasses: number;
   /** The number of differences between the recorded state and the path's next state. */
   readonly mismatches: number;
+  /** Whether the path is followed further only to learn which event it consumes. */
+  readonly isPruned?: boolean;
 }
 
 /** Continues a path to its end. Undefined if the path is discarded. */
@@ -142,8 +149,24 @@ export function nearestPath(tree: ActionTree, start: SearchStart): Path | undefi
   return undefined;
 }
 
+/** The disabled step that comes closest to the event, and the index of its start. */
+export interface NearestFailure {
+  readonly index: number;
+  readonly path: Path;
+  readonly conjuncts: readonly Conjunct[];
+}
+
+export function nearestFailure(tree: ActionTree, starts: readonly SearchStart[]): NearestFailure | undefined {
+  const candidates = starts.flatMap((start, index) => {
+    const path = nearestPath(tree, start);
+    return path === undefined || path.failed.length === 0 ? [] : [{ start, index, path }];
+  });
+  const [best] = candidates.toSorted((item, other) => compareByDistance(item.path, other.path));
+  return best && { ...best, conjuncts: falseConditions(tree, best.start, best.path) };
+}
+
 /** Orders paths by how well they fit the event, then by how near they are to being enabled. */
-export function compareByDistance(a: Path, b: Path): number {
+function compareByDistance(a: Path, b: Path): number {
   return (
     compareByFit(a, b) ||
     a.selectorMisses - b.selectorMisses ||
@@ -208,6 +231,7 @@ class PathSearch {
     const position = trace?.position;
     if (position !== undefined && path.failed.length === 0 && next[position] === state[position])
       return undefined;
+    if (position !== undefined && trace?.consumes?.(next[position]) === false) return undefined;
     if (mismatches === undefined) return path;
     return {
       ...path,
@@ -216,6 +240,7 @@ class PathSearch {
   }
 
   #visit(part: LazyNode, path: Path, then: Continuation): Path | undefined {
+    if (path.isPruned === true) return then(this.#assignCursor(part(), path));
     if (++this.#visits > maxVisits) return undefined;
     const node = part();
     switch (node.type) {
@@ -304,7 +329,7 @@ class PathSearch {
     then: Continuation,
   ): Path | undefined {
     const mayAssign = node.next.some((variable) => path.frame.next[variable] === undefined);
-    if (mayAssign && this.#shouldPrune(path)) return this.#end(path);
+    if (mayAssign && this.#shouldPrune(path)) return this.#prune(path, then);
     const ends: Path[] = [];
     for (const alternative of alternatives) {
       // Alternatives that assign nothing share their continuation, so only the best one is continued.
@@ -326,7 +351,7 @@ class PathSearch {
   #assign(node: Extract<Node, { type: 'assign' }>, path: Path, then: Continuation): Path | undefined {
     const { frame } = path;
     if (frame.next[node.variable] !== undefined) return this.#visit(node.test, path, then);
-    if (path.selectorMisses > 0) return this.#end(path);
+    if (path.selectorMisses > 0) return this.#prune(this.#assignCursor(node, path), then);
     return this.#withWitnesses(node.domain, path, then, (witnesses) => {
       let best: Path | undefined;
       for (const [value] of witnesses) {
@@ -355,6 +380,28 @@ class PathSearch {
         then({ ...end, frame: { ...frame, next: end.frame.next } }),
       );
     });
+  }
+
+  #prune(path: Path, then: Continuation): Path | undefined {
+    return this.#start.trace?.position === undefined ? this.#end(path) : then({ ...path, isPruned: true });
+  }
+
+  /** Skips everything but an unconditional assignment to the variable that points into the trace. */
+  #assignCursor(node: Node, path: Path): Path {
+    const { frame } = path;
+    const position = this.#start.trace?.position;
+    if (position === undefined || frame.next[position] !== undefined) return path;
+    if (node.type === 'and')
+      return node.items.reduce((current, item) => this.#assignCursor(item(), current), path);
+    if (node.type !== 'assign' || node.variable !== position) return path;
+    const { domain } = node;
+    const value = evaluate(
+      this.#tree,
+      domain,
+      frame,
+      () => elementsOf(domain.sets()[0] as Value, domain.span)[0],
+    );
+    return { ...path, frame: { ...frame, next: frame.next.with(position, value) } };
   }
 
   #shouldPrune(path: Path): boolean {

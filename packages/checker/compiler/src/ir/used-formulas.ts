@@ -1,10 +1,28 @@
+import { getOrCompute } from '../cache.js';
 import type { Formula } from './formula.js';
 import type { Lowered } from './model.js';
 import { type Child, mapChildren } from './traverse.js';
 
+const evaluated = new WeakMap<Lowered, readonly Formula[]>();
+
+/** Every formula that the search or a check of a model may evaluate. */
+export function evaluatedFormulas(lowered: Lowered): readonly Formula[] {
+  return getOrCompute(evaluated, lowered, () => usedFormulas(lowered, new Map()));
+}
+
+/** Whether a formula reads a JSON file, or is a sequence of records that is written out in the module. */
+export function isRecordSource(formula: Formula): boolean {
+  if (formula.op === 'builtin') return formula.name.endsWith('JsonDeserialize');
+  return formula.op === 'tuple' && formula.elements.length > 1 && formula.elements.every(isRecord);
+}
+
+function isRecord(formula: Formula): boolean {
+  return (formula.op === 'call' ? formula.definition.body : formula).op === 'record';
+}
+
 /** Every application of a built-in operator that the search or a check of a model may evaluate. */
 export function usedBuiltins(lowered: Lowered): readonly Formula<'builtin'>[] {
-  return usedFormulas(lowered, new Map()).filter((formula) => formula.op === 'builtin');
+  return evaluatedFormulas(lowered).filter((formula) => formula.op === 'builtin');
 }
 
 /** The index of the operand that an operator only prints. */

@@ -10,7 +10,7 @@ import { declaredBy } from '../resolve/override.js';
 const searchCounters: readonly string[] = ['distinct', 'generated', 'diameter', 'queue'];
 
 /** Whether a formula is `TLCGet(key)` for one of these keys. */
-function isTlcGet(formula: Formula, keys: readonly string[]): boolean {
+export function isTlcGet(formula: Formula, keys: readonly string[]): boolean {
   const [key] = formula.op === 'builtin' && formula.name === 'TLCGet' ? formula.arguments : [];
   return key?.op === 'constant' && typeof key.value === 'string' && keys.includes(key.value);
 }

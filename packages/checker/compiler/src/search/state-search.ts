@@ -36,6 +36,7 @@ export abstract class StateSearch implements StateSink {
   protected generatedBefore = 0;
   readonly #expander: Expander;
   readonly #maxBytes: number;
+  readonly #keepsStates: boolean;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
@@ -43,6 +44,7 @@ export abstract class StateSearch implements StateSink {
     this.engine = tlcRuntime.engineFor(model);
     tlcRuntime.search = this;
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
+    this.#keepsStates = options.keepStates === true || model.hasEffects === true;
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
@@ -118,7 +120,8 @@ export abstract class StateSearch implements StateSink {
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
-      ...(tlcRuntime && {
+      ...(this.#keepsStates && {
+        queued: this.queue,
         furthest: () => this.#pathTo(deepest),
         highest: (score, count) => this.#highestScoring(score, count),
       }),

@@ -37,6 +37,8 @@ export interface EngineExploration {
   readonly judged?: readonly string[];
   /** The names of the `Engine.probes` that a state or a step violates. Absent unless all of them were decided. */
   readonly witnessed?: ReadonlySet<string> | undefined;
+  /** For trace validation: the number of states that were found but not expanded. */
+  readonly queued?: number;
   /** For trace validation: the path to the last state found at the deepest level. */
   readonly furthest?: () => readonly PathState[];
   /** For trace validation: up to `count` of the states with the highest score, the most recently found first. */
@@ -112,6 +114,8 @@ export interface EngineExploreOptions extends TimeLimit {
    * state count has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
    */
   readonly onPartialGraph?: ((graph: ExploredGraph) => boolean) | undefined;
+  /** Provides `queued`, `furthest` and `highest`, which keep the states in memory. A model with side effects always has them. */
+  readonly keepStates?: boolean;
   /** Stops the search once it has found more states than this. */
   readonly limit?: number;
   /** The memory limit for the seen set, in bytes. The default is half of the machine's memory. */

@@ -18,6 +18,8 @@ export interface EvaluationContext {
   readonly comparesInfiniteSets?: boolean;
   /** The registers of `TLCSet`, by the canonical text of their key. */
   readonly registers?: Map<string, TlaValue>;
+  /** Whether each record that is read from a JSON file gets a field with its file and line. */
+  readonly marksOrigins?: boolean;
   /** The generator of `RandomElement` and its relatives. */
   readonly random?: () => number;
 }

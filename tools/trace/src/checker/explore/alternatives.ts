@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { needsJavaOverride } from '@synod/compiler/node/internal';
 import type { Config } from '@synod/tla';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import type { Report } from './report.js';
@@ -14,7 +15,7 @@ export interface Alternative {
 const quote = (path: string): string => shellQuote(relative('', path) || '.');
 
 /** Suggests other commands for the same files if the search hit the memory, time or state limit. */
-export function alternatives({ result: { reason }, source, flags }: Report): readonly Alternative[] {
+export function alternatives({ result: { reason }, source, search, flags }: Report): readonly Alternative[] {
   const hitLimit = reason === 'memory' || reason === 'max-states' || reason === 'timeout';
   if (!hitLimit || flags.simulate === true) return [];
   const [file, cfg] = [quote(source.file), quote(source.cfg)];
@@ -23,6 +24,7 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
     ...(cfg === file.replace(/\.tla$/, '.cfg') ? [] : [`--cfg ${cfg}`]),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');
+  const runsOnTlc = !search.needsNewerTlc && !search.builtins.some((name) => needsJavaOverride(name));
   return [
     ...(reason === 'memory' && flags.engine !== 'tlc' ? [withLargerHeap(explore)] : []),
     { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
@@ -30,7 +32,7 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
       command: `${explore} --until NAME`,
       does: 'stops at the first state in which a definition is TRUE',
     },
-    ...(flags.engine === 'tlc'
+    ...(flags.engine === 'tlc' || !runsOnTlc
       ? []
       : [
           {
@@ -38,7 +40,7 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
             does: 'runs the search on TLC, which keeps its states on disk; requires Java',
           },
         ]),
-    ...(flags.distributed === undefined ? distributedRun(explore, source.config) : []),
+    ...(runsOnTlc && flags.distributed === undefined ? distributedRun(explore, source.config) : []),
     {
       command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
       does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',

@@ -28,6 +28,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --recover                 with --checkpoint: continue from the last checkpoint
 --distributed <address>   with --engine tlc: listen on this IP[:PORT] for "synod tlc-worker", without authentication; properties are not checked
 --json                    print the result as JSON
+--junit <file>            write a JUnit XML report to this file
 --html <file>             write an HTML report with the specification and any counterexample
 --save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay"
 --simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence

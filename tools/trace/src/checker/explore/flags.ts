@@ -38,6 +38,8 @@ export interface ExploreFlags extends DenyOption {
   /** The address of TLC's server. */
   readonly distributed?: string;
   readonly json?: boolean;
+  /** The path of the JUnit report to write. */
+  readonly junit?: string;
   /** The path of the HTML report to write. */
   readonly html?: string;
   /** The path of the trace to write. */

@@ -21,6 +21,21 @@ export async function exploreCommand(
   model: string,
   flags: ExploreFlags,
 ): Promise<Conclusion> {
+  const isReported = flags.junit !== undefined || process.env['GITHUB_ACTIONS'] === 'true';
+  const ci = isReported ? await import('./ci-reports.js') : undefined;
+  const report = await checkAndPrint(openProject, model, flags).catch(async (error: unknown) => {
+    await ci?.reportErrorToCi(model, flags, error);
+    throw error;
+  });
+  await ci?.reportToCi(report);
+  return report.conclusion;
+}
+
+async function checkAndPrint(
+  openProject: () => Promise<Project>,
+  model: string,
+  flags: ExploreFlags,
+): Promise<Report> {
   prestartSigintWatcher();
   const options = toOptions(flags);
   const phases = await selectEngine(flags);
@@ -38,7 +53,7 @@ export async function exploreCommand(
     const note = (await import('./study-note.js')).studyNote(file);
     if (note !== undefined) console.error(`synod: ${note}`);
   }
-  return report.conclusion;
+  return report;
 }
 
 /** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */

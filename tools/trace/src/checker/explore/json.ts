@@ -33,6 +33,7 @@ export function reportJson(report: Report): string {
     ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),
     checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
     unchecked: conclusion.unchecked.map((check) => ({ ...check, type: check.kind, why: check.reason })),
+    records: stats.records,
     coverage: result.coverage,
     ignored: result.ignored,
     warnings: result.warnings,
@@ -67,6 +68,9 @@ function traceJson(trace: Trace | undefined): object {
     path: pathJson(trace?.steps),
     false: trace?.falseConditions ?? [],
     unmatched: trace?.unmatched,
+    alsoUnmatched: trace?.alsoUnmatched,
+    lastMatched: trace?.lastMatched,
+    prefix: trace?.prefix && pathJson(trace.prefix),
     ...loopJson(trace?.loop),
   };
 }

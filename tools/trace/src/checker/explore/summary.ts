@@ -11,7 +11,7 @@ const minStatesForBytesPerState = 10_000;
 /** The outcome and the statistics of a check, one per line. */
 export function summaryText(report: Report): string {
   const { conclusion, result, search, flags, peakBytes } = report;
-  const { states, generated, depth, walks, workers, stateBytes, durationMs } = result.stats;
+  const { states, generated, depth, walks, records, workers, stateBytes, durationMs } = result.stats;
   const seconds = durationMs / 1000;
   const generatedText =
     generated === undefined ? 'generated count unknown' : `${thousands(generated)} generated`;
@@ -29,6 +29,9 @@ export function summaryText(report: Report): string {
       : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
     ...(flags.depthFirst === true ? [['order', orderText(report)] as const] : []),
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
+    ...(records === undefined
+      ? []
+      : [['records', `${thousands(records.matched)} of ${thousands(records.total)} matched`] as const]),
     ...checkRows(report),
     ...partlyChecked(report).map((text) => ['partly', text] as const),
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),

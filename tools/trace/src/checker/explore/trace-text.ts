@@ -7,7 +7,7 @@ import type {
   UnfairLoop,
   UnmatchedLine,
 } from '@synod/explorer';
-import { thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
 import { type Colours, colours } from '../../terminal/display.js';
 import { mainTrace, perViolation, type Report } from './report.js';
 
@@ -47,7 +47,7 @@ function headline({ result, search: { outcome }, flags }: Report): string {
         step: `property ${name} is violated by the last step of this behaviour`,
       }[violation.part];
     case 'liveness':
-      return `property ${name} is violated by this infinite behaviour`;
+      return `property ${name} is violated${counterexample.prefix === undefined ? ' by this infinite behaviour' : ': no behaviour matches more records than this one'}`;
     case 'deadlock':
       return 'deadlock: the last state of this behaviour has no successor';
     case 'assertion':
@@ -62,15 +62,43 @@ function headline({ result, search: { outcome }, flags }: Report): string {
   }
 }
 
-function traceLines({ steps, unmatched, loop, falseConditions }: Trace, style: Colours): readonly string[] {
+/** A log file already lists the earlier steps of a trace specification, and there can be millions. */
+const maxLogSteps = 5;
+
+function traceLines(trace: Trace, style: Colours): readonly string[] {
+  const { prefix, loop, unmatched, lastMatched } = trace;
+  const steps = prefix ?? trace.steps;
+  const record = unmatched ?? lastMatched;
+  const omitted =
+    record === undefined || record.file?.endsWith('.tla') === true
+      ? 0
+      : Math.max(steps.length - maxLogSteps, 0);
   return [
-    ...steps.flatMap((step, index) => [
-      `  ${index + 1}. ${index === 0 ? 'initial state' : (step.action ?? 'unnamed action')}`,
-      ...stateLines(step, steps[index - 1]),
-    ]),
+    ...(omitted === 0 ? [] : [`  … ${counted(omitted, 'earlier state')}, which --json includes`]),
+    ...steps
+      .slice(omitted)
+      .flatMap((step, index, shown) => [
+        `  ${omitted + index + 1}. ${omitted + index === 0 ? 'initial state' : (step.action ?? 'unnamed action')}`,
+        ...stateLines(step, shown[index - 1]),
+      ]),
+    ...(loop === undefined || prefix !== undefined ? [] : loopLines(loop, style)),
+    ...causeLines(trace, style),
+  ];
+}
+
+/** The records and the conditions at which a trace fails. */
+export function causeLines(trace: Trace, style: Colours = colours(false)): readonly string[] {
+  const { unmatched, lastMatched, alsoUnmatched = [] } = trace;
+  const falseLines = ({ falseConditions }: Pick<Trace, 'falseConditions'>): readonly string[] =>
+    falseConditions.map((condition) => `  ${style.bold('false:')} ${conjunctText(condition)}`);
+  return [
     ...(unmatched === undefined ? [] : unmatchedLines(unmatched)),
-    ...(loop === undefined ? [] : loopLines(loop, style)),
-    ...falseConditions.map((condition) => `  ${style.bold('false:')} ${conjunctText(condition)}`),
+    ...(lastMatched === undefined ? [] : recordLines('the last matched record is', lastMatched)),
+    ...falseLines(trace),
+    ...alsoUnmatched.flatMap((other) => [
+      ...recordLines('nor does a step match', other),
+      ...falseLines(other),
+    ]),
   ];
 }
 
@@ -83,11 +111,14 @@ function stateLines({ state, alias }: TraceStep, previous: TraceStep | undefined
   return [...stateText(alias.state), ...error];
 }
 
-function unmatchedLines({ log, line, lines, event }: UnmatchedLine): readonly string[] {
-  return [
-    `the trace matches up to line ${line - 1} of ${lines}: no step matches ${log}[${line}]`,
-    `    ${event}`,
-  ];
+function unmatchedLines(record: UnmatchedLine): readonly string[] {
+  const { file, line, lines, index = line } = record;
+  const unit = file !== undefined && index === line ? 'line' : 'record';
+  return recordLines(`the trace matches up to ${unit} ${index - 1} of ${lines}: no step matches`, record);
+}
+
+function recordLines(intro: string, { log, index, file, line, event }: UnmatchedLine): readonly string[] {
+  return [`${intro} ${log}[${index}]${file === undefined ? '' : ` at ${file}:${line}`}`, `    ${event}`];
 }
 
 function loopLines({ start, stuttering, action, reasons }: Loop, style: Colours): readonly string[] {

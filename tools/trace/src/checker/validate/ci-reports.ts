@@ -1,7 +1,5 @@
-import { existsSync, realpathSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
 import { uncheckedLines } from '@synod/checklist/internal';
-import { standardInput, type TraceReport } from '@synod/conformance/internal';
+import type { TraceReport } from '@synod/conformance/internal';
 import {
   divergencePlace,
   divergenceText,
@@ -18,7 +16,7 @@ import {
 } from '@synod/conformance/text';
 import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
-import { toPosixPath } from '../init/repository.js';
+import { workflowCommand, workspace } from '../annotations.js';
 import { instanceTotals, reasonLine, warningLines } from './print-reports.js';
 import { recordLines, skippedFilesText } from './skipped-text.js';
 
@@ -52,11 +50,6 @@ function warningAnnotation(report: TraceReport, line: string, root: string): str
   return workflowCommand('warning', invariant ?? fileOf(report), `${specText(report)}: ${title}`, line, root);
 }
 
-/** Returns the repository root that GitHub reports, since a step may run in a subdirectory. */
-function workspace(path: string | undefined = process.env['GITHUB_WORKSPACE']): string {
-  return path && existsSync(path) ? realpathSync(path) : process.cwd();
-}
-
 function divergenceAnnotation(report: TraceReport, root: string): readonly string[] {
   const message = headline(report);
   if (message === undefined) return [];
@@ -82,37 +75,6 @@ function reasonAnnotation(report: TraceReport, root: string): readonly string[] 
 function fileOf({ files }: TraceReport): ReportPlace {
   const [file] = files;
   return file === undefined ? {} : { file };
-}
-
-/** Formats `::error file=trace.ndjson,line=7,title=…::message`. */
-function workflowCommand(
-  level: 'error' | 'warning',
-  { file, line }: ReportPlace,
-  title: string,
-  message: string,
-  root: string,
-): string {
-  // Standard input cannot be annotated.
-  const isFile = file !== undefined && file !== '-' && file !== standardInput;
-  const properties = [
-    ...(isFile ? [`file=${escapeProperty(relativeToRoot(file, root))}`] : []),
-    ...(isFile && line !== undefined ? [`line=${line}`] : []),
-    `title=${escapeProperty(title)}`,
-  ];
-  return `::${level} ${properties.join(',')}::${escapeData(message)}`;
-}
-
-function relativeToRoot(file: string, root: string): string {
-  const path = toPosixPath(relative(root, resolve(file)));
-  return path.startsWith('../') ? file : path;
-}
-
-function escapeData(text: string): string {
-  return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
-}
-
-function escapeProperty(text: string): string {
-  return escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
 /** Formats a JUnit XML report with one test case per execution. */

@@ -1,4 +1,3 @@
-import { writeFile } from 'node:fs/promises';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput } from '@synod/conformance/internal';
@@ -11,10 +10,11 @@ import {
   withInstance,
 } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
-import { InputError, thousands } from '@synod/tla';
+import { thousands } from '@synod/tla';
 import { type ConcludedTraces, uncheckedOf } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
+import { writeReportFile } from '../../terminal/report-file.js';
 import { shardText } from '../../terminal/shard.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
@@ -91,15 +91,6 @@ export function reportsJson({ conclusion, executions, skippedFiles, shard }: Con
     executions,
     ...(skippedFiles.length === 0 ? {} : { leftOut: skippedFiles }),
   });
-}
-
-async function writeReportFile(file: string, text: string): Promise<void> {
-  try {
-    await writeFile(file, text);
-  } catch (cause) {
-    const message = `cannot write the report: ${(cause as Error).message}`;
-    throw new InputError('report', message, { file }, { cause });
-  }
 }
 
 /** Formats every divergence, followed by a table with one row per execution, and by what was not checked. */

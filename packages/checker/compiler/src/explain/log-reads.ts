@@ -1,0 +1,81 @@
+// Finds where the steps of a trace specification index a constant sequence of records by a cursor.
+import { getOrCompute } from '../cache.js';
+import { contains } from '../ir/analysis.js';
+import type { Formula } from '../ir/formula.js';
+import { inlineCall } from '../ir/substitute.js';
+import { mapChildren, subformulas } from '../ir/traverse.js';
+import { isRecordSource } from '../ir/used-formulas.js';
+import type { Lowering } from '../lower/environment.js';
+import { isTlcGet } from '../lower/tlc-get.js';
+
+/** An index of the form `l + offset`, `pc[node] + offset` or `TLCGet("level") + offset`. */
+interface Cursor {
+  readonly variable: number | 'level';
+  readonly node?: Formula;
+  readonly offset: number;
+}
+
+export interface LogRead extends Cursor {
+  readonly log: Formula;
+}
+
+/** The distinct reads, the most frequent first: steps look at neighbouring records too, but mostly at their own. */
+export function findLogReads(steps: readonly Formula[], lowering: Lowering): readonly LogRead[] {
+  const { facts } = lowering;
+  const found = new Map<string, { read: LogRead; uses: number }>();
+  const isStateless = (formula: Formula): boolean => facts.isConstant(formula, facts.free(formula));
+  const visit = (part: Formula, offset: number): void => {
+    if (isStateless(part)) return;
+    const formula = unfold(part, lowering);
+    if (formula.op === 'apply' && isStateless(formula.function)) {
+      const cursor = cursorOf(formula.argument, offset, lowering);
+      if (cursor !== undefined && contains(formula.function, isRecordSource)) {
+        const read = { ...cursor, log: withoutLets(formula.function, lowering) };
+        getOrCompute(found, structureOf(read), () => ({ read, uses: 0 })).uses++;
+      }
+    }
+    for (const child of subformulas(formula)) visit(child, formula.op === 'prime' ? 1 : offset);
+  };
+  for (const step of steps) visit(step, 0);
+  return [...found.values()].toSorted((a, b) => b.uses - a.uses).map(({ read }) => read);
+}
+
+function cursorOf(index: Formula, offset: number, lowering: Lowering): Cursor | undefined {
+  const formula = unfold(index, lowering);
+  if (formula.op === 'variable') return { variable: formula.index, offset };
+  if (isTlcGet(formula, ['level'])) return { variable: 'level', offset };
+  if (formula.op === 'prime') return cursorOf(formula.of, offset + 1, lowering);
+  if (formula.op === 'apply') {
+    const cursors = cursorOf(formula.function, offset, lowering);
+    return cursors && { ...cursors, node: withoutLets(formula.argument, lowering) };
+  }
+  if (formula.op !== 'builtin' || !['+', '-'].includes(formula.name)) return undefined;
+  const [left, right] = formula.arguments as [Formula, Formula?];
+  const [base, distance] = formula.name === '+' && left.op === 'constant' ? [right, left] : [left, right];
+  if (base === undefined || distance?.op !== 'constant' || typeof distance.value !== 'number')
+    return undefined;
+  return cursorOf(base, offset + (formula.name === '+' ? distance.value : -distance.value), lowering);
+}
+
+/** Expands the outermost definitions of a formula. */
+export function unfold(formula: Formula, lowering: Lowering): Formula {
+  if (formula.op === 'let') return unfold(formula.body, lowering);
+  if (formula.op !== 'call' || lowering.facts.isRecursive(formula.definition)) return formula;
+  return unfold(inlineCall(formula.definition, formula.arguments, lowering), lowering);
+}
+
+/** Inlines LET definitions, so that a formula can be evaluated outside their scope. */
+function withoutLets(formula: Formula, lowering: Lowering): Formula {
+  if (formula.op === 'call' && formula.definition.inner && !lowering.facts.isRecursive(formula.definition))
+    return withoutLets(inlineCall(formula.definition, formula.arguments, lowering), lowering);
+  return mapChildren(formula, (child) => ('op' in child ? withoutLets(child, lowering) : child));
+}
+
+/** Equal for formulas that differ only in their locations and bound names. */
+export function structureOf(formulas: object): string {
+  return JSON.stringify(formulas, (field, value) => {
+    if (field === 'span' || field === 'local') return undefined;
+    if (typeof value === 'symbol') return value.toString();
+    return field === 'definition' ? value.id : value;
+  });
+}
