@@ -12,7 +12,9 @@ const handlers = (directories: string): RegExp =>
 
 const metadata: Exclusion = { paths: [/^\.(?:github|changeset)\//] };
 /** The course's chapters are not prose in this sense, because the build embeds them. */
-const prose: Exclusion = { paths: [/^(?:docs\/(?!learn\/).+|[^/]+)\.(?:md|png)$/, /^(?!docs\/).*\/README\.md$/] };
+const prose: Exclusion = {
+  paths: [/^(?:docs\/(?!learn\/).+|[^/]+)\.(?:md|png)$/, /^(?!docs\/).*\/README\.md$/],
+};
 /** Mutation testing runs the unit tests of the transcriptions. */
 const tests: Exclusion = {
   paths: [/^(?:packages|tools)\/(?!consensus\/|voting\/|paxos\/|multipaxos\/).*\.test\.ts$/],
