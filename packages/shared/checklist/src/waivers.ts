@@ -80,7 +80,7 @@ export const waivers = {
    * alone.
    */
   'no-responses': 'no operation has a known outcome',
-  /** `history`: Some operations have results that the model does not read, or lack one that it needs. */
+  /** `history`: Some operations have arguments or results that the model does not read, or lack a result that it needs. */
   'uncompared-results': 'the model does not compare these results',
   /** `history`: Events have fields that Synod does not read, and that could be arguments, results or times. */
   'unused-fields': 'only process, type, f, value, time and the key of an invocation are read',
@@ -92,6 +92,8 @@ export const waivers = {
    * result.
    */
   'null-state': 'that is taken as the next state; to reject a result, return undefined',
+  /** `history`: The `step` of a custom model changed its state in place. The search returns to earlier states, so the verdict may be wrong. */
+  'mutated-state': '"step" changes its state in place, so the verdict may be wrong; return a copy',
   /** `validate`: A member of the store, or a Raft library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
   /** `validate`: The traces of the store have no case of this check, or a Raft trace commits nothing or has no read after a write. */
@@ -155,12 +157,15 @@ export const waivers = {
   /** `explore`: The left side of an implication or of `~>` is false in every state, so its right side was never checked. */
   'unreached-premise': 'its premise is never true',
   /**
-   * `explore`, `check`: Every step maps to a stuttering step of the abstract specification, so the refinement says nothing
-   * about its actions.
+   * `explore`, `check`, `checkTranscription`, `assertEquivalent`: Every step maps to a stuttering step of the abstract
+   * specification, so the refinement says nothing about its actions.
    */
   'no-abstract-step': 'the abstract specification never takes a step',
-  /** `explore`, `validate`, `prove`: A `PROPERTY` or theorem is a state predicate. List it under `INVARIANT`, or write `[]P`. */
-  'initial-states-only': 'a state predicate is checked only in the initial states',
+  /**
+   * `explore`, `validate`, `prove`, `checkTranscription`, `assertEquivalent`: A `PROPERTY` or theorem is a state predicate.
+   * List it under `INVARIANT`, or write `[]P`.
+   */
+  'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
   /** `assertSchedules`: The code read a clock after mocked I/O, which could have taken longer. */
   'virtual-time': 'it shows the earliest possible time. To reach an expiry, set a timer in the scenario',
   /** `assertSchedules`: The code called `Math.random` or a random function of `crypto`. */
@@ -175,7 +180,7 @@ export const waivers = {
   'vacuity-unknown': 'the pass may be vacuous',
   /** `explore`: The `SYMMETRY` changes a constant that an action or a check uses, so it may hide a violation. */
   'asymmetric-constant': 'the symmetry changes a constant',
-  /** `explore`: The `VIEW` hides a variable that a check or a guard reads, so it may hide a violation. */
+  /** `explore`: The `VIEW` hides a variable that a check or a step depends on, so it may hide a violation. */
   'hidden-variable': 'the view hides a variable that is read',
   /** `explore`: An operator such as `RandomElement` or `Guess` gave the search only one of its outcomes. */
   'random-choice': 'only one outcome of a random choice was tried',

@@ -2,7 +2,7 @@
 
 import type { ResultUse } from '../model.js';
 import { exactKey, isRecord } from '../values.js';
-import { type MicroOp, parseRequest, responsesOf } from './store-requests.js';
+import { isMicroOpList, keyToString, type MicroOp, parseRequest, responsesOf } from './store-requests.js';
 
 /** For an operation whose result the model never reads. Jepsen repeats the arguments as the result. */
 export function unreadResult(args: unknown, result: unknown): ResultUse {
@@ -26,17 +26,38 @@ export function storeResult(f: string, args: unknown, result: unknown): ResultUs
   const isConditional = request.compare.length > 0;
   const branch = isConditional && fields['succeeded'] === false ? request.failure : request.success;
   const responses = responsesOf(request, result);
-  const uses = branch.map((op, index) => responseUse(op, responses[index], args));
+  const uses = new Set(branch.map((op, index) => responseUse(op, responses[index], args)));
   if (!request.isSingle) {
     const misnamed = otherField(result, ['succeeded', 'responses', 'revision']);
     if (misnamed !== undefined)
-      return uses.includes('ignored') && responses.length === 0 ? { misnamed } : 'ignored';
-    const hasUnreadParts = otherField(args, ['compare', 'success', 'failure']) !== undefined;
+      return uses.has('ignored') && responses.length === 0 ? { misnamed } : 'ignored';
     const failsWithoutCondition = !isConditional && fields['succeeded'] === false;
-    if (hasUnreadParts || failsWithoutCondition || responses.length > branch.length) return 'ignored';
+    if (failsWithoutCondition || responses.length > branch.length) return 'ignored';
   }
-  if (uses.includes('ignored') || !hasNumbers(fields, ['revision'])) return 'ignored';
-  return isConditional || 'revision' in fields || uses.includes('compared') ? 'compared' : 'acknowledgement';
+  if (hasUnreadArguments(args, request.isSingle) || (!request.isSingle && echoesOtherKeys(branch, result)))
+    return 'ignored';
+  if (uses.has('ignored') || !hasNumbers(fields, ['revision'])) return 'ignored';
+  return isConditional || 'revision' in fields || uses.has('compared') ? 'compared' : 'acknowledgement';
+}
+
+/** A misnamed field leaves its default in place: the value null, or the comparison `=`. */
+function hasUnreadArguments(args: unknown, isSingle: boolean): boolean {
+  if (!isRecord(args)) return false;
+  if (isSingle)
+    return otherField(args, ['type', 'key', 'value', 'target', 'result', 'lease', 'prevKv']) !== undefined;
+  const parts = Object.values(args).flat();
+  return (
+    otherField(args, ['compare', 'success', 'failure']) !== undefined ||
+    parts.some((part) => hasUnreadArguments(part, true))
+  );
+}
+
+/** The responses of a transaction are matched with its operations by position, whichever keys they name. */
+function echoesOtherKeys(ops: readonly MicroOp[], result: unknown): boolean {
+  return (
+    isMicroOpList(result) &&
+    (result as readonly unknown[][]).some(([, key], index) => keyToString(key) !== ops[index]?.key)
+  );
 }
 
 function responseUse({ type, value }: MicroOp, response: unknown, args: unknown): ResultUse {

@@ -171,7 +171,7 @@ function parseComparison(input: unknown): Comparison {
   return { key: keyToString(key), target: knownTarget, result: String(result), value };
 }
 
-function keyToString(key: unknown): string {
+export function keyToString(key: unknown): string {
   return typeof key === 'string' ? key : canonical(key);
 }
 

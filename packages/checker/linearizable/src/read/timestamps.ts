@@ -10,7 +10,7 @@ export function orderByTime(events: readonly ParsedEvent[]): {
   readonly sorted?: readonly ParsedEvent[];
   readonly unusable?: ParsedEvent;
 } {
-  if (events.every(({ fields }) => fields['time'] === undefined)) return {};
+  if (events.every(({ fields }) => (fields['time'] ?? null) === null)) return {};
   const timed: TimedEvent[] = [];
   const lastOf = new Map<ParsedEvent['process'], TimedEvent>();
   let isSorted = true;

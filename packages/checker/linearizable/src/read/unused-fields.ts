@@ -1,4 +1,5 @@
 import { HistoryError } from '../history.js';
+import { isSame } from '../values.js';
 import type { ParsedEvent } from './events.js';
 
 /** A field that the check ignores, and the first line that has it. */
@@ -35,7 +36,7 @@ export function findUnusedFields(events: readonly ParsedEvent[]): readonly Unuse
     if (type === 'fail' || type === 'info') continue;
     if (type === 'invoke') invocations.set(process, event);
     const unused = [...unknownFields(event)];
-    if (key !== undefined && invocations.get(process)?.key === undefined) unused.push('key');
+    if (key !== undefined && !isSame(key, invocations.get(process)?.key ?? null)) unused.push('key');
     const index = fields['index'] ?? lastIndex;
     if (typeof index === 'number' && index >= lastIndex) lastIndex = index;
     else unused.push('index');

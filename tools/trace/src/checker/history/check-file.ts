@@ -12,7 +12,7 @@ import {
 } from '@synod/linearizable';
 import { InputError } from '@synod/tla';
 import { readInputText } from '@synod/tla/node/internal';
-import { observeModel } from './custom-model.js';
+import { observeModel } from './observe-model.js';
 
 /** The result of checking one history file. */
 export interface HistoryResult {
@@ -28,6 +28,7 @@ export interface HistoryResult {
     | { readonly type: 'initial' }
     | { readonly type: 'order'; readonly linearizableBy: 'lines' | 'timestamps' };
   readonly falsyStates: readonly unknown[];
+  readonly hasMutatedState: boolean;
 }
 
 /**
@@ -47,7 +48,14 @@ export async function checkHistoryFile(
     const byLines = checkEvents(history.events, observed?.model, options);
     const byTime = history.eventsByTime && checkEvents(history.eventsByTime, observed?.model, options);
     const verdict = byTime === undefined ? byLines.verdict : combine(byLines.verdict, byTime.verdict);
-    return { file, history, model: byLines.model, verdict, falsyStates: [...(observed?.falsyStates ?? [])] };
+    return {
+      file,
+      history,
+      model: byLines.model,
+      verdict,
+      falsyStates: [...(observed?.falsyStates ?? [])],
+      hasMutatedState: observed?.hasMutatedState() === true,
+    };
   } catch (error) {
     if (error instanceof RangeError && error.message.includes('call stack')) {
       throw new InputError('syntax', 'values are nested too deeply', { file }, { cause: error });

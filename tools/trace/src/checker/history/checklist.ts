@@ -28,7 +28,7 @@ function passResults(
 ): void {
   const check = { kind: 'history', name: file } as const;
   const { compared = 0, total = 0, firstIgnored } = results ?? {};
-  const cause = `the ${model} model does not compare the whole result of ${JSON.stringify(firstIgnored?.f)}${onLine(firstIgnored?.line)}`;
+  const cause = `the ${model} model ignores a part of the arguments or the result of ${JSON.stringify(firstIgnored?.f)}${onLine(firstIgnored?.line)}`;
   if (operations === unknown) checklist.waive(check, 'no-responses');
   else if (compared > 0) {
     const shortfall = { waiver: 'uncompared-results', cause } as const;
@@ -39,7 +39,10 @@ function passResults(
   }
 }
 
-function waiveUnused(checklist: Checklist, { file, history, model, falsyStates }: HistoryResult): void {
+function waiveUnused(
+  checklist: Checklist,
+  { file, history, model, falsyStates, hasMutatedState }: HistoryResult,
+): void {
   const waive = (name: string, waiver: Waiver): void => {
     checklist.add({ kind: 'comparison', name });
     checklist.waive({ kind: 'comparison', name }, waiver);
@@ -51,6 +54,7 @@ function waiveUnused(checklist: Checklist, { file, history, model, falsyStates }
     );
   for (const state of falsyStates)
     waive(`the results for which the ${model} model returned ${String(state)}`, 'null-state');
+  if (hasMutatedState) waive(`the states of the ${model} model`, 'mutated-state');
 }
 
 function onLine(line: number | undefined): string {

@@ -128,6 +128,15 @@ it.each([
   [[...writes(7), ...op('cas', [7, 8], 'false')], /^0 uncompared-results$/],
   [[...writes(7), ...op('cas', [7, 8], true)], /^0$/],
   [op('write', 3), /^0 no-responses$/],
+  [timed(writes(7), () => null), /^0$/],
+  [writes(7).map((event) => ({ ...event, key: event.type })), /^0 unused-fields$/],
+  [writes(7).map((event) => ({ ...event, key: ['a'] })), /^0$/],
+  [[...op('put', { key: 'a', val: 1 }), ...op('get', 'a', null)], /^0 uncompared-results$/],
+  [[...op('put', { key: 'a', value: 1 }), ...op('get', 'a', 1)], /^0$/],
+  [[...put, ...op('txn', { compare: [{ key: 'a', op: '!=', value: 1 }] }, true)], /uncompared-results$/],
+  [[...put, ...op('txn', { compare: [{ key: 'a', result: '=', value: 1 }] }, true)], /^0$/],
+  [[...put, ...op('txn', [['r', 'a', null]], [['r', 'b', 1]])], /uncompared-results$/],
+  [[...put, ...op('txn', [['r', 'a', null]], [['r', 'a', 1]])], /^0$/],
 ])('accounts for every field and result of history %#', async (events, expected) => {
   expect(await check(events)).toMatch(expected);
 });
@@ -143,8 +152,32 @@ it.each([
   ['(n, f, args, result) => (result === n + 1 ? n + 1 : null)', 1, /^0 null-state$/],
   ['(n, f, args, result) => result === n + 1 && n + 1', 1, /^0 null-state$/],
   ['(n) => n + 1', 1, /^0 no-responses uncompared-results$/],
+  ['(n, f, args, result) => ({ ok: result === n + 1 })', 1, /^0 no-responses uncompared-results$/],
   ['async (n) => n + 1', 1, /^2 .*Promise/],
 ])('checks the counter %s, whose second result is %d', async (step, second, expected) => {
   const events = [...op('increment', null, 1), ...op('increment', null, second)];
   expect(await check(events, { model: `{ init: 0, step: ${step} }` })).toMatch(expected);
+});
+
+it.each([
+  ['[...list, args]', 1, '0'],
+  ['[...list, args]', 6, '1'],
+  ['(list.push(args), list)', 1, '0 mutated-state'],
+  ['(list.push(args), list)', 6, '1 mutated-state'],
+])('checks a list that grows by %s, and reports the size %d', async (push, size, expected) => {
+  const step = `(list, f, args, result) => f === 'push' ? ${push} : result === list.length ? list : undefined`;
+  const events = [...op('push', 3, 'ok'), ...op('size', null, size)];
+  expect(await check(events, { model: `{ init: [], step: ${step} }` })).toBe(expected);
+});
+
+it('counts the completion of an operation that a custom model can refuse', async () => {
+  const model = `{ init: false, step: (isHeld, f) => isHeld === (f === 'lock') ? undefined : !isHeld }`;
+  expect(await check([...op('lock'), ...op('unlock')], { model })).toBe('0');
+  expect(await check([...op('lock'), ...op('lock')], { model })).toBe('1');
+});
+
+it('distinguishes the states of a custom model that are Maps', async () => {
+  const step = `(map, f, args, result) => f === 'write' ? new Map([[0, args]]) : result === map.get(0) ? map : undefined`;
+  const model = `{ init: new Map(), step: ${step} }`;
+  expect([await check(writes(7), { model }), await check(writes(3), { model })]).toEqual(['0', '1']);
 });
