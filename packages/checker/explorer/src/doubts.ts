@@ -122,7 +122,7 @@ function unsoundReductions({ model: { lowered }, config, deadline }: Job): reado
     add(
       `the states that VIEW ${config.view} merges`,
       'hidden-variable',
-      `they may differ in ${describeFormula(hidden)}, which a check or a guard reads; add ${lowered.variables[hidden.index]} to the view`,
+      `they may differ in ${describeFormula(hidden)}, on which a check or a step depends; add ${lowered.variables[hidden.index]} to the view, or make sure that the difference cannot matter`,
     );
   const choice = sampledChoice(lowered);
   if (choice !== undefined)

@@ -91,8 +91,13 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['INVARIANT P VIEW Q', '«y¦y % 2» >= 0 Q == <<x, y % 2>>'],
     ['VIEW P', '<<x«¦, y»>>'],
     ['INIT Init NEXT P VIEW Q INVARIANT R', raw`x' = 1 - x /\ y' = y + 1 Q == x R == «y¦x» < 5`],
+    ['INIT Init NEXT P VIEW Q', raw`y' \in {y, y + 1} /\ x' = «y¦x» \div 3 Q == x`],
+    ['INIT Init NEXT P VIEW Q', raw`\E i \in 0..«y¦x» : y' = i /\ x' = i Q == x`],
+    ['INIT Init NEXT P VIEW Q', raw`y' = 1 /\ x' = 2 * y Q == «x¦x % 2»`],
+    ['INIT Init NEXT Right VIEW Q ACTION_CONSTRAINT P', '«y¦x» = 0 Q == x'],
   ],
   'random-choice': [
+    ['PROPERTY P', '<>(x >= «RandomElement(1..3)¦3»)'],
     ['INIT Init NEXT P', raw`y' = y /\ x' «= Guess¦\in »(1..3)`],
     ['INIT P NEXT Up', raw`y = 0 /\ x \in «RandomSubset(2, 1..3)¦1..3»`],
   ],

@@ -45,11 +45,17 @@ export function evaluateChecks(
   explore: () => CompiledResult,
 ): EvaluatedResult {
   const assumptions = engineAssumptions(engine, spec);
+  const statePredicates = lowered.properties.filter(
+    ({ initial, always, steps, temporal }) =>
+      always.length + steps.length + temporal.length === 0 &&
+      initial.some((part) => !lowered.lowering.facts.isConstant(part)),
+  );
   const evaluated = {
     assumptions,
     invariants: names(engine.invariants),
     properties: names(engine.properties),
     temporal: [...names(lowered.unchecked), ...(engine.queueProperties ?? [])],
+    statePredicates: names(statePredicates),
   };
   return { ...explore(), evaluated };
 }
@@ -72,7 +78,7 @@ export function exploredChecklist(
     waivesLiveness = false,
   }: { readonly except?: readonly string[]; readonly waivesLiveness?: boolean } = {},
 ): Checklist {
-  const { assumptions, invariants, properties, temporal } = evaluated;
+  const { assumptions, invariants, properties, temporal, statePredicates = [] } = evaluated;
   const checklist = modelChecklist(
     { space: { checks: { modules, root, config, assumptions, ignoredConjuncts } } },
     checkPolicy,
@@ -84,7 +90,8 @@ export function exploredChecklist(
   for (const check of checklist.pending('invariant'))
     if (invariants.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
   for (const check of checklist.pending('property')) {
-    if (!temporal.includes(check.name)) {
+    if (statePredicates.includes(check.name)) checklist.waive(check, 'initial-states-only');
+    else if (!temporal.includes(check.name)) {
       if (properties.includes(check.name)) checklist.pass(check, { unit: 'states', count: graph.size });
     } else if (except.includes(check.name)) checklist.waive(check, 'option', excepted);
     else decideTemporal(checklist, check, tlc, waivesLiveness);

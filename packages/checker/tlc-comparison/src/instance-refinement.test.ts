@@ -6,6 +6,7 @@ import { openModule } from '@synod/state-space/node/internal';
 import type { Config } from '@synod/tla';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { evaluateChecks, exploredChecklist } from './checklist.js';
+import { checkEquivalence } from './equivalence/check.js';
 import { compileWithRefinements } from './instance-refinement.js';
 import { exploreCompiled } from './sides/compiled.js';
 import type { CompiledResult } from './sides/result.js';
@@ -134,6 +135,26 @@ describe('checkTranscription checks a refinement against the instantiated module
     expect((await checkTranscription(counter('Fast', S), file, { keep })).verdict).toBe('conforms');
     expect((await checkTranscription(other, file, { keep })).verdict).toBe('diverges');
   });
+});
+
+it.each([
+  ['0', ['no-abstract-step']],
+  ['n', []],
+])('the refinement mapping n <- %s has the waivers %j', async (mapping, expected) => {
+  const file = fast(`S == INSTANCE Slow WITH n <- ${mapping}`, { Slow: adds(2) });
+  const code = counter('Fast', S);
+  const refinements = code.refinements.map((refinement) =>
+    mapping === 'n' ? refinement : { ...refinement, mapping: () => ({ n: 0 }) },
+  );
+  const transcribed = await checkTranscription({ ...code, refinements }, file);
+  const program = {
+    initialStates: [{ n: 0 }],
+    successors: ({ n }: { n: number }) => (n < 4 ? [{ n: n + 2 }] : []),
+  };
+  const { conclusion } = await checkEquivalence(file, program, { refines: ['S'] });
+  const unchecked = expected.map((waiver) => ({ name: 'S', waiver }));
+  expect(transcribed).toMatchObject({ verdict: 'conforms', unchecked });
+  expect(conclusion).toMatchObject({ verdict: 'passed', unchecked });
 });
 
 describe('a required refinement', () => {

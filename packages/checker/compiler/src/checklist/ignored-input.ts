@@ -59,7 +59,8 @@ function instanceAssumptions(modules: Modules, root: string, config: Config): re
           {
             ...check,
             waiver: 'unevaluated-assumption',
-            reason: `${truth}. TLC ignores it too, so make sure that it holds`,
+            // After its colon, an error advises to bound the formula, which would weaken the other module's ASSUME.
+            reason: `${truth.split(': ', 1)[0]}. TLC ignores it too, so make sure that it holds`,
           },
         ];
       return [{ ...check, waiver: 'instance-assumption' }];

@@ -74,9 +74,9 @@ function evaluate(formula: Formula, { lowering, variables, texts }: Lowered): Va
   }
 }
 
-/** A use of a variable that the VIEW does not determine: in a check or, if the VIEW omits it entirely, in a guard. */
+/** A use of a variable that the VIEW does not determine: in a check or, if the VIEW omits it entirely, in a step. */
 export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefined {
-  const { view, next, lowering } = lowered;
+  const { view, next, actionConstraints, lowering } = lowered;
   if (view === undefined) return undefined;
   const kept = new Set(keptBy(view.body, lowered).map(identityOf));
   const hiddenIn = (roots: readonly Formula[]): readonly Formula<'variable'>[] =>
@@ -84,8 +84,11 @@ export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefine
       .filter((formula) => formula.op === 'variable')
       .filter(({ index }) => !kept.has(index));
   const { now: viewed } = lowering.facts.reads(view.body);
-  const guards = next === undefined ? [] : guardsOf(next);
-  return hiddenIn(safetyFormulas(lowered))[0] ?? hiddenIn(guards).find(({ index }) => !viewed.has(index));
+  const inputs = [
+    ...(next === undefined ? [] : inputsOf(next, kept)),
+    ...actionConstraints.map(({ body }) => body),
+  ];
+  return hiddenIn(safetyFormulas(lowered))[0] ?? hiddenIn(inputs).find(({ index }) => !viewed.has(index));
 }
 
 function identityOf(formula: Formula): number | string {
@@ -110,8 +113,19 @@ function keptBy(view: Formula, lowered: Lowered): readonly Formula[] {
   ];
 }
 
-function guardsOf(plan: Plan): readonly Formula[] {
-  return [...('condition' in plan ? [plan.condition] : []), ...subplans(plan).flatMap(guardsOf)];
+/**
+ * The formulas that decide which steps there are, and what they assign to the variables that the view keeps whole. Another
+ * variable may store a hidden value in a part that is hidden too, as a message does its timestamp.
+ */
+function inputsOf(plan: Plan, kept: ReadonlySet<number | string>): readonly Formula[] {
+  const rest = subplans(plan).flatMap((part) => inputsOf(part, kept));
+  if ('condition' in plan) return [plan.condition, ...rest];
+  if (plan.step === 'assign' && kept.has(plan.variable)) return [plan.value, ...rest];
+  if (plan.step !== 'each') return rest;
+  // `x' \in S` is planned as a loop over S.
+  const { bound, next } = plan;
+  const isHiddenChoice = next.step === 'assign' && next.span === plan.span && !kept.has(next.variable);
+  return isHiddenChoice ? rest : [bound.set, ...rest];
 }
 
 /** The library's operators that yield one of several possible values. */
@@ -125,8 +139,9 @@ const samplers: ReadonlySet<string> = new Set([
 
 /** A choice of which the search tries only one outcome. */
 export function sampledChoice(lowered: Lowered): Formula | undefined {
-  const { init, next } = lowered;
-  const roots = [init, next ?? [], safetyFormulas(lowered), constraintFormulas(lowered)].flat();
+  const { init, next, properties } = lowered;
+  const temporal = properties.flatMap((property) => property.temporal);
+  const roots = [init, next ?? [], safetyFormulas(lowered), constraintFormulas(lowered), temporal].flat();
   return reachableFormulas(roots).find((formula) =>
     formula.op === 'call'
       ? isLibrary(formula.definition) && samplers.has(formula.definition.name.replace(/.*!/, ''))

@@ -89,4 +89,6 @@ export interface EvaluatedChecks {
   readonly properties: readonly string[];
   /** The properties with a part that applies to whole behaviours, such as liveness. That part was not evaluated. */
   readonly temporal: readonly string[];
+  /** The properties that say something only about the initial states. */
+  readonly statePredicates?: readonly string[];
 }
