@@ -1,5 +1,5 @@
 // One small module, one planted fault per row, and every front end. A cell may pass only if it names what it did not check.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Specification } from '@synod/spec';
 import { findTlc } from '@synod/tlc';
@@ -106,6 +106,7 @@ interface Fault {
   readonly file?: string;
   readonly hasLimit?: boolean;
   readonly hasUnknownOption?: boolean;
+  readonly deny?: readonly string[];
   /** The model has no states, the trace no events, and the module no theorem. */
   readonly isEmpty?: boolean;
 }
@@ -143,8 +144,14 @@ async function command(
   [name = '', ...args]: string[],
   limit: string[],
 ): Promise<Cell> {
-  const options = [...(fault.hasLimit ? limit : []), ...(fault.hasUnknownOption ? ['--invariantz'] : [])];
+  const options = [
+    ...(fault.hasLimit ? limit : []),
+    ...(fault.hasUnknownOption ? ['--invariantz'] : []),
+    ...(fault.deny ? ['--deny', fault.deny.join()] : []),
+  ];
   const { status, stdout, stderr } = await synod([name, ...options, ...args], { cwd: dir });
+  // A denied waiver must give exit code 2, and no other.
+  if (fault.deny !== undefined) return { passed: status !== 2, text: stdout + stderr };
   const json = JSON.parse((await synod([name, '--json', ...options, ...args], { cwd: dir })).stdout);
   expect(json.exitCode).toBe(status);
   const listed = status === 0 ? json.unchecked : [];
@@ -178,7 +185,8 @@ async function assertion(run: () => Promise<{ pass: boolean; message: () => stri
 
 const open = (dir: string, { hasLimit }: Fault) =>
   openSpecification({ spec: join(dir, 'Dial.tla'), limit: hasLimit ? 1 : undefined });
-const unknown = ({ hasUnknownOption }: Fault): object => (hasUnknownOption ? { invariantz: true } : {});
+const optionsOf = ({ hasUnknownOption, deny }: Fault): object =>
+  hasUnknownOption ? { invariantz: true } : { deny };
 const spec = ['--spec', 'Dial.tla'];
 
 const frontEnds = {
@@ -186,8 +194,8 @@ const frontEnds = {
   validate: (dir, fault) => command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
   enforcing: (dir, fault) =>
     command(dir, fault, ['validate', 'run.ndjson', ...spec, '--invariants'], ['--max-frontier', '0']),
-  async action(dir) {
-    const inputs = { traces: '**/*.ndjson', spec: 'Dial.tla' };
+  async action(dir, { deny = [] }) {
+    const inputs = { traces: '**/*.ndjson', spec: 'Dial.tla', deny: deny.join() };
     const job = { dir, env: { RUNNER_TEMP: join(dir, 'runner') }, inputs, skippedStep: 'Install synod' };
     const { status, output } = runAction(join(root, 'action.yml'), job);
     return { passed: status === 0, text: output };
@@ -203,13 +211,13 @@ const frontEnds = {
   toConformTo: (dir, fault) =>
     assertion(async () =>
       toConformTo(join(dir, 'run.ndjson'), await open(dir, fault), {
-        ...unknown(fault),
+        ...optionsOf(fault),
         ...(fault.hasLimit ? { strict: false, maxFrontier: 0 } : {}),
       }),
     ),
   toCover: (dir, fault) =>
     assertion(async () =>
-      toCover([join(dir, 'run.ndjson')], await open(dir, fault), { states: 100, ...unknown(fault) }),
+      toCover([join(dir, 'run.ndjson')], await open(dir, fault), { states: 100, ...optionsOf(fault) }),
     ),
   assertConforms: (dir, fault) =>
     assertion(async () => {
@@ -223,7 +231,7 @@ const frontEnds = {
         },
         observe: () => ({ n }),
       };
-      await assertConforms(await open(dir, fault), adapter, unknown(fault));
+      await assertConforms(await open(dir, fault), adapter, optionsOf(fault));
     }),
   async page(dir, { hasLimit }) {
     const [tla, cfg] = ['Dial.tla', 'Dial.cfg'].map((name) => readFileSync(join(dir, name), 'utf8')) as [
@@ -240,7 +248,7 @@ const frontEnds = {
   check: (dir, fault) =>
     assertion(async () => {
       const code = fault.isEmpty ? { ...transcription, Init: () => [] } : transcription;
-      const options = { ...unknown(fault), limit: fault.hasLimit ? 1 : undefined };
+      const options = { ...optionsOf(fault), limit: fault.hasLimit ? 1 : undefined };
       const { verdict, text } = await checkTranscription(code as never, join(dir, 'Dial.tla'), options);
       console.info(text);
       return { pass: verdict === 'conforms', message: () => '' };
@@ -256,7 +264,7 @@ const frontEnds = {
           successors(type, n, fault.wraps ?? true),
       };
       await assertEquivalent(join(dir, 'Dial.tla'), code, {
-        ...unknown(fault),
+        ...optionsOf(fault),
         limit: fault.hasLimit ? 1 : undefined,
       });
     }),
@@ -267,7 +275,7 @@ const frontEnds = {
         ({ choose, log }) => {
           for (let steps = fault.isEmpty ? 0 : choose([1, 3]); steps > 0; steps--) log('Up');
         },
-        { ...unknown(fault), maxSchedules: fault.hasLimit ? 1 : undefined },
+        { ...optionsOf(fault), maxSchedules: fault.hasLimit ? 1 : undefined },
       );
     }),
 } satisfies Record<string, (dir: string, fault: Fault) => Promise<Cell>>;
@@ -276,7 +284,7 @@ const frontEnds = {
 //   F  does not pass, and names the cause
 //   W  passes, and names what it did not check
 //   P  passes: it applies the entry as TLC does, or there is no fault
-//   -  does not apply: the front end has no such option, or reads no files
+//   -  does not apply: the front end has no such option, reads no files, or shares the code with another
 const table: readonly [string, string, Fault, RegExp][] = [
   ['P P P P P P P P P P P P P P P', 'no fault', {}, /./],
   ['F F F F F F F F F F F W F F F', 'a false ASSUME', { start: 2 }, /Sane/],
@@ -302,6 +310,12 @@ const table: readonly [string, string, Fault, RegExp][] = [
   ['W W W W F F W F F W F W W F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],
   ['F F F F F F F F F - F F F F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
   ['F F F - F W F F F F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  [
+    'F F - F F F F F F - F F - F F',
+    'a denied waiver',
+    { cfg: '_PERIODIC TypeOK', deny: ['vacuous', 'not-applied'] },
+    /waiver\s+not-applied\s+is\s+denied/,
+  ],
   ['F F F - F F F F F - F F F F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
   [
     'W F F F F F F F F F F F W F F',
@@ -434,8 +448,8 @@ const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
     /infinite set/,
   ],
   [
-    'a state predicate as the PROPERTY of a trace',
-    { enforcing: 'W' },
+    'a state predicate as a PROPERTY',
+    { enforcing: 'W', assertEquivalent: 'W' },
     property('Small'),
     property('[]TypeOK'),
     /only in the initial states/,
@@ -497,3 +511,24 @@ it.each([
     expect([passed, text.includes('not checked: action Add')], text).toEqual([true, isListed]);
   }),
 );
+
+it.each([
+  [['history', 'writes.json'], 'vacuous', 'no-responses'],
+  [['simulate', '--seeds', '1..2', '--workers', '1', '--shard', '1/2'], 'all', 'other-shards'],
+])('%j --deny %s exits with 2', (args, deny, waiver) =>
+  withFolder(async (dir) => {
+    writeFileSync(join(dir, 'writes.json'), '[[1, "invoke", "write", 3], [1, "ok", "write", 3]]');
+    const { status, stderr } = await synod([...args, '--deny', deny], { cwd: dir });
+    expect([status, stderr]).toEqual([2, expect.stringContaining(`--deny does not allow ${waiver}`)]);
+  }),
+);
+
+it('reports a skipped file as a JUnit error if its waiver is denied', () =>
+  withFolder(async (dir) => {
+    writeFiles(dir, { file: 'traces/notes.txt' });
+    renameSync(join(dir, 'run.ndjson'), join(dir, 'traces/run.ndjson'));
+    writeFileSync(join(dir, 'traces/other.json'), '{"name":"not a trace"}');
+    const args = ['validate', 'traces', ...spec, '--deny', 'not-strict', '--junit', 'report.xml'];
+    expect((await synod(args, { cwd: dir })).status).toBe(2);
+    expect(readFileSync(join(dir, 'report.xml'), 'utf8')).toMatch(/"skipped files".*\s*<error/);
+  }));

@@ -73,6 +73,16 @@ it.each([assertConforms, assertDriven])('$name names what it did not check, once
   expect(lines.filter((line) => line.includes('invariant Low, property Still'))).toHaveLength(1);
 });
 
+it.each([assertConforms, assertDriven])(
+  '$name is inconclusive only under a denied waiver',
+  async (assertion) => {
+    await assertion(model, stairs(), { deny: ['vacuous'] });
+    await expect(assertion(model, stairs(), { deny: ['needs-search'] })).rejects.toMatchObject({
+      code: 'inconclusive',
+    });
+  },
+);
+
 it('is inconclusive without a step', async () => {
   const inconclusive = { code: 'inconclusive' };
   const { unchecked } = await driveBehaviours(model, stairs(), [{ start: 0, steps: [] }]);

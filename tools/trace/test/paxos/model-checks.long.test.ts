@@ -41,6 +41,15 @@ it.each([
   expectOneLine(await runEdited(model, 'ASSUME Planted == 1 = 2', '', args), /assumption Planted is false/);
 });
 
+it.each([
+  ['MCPaxosOne', 'check'],
+  ['MCConsensusLive', 'live'],
+])('a denied waiver of %s makes %s inconclusive', async (model, command) => {
+  const args = [command, '--deny', 'needs-search'];
+  const { status, stderr } = await runEdited(model, 'Planted == TRUE', 'POSTCONDITION Planted', args);
+  expect([status, stderr]).toEqual([2, expect.stringContaining('--deny does not allow needs-search')]);
+});
+
 it('check rejects an invariant that the transcription lacks', async () => {
   const run = await runEdited('MCPaxosOne', 'Planted == msgs = msgs', 'INVARIANT Planted', ['check']);
   expectOneLine(run, /invariant Planted is not defined in the TypeScript transcription/);

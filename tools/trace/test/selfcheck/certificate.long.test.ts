@@ -34,6 +34,8 @@ describe('synod certificate', () => {
       expect(stdout).toMatch(
         /^MCPaxosTiny: 3,921 states, matches the certificate\nnot checked: invariant TypeOK, .*\n$/,
       );
+      const denied = await synod(['--project', project, 'certificate', 'MCPaxosTiny', '--deny', 'all']);
+      expect([denied.status, denied.stderr]).toEqual([2, expect.stringContaining('not allow needs-search')]);
 
       const change = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
       const other = await synodWith(change, ['--project', project, 'certificate', 'MCPaxosTiny']);

@@ -33,7 +33,9 @@ export async function printReports(
   viewerTraces: readonly ValidatedTrace[],
 ): Promise<void> {
   const { executions: reports, skippedFiles: skipped } = result;
-  const strict = options.strict === true;
+  const rejectsSkipped =
+    options.strict === true ||
+    result.conclusion.unchecked.some(({ deniedWaiver }) => deniedWaiver === 'not-strict');
   const skippedText = skippedFilesText(skipped);
   const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {
@@ -42,7 +44,7 @@ export async function printReports(
     if (reason !== undefined) console.error(`synod: ${reason}`);
     if (report.excerpt !== undefined) console.error(report.excerpt);
   }
-  if (skippedText !== undefined && strict)
+  if (skippedText !== undefined && options.strict === true)
     console.error(`synod: ${skippedText}: --strict does not allow skipped files`);
   // The code for each report format is imported only if that format is requested.
   if (options.json === true) console.log(reportsJson(result));
@@ -64,12 +66,12 @@ export async function printReports(
     );
   if (process.env['GITHUB_ACTIONS'] === 'true') {
     const { annotations, skippedFileAnnotations } = await import('./ci-reports.js');
-    for (const line of [...annotations(reports), ...skippedFileAnnotations(skipped, strict)])
+    for (const line of [...annotations(reports), ...skippedFileAnnotations(skipped, rejectsSkipped)])
       console.error(line);
   }
   if (options.junit !== undefined) {
     const { reportsJunit } = await import('./ci-reports.js');
-    await writeReportFile(options.junit, reportsJunit(reports, skipped, strict, shardLine));
+    await writeReportFile(options.junit, reportsJunit(reports, skipped, rejectsSkipped, shardLine));
   }
   if (options.html !== undefined) {
     const { toValidatedTrace, pageText } = await import('@synod/page');
