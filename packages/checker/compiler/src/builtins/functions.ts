@@ -1,6 +1,6 @@
 import { EvaluationError } from '@synod/tla';
 import { type Operations, predicate, pure } from '../builtins/operation.js';
-import { domainRemedy, fieldRemedy, typeRemedy } from '../diagnose/values.js';
+import { domainRemedy, fieldRemedy, typeRemedy, updateRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
 import { warn } from '../values/context.js';
 import { fail, requireInteger } from '../values/errors.js';
@@ -113,7 +113,7 @@ function reportUpdateOutsideDomain(f: InternedValue, argument: Value, span: Span
   warn(
     span,
     () =>
-      `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}${argument === 0 && kind === 'tuple' ? domainRemedy(f, argument) : ''}`,
+      `EXCEPT has no effect: ${show(argument)} is outside the domain of ${show(f)}${updateRemedy(f, argument)}`,
   );
 }
 

@@ -92,6 +92,7 @@ export const foreignMembers: ReadonlyMap<string, string> = bySpelling({
   abs: 'define `Abs(n) == IF n < 0 THEN -n ELSE n`',
   floor: '`a \\div b` divides and rounds down',
   random: "write a choice as `x' \\in 1..6`, and every value is checked",
+  'assert expect': 'write the condition alone, in a definition that the cfg file lists under INVARIANT',
   log: 'print with `PrintT(value)` of the module TLC',
 });
 

@@ -43,6 +43,7 @@ export function undefinedNameRemedy(
   if (/^\s*=>/.test(after) && /(?:,|==)\s*$/.test(before))
     return `\`=>\` means "implies". For an arrow function, pass \`LAMBDA ${name} : …\`, or ${forms.definition}`;
   if (before.endsWith('[') && /^\s*->/.test(after)) return `define that set, or ${forms.record}`;
+  if (before.endsWith('{') && /^\s*\\in\b/.test(after)) return `write a filter as \`{${name} \\in S : P}\``;
   if (after.startsWith("'")) return 'add it to VARIABLES';
   if (name === 'vars') return 'define it as the tuple of all variables, as in `vars == <<x, y>>`';
   return `declare it under VARIABLES or CONSTANTS, define it, or bind it with \`\\E ${name} \\in S :\`. For a string, write "${name}"`;
@@ -52,6 +53,7 @@ export function undefinedNameRemedy(
 export function arityRemedy({ name, arguments: operands }: Application, arity: number): string {
   if (/^\W/.test(name)) return operands.length === 0 ? ': an operand is missing' : '';
   if (arity === 0) return `: to index a sequence or a function, write \`${name}[…]\``;
+  if (name === 'SubSeq') return `: ${foreignMembers.get('slice')}`;
   if (standardOperators.has(name)) return operands.length === 0 ? `: call it as \`${name}(…)\`` : '';
   return operands.length === 0
     ? `: call it as \`${name}(…)\`. To try every argument, put \`\\E x \\in S :\` before the call`
@@ -59,7 +61,7 @@ export function arityRemedy({ name, arguments: operands }: Application, arity: n
 }
 
 /** What to do about a name in the cfg file that is not a definition. */
-export function configNameRemedy(name: string, defined: readonly string[]): string {
+export function configNameRemedy(name: string, defined: readonly string[], root: string): string {
   const similar = similarName(name, [
     ...defined,
     'INVARIANT',
@@ -70,7 +72,8 @@ export function configNameRemedy(name: string, defined: readonly string[]): stri
   ]);
   if (similar !== undefined && (name !== 'Spec' || /spec/i.test(similar))) return `did you mean ${similar}?`;
   const body = name === 'Spec' ? 'Init /\\ [][Next]_vars' : '…';
-  return `name another definition, or add \`${name} == ${body}\` above the module's \`====\``;
+  const example = name === root && defined.includes('Spec') ? ', such as Spec' : '';
+  return `name another definition${example}, or add \`${name} == ${body}\` above the module's \`====\``;
 }
 
 /** A cfg file to start from, on one line, which a cfg file allows. */

@@ -17,6 +17,7 @@ const header =
 const commas = 'separate the items with commas';
 const unchanged = 'for several variables, write `UNCHANGED <<a, b>>`';
 const filter = 'write a filter as `{x \\in S : P}`, and a map as `{e : x \\in S}`';
+const emptyCollection = 'write the empty sequence as `<<>>`, and the empty set as `{}`';
 const empty = 'write an operator that has no parameters without parentheses';
 
 /** Text that is not TLA+, whatever a module defines. The parser often fails only some tokens later. */
@@ -27,6 +28,7 @@ export const foreignSyntax: readonly Rule[] = [
   [/!(?=[\w(])(?<=(?:[=(>~:]|\/\\|\\\/|\b(?:IF|THEN|ELSE|IN)) +!|\(!)/, forms.negation],
   [/'(?<=(?:[=#({[,]|<<|->|THEN|ELSE) *')[^'\n]*'/, 'write a string in double quotes'],
   [/[+*-]=(?![=<>])/, `${forms.assignment}, or in an EXCEPT as in \`![i] = @ + 1\``],
+  [/\[\](?<=[\w'] *[=#] *\[\])/, emptyCollection],
   [/\?\./, 'test for a field with `"name" \\in DOMAIN r`, and read it as `r.name`'],
   [/(?<!\?)\?(?!\?)/, forms.if],
   [/;/, `remove the semicolon. Separate items with commas, and ${conjunction}`],
@@ -40,6 +42,10 @@ export const headRules: readonly Rule[] = [
   [/^ *‸#/m, forms.comment],
   [/[\w)\]] *‸<> *[\w"]/, forms.inequality],
   [/‸(?:UNION|SUBSET)/, 'between two sets, write `\\cup` or `\\subseteq`'],
+  [
+    /\bLET\s*‸(?:[{[]|<<)/,
+    'there is no destructuring: define each name, as in `LET a == r.a b == s[1] IN …`',
+  ],
   [/‸EXTENDS/, 'write one EXTENDS, directly after the header, with commas between the modules'],
   [/(?:VARIABLE|CONSTANT)S?\s[\w\s,]*‸(?::|\\in)|‸\w+(?:\([\w, ]*\)?)? *: *\w.*=/, annotation],
   [
@@ -102,10 +108,7 @@ export const expressionRules: readonly Rule[] = [
   [/\w\(‸\)/, empty],
   [/\(‸\) *=>|\(\w+‸,[\w, ]*\) *=>/, forms.definition],
   [/,\s*‸(?:[)\]}]|>>|VARIABLE|CONSTANT)/, 'remove the trailing comma'],
-  [
-    /(?:[=#,(]|\|->)(?<!==) *\[\]\s*(?:‸|\S+ *‸)|= *‸\[\]/,
-    'write the empty sequence as `<<>>`, and the empty set as `{}`',
-  ],
+  [/(?:[=#,(]|\|->)(?<!==) *\[\]\s*(?:‸|\S+ *‸)|= *‸\[\]/, emptyCollection],
   [/[<>]=? *[\w']+ *‸[<>]/, 'comparisons do not chain: write `a < b /\\ b < c`', /precedence/],
   [/\{[^{}:]*\|(?!->)[^{}:]*‸/, filter],
   [/^\s*‸(?:\/\\|\\\/)/m, 'align the bullets of each list in one column, or add parentheses', /precedence/],

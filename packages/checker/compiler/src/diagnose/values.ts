@@ -10,7 +10,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^integer \+ set/, 'add to a set with `S \\cup {x}`'],
   [/^integer - set/, 'remove from a set with `S \\ {x}`'],
   [/^integer \+ sequence/, 'extend a sequence with `Append(s, x)` or `s \\o t`'],
-  [/^integer \+ string/, 'join strings with `\\o`, and write numbers without quotes'],
+  [
+    /^integer \+ string/,
+    'join strings with `\\o`, and convert a number with `ToString(n)` of the module TLC. To add, write numbers without quotes',
+  ],
   [/^integer .* string/, 'write numbers without quotes. Strings can only be compared with `=` and `#`'],
   [/^integer .* set|^sequence Len set/, 'the size of a set is `Cardinality(S)`, from FiniteSets'],
   [/^integer .* sequence|^set Cardinality sequence/, 'the length of a sequence is `Len(s)`'],
@@ -20,9 +23,16 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     'a bare word in the cfg file is a model value: write a number or a set there',
   ],
   [/^set \[a : S\]/, `\`[a : S]\` is a set of records. For one record, write \`[a |-> $]\``],
-  [/^set .*->/, '`[S -> T]` is a set of functions. For one function, write `[x \\in S |-> $]`'],
   [
-    /^set \\(?:cup|cap)? sequence/,
+    /^set \[S -> T\]/,
+    'S and T are sets, such as `1..3` or `{"a", "b"}`. For one function whose values are all $, write `[x \\in S |-> $]`',
+  ],
+  [
+    /^set \\ sequence/,
+    'shorten a sequence with `Tail(s)` or `SelectSeq(s, LAMBDA x : P)`, or write a set in braces, as in `{x}`',
+  ],
+  [
+    /^set \\(?:cup|cap) sequence/,
     'extend a sequence with `Append(s, x)`, or write a set in braces, as in `{x}`',
   ],
   [/^set \\(?:cup|cap|subseteq)? /, 'the set of that one element is `{$}`'],
@@ -91,9 +101,17 @@ export function infiniteSetRemedy({ sourceLine = '' }: Span): string {
 }
 
 export function domainRemedy(f: Value, argument: Value): string {
+  if (typeOf(f) === 'sequence' && typeOf(argument) === 'set') return `: ${foreignMembers.get('slice')}`;
   if (typeOf(f) !== 'sequence' || typeof argument !== 'number')
     return ': test the key with `k \\in DOMAIN f`, or give every key a value, as in `[k \\in Keys |-> 0]`';
   return ': the indices of a sequence start at 1 and end at `Len(s)`';
+}
+
+/** For an EXCEPT whose key is outside the domain. */
+export function updateRemedy(f: Value, key: Value): string {
+  if (typeOf(f) === 'sequence') return key === 0 ? domainRemedy(f, key) : '';
+  const field = typeOf(key) === 'string' ? '`!.k` means the key "k", and `![k]` the value of k; ' : '';
+  return `: ${field}add a key with \`(k :> value) @@ f\` of the module TLC`;
 }
 
 export function fieldRemedy(record: Value, name: string): string {
@@ -103,9 +121,15 @@ export function fieldRemedy(record: Value, name: string): string {
       name,
       record.shape.domain.map((key) => show(key).replaceAll('"', '')),
     );
-    if (similar !== undefined && similar !== name) return `: did you mean ${similar}?`;
+    if (similar === name)
+      return `: its key ${name} is not the string "${name}". For strings as keys, write them in quotes, also in the cfg file`;
+    if (similar !== undefined) return `: did you mean ${similar}?`;
     return `: add that field, or, if ${name} stands for a key, write \`f[${name}]\``;
   }
-  const remedy = foreignMembers.get(name) ?? (type === 'set' ? `this is a set; ${forms.record}` : undefined);
+  const byType: Readonly<Record<string, string>> = {
+    set: `this is a set; ${forms.record}`,
+    sequence: `this is a sequence, so select an element first, as in \`s[1].${name}\` or \`s[Len(s)].${name}\``,
+  };
+  const remedy = foreignMembers.get(name) ?? byType[type];
   return remedy === undefined ? '' : `: ${remedy}`;
 }

@@ -97,7 +97,12 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
     for (const { type, body, span } of scope.statements) {
       const info = operator(liftDefinition(newDefinition('', body), scope)).body();
       if (type === 'assume' && info.level > 0 && scope.context === context) {
-        throw levelError(`an assumption must be ${describeLevel(0)}`, placeOf(span), info);
+        throw levelError(
+          `an assumption must be ${describeLevel(0)}`,
+          placeOf(span),
+          info,
+          ': to check variables, define a formula, and list it under INVARIANT or PROPERTY',
+        );
       }
     }
   }
@@ -215,7 +220,8 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   if (type === 'apply') return levelOfApplication(expression, env);
   if (type === 'let') return levelOfLet(expression, env);
   if (type === 'lambda') return operatorArgument(expression, expression.parameters.length, env).body();
-  if (type === 'old' && !env.names.has('@')) throw errorAt(span, '`@` is allowed only inside EXCEPT');
+  if (type === 'old' && !env.names.has('@'))
+    throw errorAt(span, '`@` is allowed only inside EXCEPT: elsewhere, write the name of the variable');
   const isTemporal = type === 'opaque' && isTemporalConstruct(expression);
   const bound: LevelInfo = isTemporal ? { ...constantLevel, level: 1, cause: span } : constantLevel;
   const names = type === 'except' ? ['@'] : boundBy(expression);

@@ -98,10 +98,15 @@ function checkArgument(
  * Rejects a mix of temporal formulas and actions. An action may occur in a temporal formula only as `[][A]_v` or
  * `<><<A>>_v`.
  */
-export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, description: string): void {
+export function rejectActionInTemporal(
+  items: readonly LevelInfo[],
+  span: Span,
+  description: string,
+  hint = '',
+): void {
   const isTemporal = items.some(({ level }) => level === 3);
   const action = items.find(({ level }) => level === 2);
-  if (isTemporal && action !== undefined) throw levelError(description, placeOf(span), action);
+  if (isTemporal && action !== undefined) throw levelError(description, placeOf(span), action, hint);
   // A temporal formula stays temporal whatever its parameters are, as in `Spec(A) == Init /\ [][A]_v`.
   for (const parameter of items.flatMap(({ level, dependsOn }) => (level === 3 ? [] : [...dependsOn]))) {
     if (isTemporal) parameter.excludesActions = true;
@@ -283,13 +288,16 @@ export function checkTemporal(
       '<>': 'an action under `<>` must have the form `<<A>>_v`',
     }[name] ?? `an operand of \`${name}\` must not be an action`;
   const form = { '[]': 'box', '<>': 'angle' }[name];
+  const step = { '[]': '`[][Next]_vars`', '<>': '`<><<Action>>_vars`' }[name];
+  const hint = `: write a condition without primes${step === undefined ? '' : `, or ${step}, where vars is the tuple of all variables`}`;
   operands.forEach((operand, index) => {
     if (actuals[index]?.type !== form)
-      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, description);
+      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, description, hint);
   });
 }
 
 export function checkJunction(operator: string, items: readonly LevelInfo[], span: Span): void {
   const description = `a formula joined to a temporal formula by \`${operator}\` must be temporal or at most ${describeLevel(1)}`;
-  rejectActionInTemporal(items, span, description);
+  const hint = ': write the initial values without primes, and the steps as `[][Next]_vars`';
+  rejectActionInTemporal(items, span, description, operator === '/\\' ? hint : '');
 }

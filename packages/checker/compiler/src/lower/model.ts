@@ -208,7 +208,9 @@ export function definitionNamed(
   if (entity?.type !== 'definition') {
     const defined = [...names].flatMap(([other, { type }]) => (type === 'definition' ? [other] : []));
     const remedy =
-      entity === undefined ? configNameRemedy(name, defined) : 'name a formula that is defined with `==`';
+      entity === undefined
+        ? configNameRemedy(name, defined, module.name)
+        : 'name a formula that is defined with `==`';
     const hint = isUntranslated(module) ? `: its ${untranslatedHint}` : `: ${remedy}`;
     const message = `the cfg file refers to ${name}, which module ${module.name} does not define${hint}`;
     throw new InputError('cfg', message, places.get(name));

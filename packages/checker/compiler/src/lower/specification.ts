@@ -169,7 +169,8 @@ export function withUsedDefinitions(formula: Formula<'let'>, body: Formula): For
 function stateFormula(name: string, formula: Formula, { facts: analysis }: Lowering): Formula {
   if (analysis.reads(formula).next.size === 0) return formula;
   const text = truncate(formula.span.text, 60, '…');
-  const message = `\`${text}\` in ${name} is an action, but a temporal formula is required, such as [][${text}]_vars. A whole specification is \`Init /\\ [][Next]_vars\``;
+  const [subject, action] = text === name ? [name, 'Action'] : [`\`${text}\` in ${name}`, text];
+  const message = `${subject} is an action, but a temporal formula is required, such as [][${action}]_vars. A whole specification is \`Init /\\ [][Next]_vars\``;
   throw errorAt(formula.span, message, 'tla-level');
 }
 

@@ -9,6 +9,8 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     '$1 takes one name. Combine formulas in the module, as in Next == A \\/ B',
   ],
   [/^\s*‸?SPEC\b/, 'Write SPECIFICATION'],
+  [/‸\.tla\b/, 'Name a definition, as in SPECIFICATION Spec, and not a file'],
+  [/(\w+)\s*=\s*([\w"]+)‸((?:,\s*[\w"]+)+)\s*$/, 'Write a set in braces, as in $1 = {$2$3}'],
   [/‸['`]/, 'Write a string in double quotes'],
   [/(\w+)\s*<-\s*‸(\d+|".*?"|\{.*\})/, '"<-" names a definition. To give a value, write $1 = $2'],
   [
