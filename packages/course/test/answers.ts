@@ -378,13 +378,35 @@ export const answers: { readonly [exercise: string]: Answers } = {
         /not the one that Paxos specifies/,
       ],
       [edit(acceptor, [', mval: state.maxVal', '']), /not the one that Paxos specifies/],
+      [edit(acceptor, ['bal >= state.maxBal', 'String(bal) >= String(state.maxBal)']), /bal: 10/],
+      [
+        edit(acceptor, [
+          'effects: []',
+          "effects: [{ type: 'send', message: { type: '2a', bal, val: 'v1' } }]",
+        ]),
+        /reply that Paxos does not allow/,
+      ],
+      [
+        edit(
+          acceptor,
+          ['bal >= state.maxBal', 'bal >= (state.seen ?? state.maxBal)'],
+          ['...state, maxBal', '...state, seen: bal, maxBal'],
+          ['{ state, effects: []', '{ state: message.val ? state : { ...state, seen: bal }, effects: []'],
+        ),
+        /reply that Paxos does not allow/,
+      ],
       [code('return state;'), /must return \{ state, effects \}/],
     ],
   },
   proposer: {
     start: /has not proposed/,
-    right: [proposer, proposerWithMap],
+    right: [proposer, proposerWithMap, edit(proposer, ['hasProposed: false', 'seen: new Uint8Array(5)'])],
     wrong: [
+      [edit(proposer, ['some((m) => m.acc === message.acc)', 'includes(message)']), /before a quorum/],
+      [
+        edit(proposer, ['message.bal === state.ballot', '(message.bal === state.ballot || message.mval)']),
+        /before a quorum/,
+      ],
       [edit(proposer, ['promises.some(', 'promises.slice(-1).some(']), /before a quorum/],
       [
         edit(proposer, ['y.mbal - x.mbal', 'String(y.mbal).localeCompare(x.mbal)']),
@@ -422,6 +444,13 @@ export const answers: { readonly [exercise: string]: Answers } = {
         /neither its old state nor its new one/,
       ],
       [inParts('maxVBal: bal, maxVal: message.val', 'maxBal: bal'), /neither its old state nor its new one/],
+      [
+        edit(inParts('...voted'), [
+          '...records)',
+          '...records, { maxBal: records.map((r) => r.maxBal).sort().at(-1) ?? -1 })',
+        ]),
+        /bal: 10/,
+      ],
       [edit(durable, ['state: voted', 'state']), /step returned a state/],
       [
         edit(durable, ['reply }]', "reply }, { type: 'persist', record: state }]"]),

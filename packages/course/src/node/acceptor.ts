@@ -15,7 +15,10 @@ export const acceptors = [
   { id: 'a2', ballots: [0] },
 ] as const;
 
-export type Setting = (typeof acceptors)[number];
+export interface Setting {
+  readonly id: string;
+  readonly ballots: readonly number[];
+}
 
 const sourceOf = ({ id, ballots }: Setting): ModelSource => ({
   root: 'Deliveries',

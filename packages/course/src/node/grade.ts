@@ -2,8 +2,7 @@ import { consensus, constants, paxos, paxosWithThreeBallots } from '../chapters/
 import type { Exercise, Files, Grade, Grader } from '../exercise.js';
 import { gradeWith } from '../grade.js';
 import { inductive } from '../graders/definitions.js';
-import { drivenAcceptor } from './acceptor.js';
-import { durableAcceptor } from './crashes.js';
+import { durableAcceptor, volatileAcceptor } from './acceptor-runs.js';
 import { withProgram } from './program.js';
 import { andProved } from './proof.js';
 import { safeProposer } from './proposer.js';
@@ -18,7 +17,7 @@ const graders: { readonly [exercise: string]: Grader } = {
   'find-mutants': withProgram(
     sameSuccessors([paxos, ['Phase1a', 'Phase1b', 'Phase2b']], [paxosWithThreeBallots, ['Phase2a']]),
   ),
-  acceptor: withProgram(drivenAcceptor),
+  acceptor: withProgram(volatileAcceptor),
   proposer: withProgram(safeProposer),
   restart: withProgram(durableAcceptor),
   'record-trace': withProgram(usefulRecorder),

@@ -13,7 +13,8 @@ export const show = (value: unknown): string =>
 
 /** Freezes a value and its parts, so that a change to an argument throws on the line that makes it. */
 export function frozen<T>(value: T): T {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value))
+  // Freezing a typed array throws.
+  if (typeof value === 'object' && value !== null && !Object.isFrozen(value) && !ArrayBuffer.isView(value))
     for (const part of Object.values(Object.freeze(value))) frozen(part);
   return value;
 }

@@ -44,12 +44,18 @@ function* deliveries({ ballot, voted, orders }: Cluster): Iterable<readonly Mess
   }
 }
 
+const older = (message: Message): readonly Message[] =>
+  message.bal === 0 ? [] : [{ ...message, bal: 0, ...noVote }];
+
 /** The promises alone, then with duplicates and promises for an older ballot, which come early or late. */
 function withNoise(promises: readonly Message[]): readonly (readonly Message[])[] {
-  const older = (message: Message): readonly Message[] =>
-    message.bal === 0 ? [] : [{ ...message, bal: 0, ...noVote }];
+  const afterVote = promises.flatMap((message) => {
+    const bal = (message.mbal ?? -1) + 1;
+    return bal < message.bal ? [{ ...message, bal }] : [];
+  });
   return [
     promises,
+    [...afterVote, ...promises],
     promises.flatMap((message) => [...older(message), message, message]),
     promises.flatMap((message, index) => [message, ...older(message), ...promises.slice(0, index)]),
   ];
@@ -105,7 +111,8 @@ function checkRun(
         `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${own}, and it has received:\n  ${received.map(show).join('\n  ')}`,
       );
     const allowed = ['v1', 'v2'].filter((value) => proposed === undefined && isEnabled(received, value));
-    const result = callStep(program, state, message);
+    // As on a network, a duplicate is another object, which `includes` and a Set do not recognise.
+    const result = callStep(program, state, { ...message });
     state = result.state;
     for (const { message: sent } of result.effects.filter(({ type }) => type === 'send')) {
       const value = ['v1', 'v2'].find(

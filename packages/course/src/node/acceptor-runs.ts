@@ -1,14 +1,26 @@
-// Crashes the learner's acceptor after each effect. The oracle is the starting file, which is correct while it stays up.
+// Gives the learner's acceptor every short sequence of messages, and crashes a durable one after each effect.
+// The oracle is the starting file of the durable acceptor, which is correct while it stays up.
 import { inspect } from 'node:util';
 import { counted } from '@synod/tla';
 import { textOf } from '../content.js';
 import { Rejection } from '../exercise.js';
-import { type AcceptorState, acceptors, callStep, conflict, requestsOf, variables } from './acceptor.js';
+import {
+  type AcceptorState,
+  acceptors,
+  callStep,
+  conflict,
+  drivenAcceptor,
+  requestsOf,
+  variables,
+} from './acceptor.js';
 import { canonical, type Message } from './plain.js';
 import { Program, type ProgramGrader, show } from './program.js';
 
 /** Enough to vote, to be interrupted in a second vote, and to write again after the leftovers. */
 const maxDeliveries = 3;
+
+/** Ballots 9 and 10 expose a comparison of numbers as strings, which is the default of `sort`. */
+const settings = [...acceptors, { id: 'a3', ballots: [9, 10] }];
 
 /** A message, and the number of effects that finish before a crash, if there is one. */
 type Delivery = readonly [message: Message, crashAfter?: number];
@@ -25,12 +37,14 @@ class Run {
   #state: unknown;
   #expected: AcceptorState;
 
-  constructor(program: Program, oracle: Program, id: string) {
+  constructor(program: Program, oracle: Program, id: string, isDurable: boolean) {
     this.#program = program;
     this.#oracle = oracle;
     this.#id = id;
     this.#expected = oracle.call('recover', id, []) as AcceptorState;
-    this.#recover([this.#expected], 'With an empty disk, recover must return the initial state.');
+    this.#state = this.#expected;
+    if (isDurable)
+      this.#recover([this.#expected], 'With an empty disk, recover must return the initial state.');
   }
 
   /** Equal for runs that have the same state and disk. */
@@ -98,15 +112,15 @@ class Run {
 const isSame = (a: AcceptorState, b: AcceptorState): boolean =>
   variables.every((name) => (a[name] ?? null) === (b[name] ?? null));
 
-/** Searches breadth-first, so that a counterexample is a shortest one. */
-export const durableAcceptor: ProgramGrader = (program) => {
+/** Searches breadth-first, so that a counterexample is a shortest one. Returns the number of runs with a crash. */
+function searchRuns(program: Program, { isDurable }: { readonly isDurable: boolean }): number {
   const oracle = new Program('oracle.ts', textOf('exercises/durable-acceptor.ts'));
   let crashes = 0;
-  for (const setting of acceptors) {
+  for (const setting of settings) {
     const prefixes = new Map<string, readonly Delivery[]>([['', []]]);
     // Each run starts afresh, because the top-level variables of the learner's module cannot be copied.
     const extend = (prefix: readonly Delivery[], last: Delivery): number => {
-      const run = new Run(program, oracle, setting.id);
+      const run = new Run(program, oracle, setting.id, isDurable);
       for (const delivery of prefix) run.deliver(delivery);
       const effects = run.deliver(last);
       if (prefix.length + 1 < maxDeliveries && !prefixes.has(run.key))
@@ -117,10 +131,23 @@ export const durableAcceptor: ProgramGrader = (program) => {
       for (const message of requestsOf(setting)) {
         if (prefix.some(([earlier]) => conflict(earlier, message))) continue;
         const effects = extend(prefix, [message]);
+        if (!isDurable) continue;
         for (let finished = 1; finished <= effects; finished++) extend(prefix, [message, finished]);
         crashes += effects;
       }
   }
+  return crashes;
+}
+
+export const volatileAcceptor: ProgramGrader = async (program) => {
+  const summary = await drivenAcceptor(program);
+  // The model sees neither the learner's own fields of the state, nor a reply that equals a leader's message.
+  searchRuns(program, { isDurable: false });
+  return summary;
+};
+
+export const durableAcceptor: ProgramGrader = (program) => {
+  const crashes = searchRuns(program, { isDurable: true });
   return Promise.resolve(
     `Your acceptor kept its promises and votes in ${counted(crashes, 'run')} with a crash.`,
   );
