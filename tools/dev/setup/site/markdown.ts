@@ -51,8 +51,9 @@ export function configureParser(parser: Parser): void {
     state.pos += 2;
     return true;
   });
-  parser.core.ruler.push('synod', ({ tokens }) => {
-    for (const token of tokens) {
+  parser.core.ruler.push('synod', (state) => {
+    state.tokens = state.tokens.flatMap(withCaption);
+    for (const token of state.tokens) {
       // TypeDoc does not escape the code of a language that it does not know.
       if (token.type === 'fence') token.info = languageOf(token.info);
       for (const child of (token.children ?? []) as Token[]) {
@@ -62,6 +63,14 @@ export function configureParser(parser: Parser): void {
       }
     }
   });
+}
+
+/** Shows the file name that follows a listing's language, because later commands refer to it. */
+function withCaption(token: Token): readonly Token[] {
+  const file = token.type === 'fence' ? /^\w+ ([\w./-]+\.\w+)$/.exec(token.info)?.[1] : undefined;
+  if (file === undefined) return [token];
+  const content = `<div class="file-name">${file}</div>`;
+  return [{ type: 'html_block', info: '', content, children: null }, token];
 }
 
 function languageOf(info: string): string {

@@ -57,6 +57,10 @@ it('the site and the package document the same exports, and no deprecated ones',
   expect(readFileSync(join(site, 'functions/synod_explorer.checkModel.html'), 'utf8')).toContain('liveness');
 });
 
+it('a listing shows the name of its file', () => {
+  expect(readFileSync(join(site, 'docs/check/ci.html'), 'utf8')).toContain('>Seats.cfg</div><pre>');
+});
+
 it('TLA+ and placeholders stay text, in prose and in code', slow, async () => {
   const app = await Application.bootstrap(
     { readme: 'none', markdownItLoader: configureParser, logLevel: 'Error' },
