@@ -6,7 +6,7 @@ import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/intern
 export interface ScheduleBounds {
   /** How many tasks per schedule may start in the same turn as another step, as under `Promise.all`. Default: 1. */
   readonly maxOverlaps: number;
-  /** How many microtasks after that step such a task may start. Default: 2. */
+  /** How many microtasks after that step such a task may start. Default: 4. */
   readonly maxMicrotasks: number;
   /** How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3. */
   readonly maxRepeats: number;
@@ -62,6 +62,6 @@ export function checkArguments(module: unknown, scenario: unknown, options: Sche
 }
 
 export function boundsOf(options: ScheduleOptions): ScheduleBounds {
-  const { maxOverlaps = 1, maxMicrotasks = 2, maxRepeats = 3, maxTurns = 200 } = options;
+  const { maxOverlaps = 1, maxMicrotasks = 4, maxRepeats = 3, maxTurns = 200 } = options;
   return { maxOverlaps, maxMicrotasks, maxRepeats, maxTurns };
 }

@@ -4,7 +4,7 @@ import { createHash, pbkdf2, pbkdf2Sync, randomBytes, randomUUID, subtle } from 
 import { once } from 'node:events';
 import { stat, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { type AddressInfo, connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer, Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import * as timers from 'node:timers';
 import * as timerPromises from 'node:timers/promises';
@@ -97,8 +97,11 @@ it('notices the use of a channel that was opened earlier', async () => {
   const { port1 } = new MessageChannel();
   onTestFinished(() => void [socket.end(), server.close(), port1.close()]);
   expect(await outcome(check(() => socket.write('a')))).toMatch(located);
+  expect(await outcome(check(() => socket.once('data', String)))).toMatch(located);
+  const child = execFile(process.execPath, ['--version']);
+  expect(await outcome(check(() => child.once('exit', String)))).toMatch(located);
   expect(await outcome(check(() => port1.postMessage('a')))).toMatch(located);
-  expect(await outcome(check(() => undefined))).toBe('passed');
+  expect(await outcome(check(() => new Socket().on('error', String)))).toBe('passed');
 });
 
 it('allows a mock of fetch', async () => {

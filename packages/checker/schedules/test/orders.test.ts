@@ -32,16 +32,16 @@ describe('the number of schedules', () => {
     },
   );
 
-  // Each of the two boundaries between three tasks is a new turn, or an overlap with one of three gaps.
+  // Each of three tasks starts in a new turn, or overlaps the step before it with one of five gaps.
   it.each([
     [0, 1],
-    [1, 1 + 2 * 3],
-    [2, 4 * 4],
+    [1, 1 + 3 * 5],
+    [2, 1 + 3 * 5 + 3 * 5 * 5],
   ])('counts choices and %i overlaps', async (maxOverlaps, boundaries) => {
     const scenario: Scenario = ({ spawn, choose }) => {
-      for (const name of 'abc') spawn(name, () => choose([1, 2]));
+      for (const name of 'abc') spawn(name, () => name === 'a' && choose([1, 2]));
     };
-    expect((await check(scenario, { maxOverlaps })).schedules).toBe(factorial(3) * 2 ** 3 * boundaries);
+    expect((await check(scenario, { maxOverlaps })).schedules).toBe(factorial(3) * 2 * boundaries);
   });
 });
 
@@ -77,6 +77,7 @@ const deterministic: Record<string, (mark: (name: string) => void) => unknown> =
     savedClearImmediate(setImmediate(mark, 'd'));
     setTimeout(mark, 1, '.');
   },
+  'an immediate that is passed to clearTimeout': (mark) => clearTimeout(setImmediate(mark, '.') as never),
   'a refreshed timer': (mark) => {
     const timer = setTimeout(mark, 2, '.');
     setTimeout(mark, 2, 'a');
@@ -112,7 +113,9 @@ it.each(Object.entries(deterministic))('agrees with the real event loop on %s', 
     };
     stat('.', () => void program(mark));
   });
-  expect(await orders((mark, { spawn }) => spawn('io', () => program(mark)))).toEqual([real]);
+  expect(await orders((mark, { spawn }) => spawn('io', () => program(mark)), { maxOverlaps: 0 })).toEqual([
+    real,
+  ]);
 });
 
 it.each<[string, Program, string]>([
@@ -155,6 +158,22 @@ it.each<[string, Program, string]>([
     (mark, { spawn }) =>
       ['a', 'b'].map((name) => spawn(name, () => [mark(name), queueMicrotask(() => mark(name))])),
     'aabb abab baba bbaa',
+  ],
+  [
+    'a task can start before the microtasks of the scenario',
+    (mark, { spawn }) => [queueMicrotask(() => mark('m')), spawn('a', () => mark('a'))],
+    'am ma',
+  ],
+  [
+    'or before those of the task that spawned it',
+    (mark, { spawn }) =>
+      spawn('parent', () => [queueMicrotask(() => mark('m')), spawn('a', () => mark('a'))]),
+    'am ma',
+  ],
+  [
+    'an async caller sees microtasks before ticks',
+    (mark, { spawn }) => spawn('a', () => [queueMicrotask(() => mark('m')), process.nextTick(mark, 'n')]),
+    'mn nm',
   ],
 ])('%s', async (_, program, expected) => {
   expect((await orders(program)).join(' ')).toBe(expected);
@@ -229,7 +248,7 @@ it('advances all clocks together', async () => {
     await sleep(3000);
     expect(read()).toEqual(before.map((time) => time + 3000));
   });
-  expect(waiversOf(report)).toEqual([]);
+  expect(waiversOf(report)).toEqual(['virtual-time']);
 });
 
 it('keeps the order of timers consistent with a time that was read', async () => {

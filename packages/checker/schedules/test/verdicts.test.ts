@@ -47,6 +47,7 @@ it.each<[string, Scenario, RegExp]>([
   ['an undefined parameter', ({ log }) => log('Set', { n: undefined }), /^inconclusive: .*"n" is undefined/s],
   ['NaN', ({ log }) => log('Set', { n: Number.NaN }), /^inconclusive/],
   ['a step that may violate an invariant', ({ log }) => log('Set'), /^inconclusive: .*may be violated/s],
+  ['a generator, which would never run', ({ spawn }) => spawn('a', function* () {}), /^inconclusive/],
   ['an empty choice', ({ choose }) => choose([]), /^inconclusive: .*non-empty/s],
 ])('judges %s, in the first schedule and in a later one', async (_, scenario, expected) => {
   expect(await outcome(check(scenario))).toMatch(expected);

@@ -1,6 +1,7 @@
 // Replaces Node's sources of nondeterminism. Outside a run, each replacement calls the original, so the test runner and
 // concurrent tests are not affected.
 import { createHook } from 'node:async_hooks';
+import { ChildProcess } from 'node:child_process';
 import crypto from 'node:crypto';
 import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
@@ -8,7 +9,7 @@ import net from 'node:net';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
-import { BroadcastChannel, MessagePort } from 'node:worker_threads';
+import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads';
 import zlib from 'node:zlib';
 import { type Clock, createClock } from '@sinonjs/fake-timers';
 import { InputError } from '@synod/tla';
@@ -110,16 +111,22 @@ function timerSetter(kind: TimerKind): Replacement {
   };
 }
 
+/** As in Node, clearTimeout does not cancel an immediate. */
+function timerClearer(clearsImmediates: boolean): Replacement {
+  return (sandbox, [handle], callOriginal) => {
+    const timer = Timer.find(sandbox, handle);
+    if (timer === undefined) callOriginal();
+    else if (timer._onImmediate === clearsImmediates) timer.close();
+  };
+}
+
 function replaceTimers(): void {
   for (const owner of [globalThis, timers]) {
     replace(owner, ['setTimeout'], timerSetter('timeout'));
     replace(owner, ['setInterval'], timerSetter('interval'));
     replace(owner, ['setImmediate'], timerSetter('immediate'));
-    replace(owner, ['clearTimeout', 'clearInterval', 'clearImmediate'], (sandbox, [handle], callOriginal) => {
-      const timer = Timer.find(sandbox, handle);
-      if (timer === undefined) callOriginal();
-      else timer.close();
-    });
+    replace(owner, ['clearTimeout', 'clearInterval'], timerClearer(false));
+    replace(owner, ['clearImmediate'], timerClearer(true));
   }
   replace(timerPromises, ['setTimeout'], (sandbox, args) => timerPromise(sandbox, 'timeout', args));
   replace(timerPromises, ['setImmediate'], (sandbox, args) =>
@@ -190,7 +197,16 @@ function watchUntrackedWork(): void {
     '_transform',
   ]);
   watch('a socket', net.Socket.prototype, ['write', 'end']);
-  watch('a socket', dgram.Socket.prototype, ['send']);
+  // `once` calls `on`. So does the constructor of a socket, which a mock may never connect.
+  const listening = ['on', 'addListener', 'prependListener'];
+  replace(net.Socket.prototype, listening, (sandbox, _, callOriginal, self) => {
+    if (!outputs.has(self) && !(self as net.Socket).pending)
+      sandbox.escape(realWorkText('a socket', captureStack()));
+    return callOriginal();
+  });
+  watch('a socket', dgram.Socket.prototype, ['send', ...listening]);
+  watch('a child process', ChildProcess.prototype, ['kill', ...listening]);
+  watch('a worker', Worker.prototype, listening);
   watch('postMessage', MessagePort.prototype, ['postMessage']);
   watch('postMessage', BroadcastChannel.prototype, ['postMessage']);
   watch('Atomics.waitAsync', Atomics, ['waitAsync']);

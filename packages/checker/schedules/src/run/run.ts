@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import type { EventTable, LoggedEvent } from '../events.js';
 import type { ScheduleBounds } from '../options.js';
 import type { Scenario, ScenarioContext } from '../scenario.js';
@@ -77,6 +78,8 @@ export class Run {
     Sandbox.active = sandbox;
     try {
       void this.#track('the scenario', () => scenario(this.#context()));
+      // A caller may use an object before the microtasks of its constructor have run.
+      this.#offerOverlap();
       yield;
       while (sandbox.errors.length === 0) {
         if (areTimersReplaced()) sandbox.escape('the timer functions were replaced during the search');
@@ -135,8 +138,7 @@ export class Run {
   #offerOverlap(): void {
     const { maxOverlaps, maxMicrotasks } = this.#setup.bounds;
     if (this.#overlaps === maxOverlaps) return;
-    const { io, turn } = this.sandbox.loop;
-    const tasks = io.filter(({ kind, queuedIn }) => kind === 'task' && queuedIn < turn);
+    const tasks = this.sandbox.loop.io.filter(({ kind }) => kind === 'task');
     const taskOf = (option: number): Job => tasks[(option - 1) % tasks.length] as Job;
     const gapOf = (option: number): number => Math.floor((option - 1) / tasks.length);
     const option = this.#decide({
@@ -182,7 +184,8 @@ export class Run {
       sandbox.escape(`invalid call${locationText(captureStack())}: ${message}`);
     return {
       spawn: (label, task) => {
-        if (typeof task !== 'function') reject('spawn takes a label and a function');
+        if (typeof task !== 'function' || types.isGeneratorFunction(task))
+          reject('spawn takes a label and a plain or async function');
         else
           sandbox.queue(new Job('task', `start ${label}`, () => void this.#track(`task "${label}"`, task)));
       },

@@ -73,7 +73,8 @@ export class Sandbox {
       this.doubts.escape ??= `the code${locationText(captureStack())} keeps reading the clock. Wait with a timer`;
       return this.loop.zone.read() + this.#clockReads - maxClockReads;
     }
-    if (!this.loop.zone.isExact) this.doubts.clockRead ??= captureStack();
+    // I/O takes any time, and a real timer can be late.
+    if (this.loop.turn > 0) this.doubts.clockRead ??= captureStack();
     return this.loop.zone.read();
   }
 }

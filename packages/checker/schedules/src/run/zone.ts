@@ -16,11 +16,6 @@ export class Zone {
     [0, 0],
   ];
 
-  /** Whether the current time has only one possible value. */
-  get isExact(): boolean {
-    return this.#max(now, origin) + this.#max(origin, now) === 0;
-  }
-
   /** Fixes the current time at its earliest possible value, and returns that. */
   read(): number {
     const earliest = Math.abs(this.#max(origin, now));

@@ -27,7 +27,10 @@ export function failureOf(run: Run, report: TraceReport | undefined): Failure | 
   }
   if (unfinished.length === 0 || run.isTruncated) return undefined;
   const title = `hang: ${unfinished.join(', ')} never finished`;
-  return { run, story, kind: 'hang', title, details: ['No task, pause or timer is left to run.'] };
+  const details = [
+    'No task, pause or timer is left to run. Timers and connections from outside the scenario do not run.',
+  ];
+  return { run, story, kind: 'hang', title, details };
 }
 
 function violationOf(run: Run, { invariants }: TraceReport): Failure | undefined {
