@@ -22,7 +22,7 @@ export function followFile(path: string, context: EngineContext): Promise<TraceR
     const losses = new Set<string>();
     const unread: string[] = [];
     const input = await openGrowing(path, following, {
-      mayChangeName: context.mapping !== undefined,
+      rotation: context.mapping && (context.mapping.rotation ?? 'undeclared'),
       onLoss: (message) => void losses.add(message),
       onUnread: (file) => void unread.push(file),
     });

@@ -49,7 +49,8 @@ async function validateRun(
       `the validator of ${spec} does not support "partitionBy" in a mapping: select one group with "when", and ignore the others`,
     );
   const files = run.map(({ path }) => path);
-  const logs = mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files);
+  const logs =
+    mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
   const inputAt = inputFinder(run);
   const sources = logs.map((log) => ({
     file: log.files.at(-1) as string,

@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { getOrCreate } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { byLabel, hasGap, isArchive, type LogPart, logPartOf } from '@synod/trace-validation/internal';
@@ -10,22 +9,26 @@ export interface RotatedLog {
   readonly warning?: string;
 }
 
-const orderAdvice = 'To choose the order, use "cat OLDER NEWER | synod validate -"';
+/** A shorter stamp than a date, as in `app.log.31337`, may be a process ID or a port. */
+const minStampLength = 8;
 
 /**
  * Groups each file with its archives, such as `app.log.1`, `app.log.2.gz` or `app-2026-03-01.log` for `app.log`.
  *
- * @param mapping if given, files such as `app.log` and `app1.log` are one log too, unless the mapping can order or tell
- * apart the logs of several processes, which may have the same names
+ * @param mapping with `rotation`, files such as `app.log` and `app1.log` are one log too. Their names alone could
+ * equally belong to two processes.
  * @throws InputError if the numbers have a gap, such as `app.log.2` without `app.log.1`
  */
 export function groupRotatedLogs(files: readonly string[], mapping?: Mapping): readonly RotatedLog[] {
   const names = new Set(files);
   const byCurrent = new Map<string, LogPart[]>();
-  const archives = files.map(logPartOf).filter((part) => isArchive(part) && names.has(part.log));
+  const archives = files
+    .map(logPartOf)
+    .filter((part) => isArchive(part) && names.has(part.log))
+    .filter(({ style, label }) => style !== 'dated' || label.length >= minStampLength);
   for (const archive of archives) getOrCreate(byCurrent, archive.log, () => []).push(archive);
-  if (archives.length === 0 && mapping?.header.order === 'total' && mapping.usesFileName !== true)
-    return groupSeries(files, mapping.header.partition !== undefined);
+  const rotation = mapping?.rotation ?? 'none';
+  if (archives.length === 0 && rotation !== 'none') return groupSeries(files, rotation === 'ascending');
   const archived = new Set(archives.filter(({ file }) => !byCurrent.has(file)).map(({ file }) => file));
   return files
     .filter((file) => !archived.has(file))
@@ -58,48 +61,33 @@ function numberOf({ style, label }: LogPart): number {
   return style === 'dated' ? 0 : Number(label);
 }
 
-/** @param mayBeShards whether files that cannot be put in order may still be validated side by side */
-function groupSeries(files: readonly string[], mayBeShards: boolean): readonly RotatedLog[] {
+function groupSeries(files: readonly string[], isAscending: boolean): readonly RotatedLog[] {
   const byLog = new Map<string, LogPart[]>();
   for (const part of files.map(logPartOf)) getOrCreate(byLog, part.log, () => []).push(part);
-  return [...byLog.values()].flatMap((parts) => {
-    const log = orderSeries(parts.toSorted(byLabel));
-    if (typeof log === 'object') return [log];
-    // Beside another log, these may be a directory's unrelated files, which are skipped when they are read.
-    if (log === undefined || mayBeShards || byLog.size > 1)
-      return parts.map(({ file }) => ({ files: [file] }));
-    throw new InputError('together', `${log}. ${orderAdvice}.`, { file: parts[0]?.file });
-  });
+  return [...byLog.values()].map((parts) => ({
+    files: orderSeries(parts.toSorted(byLabel), isAscending).map(({ file }) => file),
+  }));
 }
 
-/** Returns why the parts cannot be ordered, or undefined if they are not one log. */
-function orderSeries(parts: readonly LogPart[]): RotatedLog | string | undefined {
+/** Takes the parts of one log by ascending label, and returns them oldest first. */
+function orderSeries(parts: readonly LogPart[], isAscending: boolean): readonly LogPart[] {
   const [first, ...rest] = parts as [LogPart, ...LogPart[]];
-  const last = rest.at(-1);
-  // Without `node.log`, `node1.log` and `node2.log` are more likely the logs of two processes.
-  if (last === undefined || first.style === 'appended' || last.style === 'suffix') return undefined;
-  if (new Set(parts.map(({ label }) => label)).size < parts.length) return undefined;
-  // Loggers that archive `app.log` as `app.1.log` disagree on whether `app.2.log` is older.
-  if (first.style === 'plain' && last.style !== 'appended') return undefined;
-  const afterGap = rest.find((part, index) => hasGap(parts[index] as LogPart, part));
-  if (afterGap !== undefined)
-    return `the rotated log is incomplete: the file before ${afterGap.file} is missing`;
-  const isReversed = first.style === 'plain' && isCurrent(first.file, last.file);
-  if (isReversed === undefined)
-    return `cannot tell whether ${first.file} is older or newer than ${last.file}`;
-  const files = (isReversed ? parts.toReversed() : parts).map(({ file }) => file);
-  return { files, warning: `${files[0]} to ${files.at(-1)} were read as one rotated log. ${orderAdvice}` };
-}
-
-/**
- * winston writes to the highest number, or with `tailable` to the plain name. Copying changes the modification times, so
- * the sizes must agree with them: the current file is not full yet.
- */
-function isCurrent(plain: string, highest: string): boolean | undefined {
-  if (plain.endsWith('.gz') !== highest.endsWith('.gz')) return highest.endsWith('.gz');
-  const [a, b] = [plain, highest].map((file) => statSync(file, { bigint: true, throwIfNoEntry: false }));
-  // Reading a missing file reports the error.
-  if (a === undefined || b === undefined) return false;
-  if (a.mtimeNs <= b.mtimeNs && a.size >= b.size) return false;
-  return a.mtimeNs >= b.mtimeNs && a.size <= b.size ? true : undefined;
+  for (const [index, part] of rest.entries()) {
+    const { file } = part;
+    const previous = parts[index] as LogPart;
+    if (part.label === previous.label || (previous.style !== 'plain' && previous.style !== part.style))
+      throw new InputError('together', `this file and ${previous.file} cannot be parts of one rotated log.`, {
+        file,
+      });
+    if (hasGap(previous, part))
+      throw new InputError(
+        'together',
+        `the rotated log is incomplete: a file between ${previous.file} and this one is missing.`,
+        { file },
+      );
+  }
+  const style = rest[0]?.style;
+  if (!isAscending && style !== 'dated') return parts.toReversed();
+  // Only winston starts in the plain file and then leaves it. Other loggers keep it for the newest lines.
+  return first.style === 'plain' && style !== 'appended' ? [...rest, first] : parts;
 }

@@ -53,6 +53,20 @@ describe.each([
   });
 });
 
+it.each([
+  ['$.#text', { format: 'text' }, 'ERROR placed\n WARN shipped\n'],
+  ['$.log', { format: 'cri' }, inContainer('ERROR placed\n WARN shipped\n')],
+  ['$.msg', {}, '{"msg":"placed"}\n {"msg":"shipped"}\n'],
+])('"continuation" cannot hide an event in %s', async (message, fields, text) => {
+  const shop = createShop(message, { ...fields, continuation });
+  shop.write('app.log', text);
+  expect((await shop.validate('app.log')).executions).toMatchObject([
+    { verdict: 'could not tell', records: { unreadable: 1 } },
+  ]);
+  shop.write('app.log', text.replace('shipped', 'slow'));
+  expect(await shop.validate('app.log')).toMatchObject({ verdict: 'conforms' });
+});
+
 it('suggests "continuation" for a stack trace that looks like a corrupt record', async () => {
   const shop = createShop('$.#before', { format: 'json-in-text', otherLines: 'ignore' });
   shop.write('app.log', prettyLog(correct, true));

@@ -26,7 +26,8 @@ export const waivers = {
   'coarse-times':
     'their timestamps do not order them, and the order in the file was not shown to conform. Log a sequence number, and name it in "orderBy"',
   /** `validate --follow`: A file beside the log may continue it, or may be another process's log. */
-  'unread-files': 'the followed log may continue there, but these files were not read',
+  'unread-files':
+    'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /**
    * `validate`, `coverage`, `drive`: The model is a state graph or a TypeScript specification, without a TLA+ module and a
    * cfg file.

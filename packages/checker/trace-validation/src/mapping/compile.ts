@@ -37,6 +37,8 @@ export interface Mapping {
   readonly layout?: LogLayout;
   /** Whether the mapping refers to `#file`, the name of the log file. */
   readonly usesFileName?: boolean;
+  /** The order of files such as `app1.log` and `app2.log`, if the mapping declares it. */
+  readonly rotation?: 'ascending' | 'descending' | 'none' | undefined;
   /** The paths that have `optional` or `else`. */
   readonly optionalPaths?: readonly string[];
   /** Whether a log cannot pass if a rule or an optional path never applies. */
@@ -114,6 +116,7 @@ export function readMapping(text: string, file: string): Mapping {
     takesArrays: arraysAreRecords,
     layout,
     usesFileName,
+    rotation: mapping.rotation,
     optionalPaths: [...optionalPaths],
     refusesUnused: mapping.unused === 'refuse',
   };
@@ -262,6 +265,7 @@ const conversionFields = [
   'format',
   'decode',
   'continuation',
+  'rotation',
   'split',
   'timeZone',
   'tables',

@@ -26,6 +26,10 @@ export function readContinuation(mapping: MappingFile, fail: Fail): Continuation
   return { pattern, isRead: JSON.stringify(mapping).includes('#continuation') };
 }
 
+function plainText(line: string): string {
+  return withoutColours(line).replace(/\r?\n?$/, '');
+}
+
 /** Attaches continuation lines to the preceding record, as its field `#continuation`. */
 export class ContinuationJoiner<T extends LogItem> {
   count = 0;
@@ -43,19 +47,24 @@ export class ContinuationJoiner<T extends LogItem> {
    *
    * @param unreleased the records since the last call of `release`
    */
-  take(line: string, unreleased: readonly T[]): boolean {
+  continues(line: string, unreleased: readonly T[]): boolean {
+    const match = this.#options.pattern.exec(plainText(line));
+    return (
+      (unreleased.at(-1) ?? this.#last) !== undefined && match !== null && !(match instanceof Unreadable)
+    );
+  }
+
+  /** Adds a line to the record that it continues. */
+  attach(line: string, unreleased: readonly T[]): void {
     const record = unreleased.at(-1) ?? this.#last;
-    const text = withoutColours(line).replace(/\r?\n?$/, '');
-    const match = this.#options.pattern.exec(text);
-    if (record === undefined || match === null || match instanceof Unreadable) return false;
     this.count += 1;
-    if (!this.#options.isRead || record.json === undefined) return true;
+    if (!this.#options.isRead || record?.json === undefined) return;
+    const text = plainText(line);
     if (record !== this.#continued) this.#text = text;
     else if (this.#text.length <= maxLineBytes) this.#text += `\n${text}`;
     this.#continued = record;
     const value = this.#text.length > maxLineBytes ? new Unreadable('the record is too long') : this.#text;
     withField(record.json, '#continuation', stored(value));
-    return true;
   }
 
   /** Takes new records, and returns those that can be mapped now. */

@@ -24,6 +24,8 @@ export interface MappingFile {
   readonly decode?: { readonly [path: string]: unknown } | undefined;
   /** A regular expression for the lines that belong to the record before them. */
   readonly continuation?: string | undefined;
+  /** Whether `app2.log` is newer than `app1.log` (`ascending`), older, or the log of another process (`none`). */
+  readonly rotation?: 'ascending' | 'descending' | 'none' | undefined;
   readonly split?: string | undefined;
   readonly timeZone?: string | undefined;
   readonly tables?: { readonly [name: string]: unknown } | undefined;

@@ -63,7 +63,7 @@ export interface MappedLog {
 export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally): MappedLog {
   const warnings: string[] = [];
   const { layout = { format: undefined, decode: [], split: [] }, takesArrays: arraysAreRecords } = mapping;
-  const reader = new RecordReader(layout, arraysAreRecords);
+  const reader = new RecordReader(layout, arraysAreRecords, mapping.rules);
   const totals = new LogTotals();
   const files = [...(source.archives ?? []), source];
   const tallies = files.map(({ file }) => new LogTally(mapping, file, totals));

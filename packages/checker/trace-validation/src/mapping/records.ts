@@ -13,7 +13,8 @@ import { journalEnvelope, lossInText } from './journald.js';
 import { otlpRecords } from './otlp.js';
 import { type Message, PartJoiner, type PartOf } from './partial-lines.js';
 import { type FieldPath, parsePath, readPath, updateAt, withField } from './path.js';
-import { markRepeat, stored, Unreadable } from './unreadable.js';
+import { firstMatchingRule, type Rule } from './rule.js';
+import { markRepeat, stored, Unreadable, UnreadableRecord } from './unreadable.js';
 
 /** How the lines of a log become the records that the rules of a log mapping match. */
 export interface LogLayout {
@@ -85,18 +86,20 @@ export class RecordReader {
   readonly #lines = new PartJoiner<Line>();
   readonly #entries = new PartJoiner<Entry>();
   readonly #joiner: ContinuationJoiner<LogRecord> | undefined;
+  readonly #rules: readonly Rule[];
   #scanner: JsonValueScanner;
   /** The length of the lines that the scanner has consumed since it last returned something. */
   #scannedLength = 0;
 
   /** @param arraysAreRecords whether a line that is an array is a single record rather than a list of records */
-  constructor(layout: LogLayout, arraysAreRecords: boolean) {
+  constructor(layout: LogLayout, arraysAreRecords: boolean, rules: readonly Rule[]) {
     const { system, split } = layout;
     const envelopes = {
       docker: dockerEnvelope(system === 'docker'),
       journald: journalEnvelope(system === 'journald'),
     };
     this.#layout = layout;
+    this.#rules = rules;
     this.#joiner = layout.continuation && new ContinuationJoiner(layout.continuation);
     this.#required = system === 'docker' || system === 'journald' ? envelopes[system] : undefined;
     // A pattern for CRI lines yields the same fields as Docker, without the newlines.
@@ -154,7 +157,11 @@ export class RecordReader {
       );
     }
     const mayContinue = this.#layout.system === undefined && !this.#scanner.isInsideValue;
-    if (mayContinue && this.#joiner?.take(text, records) === true) return;
+    if (mayContinue && this.#joiner?.continues(text, records) === true) {
+      const items =
+        format === undefined ? this.#newScanner().line(line) : [parse(format, text, place, false)];
+      return this.#addContinuation(text, items, records);
+    }
     if (format !== undefined)
       return this.#addItem(parse(format, text, place, isUnterminated), text.length, records);
     const items = this.#scanner.line(line);
@@ -189,11 +196,27 @@ export class RecordReader {
   }
 
   #addRecords(item: LogItem, records: LogRecord[]): void {
+    const { json } = item;
+    const message =
+      this.#layout.system !== undefined && isFields(json) ? (json['log'] ?? json['MESSAGE']) : undefined;
+    if (typeof message === 'string' && this.#joiner?.continues(message, records) === true)
+      this.#addContinuation(message, [item], records);
+    else this.#unpack(item, records);
+  }
+
+  /** @param items the line as read by itself. If that is an event, too broad a pattern would hide it. */
+  #addContinuation(text: string, items: readonly LogItem[], records: LogRecord[]): void {
+    const alone: LogRecord[] = [];
+    for (const item of items) this.#unpack(item, alone);
+    const event = alone.find(({ json }) => json !== undefined && mayBeEvent(this.#rules, json));
+    if (event === undefined) this.#joiner?.attach(text, records);
+    else
+      records.push(unreadable('it matches both "continuation" and a rule; narrow one of them', event.place));
+  }
+
+  #unpack(item: LogItem, records: LogRecord[]): void {
     const layout = this.#layout;
     const { json, place } = item;
-    const message =
-      layout.system !== undefined && isFields(json) ? (json['log'] ?? json['MESSAGE']) : undefined;
-    if (typeof message === 'string' && this.#joiner?.take(message, records) === true) return;
     const isBatch = layout.system === 'otlp' && json !== undefined && !(json instanceof Unreadable);
     for (const outer of isBatch ? otlpRecords(json).map((record) => ({ json: record, place })) : [item]) {
       const line = decodeFields(outer, layout);
@@ -202,6 +225,16 @@ export class RecordReader {
         for (const element of elements(line, layout.split))
           records.push(element.gap === undefined ? decodeFields(element, layout) : element);
     }
+  }
+}
+
+function mayBeEvent(rules: readonly Rule[], json: Json): boolean {
+  try {
+    const rule = firstMatchingRule(rules, json)?.rule;
+    return rule !== undefined && (!rule.ignore || rule.gap === true);
+  } catch (error) {
+    if (error instanceof UnreadableRecord) return true;
+    throw error;
   }
 }
 

@@ -159,6 +159,10 @@ function layoutFields(format: z.ZodType) {
       .optional()
       .describe('The formats of string fields that contain encoded data, keyed by path. Decoded in order.'),
     continuation: text.describe('A regular expression for the lines that belong to the record before them.'),
+    rotation: z
+      .enum(['ascending', 'descending', 'none'], 'must be "ascending", "descending" or "none"')
+      .optional()
+      .describe('Whether app2.log is newer than app1.log, older, or the log of another process.'),
     split: text.describe('A path with [*] that selects several records in one line.'),
     timeZone: text.describe('The default time zone for timestamps: "UTC", "+02:00" or "Europe/Paris".'),
   };

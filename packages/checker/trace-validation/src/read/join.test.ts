@@ -109,7 +109,7 @@ describe('incompatible files are rejected', () => {
   it('several totally ordered files', async () => {
     const parts = ['one', 'two'].map((file) => part(file, { order: 'total' }, event(file, 0)));
     expect(await rejectionOf(() => join(...parts))).toBe(
-      'two:1: order: with "total", the steps of this file and of one cannot be ordered. Logs of several processes need "clock" or "interval", or "orderBy" in their mapping. Join the parts of a rotated log with "cat OLDER NEWER | synod validate -".',
+      'two:1: order: with "total", the steps of this file and of one cannot be ordered. Logs of several processes need "clock" or "interval", or "orderBy" in their mapping. For the parts of a rotated log, set "rotation" in the mapping, or use "cat OLDER NEWER | synod validate -".',
     );
   });
 

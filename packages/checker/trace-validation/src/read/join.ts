@@ -77,7 +77,7 @@ function joinLoggedClocks(traces: readonly Trace[]): Pick<TraceHeader, 'loggedCl
 function assertPartialOrder(first: Trace, part: Trace): void {
   if (part.header.order !== 'total') return;
   const firstFile = sourceLocation(first).file ?? 'the other file';
-  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval", or "orderBy" in their mapping. Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval", or "orderBy" in their mapping. For the parts of a rotated log, set "rotation" in the mapping, or use "cat OLDER NEWER | synod validate -"`;
   throw disagreement(['order'], message, sourceLocation(part));
 }
 
@@ -88,7 +88,7 @@ function assertSeparateInstances(traces: readonly Trace[]): void {
     for (const { key: instance, place } of trace.events) {
       const owner = getOrCreate(owners, instance, () => trace);
       if (owner === trace) continue;
-      const message = `instance ${printable(instance ?? '')} also has events in ${sourceLocation(owner).file}, and with "total" the lines of two files cannot be ordered. Set "orderBy" in the mapping, or "order" to "clock" or "interval"`;
+      const message = `instance ${printable(instance ?? '')} also has events in ${sourceLocation(owner).file}, and with "total" the lines of two files cannot be ordered. Set "orderBy" in the mapping, or "order" to "clock" or "interval". For the parts of a rotated log, set "rotation"`;
       throw disagreement(['order'], message, place);
     }
   }

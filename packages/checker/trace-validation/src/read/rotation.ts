@@ -9,10 +9,11 @@ export interface LogPart {
    * - `plain`: `app.log`.
    * - `suffix`: `app.log.1`, from logrotate or Python. A higher number is older.
    * - `dated`: `app.log-20260301`, `app-2026-03-01.log` or `app.2026-03-01.1.log`.
-   * - `dotted`: `app.1.log`, from pino-roll.
+   * - `dotted`: `app.1.log`, from pino-roll, Logback or Log4j.
    * - `appended`: `app1.log`, from winston.
    *
-   * With the last two, a higher number may be older or newer, or belong to another process.
+   * With the last two, a higher number may be older or newer, or belong to another process. Only the mapping's
+   * `rotation` can tell.
    */
   readonly style: 'plain' | 'suffix' | 'dated' | 'dotted' | 'appended';
   /** The date or the number, as written. */
@@ -52,7 +53,7 @@ export function hasGap(a: LogPart, b: LogPart): boolean {
 }
 
 /** Whether the name alone shows that the file is older than the log's plain file. */
-export function isArchive({ style }: LogPart): boolean {
+export function isArchive({ style }: Pick<LogPart, 'style'>): boolean {
   return style === 'suffix' || style === 'dated';
 }
 

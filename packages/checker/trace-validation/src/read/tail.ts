@@ -4,7 +4,7 @@ import { basename, dirname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describeFileError, InputError } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
-import { byLabel, hasGap, isArchive, laterParts, logPartOf } from './rotation.js';
+import { byLabel, hasGap, isArchive, type LogPart, laterParts, logPartOf } from './rotation.js';
 import { RotationMarker } from './split-lines.js';
 
 /** Options and callbacks of {@link tail}. */
@@ -13,11 +13,14 @@ export interface TailListener {
   readonly onIdle?: () => void;
   /** Called if lines may have been missed because of a log rotation. */
   readonly onLoss?: (message: string) => void;
-  /** Whether the log may continue under the next number or date, as from `app.log` to `app1.log`. */
-  readonly mayChangeName?: boolean;
-  /** With `mayChangeName`, called at the end for each unread file in which the log may have continued. */
+  /** The mapping's `rotation`. With `ascending`, the log continues under the next number or date, as in `app1.log`. */
+  readonly rotation?: 'ascending' | 'descending' | 'none' | 'undeclared' | undefined;
+  /** With `rotation`, called at the end for each unread file in which the log may have continued. */
   readonly onUnread?: (file: string) => void;
 }
+
+const rotationAdvice =
+  'In the mapping, set "rotation" to "ascending" if the log continues there, and otherwise to "none"';
 
 const pollIntervalMs = 100;
 const chunkBytes = 65_536;
@@ -44,7 +47,7 @@ export async function* tail(
       file = log.queue.shift();
       if (file !== undefined) yield Object.assign(new RotationMarker(), { file: log.path });
     }
-    for (const unread of log.unreadFiles()) listener.onUnread?.(unread);
+    if (listener.rotation !== undefined) log.reportUnreadFiles();
   } finally {
     await log.close();
   }
@@ -65,8 +68,9 @@ class FollowedLog {
   readonly queue: OpenFile[] = [];
   /** The name of the file that is being written. */
   path: string;
-  /** What a higher number or a later date in a file name means. Only an observed rename shows that it is older. */
-  #laterNames: 'newer' | 'older' | 'unknown';
+  /** The kind of name that the log was seen to be renamed to. Until then, `app1.log` may be another process's log. */
+  #archiveStyle: LogPart['style'] | undefined;
+  readonly #initialFiles: ReadonlySet<string>;
   readonly #signal: AbortSignal;
   readonly #listener: TailListener;
   /** The archives that existed at the start or have been read. */
@@ -78,17 +82,26 @@ class FollowedLog {
     this.path = path;
     this.#signal = signal;
     this.#listener = listener;
-    this.#seenArchives = new Set(archivesOf(path, true).map(({ stats }) => identity(stats)));
-    this.#laterNames = listener.mayChangeName === true ? meaningOfLaterNames(path) : 'unknown';
+    this.#seenArchives = new Set(archivesOf(path).map(({ stats }) => identity(stats)));
+    this.#initialFiles = new Set(siblingsOf(path));
   }
 
-  unreadFiles(): readonly string[] {
-    if (this.#listener.mayChangeName !== true) return [];
-    const stats = statOf(this.path);
-    const archives = stats === undefined ? [] : this.#newArchives(stats);
-    return [...archives, ...(this.#laterNames === 'older' ? [] : laterFiles(this.path))].map(
-      ({ path }) => path,
+  reportUnreadFiles(): void {
+    const { rotation, onLoss, onUnread } = this.#listener;
+    const own = statOf(this.path);
+    const archives = own === undefined ? [] : this.#newArchives(own, rotation !== 'none');
+    const mayHaveMoved =
+      rotation === 'ascending' || (rotation === 'undeclared' && this.#archiveStyle === undefined);
+    const later = mayHaveMoved ? laterFiles(this.path) : [];
+    for (const file of new Set([...archives, ...later].map(({ path }) => path))) onUnread?.(file);
+    // `node1.log` and `node2.log` are more likely the logs of two processes.
+    if (rotation === 'undeclared' && logPartOf(this.path).style === 'appended') return;
+    const successor = later.find(
+      ({ path, stats }) => !this.#initialFiles.has(path) && stats.birthtimeNs >= (own?.mtimeNs ?? 0n),
     );
+    if (successor === undefined) return;
+    const advice = rotation === 'undeclared' ? `. ${rotationAdvice}` : '';
+    onLoss?.(`${successor.path} appeared after the last line of ${this.path}, and was not checked${advice}`);
   }
 
   /** Reads one generation, until it is rotated or the signal is aborted. */
@@ -109,11 +122,14 @@ class FollowedLog {
   async *#follow(file: OpenFile): AsyncGenerator<Uint8Array> {
     for (;;) {
       const isLastPoll = this.#signal.aborted;
-      const later = this.#listener.mayChangeName === true ? laterFiles(this.path) : [];
+      const later = this.#listener.rotation === 'ascending' ? laterFiles(this.path) : [];
       const current = statOf(this.path);
       const stats = await file.handle.stat({ bigint: true });
       const isRenamed = current === undefined ? stats.nlink > 0n : !isSameFile(current, stats);
-      if (isRenamed && later.length > 0) this.#laterNames = 'older';
+      if (isRenamed)
+        this.#archiveStyle ??= archivesOf(this.path).find((archive) =>
+          isSameFile(archive.stats, stats),
+        )?.style;
       // The writer may keep using a renamed file until it reopens the log, so an empty new file does not yet count as a rotation.
       const isReplaced =
         current !== undefined &&
@@ -134,7 +150,7 @@ class FollowedLog {
   /** Queues the first of the later files that is not compressed. Returns false if there is none. */
   async #moveOn(file: OpenFile, later: readonly Archive[]): Promise<boolean> {
     const next = later.find(({ path }) => !path.endsWith('.gz'))?.path;
-    if (next === undefined || this.#laterNames !== 'newer') return false;
+    if (next === undefined || this.#archiveStyle !== undefined) return false;
     if (next !== later[0]?.path || hasGap(logPartOf(this.path), logPartOf(next)))
       this.#listener.onLoss?.(`${next}: the file before it was compressed or deleted, and was not checked`);
     this.queue.push(await openFile(next));
@@ -196,18 +212,21 @@ class FollowedLog {
     return this.#newArchives(current).length > 0;
   }
 
-  #newArchives(current: BigIntStats): readonly Archive[] {
+  /** @param includesDoubtful whether to include numbered files that may belong to another process */
+  #newArchives(current: BigIntStats, includesDoubtful = false): readonly Archive[] {
     // Late writes change the identity of the retired file, but its inode cannot be reused while it is open.
     const openFiles =
       this.#retired === undefined
         ? [current]
         : [current, fstatSync(this.#retired.handle.fd, { bigint: true })];
-    return archivesOf(this.path, this.#laterNames === 'older').filter(
-      ({ stats }) =>
-        stats.size > 0n &&
-        !openFiles.some((openStats) => isSameFile(stats, openStats)) &&
-        !this.#seenArchives.has(identity(stats)),
-    );
+    return archivesOf(this.path)
+      .filter((archive) => includesDoubtful || isArchive(archive) || archive.style === this.#archiveStyle)
+      .filter(
+        ({ stats }) =>
+          stats.size > 0n &&
+          !openFiles.some((openStats) => isSameFile(stats, openStats)) &&
+          !this.#seenArchives.has(identity(stats)),
+      );
   }
 }
 
@@ -258,20 +277,17 @@ async function readChunk(file: OpenFile): Promise<Uint8Array | undefined> {
 
 /** A rotated generation of a log. */
 interface Archive {
+  readonly style: LogPart['style'];
   readonly path: string;
   readonly stats: BigIntStats;
 }
 
-/**
- * The uncompressed archives next to a log, oldest first.
- *
- * @param mayBeNumbered whether `app1.log` is an archive of `app.log`, rather than a later file or another process's log
- */
-function archivesOf(path: string, mayBeNumbered: boolean): readonly Archive[] {
+/** The uncompressed files next to a log that are named like its archives, oldest first. */
+function archivesOf(path: string): readonly Archive[] {
   const parts = siblingsOf(path)
     .filter((file) => file !== path && !file.endsWith('.gz'))
     .map(logPartOf)
-    .filter((part) => part.log === path && (mayBeNumbered || isArchive(part)))
+    .filter((part) => part.log === path)
     // Breaks ties between modification times: an earlier date is older, and so is a higher number.
     .toSorted((a, b) => (a.style === 'dated' ? byLabel(a, b) : byLabel(b, a)));
   return existing(parts).toSorted((a, b) => Number(a.stats.mtimeNs - b.stats.mtimeNs));
@@ -282,20 +298,10 @@ function laterFiles(path: string): readonly Archive[] {
   return existing(laterParts(path, siblingsOf(path))).filter(({ stats }) => stats.size > 0n);
 }
 
-/** Without `node.log`, `node2.log` may be another process's log, and so may a `node.2.log` that exists already. */
-function meaningOfLaterNames(path: string): 'newer' | 'unknown' {
-  const { style, log } = logPartOf(path);
-  const highest = laterFiles(path).at(-1);
-  if (style === 'dotted' || style === 'dated') return highest === undefined ? 'newer' : 'unknown';
-  const plain = statOf(log) ?? statOf(`${log}.gz`);
-  if (plain === undefined) return 'unknown';
-  return highest !== undefined && highest.stats.mtimeNs < plain.mtimeNs ? 'unknown' : 'newer';
-}
-
-function existing(parts: readonly { readonly file: string }[]): readonly Archive[] {
-  return parts.flatMap(({ file: path }) => {
+function existing(parts: readonly LogPart[]): readonly Archive[] {
+  return parts.flatMap(({ file: path, style }) => {
     const stats = statOf(path);
-    return stats?.isFile() === true ? [{ path, stats }] : [];
+    return stats?.isFile() === true ? [{ path, style, stats }] : [];
   });
 }
 
