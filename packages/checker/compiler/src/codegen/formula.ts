@@ -1,5 +1,6 @@
 import { operations } from '../builtins/table.js';
 import { builtin, type Formula } from '../ir/formula.js';
+import { cheapConjunctsFirst } from '../ir/hoist-guards.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import { expandUnchanged } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
@@ -65,7 +66,7 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   },
   builtin: writeBuiltin,
   and: writeJunction,
-  or: writeJunction,
+  or: writeDisjunction,
   forall: writeQuantifier,
   exists: writeQuantifier,
   choose: (w, formula) =>
@@ -126,6 +127,22 @@ function hoist(w: CodeWriter, formula: Formula): string {
     w.topLevel.push(`function ${name}() {`, ...body, '}');
   }
   return `${name}()`;
+}
+
+/** The `[A]_v` of a property has a fast path that can only accept. Violations and errors come from the original. */
+function writeDisjunction(w: CodeWriter, formula: Formula<'and' | 'or'>): string {
+  const [action, unchanged] = formula.items;
+  const fast =
+    w.memo && action?.isActionProperty === true && unchanged !== undefined
+      ? cheapConjunctsFirst(action, unchanged, w.lowering)
+      : undefined;
+  if (fast === undefined) return writeJunction(w, formula);
+  const result = w.fresh('b');
+  w.push(`let ${result} = false;`);
+  w.block('try', () => w.push(`${result} = ${w.boolean(fast)};`));
+  w.push('catch {}');
+  w.block(`if (!${result})`, () => w.push(`${result} = ${writeJunction(w, formula)};`));
+  return result;
 }
 
 /** `/\` and `\/`, with short-circuit evaluation from left to right. */

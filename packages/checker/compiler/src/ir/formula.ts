@@ -9,6 +9,8 @@ interface Located {
    * `instance` is the index of the INSTANCE.
    */
   readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
+  /** Whether it is the A of a PROPERTY `[][A]_v`, which is evaluated only when both states are complete. */
+  readonly isActionProperty?: true;
 }
 
 /** A name bound inside an expression. Locals are compared by identity, so two with the same name are distinct. */

@@ -3,7 +3,7 @@ import { assignmentWarnings } from '../diagnose/actions.js';
 import { configNameRemedy, similarName } from '../diagnose/names.js';
 import { contains } from '../ir/analysis.js';
 import { constant, type Formula } from '../ir/formula.js';
-import type { Lowered, LoweredOperator, Named } from '../ir/model.js';
+import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import { labelsIn } from '../ir/traverse.js';
 import { checkLevels } from '../level/check.js';
 import { stringsInTlcOrder } from '../lower/string-order.js';
@@ -51,7 +51,9 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     // affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
-    const properties = config.properties.map((name) => splitProperty(lowerNamed(name), lowering));
+    const properties = config.properties.map((name) =>
+      markActions(splitProperty(lowerNamed(name), lowering)),
+    );
     for (const formula of [...behaviour.fairness, ...properties.flatMap(({ temporal }) => temporal)])
       rejectRecursiveTemporal(formula, lowering);
     const init = buildPlan(behaviour.init, { lowering, variables }, undefined);
@@ -93,6 +95,13 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       lowering,
     };
   });
+}
+
+function markActions(property: Property): Property {
+  return {
+    ...property,
+    steps: property.steps.map((step) => ({ ...step, action: { ...step.action, isActionProperty: true } })),
+  };
 }
 
 function specificationWarnings(
