@@ -7,7 +7,7 @@ import {
   type Waiver,
   waivers,
 } from '@synod/checklist/internal';
-import { checklistFor, isPureLiveness } from '@synod/compiler/internal';
+import { checklistFor, innermostConjuncts, isPureLiveness } from '@synod/compiler/internal';
 import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
 import { type Doubt, noStatesReason, type PhaseResults } from './phases.js';
@@ -103,15 +103,22 @@ function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job):
 
 /** A trace specification that gets stuck satisfies its invariants, whatever the rest of the log says. */
 function waiveUnmatchedRecords(checklist: Checklist, { logs }: PhaseResults): void {
+  if (logs?.records.total === 0) {
+    const empty = { kind: 'trace', name: 'the log' } as const;
+    checklist.add(empty);
+    checklist.waive(empty, 'unmatched-records', 'it has no records: check its file, and any filter on it');
+  }
   if (logs?.mismatch === undefined) return;
   const { log, index, file, line } = logs.mismatch.record;
   const check = { kind: 'trace', name: `the records from ${log}[${index}] on` } as const;
   const place = file === undefined ? 'that record' : `${file}:${line}`;
+  const [cause] = innermostConjuncts(logs.mismatch.conjuncts);
+  const why = cause === undefined ? '' : ` (false: ${cause.text} at ${cause.place.file}:${cause.place.line})`;
   checklist.add(check);
   checklist.waive(
     check,
     'unmatched-records',
-    `no step matches ${place}, and ${waivers['unmatched-records']}`,
+    `no step matches ${place}${why}, and ${waivers['unmatched-records']}`,
   );
 }
 

@@ -66,6 +66,7 @@ function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trac
     steps,
     falseConditions: falseConditions ?? [],
     ...(logs?.lastMatched && { lastMatched: logs.lastMatched }),
+    ...(logs?.nextRecords && { nextRecords: logs.nextRecords }),
   };
 }
 

@@ -39,11 +39,14 @@ export function matchLogs(job: Job, results: PhaseResults): LogMatch | undefined
       (sum, { indexAt, records }) => sum + Math.min(Math.max(indexAt(at) - 1, 0), records.length),
       0,
     );
-  const highest = attempt(() =>
-    search.highest?.((state, level) => matchedAt({ state, level }), maxCandidates),
-  );
+  const total = logs.reduce((sum, log) => sum + log.records.length, 0);
+  // Ranking decodes every state, which an accepted trace can do without.
+  const highest =
+    matchedAt(last) === total
+      ? []
+      : attempt(() => search.highest?.((state, level) => matchedAt({ state, level }), maxCandidates));
   const matched = Math.max(matchedAt(last), matchedAt(highest?.[0] ?? last));
-  const records = { matched, total: logs.reduce((sum, log) => sum + log.records.length, 0) };
+  const records = { matched, total };
   if (role === 'all-stuck') {
     // The states that were found first have taken the fewest silent steps.
     return highest && { records, mismatch: findMismatch(logs, highest.toReversed(), attempt) };
@@ -55,7 +58,13 @@ export function matchLogs(job: Job, results: PhaseResults): LogMatch | undefined
   }
   const previous = states.findLast((at) => matchedAt(at) < matchedAt(last));
   const log = previous && logs.find(({ indexAt }) => indexAt(previous) < indexAt(last));
-  return { records, lastMatched: log && recordAt(log, previous, attempt) };
+  // A record with a missing field or an unknown value makes the step that reads it fail.
+  const pending = outcome.type === 'error' ? logs.filter((other) => hasRecordAt(other, last)) : [];
+  return {
+    records,
+    lastMatched: log && recordAt(log, previous, attempt),
+    ...(pending.length > 0 && { nextRecords: pending.map((other) => recordAt(other, last, attempt)) }),
+  };
 }
 
 /** What the outcome says about the logs: that no state gets further, that the last state of its path does not, or nothing. */

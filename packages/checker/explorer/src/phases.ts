@@ -44,6 +44,7 @@ export interface LogMatch {
   /** Whether another behaviour gets further than the counterexample. */
   readonly isDeadBranch?: boolean;
   readonly lastMatched?: UnmatchedLine | undefined;
+  readonly nextRecords?: readonly UnmatchedLine[];
 }
 
 /** Gathers the evidence for a verdict. Another engine, such as TLC, replaces {@link runPhases}. */

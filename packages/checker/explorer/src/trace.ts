@@ -22,6 +22,8 @@ export interface Trace {
   readonly prefix?: readonly TraceStep[] | undefined;
   /** For a trace specification that fails for another reason: the last record that the steps have consumed. */
   readonly lastMatched?: UnmatchedLine | undefined;
+  /** After an evaluation error or a failed Assert: the next record of each log, which a failing step may have read. */
+  readonly nextRecords?: readonly UnmatchedLine[] | undefined;
 }
 
 /** A state of a trace, and the action that led to it. */

@@ -234,11 +234,7 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
   return [
     ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
-    ...(results.logs?.isDeadBranch === true
-      ? [
-          'another behaviour matches more records, so the trace may be valid: accept it with a POSTCONDITION, which tolerates dead branches',
-        ]
-      : []),
+    ...logWarnings(results),
     ...(search.warnings ?? []),
     ...(unused.length === 0
       ? []
@@ -327,4 +323,16 @@ function inconclusiveMessage(
     exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
     skipped: `did not check ${list('waived')}`,
   }[reason];
+}
+
+/** The reasons why a trace specification may have rejected a valid trace. */
+function logWarnings({ logs, outcome }: PhaseResults): readonly string[] {
+  if (logs === undefined) return [];
+  if (logs.isDeadBranch === true)
+    return [
+      'another behaviour matches more records, so the trace may be valid: accept it with a POSTCONDITION, which tolerates dead branches',
+    ];
+  return outcome.type === 'deadlock' && logs.records.matched === logs.records.total
+    ? ['the deadlock is at the end of the log: to accept the trace, add a step that stutters there']
+    : [];
 }

@@ -123,7 +123,7 @@ export const waivers = {
   simulation: 'random walks are not exhaustive',
   /** `explore`: `TLCSet("exit", TRUE)` left states unexplored. */
   exit: 'TLCSet("exit", TRUE) left states unexplored',
-  /** `explore`: No behaviour of a trace specification consumes its whole log, and no check in the cfg file requires that. */
+  /** `explore`: No behaviour of a trace specification consumes its whole log, and no check in the cfg file requires that; or the log is empty. */
   'unmatched-records': 'no check in the cfg file requires the whole log to match',
   /** `explore`: The model has no states. */
   'no-states': 'the model has no states',

@@ -36,7 +36,8 @@ Step(r) == \/ r.event = "open" /\ ~open /\ open' = TRUE
 ${Object.entries({ ...defaults, ...definitions })
   .map((entry) => entry.join(' == '))
   .join('\n')}
-Unfair == open = FALSE /\ l = Start /\ [][Next \/ (Done /\ UNCHANGED <<open, l>>)]_<<open, l>>
+Init == open = FALSE /\ l = Start
+Unfair == Init /\ [][Next \/ (Done /\ UNCHANGED <<open, l>>)]_<<open, l>>
 Spec == Unfair /\ WF_<<open, l>>(Next)
 Finishes == <>Done
 Accepted == TLCGet("stats").diameter = Len(Log) + 1
@@ -46,7 +47,7 @@ Continues == Done \/ ENABLED Next
 Closed == ~open
 EndsOpen == <>[]open
 ====`;
-  const config = cfg.includes('SPECIFICATION') ? cfg : `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`;
+  const config = /SPECIFICATION|INIT/.test(cfg) ? cfg : `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`;
   for (const [name, content] of Object.entries({ ...files, 'Door.tla': text, 'Door.cfg': config }))
     writeFileSync(join(dir, name), content);
   return join(dir, 'Door.tla');
@@ -166,8 +167,33 @@ describe('the unmatched record', () => {
 
   it('is a warning if no check rejects it', async () => {
     const { verdict, warnings } = await checkModel(door('', invalid));
-    expect([verdict, warnings.join()]).toEqual(['holds', expect.stringContaining('a.ndjson:3')]);
+    expect([verdict, warnings.join()]).toEqual([
+      'holds',
+      expect.stringContaining('a.ndjson:3 (false: open at'),
+    ]);
   });
+
+  it('is the later one if each step compares two records', async () => {
+    const Next = `~Done /\\ Log[l].event # "a" /\\ Log[l].event # "b" /\\ open' = ~open /\\ open = (Log[l + 1].event = "open") /\\ l' = l + 1`;
+    const pairs = { Done: 'l = Len(Log)', Next };
+    await expectUnmatched(door(finishes, invalid, pairs), 'a.ndjson:3', 'open = (Log[l + 1].event = "open")');
+    expect((await checkModel(door(finishes, valid, pairs))).stats.records).toEqual({ matched: 4, total: 4 });
+  });
+
+  it.each(['l < Len(Log) =>', 'l = Len(Log) \\/'])(
+    'is not one that steps look ahead to after %s',
+    async (guard) => {
+      const Next = `${defaults.Next} /\\ (${guard} Log[l + 1].event # "end")`;
+      await expectUnmatched(door(finishes, invalid, { Next }), 'a.ndjson:3');
+    },
+  );
+});
+
+it.each([
+  [finishes, { 'a.ndjson': '' }, 'it has no records'],
+  ['INIT Init NEXT Next', valid, 'the deadlock is at the end of the log'],
+])('warns about a misleading verdict under %s', async (cfg, files, warning) => {
+  expect((await checkModel(door(cfg, files))).warnings.join()).toContain(warning);
 });
 
 it.each(['{"event":', '{"event":null}'])('names the line that holds %s', async (text) => {
@@ -183,6 +209,13 @@ describe('synod explore', () => {
     ]);
     expect(stdout).toMatch(/996 earlier states.*a\.ndjson:1001.*1,000 of 1,001 matched/s);
     expect(stdout.split('\n').length).toBeLessThan(40);
+  });
+
+  it('names a record that lacks a field', async () => {
+    const spec = door(finishes, { 'a.ndjson': `${ndjson('open -')}{"name":"shut"}` });
+    const { status, stdout, stderr } = await synod(['explore', spec], { env: { GITHUB_ACTIONS: 'true' } });
+    for (const text of [stdout, stderr]) expect(text).toMatch(/the next record is Log\[2\] at .*a\.ndjson:3/);
+    expect(status).toBe(2);
   });
 
   it('does not suggest a TLC that cannot read the log', async () => {

@@ -19,25 +19,55 @@ export interface LogRead extends Cursor {
   readonly log: Formula;
 }
 
-/** The distinct reads, the most frequent first: steps look at neighbouring records too, but mostly at their own. */
+/**
+ * The distinct reads, the most frequent first: steps look at neighbouring records too, but mostly at their own. If every
+ * step reads a later record, as in `x = Log[l].x /\ x' = Log[l + 1].x`, that is the one that it consumes.
+ */
 export function findLogReads(steps: readonly Formula[], lowering: Lowering): readonly LogRead[] {
   const { facts } = lowering;
   const found = new Map<string, { read: LogRead; uses: number }>();
   const isStateless = (formula: Formula): boolean => facts.isConstant(formula, facts.free(formula));
-  const visit = (part: Formula, offset: number): void => {
-    if (isStateless(part)) return;
+  const isSilent = (action: Formula): boolean =>
+    [...found.values()].some(
+      ({ read: { variable } }) =>
+        variable !== 'level' &&
+        contains(action, (part) => part.op === 'unchanged' && facts.reads(part).next.has(variable)),
+    );
+  /** @returns the highest offset that every branch of the formula reads, or -Infinity */
+  const visit = (part: Formula, offset: number): number => {
+    if (isStateless(part)) return -Infinity;
     const formula = unfold(part, lowering);
     if (formula.op === 'apply' && isStateless(formula.function)) {
       const cursor = cursorOf(formula.argument, offset, lowering);
       if (cursor !== undefined && contains(formula.function, isRecordSource)) {
         const read = { ...cursor, log: withoutLets(formula.function, lowering) };
         getOrCompute(found, structureOf(read), () => ({ read, uses: 0 })).uses++;
+        return read.offset;
       }
     }
-    for (const child of subformulas(formula)) visit(child, formula.op === 'prime' ? 1 : offset);
+    const offsets = subformulas(formula).map((child) => visit(child, formula.op === 'prime' ? 1 : offset));
+    return offsetOfAllBranches(formula, offsets, isSilent);
   };
-  for (const step of steps) visit(step, 0);
-  return [...found.values()].toSorted((a, b) => b.uses - a.uses).map(({ read }) => read);
+  const certain = Math.max(...steps.map((step) => visit(step, 0)));
+  return [...found.values()]
+    .toSorted((a, b) => Number(a.read.offset < certain) - Number(b.read.offset < certain) || b.uses - a.uses)
+    .map(({ read }) => read);
+}
+
+/** @param offsets the highest offset that each subformula is certain to read */
+function offsetOfAllBranches(
+  formula: Formula,
+  offsets: readonly number[],
+  isSilent: (action: Formula) => boolean,
+): number {
+  const isImplication = formula.op === 'builtin' && formula.name === '=>';
+  if (['if', 'case', 'forall'].includes(formula.op) || isImplication) return offsets[0] ?? -Infinity;
+  if (formula.op !== 'or') return Math.max(...offsets);
+  // A step that leaves the cursor unchanged need not read a record.
+  const reading = offsets.filter(
+    (offset, index) => offset > -Infinity || !isSilent(formula.items[index] as Formula),
+  );
+  return reading.length === 0 ? -Infinity : Math.min(...reading);
 }
 
 function cursorOf(index: Formula, offset: number, lowering: Lowering): Cursor | undefined {

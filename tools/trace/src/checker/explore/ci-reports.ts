@@ -5,7 +5,7 @@ import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { writeReportFile } from '../../terminal/report-file.js';
 import { workflowCommand, workspace } from '../annotations.js';
 import type { ExploreFlags } from './flags.js';
-import { perViolation, type Report } from './report.js';
+import { mainTrace, perViolation, type Report } from './report.js';
 import { outcomeLine, summaryText } from './summary.js';
 import { causeLines, withTraces } from './trace-text.js';
 
@@ -20,7 +20,9 @@ export async function reportToCi(report: Report): Promise<void> {
   }
   if (conclusion.verdict === 'inconclusive') {
     const cause = result.verdict === 'inconclusive' ? result.error : undefined;
-    const error = cause === undefined ? [outcomeLine(report), ...unchecked].join('\n') : formatError(cause);
+    const trace = mainTrace(result);
+    const reasons = cause === undefined ? [outcomeLine(report), ...unchecked] : [formatError(cause)];
+    const error = [...reasons, ...(trace ? causeLines(trace) : [])].join('\n');
     annotate('error', cause?.place ?? { file: source.cfg }, `${result.model}: inconclusive`, error);
     return writeJunit(flags, { ...test, error, output: text });
   }

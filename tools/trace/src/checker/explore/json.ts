@@ -70,6 +70,7 @@ function traceJson(trace: Trace | undefined): object {
     unmatched: trace?.unmatched,
     alsoUnmatched: trace?.alsoUnmatched,
     lastMatched: trace?.lastMatched,
+    nextRecords: trace?.nextRecords,
     prefix: trace?.prefix && pathJson(trace.prefix),
     ...loopJson(trace?.loop),
   };

@@ -88,12 +88,13 @@ function traceLines(trace: Trace, style: Colours): readonly string[] {
 
 /** The records and the conditions at which a trace fails. */
 export function causeLines(trace: Trace, style: Colours = colours(false)): readonly string[] {
-  const { unmatched, lastMatched, alsoUnmatched = [] } = trace;
+  const { unmatched, lastMatched, nextRecords = [], alsoUnmatched = [] } = trace;
   const falseLines = ({ falseConditions }: Pick<Trace, 'falseConditions'>): readonly string[] =>
     falseConditions.map((condition) => `  ${style.bold('false:')} ${conjunctText(condition)}`);
   return [
     ...(unmatched === undefined ? [] : unmatchedLines(unmatched)),
     ...(lastMatched === undefined ? [] : recordLines('the last matched record is', lastMatched)),
+    ...nextRecords.flatMap((record) => recordLines('the next record is', record)),
     ...falseLines(trace),
     ...alsoUnmatched.flatMap((other) => [
       ...recordLines('nor does a step match', other),
