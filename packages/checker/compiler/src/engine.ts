@@ -46,6 +46,15 @@ export interface Engine {
   readonly share?: () => object;
   /** Imports the values that other threads have added to the shared encoding. Call it before using states from those threads. */
   readonly catchUp?: () => void;
+  /** Lets a search bound the memory of a memoizing engine. */
+  readonly memory?: {
+    /** An estimate of this thread's interned values and memo tables. */
+    readonly cacheBytes: () => number;
+    /** The compact copies of the values in states, which all threads share. */
+    readonly sharedBytes: () => number;
+    /** Returns another engine with the same state encoding. */
+    readonly withEmptyCaches: () => Engine;
+  };
   init(emit: Emit): void;
   /** Emits every successor that TLC would generate, including those that violate a constraint. */
   next(states: Int32Array, at: number, emit: Emit): void;
@@ -64,6 +73,8 @@ export interface Engine {
   readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
   /** With `view`: a number that identifies the VIEW's value. It is the same in all threads that share the state encoding. */
   readonly viewWord?: ((states: Int32Array, at: number) => number) | undefined;
+  /** If the VIEW is a tuple of variables: the indices of their words in a state. */
+  readonly viewIndices?: readonly number[] | undefined;
   /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)

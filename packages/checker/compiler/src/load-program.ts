@@ -2,7 +2,7 @@ import { labelKey } from '@synod/spec';
 import { EvaluationError, type TlaValue } from '@synod/tla';
 import { lazily } from './cache.js';
 import type { Program, ProgramData } from './codegen/program.js';
-import { bindInternTable, runCode } from './codegen/run.js';
+import { bindInternTable, copyConstants, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
@@ -10,7 +10,7 @@ import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
 import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
-import { createSearchEngine } from './memo/engine.js';
+import { createSearchEngine, type LoadedProgram } from './memo/engine.js';
 import { Memoizer, type ReadSet } from './memo/memoizer.js';
 import type { SharedEncoding } from './memo/shared-values.js';
 import { LayoutOverflow, type StateFunction, type StateLayout } from './memo/state-layout.js';
@@ -62,25 +62,27 @@ interface GeneratedEngine
  */
 export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
   const data = program.data as ProgramData;
-  const withTable = bindInternTable(new InternTable(data.texts, data.cachesMembership));
-  const engineWith = (
-    layout: Memoizer['layout'],
-    getMemoizer: () => Memoizer,
-  ): ReturnType<typeof createEngine> => createEngine(program.code, data, withTable, layout, getMemoizer);
+  const table = new InternTable(data.texts, data.cachesMembership);
+  const withTable = bindInternTable(table);
   const layout = unpackedLayout(data.engine.variables.length);
   const plainMemoizer = lazily(() => new Memoizer(layout));
-  const { engine, parts } = engineWith(layout, plainMemoizer);
+  const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
-    const packable = { sets: data.sets, functions: [...data.functions, ...applied] };
-    return createSearchEngine(
-      engine,
-      packable,
-      withTable,
-      (memoizer) => engineWith(memoizer.layout, () => memoizer),
-      shared,
-    );
+    const loaded: LoadedProgram = {
+      plain: engine,
+      table,
+      packable: { sets: data.sets, functions: [...data.functions, ...applied] },
+      instantiate: (memoizer, withItsTable) =>
+        createEngine(program.code, data, withItsTable, memoizer.layout, () => memoizer),
+      freshTable(source) {
+        const fresh = new InternTable(data.texts, data.cachesMembership);
+        bindInternTable(fresh)(() => copyConstants(source, data));
+        return fresh;
+      },
+    };
+    return createSearchEngine(loaded, shared);
   };
   if (shared !== undefined) return search();
   const checks = withTable(() => memoizeChecks(engine, parts, plainMemoizer(), withTable));
@@ -158,6 +160,7 @@ function createEngine(
     },
     behaviour: lazily(() => createBehaviour(code, getMemoizer, withTable)),
     ...reductions(code, layout, withTable),
+    viewIndices: data.viewVariables?.flatMap((variable) => layout.words[variable] ?? []),
     hasBehaviour: code.leaves !== undefined,
     decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
     encode: (values) => withTable(() => encode(values, write)),

@@ -20,6 +20,7 @@ Ack(p) == \E m \in sent :
 Next == \E p \in P : Ack(p) \/ \E q \in P : Send(p, q)
 Symmetry == Permutations(P)
 View == <<clock, sent, acked>>
+ComputedView == <<clock, sent, Cardinality(acked)>>
 \* Slow enough for its states to be sent to a worker.
 Slow == \A n \in 1..100 : n * n + Cardinality(sent) + Cardinality(acked) + Cardinality({clock, <<>>}) > 0
 FewAcks == Cardinality(acked) < 3
@@ -47,6 +48,7 @@ async function explore(cfg: string, threadCount: number | 'plain', options: Engi
 it.each([
   ['SYMMETRY Symmetry INVARIANT Slow', 'complete'],
   ['VIEW View', 'complete'],
+  ['VIEW ComputedView', 'complete'],
   ['VIEW View SYMMETRY Symmetry INVARIANT Slow', 'complete'],
   ['SYMMETRY Symmetry INVARIANTS Slow FewAcks', 'invariant'],
   ['INVARIANTS Slow Fails', 'error'],
@@ -54,11 +56,12 @@ it.each([
   ['INVARIANTS Slow FewAcks PROPERTY Grows', 'invariant'],
   ['INVARIANTS Slow FewAcks CONSTRAINT FewAcks', 'invariant'],
   ['INIT Many INVARIANTS Slow Warns PROPERTY StartsEarly', 'property'],
-])('the result is the same with memoization and with a second thread: %s', async (cfg, type) => {
+])('the result is the same with memoization, a second thread and small caches: %s', async (cfg, type) => {
   const plain = await explore(cfg, 'plain');
   expect(plain.ending.type).toBe(type);
   expect(await explore(cfg, 1)).toEqual(plain);
   expect(await explore(cfg, 2)).toEqual(plain);
+  expect(await explore(cfg, 2, { memory: 2 ** 20 })).toEqual(plain);
 });
 
 it('a violation in the last state before the limit is reported, although its check was deferred', async () => {

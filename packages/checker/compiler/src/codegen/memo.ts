@@ -83,7 +83,7 @@ function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>)
 /**
  * Splits a formula into conjuncts (checks) that are memoized separately. The generated code passes each check to `add`,
  * with its read set, an identifier of its source location, and its per-argument sub-checks if it has any. Checks that
- * apply to every element of a growing set are passed to `each` instead.
+ * apply to every element of a growing set are passed to `each` instead, if that set is bit-packed.
  */
 export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = noConstants): void {
   const inner = (next: Formula): void => writeChecks(w, next, constants);
@@ -118,7 +118,7 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
       const tests = w.function([declareLocal(w, local), 'add'], (out) => {
         writeChecks(out, rest, new Set([local]));
       });
-      return w.push(`each(${bound.set.index}, ${tests});`);
+      return w.block(`if (!each(${bound.set.index}, ${tests}))`, () => writeCheck(w, formula, constants));
     }
   }
   writeCheck(w, formula, constants, constants.size === 0 ? perArgumentCode(w, formula) : undefined);

@@ -7,6 +7,7 @@ import { splitDisjuncts } from '../plan/split.js';
 import { infiniteSets, writeInitLoop, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
 import { writeProcedureStep } from './procedure.js';
+import { prunedBound } from './subsets.js';
 import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
 
 /** The context in which the code of a plan is generated. */
@@ -42,7 +43,7 @@ export function writePlan(context: PlanContext, plan: Plan): void {
     case 'each':
       if (context.loops !== undefined)
         return writeInitLoop(w, context.loops, plan.bound, () => writePlan(context, plan.next));
-      return writeLoops(w, [plan.bound], () => writePlan(context, plan.next));
+      return writeLoops(w, [prunedBound(w, plan)], () => writePlan(context, plan.next));
     case 'every':
       return writeEvery(context, plan);
     case 'either':

@@ -49,6 +49,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly sets: readonly number[];
   /** The indices of the variables that invariants use as functions, as in `f[x]`. */
   readonly functions: readonly number[];
+  /** If the VIEW is a tuple of variables, their indices. */
+  readonly viewVariables: readonly number[] | undefined;
   /**
    * The operators that can be looked up by name. Their code is generated on the first lookup, or when the program is
    * copied to a thread.
@@ -118,6 +120,8 @@ export function emitProgram(
       isInitPure: !formulasIn(init).some((formula) => contains(formula, hasSideEffect)),
       sets: [...sets],
       functions: applied.map(({ variable }) => variable),
+      viewVariables:
+        isMemoized && lowered.view ? tupleVariables(lowered.view.body, lowering.facts) : undefined,
       get operators() {
         return (operators ??= write((w) =>
           arrayCode(named.flatMap((item) => operatorCode(w, item, isMemoized, named))),
@@ -125,6 +129,16 @@ export function emitProgram(
       },
     } satisfies ProgramData,
   };
+}
+
+/** The variables of a possibly nested tuple. Undefined if it has any other component. */
+function tupleVariables(formula: Formula, analysis: StaticAnalysis): readonly number[] | undefined {
+  if (formula.op === 'variable') return [formula.index];
+  if (formula.op === 'call' && formula.arguments.length === 0 && !analysis.isRecursive(formula.definition))
+    return tupleVariables(formula.definition.body, analysis);
+  if (formula.op !== 'tuple') return undefined;
+  const parts = subformulas(formula).map((part) => tupleVariables(part, analysis));
+  return parts.every((part) => part !== undefined) ? parts.flat() : undefined;
 }
 
 /** The generic traversal of plans works on any object that contains formulas. */

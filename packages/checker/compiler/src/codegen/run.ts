@@ -44,6 +44,8 @@ export function runCode(
 /** Copies the evaluated constants of a program to the current intern table, so that they are not evaluated again. */
 export function copyConstants(source: InternTable, data: CodeData): void {
   const copy = copierFrom(source);
+  // Field names come first, because small ids make looking them up faster.
+  for (const text of data.constants) fromTla(parseValue(text));
   const entries = Object.entries(evaluatedConstants.get(source)?.get(data) ?? {}) as [string, Value][];
   const copies = entries.flatMap(([name, value]) => (isLazy(value) ? [] : [[name, copy(value)]]));
   evaluatedConstants.set(internTable, new WeakMap([[data, Object.fromEntries(copies) as object]]));

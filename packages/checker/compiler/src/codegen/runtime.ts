@@ -66,6 +66,16 @@ function functionFrom(domain: Value, compute: (argument: ConcreteValue) => Concr
   }
 }
 
+/** The elements whose singleton passes a test. If the test fails to evaluate, all are kept, so that the error is raised in its turn. */
+function eligibleElements(set: Value, holds: (singleton: Value) => boolean, span: Span): Value {
+  try {
+    const { items } = requireSet('SUBSET', concrete(set, span), span) as InternedValue;
+    return sortedSet(items.filter((element) => holds(sortedSet([element]))));
+  } catch {
+    return set;
+  }
+}
+
 /** The functions that generated code calls. The code generator refers to them by name, in strings. */
 export const runtime: Readonly<Record<string, unknown>> = {
   addElement,
@@ -107,6 +117,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   atNextLevel: (evaluate: () => Value, span: Span) =>
     withContext({ isPrimed: true }, () => concrete(evaluate(), span)),
   elementsOfTuple,
+  eligibleElements,
   isBetween,
   lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),
   functionFrom,

@@ -45,7 +45,7 @@ export function memoizeActionProperty(
     [...terms.keys()].filter((index) => terms[index]?.[state]),
   ) as [number[], number[]];
   const key = new Int32Array(now.length + next.length);
-  const table = new MemoTable(key.length);
+  const table = new MemoTable(key.length, memoizer.usage);
   for (const word of key.keys()) table.widen(word, -1);
   const writeKey = (indices: readonly number[], offset: number, states: Int32Array, at: number): void => {
     for (let i = 0; i < indices.length; i++)

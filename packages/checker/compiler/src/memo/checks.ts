@@ -4,7 +4,7 @@ import type { WithTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
 import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
 import type { Group, Memoizer, ReadSet } from './memoizer.js';
-import { type PackedVariable, type StateFunction, speculate } from './state-layout.js';
+import { type PackedSet, type StateFunction, speculate } from './state-layout.js';
 import type { Leaf } from './successors.js';
 import type { MemoTable } from './table.js';
 
@@ -80,8 +80,8 @@ interface CheckGroup extends Group<Check> {
 /** Beyond this many entries, several lookups in the small tables of a check's parts are faster than one lookup in its combined table. */
 const maxUnsplitEntries = 4096;
 
-/** Registers predicates on every element of a set variable. */
-type AddElementChecks = (variable: number, tests: (element: ConcreteValue, add: AddCheck) => void) => void;
+/** Registers predicates on every element of a set variable. @returns false if the variable is not bit-packed */
+type AddElementChecks = (variable: number, tests: (element: ConcreteValue, add: AddCheck) => void) => boolean;
 export type SplitChecks = (add: AddCheck, each: AddElementChecks) => void;
 
 /** One site in the source, with a predicate for each element of a set. */
@@ -108,9 +108,8 @@ function memoizePredicate(
   const elementChecks: StateFunction<boolean>[] = [];
   const each: AddElementChecks = (variable, tests) => {
     const set = memoizer.layout.sets.find((item) => item.variable === variable);
-    elementChecks.push(
-      set === undefined ? () => false : memoizePerElement(set, tests, memoizer, withInternTable),
-    );
+    if (set !== undefined) elementChecks.push(memoizePerElement(set, tests, memoizer, withInternTable));
+    return set !== undefined;
   };
   if (
     !succeeds(() =>
@@ -170,7 +169,7 @@ function memoizePredicate(
 const [passes, fails] = [1, 2];
 
 function memoizePerElement(
-  set: PackedVariable,
+  set: PackedSet,
   registerChecks: Parameters<AddElementChecks>[1],
   memoizer: Memoizer,
   withInternTable: WithTable,

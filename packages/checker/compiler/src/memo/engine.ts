@@ -1,54 +1,71 @@
+import { bindInternTable } from '../codegen/run.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
-import type { WithTable } from '../values/intern-table.js';
-import { sortedSet } from '../values/intern-table.js';
+import { type InternTable, sortedSet, type WithTable } from '../values/intern-table.js';
 import type { InternedValue } from '../values/types.js';
 import { type BitLayout, estimateBitLayout, type Packable } from './bit-fields.js';
 import { Memoizer } from './memoizer.js';
-import type { SharedEncoding } from './shared-values.js';
+import type { SharedEncoding, SharedValues } from './shared-values.js';
 import { createStateLayout, LayoutOverflow } from './state-layout.js';
 import { MemoizedSuccessors } from './successors.js';
+
+/** A program that can be instantiated again for each state layout and intern table. */
+export interface LoadedProgram {
+  /** The unmemoized engine, which stores each variable as one 32-bit word. */
+  readonly plain: Engine;
+  /** The intern table of `plain`. */
+  readonly table: InternTable;
+  readonly packable: Packable;
+  instantiate(
+    memoizer: Memoizer,
+    withTable: WithTable,
+  ): { readonly engine: Engine; readonly parts: MemoizableProgram };
+  /** Creates an intern table that has only the evaluated constants of another. */
+  freshTable(source: InternTable): InternTable;
+}
+
+/** A sample value of each packed variable, in `LoadedProgram.table`. */
+type Samples = ReadonlyMap<number, InternedValue>;
 
 /**
  * Creates the engine for a long search. Actions and checks are memoized by read set, and growing sets and functions are
  * bit-packed.
  *
- * @param plain the unmemoized engine, which stores each variable as one 32-bit word
- * @param instantiate instantiates the program for a state layout
  * @param shared the state encoding to adopt, as returned by `Engine.share` in another thread
  */
-export function createSearchEngine(
-  plain: Engine,
-  packable: Packable,
-  withTable: WithTable,
-  instantiate: (memoizer: Memoizer) => { readonly engine: Engine; readonly parts: MemoizableProgram },
+export function createSearchEngine(program: LoadedProgram, shared?: SharedEncoding): Engine {
+  const { plain, table, packable } = program;
+  if (shared !== undefined)
+    return engineFor(program, new Map(), shared.rooms, program.freshTable(table), shared);
+  const { bitLayout, values } = bindInternTable(table)(() => estimateBitLayout(plain, packable));
+  return engineFor(program, values, bitLayout, table);
+}
+
+function engineFor(
+  program: LoadedProgram,
+  samples: Samples,
+  bitLayout: BitLayout,
+  table: InternTable,
   shared?: SharedEncoding,
 ): Engine {
-  const withLayout = (bitLayout: BitLayout, values: ReadonlyMap<number, InternedValue>): Engine => {
-    let memoizer: Memoizer | undefined;
-    const onElement: Parameters<typeof createStateLayout>[2] = ({ variable }, element, index) =>
-      memoizer?.onNewElement(variable, element, index);
-    const layout = createStateLayout(plain.variables.length, bitLayout, onElement, shared);
-    const { sharedValues } = layout;
-    for (const { variable } of layout.functions) {
-      const { domain } = values.get(variable)?.shape ?? {};
-      // In a worker, the domain comes from the shared values.
-      if (domain !== undefined) sharedValues.publishElement(variable, sortedSet(domain), () => false);
+  const withTable = bindInternTable(table);
+  const withLayout = (other: BitLayout): Engine => engineFor(program, samples, other, program.table);
+  const restartOnOverflow = <T>(work: () => T): T => {
+    try {
+      return withTable(work);
+    } catch (error) {
+      if (!(error instanceof LayoutOverflow)) throw error;
+      throw new RestartSearch(() => withLayout(error.nextLayout(bitLayout)));
     }
-    sharedValues.catchUp();
-    memoizer = new Memoizer(layout);
-    const instance = instantiate(memoizer);
+  };
+  return restartOnOverflow(() => {
+    const { memoizer, sharedValues } = createMemoizer(program.plain, samples, bitLayout, shared);
+    const instance = program.instantiate(memoizer, withTable);
     const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
-    if (shared === undefined && successors.prefersUnpacked) return withLayout(new Map(), values);
-    const restartOnOverflow = <T>(work: () => T): T => {
-      try {
-        return withTable(work);
-      } catch (error) {
-        if (!(error instanceof LayoutOverflow)) throw error;
-        throw new RestartSearch(() => withTable(() => withLayout(error.nextLayout(bitLayout), values)));
-      }
-    };
+    if (shared === undefined && successors.prefersUnpacked) return withLayout(new Map());
     const { representative } = instance.engine;
+    const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
+    const initialBytes = table.bytes;
     return {
       ...instance.engine,
       // A permuted state may contain set elements that have not been seen before.
@@ -62,13 +79,34 @@ export function createSearchEngine(
       },
       init: (emit) => restartOnOverflow(() => instance.engine.init(emit)),
       next: (states, at, emit) => restartOnOverflow(() => successors.generate(states, at, emit)),
-      share: (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) }),
+      share,
       catchUp: () => restartOnOverflow(() => sharedValues.catchUp()),
+      memory: {
+        cacheBytes: () => table.bytes - initialBytes + memoizer.usage.bytes,
+        sharedBytes: () => sharedValues.bytes,
+        withEmptyCaches: () => engineFor(program, samples, bitLayout, program.freshTable(table), share()),
+      },
     };
-  };
-  return withTable(() => {
-    if (shared !== undefined) return withLayout(shared.rooms, new Map());
-    const { bitLayout, values } = estimateBitLayout(plain, packable);
-    return withLayout(bitLayout, values);
   });
+}
+
+function createMemoizer(
+  { variables }: Engine,
+  samples: Samples,
+  bitLayout: BitLayout,
+  shared: SharedEncoding | undefined,
+): { readonly memoizer: Memoizer; readonly sharedValues: SharedValues } {
+  let memoizer: Memoizer | undefined;
+  const onElement: Parameters<typeof createStateLayout>[2] = ({ variable }, element, index) =>
+    memoizer?.onNewElement(variable, element, index);
+  const layout = createStateLayout(variables.length, bitLayout, onElement, shared);
+  const { sharedValues } = layout;
+  // A shared encoding has the domains already.
+  for (const { variable } of shared === undefined ? layout.functions : []) {
+    const { domain } = (samples.get(variable) as InternedValue).shape;
+    sharedValues.publishElement(variable, sharedValues.wordOf(sortedSet(domain)), () => false);
+  }
+  sharedValues.catchUp();
+  memoizer = new Memoizer(layout);
+  return { memoizer, sharedValues };
 }

@@ -1,5 +1,5 @@
 import { getOrCompute } from '../cache.js';
-import { MemoTable } from '../memo/table.js';
+import { type MemoryUsage, MemoTable } from '../memo/table.js';
 import { unknownSpan } from '../values/errors.js';
 import { maskedWord } from '../values/intern-table.js';
 import { elementsOf, sizeOf } from '../values/primitives.js';
@@ -26,6 +26,8 @@ type Listener = Pick<ReadSet, 'parts'> & { readonly table: MemoTable };
 /** Creates memo tables for read sets, and widens their masks when new set elements appear. */
 export class Memoizer {
   readonly layout: Omit<StateLayout, 'sharedValues'>;
+  /** The memory of the tables and of their results. */
+  readonly usage: MemoryUsage = { bytes: 0 };
   readonly #listeners: Listener[] = [];
   /** For each word of a state, the bits that belong to no field. */
   readonly #unusedBits: Int32Array;
@@ -35,7 +37,7 @@ export class Memoizer {
     this.#unusedBits = new Int32Array(layout.width);
     for (const f of layout.functions) {
       this.#unusedBits.fill(-1, f.firstWord, f.firstWord + f.count);
-      for (const argument of elementsOf(f.elements[0] as ConcreteValue, unknownSpan)) {
+      for (const argument of f.shape().domain) {
         const [word, bits] = f.field(argument) as WordMask;
         this.#unusedBits[word] = (this.#unusedBits[word] as number) & ~bits;
       }
@@ -81,7 +83,7 @@ export class Memoizer {
   }
 
   createTable(reads: ReadSet): MemoTable {
-    const table = new MemoTable(this.layout.width);
+    const table = new MemoTable(this.layout.width, this.usage);
     this.addReads(table, reads);
     return table;
   }

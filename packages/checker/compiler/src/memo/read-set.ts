@@ -238,8 +238,14 @@ class ReadSetBuilder implements SymbolicReadSet {
     return set.op === 'variable' && this.#context.sets.has(set.index);
   }
 
-  /** Adds `f[a]` where f is a variable and `a` is constant or ranges over a constant set. @returns false for any other formula */
-  #addApplication({ function: f, argument }: Formula<'apply'>): boolean {
+  /**
+   * Adds `f[a]` where f is a variable and `a` is constant or ranges over a constant set. `f'[a]` reads the same: either
+   * it is still `f[a]`, or the assignment to `f'` has added the reads of its value.
+   *
+   * @returns false for any other formula
+   */
+  #addApplication({ function: applied, argument }: Formula<'apply'>): boolean {
+    const f = applied.op === 'prime' ? applied.of : applied;
     if (f.op !== 'variable') return false;
     const range = argument.op === 'local' ? this.#ranges.get(argument.local) : undefined;
     const singleton: Formula = { op: 'set', elements: [argument], span: argument.span };

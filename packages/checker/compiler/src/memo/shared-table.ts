@@ -33,6 +33,7 @@ class GrowableWords {
 
 /** The words of the header. `elements` is read very often, so it has its own cache line to avoid false sharing. */
 const header = { lock: 0, nextId: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
+const maxLoadFactor = 3 / 4;
 const spinsBeforeSleep = 200;
 /** A timeout of over a minute, because a worker that runs out of memory may be terminated while it holds the lock. */
 const maxLockAttempts = 2_000_000;
@@ -68,6 +69,12 @@ export class SharedTable {
   get memory(): SharedTableMemory {
     const [list, entries, offsets, slots] = [this.#list, this.#entries, this.#offsets, this.#slots];
     return { memory: list.buffer, entries: entries.buffer, offsets: offsets.buffer, slots: slots.buffer };
+  }
+
+  get bytes(): number {
+    const head = this.#header;
+    const pairs = (head[header.slots] as number) + (head[header.elements] as number);
+    return 8 * pairs + 4 * ((head[header.entriesEnd] as number) + (head[header.nextId] as number));
   }
 
   get elementCount(): number {
@@ -109,7 +116,8 @@ export class SharedTable {
     const head = this.#header;
     this.#lock();
     try {
-      while (2 * (head[header.nextId] as number) > (head[header.slots] as number)) this.#growSlots();
+      while ((head[header.nextId] as number) > maxLoadFactor * (head[header.slots] as number))
+        this.#growSlots();
       const mask = (head[header.slots] as number) - 1;
       const slots = this.#slots.viewOf(2 * (mask + 1));
       let slot = hash & mask;

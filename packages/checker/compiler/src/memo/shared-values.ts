@@ -1,4 +1,4 @@
-import { ensureCapacity } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec';
 import {
   internFunction,
   internModelValue,
@@ -36,9 +36,11 @@ export class SharedValues {
   #localWords: Int32Array = new Int32Array(1 << 12);
   /** Maps a value's id in this thread's intern table to its shared id, or 0 if this thread has not looked it up. */
   #sharedIds: Int32Array = new Int32Array(1 << 12);
-  /** The set elements, function domains and function values of bit-packed variables that this thread has imported, in publication order. */
-  readonly #elements: (readonly [variable: number, element: ConcreteValue])[] = [];
-  readonly #onElement: (variable: number, element: ConcreteValue) => void;
+  /** How many set elements, function domains and function values of bit-packed variables this thread has imported. */
+  #elementCount = 0;
+  /** Until there is a shared table: the variable and the word of each of them. */
+  readonly #unsharedElements = new IntList();
+  readonly #onElement: (variable: number, word: number) => void;
   /** Undefined while there is only one thread, which allocates ids from `#count`. */
   #table: SharedTable | undefined;
   #count = firstSharedId;
@@ -48,7 +50,7 @@ export class SharedValues {
    * @param onElement is called once for each element of a packed variable, in the same order in all threads
    * @param memory in a worker, the memory of the main thread's table
    */
-  constructor(onElement: (variable: number, element: ConcreteValue) => void, memory?: SharedTableMemory) {
+  constructor(onElement: (variable: number, word: number) => void, memory?: SharedTableMemory) {
     this.#onElement = onElement;
     this.#table = memory && new SharedTable(memory);
   }
@@ -60,10 +62,16 @@ export class SharedValues {
       this.#table = table;
       for (let sharedId = firstSharedId; sharedId < this.#count; sharedId++)
         this.#publish(table, this.valueOf(sharedId << 1), sharedId);
-      for (const [index, [variable, element]] of this.#elements.entries())
-        table.appendElement(index, variable, this.wordOf(element));
+      const elements = this.#unsharedElements;
+      for (let index = 0; index < this.#elementCount; index++)
+        table.appendElement(index, elements.at(2 * index), elements.at(2 * index + 1));
     }
     return this.#table.memory;
+  }
+
+  /** The memory that the shared table occupies. */
+  get bytes(): number {
+    return this.#table?.bytes ?? 0;
   }
 
   wordOf(value: ConcreteValue): number {
@@ -85,27 +93,31 @@ export class SharedValues {
   }
 
   /** Publishes an element of a packed variable to all threads, unless it is already known. */
-  publishElement(variable: number, element: ConcreteValue, isKnown: () => boolean): void {
+  publishElement(variable: number, word: number, isKnown: () => boolean): void {
     const table = this.#table;
-    if (table === undefined) return this.#addElement(variable, element);
+    if (table === undefined) {
+      this.#addElement(variable, word);
+      this.#unsharedElements.push(variable);
+      this.#unsharedElements.push(word);
+      return;
+    }
     // Another thread may append first, and may append the same element.
-    for (this.catchUp(); !isKnown(); this.catchUp())
-      table.appendElement(this.#elements.length, variable, this.wordOf(element));
+    for (this.catchUp(); !isKnown(); this.catchUp()) table.appendElement(this.#elementCount, variable, word);
   }
 
   /** Adds the elements that other threads have published. Call it before using their states. */
   catchUp(): void {
     const table = this.#table;
     if (table === undefined) return;
-    while (this.#elements.length < table.elementCount) {
-      const [variable, word] = table.element(this.#elements.length);
-      this.#addElement(variable, this.valueOf(word));
+    for (const end = table.elementCount; this.#elementCount < end; ) {
+      const [variable, word] = table.element(this.#elementCount);
+      this.#addElement(variable, word);
     }
   }
 
-  #addElement(variable: number, element: ConcreteValue): void {
-    this.#onElement(variable, element);
-    this.#elements.push([variable, element]);
+  #addElement(variable: number, word: number): void {
+    this.#onElement(variable, word);
+    this.#elementCount += 1;
   }
 
   #register(sharedId: number, local: number): void {

@@ -8,8 +8,9 @@ import {
   sortedSet,
   valueOf,
 } from '../values/intern-table.js';
-import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
+import { type ConcreteValue, FUNCTION, InternedValue, SET, type Shape } from '../values/types.js';
 import { type BitLayout, resizeField } from './bit-fields.js';
+import { ElementIds } from './element-ids.js';
 import type { SharedTableMemory } from './shared-table.js';
 import { SharedValues } from './shared-values.js';
 
@@ -53,21 +54,26 @@ export interface PackedVariable {
   readonly firstWord: number;
   /** The number of words that it occupies. */
   readonly count: number;
-  /**
-   * The set elements or function values seen so far, indexed by id. For a function, entry 0 is the domain, and id 0
-   * marks a masked value (one outside the read set of a memoized action).
-   */
-  readonly elements: readonly ConcreteValue[];
 }
 
 /** A bit-packed set. */
 export interface PackedSet extends PackedVariable {
+  /** The elements seen so far, indexed by id. */
+  readonly elements: readonly ConcreteValue[];
   /** The id of an element, which is its bit index. A new element is assigned the next id. */
   readonly intern: (element: ConcreteValue) => number;
 }
 
-/** A bit-packed function with a fixed domain. The value for each argument occupies a bit field. */
+/**
+ * A bit-packed function with a fixed domain. The id of the value for each argument occupies a bit field. Id 0 marks a
+ * masked value: one outside the read set of a memoized action.
+ */
 export interface PackedFunction extends PackedVariable {
+  /** The width of a field. */
+  readonly bits: number;
+  readonly shape: () => Shape;
+  readonly intern: (value: ConcreteValue) => number;
+  readonly valueAt: (id: number) => ConcreteValue;
   /** The word and the mask of the field for an argument. Undefined outside the domain. */
   field(argument: ConcreteValue): readonly [word: number, bits: number] | undefined;
 }
@@ -93,7 +99,7 @@ export interface StateLayout {
 
 interface Codec<Kind extends PackedVariable> {
   readonly packed: Kind;
-  readonly onNewElement: (element: ConcreteValue) => void;
+  readonly onNewElement: (word: number) => void;
   readonly read: StateFunction<ConcreteValue>;
   readonly write: (value: ConcreteValue) => void;
 }
@@ -119,7 +125,7 @@ export function createStateLayout(
   const out = new Int32Array(bits.length);
   const packedCodecs = new Map<number, Codec<PackedVariable>>();
   const sharedValues = new SharedValues(
-    (variable, element) => packedCodecs.get(variable)?.onNewElement(element),
+    (variable, word) => packedCodecs.get(variable)?.onNewElement(word),
     memory,
   );
   const [sets, functions]: [PackedSet[], PackedFunction[]] = [[], []];
@@ -131,7 +137,7 @@ export function createStateLayout(
         read: (states, at) => sharedValues.valueOf(states[at + firstWord] as number),
         write: (value) => void (out[firstWord] = sharedValues.wordOf(value)),
       };
-    const packed = { variable, firstWord, count: variableWords.length, elements: [] };
+    const packed = { variable, firstWord, count: variableWords.length };
     if (fieldBits === 1) {
       const set = packedSetCodec(packed, out, sharedValues, onElement);
       packedCodecs.set(variable, set);
@@ -148,27 +154,29 @@ export function createStateLayout(
   return { width: bits.length, out, read, write, wordOf, words, bits, sets, functions, sharedValues };
 }
 
-/** Assigns ids to the elements of a packed variable as they appear, starting at `elements.length`. */
+/** Assigns ids to the elements of a packed variable as they appear, in the same order in all threads. */
 function createInterner(
-  { variable, elements }: PackedVariable & { readonly elements: ConcreteValue[] },
+  { variable }: PackedVariable,
   capacity: number,
   sharedValues: SharedValues,
-): { readonly add: (element: ConcreteValue) => number; readonly intern: (element: ConcreteValue) => number } {
-  const ids = new Map<ConcreteValue, number>();
+): Pick<PackedFunction, 'intern' | 'valueAt'> & { readonly add: (word: number) => number } {
+  const ids = new ElementIds();
+  const publish = (word: number): number => {
+    sharedValues.publishElement(variable, word, () => ids.idOf(word) >= 0);
+    return ids.idOf(word);
+  };
   return {
-    add: (element) => {
-      const id = elements.length;
-      if (id >= capacity) throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
-      elements.push(element);
-      ids.set(element, id);
-      return id;
+    add: (word) => {
+      if (ids.size >= capacity)
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
+      return ids.add(word);
     },
     intern: (element) => {
-      const existing = ids.get(element);
-      if (existing !== undefined) return existing;
-      sharedValues.publishElement(variable, element, () => ids.has(element));
-      return ids.get(element) as number;
+      const word = sharedValues.wordOf(element);
+      const id = ids.idOf(word);
+      return id >= 0 ? id : publish(word);
     },
+    valueAt: (id) => sharedValues.valueOf(ids.wordAt(id)),
   };
 }
 
@@ -215,12 +223,13 @@ function cachedCodec(
 }
 
 function packedSetCodec(
-  packed: PackedVariable & { readonly elements: ConcreteValue[] },
+  packed: PackedVariable,
   out: Int32Array,
   sharedValues: SharedValues,
   onElement: Parameters<typeof createStateLayout>[2],
 ): Codec<PackedSet> {
-  const { variable, firstWord, count, elements } = packed;
+  const { variable, firstWord, count } = packed;
+  const elements: ConcreteValue[] = [];
   const { add, intern } = createInterner(packed, 32 * count, sharedValues);
   /** The element ids, sorted by element value. */
   const order: number[] = [];
@@ -241,15 +250,17 @@ function packedSetCodec(
     }
   };
   return {
-    packed: { ...packed, intern },
-    onNewElement: (element) => {
+    packed: { ...packed, elements, intern },
+    onNewElement: (word) => {
+      const element = sharedValues.valueOf(word);
       // Two incomparable elements are an error only if one state has both. Unpack the set, so that this can be detected.
       const position = speculate(
         () => elements.filter((other) => compare(other, element, unknownSpan) < 0).length,
       );
       if (position === undefined)
         throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
-      const id = add(element);
+      const id = add(word);
+      elements.push(element);
       order.splice(position, 0, id);
       onElement(packed, element, id);
     },
@@ -258,18 +269,19 @@ function packedSetCodec(
 }
 
 function packedFunctionCodec(
-  packed: PackedVariable & { readonly elements: ConcreteValue[] },
+  packed: PackedVariable,
   bits: number,
   out: Int32Array,
   sharedValues: SharedValues,
 ): Codec<PackedFunction> {
-  const { variable, firstWord, elements } = packed;
-  const { add, intern } = createInterner(packed, 2 ** bits, sharedValues);
+  const { variable, firstWord } = packed;
+  const { add, intern, valueAt } = createInterner(packed, 2 ** bits, sharedValues);
+  add(maskedWord);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
   const maskedValue = valueOf(maskedWord);
-  let cachedShape: InternedValue['shape'] | undefined;
-  const shape = (): InternedValue['shape'] => (cachedShape ??= shapeOn(elements[0] as InternedValue));
+  let knownShape: Shape | undefined;
+  const shape = (): Shape => knownShape as Shape;
   const decode: StateFunction<ConcreteValue> = (states, at) => {
     const domain = shape();
     const items: ConcreteValue[] = [];
@@ -277,7 +289,7 @@ function packedFunctionCodec(
       let rest = states[word] as number;
       for (let i = 0; i < fieldsPerWord && items.length < domain.size; i++) {
         const id = rest & mask;
-        items.push(id === 0 ? maskedValue : (elements[id] as ConcreteValue));
+        items.push(id === 0 ? maskedValue : valueAt(id));
         rest >>>= bits;
       }
     }
@@ -297,14 +309,21 @@ function packedFunctionCodec(
   return {
     packed: {
       ...packed,
+      bits,
+      shape,
+      intern,
+      valueAt,
       field: (argument) => {
         const index = positionIn(shape(), argument);
         if (index < 0) return undefined;
         return [firstWord + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
       },
     },
-    // The domain is stored without an id, because the same set may also occur as a value.
-    onNewElement: (element) => void (elements.length === 0 ? elements.push(element) : add(element)),
+    // The domain comes first. It gets no id, because the same set may also occur as a value.
+    onNewElement: (word) => {
+      if (knownShape === undefined) knownShape = shapeOn(sharedValues.valueOf(word) as InternedValue);
+      else add(word);
+    },
     ...cachedCodec(packed, out, decode, encode),
   };
 }

@@ -133,6 +133,7 @@ export class MemoizedSuccessors {
     const end = this.#end;
     const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
     if (start < 0) this.#end = end;
+    this.#memoizer.usage.bytes += 4 * (this.#end - end);
     table.set(states, at, start);
     if (table.isDisabled && this.prefersUnpacked) throw new LayoutOverflow(() => new Map());
     return start;

@@ -9,6 +9,11 @@ const initialSlots = 32;
 /** Wider keys use a loop. A mask grows one word at a time, and each width's unrolled code starts in V8's interpreter. */
 const maxUnrolledWords = 32;
 
+/** A counter that several tables add their memory to. */
+export interface MemoryUsage {
+  bytes: number;
+}
+
 /** A memoization hash table. A key is a bit-packed state (32-bit words) ANDed with `mask`; a value is a non-zero result. */
 export class MemoTable {
   /** The read set: the bits of the state that the memoized formula reads. */
@@ -30,13 +35,15 @@ export class MemoTable {
   #slotCount = initialSlots;
   /** Created on demand for the current mask and slots. */
   #probe: Probe | undefined;
+  readonly #usage: MemoryUsage;
 
   /**
    * The mask starts empty, and grows with `widen`.
    *
    * @param width the number of words in a state
    */
-  constructor(width: number) {
+  constructor(width: number, usage: MemoryUsage = { bytes: 0 }) {
+    this.#usage = usage;
     this.mask = new Int32Array(width);
     this.maskedState = new Int32Array(width);
   }
@@ -70,7 +77,13 @@ export class MemoTable {
     }
     // Last, so that a time limit cannot leave a result under half a key.
     this.#slots[offset] = result;
-    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
+    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.#disable();
+  }
+
+  #disable(): void {
+    this.isDisabled = true;
+    this.size = 0;
+    this.#rebuild(initialSlots, this.#keyWords);
   }
 
   #createProbe(): Probe {
@@ -95,6 +108,7 @@ export class MemoTable {
         for (let i = 0; i < oldSize; i++) slots[to + i] = old[from + i] as number;
       }
     }
+    this.#usage.bytes += slots.byteLength - old.byteLength;
     this.#slots = slots;
     this.#slotCount = count;
     this.#keyWords = keyWords;

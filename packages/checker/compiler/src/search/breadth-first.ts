@@ -151,11 +151,11 @@ export class BreadthFirstSearch extends StateSearch {
       engine.share === undefined ? threads.from : { ...(threads.from as object), joined: engine.share() };
     const pool = new WorkerPool(
       { ...threads, from },
-      { check, steps, reductions: reductionsOf(engine) },
+      { check, steps, reductions: reductionsOf(engine), maxBytes: this.maxBytes },
       seen,
     );
     if ((this.depth === 0 ? checks.initial : checks.always).length > 0) {
-      this.#deferred = new DeferredChecks(seen, checks, pool);
+      this.#deferred = new DeferredChecks(seen, () => this.checks, pool);
       if (this.depth > 0) this.#deferred.initialRows = 0;
       this.defersChecks = true;
     }

@@ -1,19 +1,17 @@
 import { lazily } from '../cache.js';
 import type { Engine } from '../engine.js';
-import type { PackedSet, StateLayout } from '../memo/state-layout.js';
+import type { StateLayout } from '../memo/state-layout.js';
 import type { WithTable } from '../values/intern-table.js';
-import { type Coset, GroupAction, type ValuePermutation } from '../values/symmetry.js';
+import { type Coset, GroupAction } from '../values/symmetry.js';
 import type { ConcreteValue, Value } from '../values/types.js';
+import { createMinimizer, createPermuters } from './permuters.js';
 import { hashOf, SeenSet } from './seen-set.js';
 
-type Layout = Pick<StateLayout, 'width' | 'out' | 'read' | 'write' | 'words' | 'sets'>;
+type Layout = Pick<StateLayout, 'width' | 'out' | 'read' | 'write' | 'words' | 'sets' | 'functions'>;
 type Canonicalize = NonNullable<Engine['representative']>;
 
 /** Canonicalizes one variable under a coset of permutations. @returns the permutations that yield its representative */
 type CanonicalizeVariable = (coset: Coset, ...states: Parameters<Canonicalize>) => Coset;
-
-/** Up to this many permutations, it is faster to apply each of them to a packed set (bitset) than to decode the set. */
-const maxEnumeratedPermutations = 128;
 
 /**
  * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
@@ -32,19 +30,20 @@ export function createCanonicalizer(
 ): Canonicalize {
   const prepared = lazily((): Canonicalize => {
     const action = new GroupAction(symmetry(), hasView ? 'first' : 'least');
-    // Packed sets have the largest number of distinct values, so they come last, when few permutations remain.
-    const sets = hasView ? [] : layout.sets;
+    // Packed variables have the largest number of distinct values, so they come last, when few permutations remain.
+    const packed = hasView ? [] : createPermuters(action, layout);
     const unpacked = [...layout.words.keys()].filter(
-      (index) => !sets.some(({ variable }) => variable === index),
+      (index) => !packed.some(({ variable }) => variable === index),
     );
-    const steps = [...unpacked.toReversed(), ...sets.map(({ variable }) => variable)].map((variable) =>
+    const steps = [...unpacked.toReversed(), ...packed.map(({ variable }) => variable)].map((variable) =>
       createVariableCanonicalizer(action, layout, variable),
     );
-    const minimize = sets.map((_, index) => setMinimizer(sets.slice(index), layout.width));
+    const maxPermutations = [...unpacked.map(() => 0), ...packed.map((item) => item.maxPermutations)];
+    const minimize = packed.map((_, index) => createMinimizer(packed.slice(index), layout.width));
     return (states, at, target, targetAt) => {
       let coset = action.wholeGroup;
       for (let i = 0; i < steps.length; i++) {
-        if (i >= unpacked.length && coset.size <= maxEnumeratedPermutations)
+        if (coset.size <= (maxPermutations[i] as number))
           return minimize[i - unpacked.length]?.(coset.members(), states, at, target, targetAt);
         coset = (steps[i] as CanonicalizeVariable)(coset, states, at, target, targetAt);
       }
@@ -89,47 +88,5 @@ function createVariableCanonicalizer(
     const start = cache.start(row) + half;
     for (let i = 0; i < count; i++) target[targetAt + firstWord + i] = segment[start + 1 + i] as number;
     return action.cosets[segment[start] as number] as Coset;
-  };
-}
-
-/** Writes the minimal image of some packed sets under a list of permutations. Element ids are the same in all threads. */
-function setMinimizer(
-  sets: readonly PackedSet[],
-  width: number,
-): (candidates: readonly ValuePermutation[], ...states: Parameters<Canonicalize>) => void {
-  const image = new Int32Array(width);
-  const words = sets.flatMap(({ firstWord, count }) =>
-    Array.from({ length: count }, (_, i) => firstWord + i),
-  );
-  const permuters = sets.map((set) => setPermuter(set, image));
-  return (candidates, states, at, target, targetAt) => {
-    for (let index = 0; index < candidates.length; index++) {
-      for (const permute of permuters) permute(candidates[index] as ValuePermutation, states, at);
-      let order = index === 0 ? -1 : 0;
-      for (let i = 0; order === 0 && i < words.length; i++)
-        order = (image[words[i] as number] as number) - (target[targetAt + (words[i] as number)] as number);
-      if (order < 0) for (const word of words) target[targetAt + word] = image[word] as number;
-    }
-  };
-}
-
-/** Writes the image of a packed set to its words in `image`, by moving its bits. */
-function setPermuter(
-  { firstWord, count, elements, intern }: PackedSet,
-  image: Int32Array,
-): (permutation: ValuePermutation, states: Int32Array, at: number) => void {
-  /** For each permutation and element: the id of the element's image plus 1, or 0 if it is not known yet. */
-  const tables: Int32Array[] = [];
-  return (permutation, states, at) => {
-    const table = (tables[permutation.id] ??= new Int32Array(32 * count));
-    for (let i = 0; i < count; i++) image[firstWord + i] = 0;
-    for (let i = 0; i < count; i++) {
-      for (let bits = states[at + firstWord + i] as number; bits !== 0; bits &= bits - 1) {
-        const element = 32 * i + 31 - Math.clz32(bits & -bits);
-        const moved =
-          (table[element] ||= 1 + intern(permutation.apply(elements[element] as ConcreteValue))) - 1;
-        image[firstWord + (moved >> 5)] = (image[firstWord + (moved >> 5)] as number) | (1 << (moved & 31));
-      }
-    }
   };
 }

@@ -18,7 +18,7 @@ export class DeferredChecks {
   /** The main thread's time to check a row. */
   readonly costPerState: CostPerState = new CostPerState();
   readonly #seen: Rows;
-  readonly #checks: Checks;
+  readonly #checks: () => Checks;
   readonly #pool: WorkerPool;
   /** Consecutive tasks, which cover the rows from `passed` to `#assigned`. */
   readonly #tasks: Assignment[] = [];
@@ -26,7 +26,8 @@ export class DeferredChecks {
   /** A ring buffer, by row: the number of generated states when that row was found. */
   #generated = new Float64Array(1 << 12);
 
-  constructor(seen: Rows, checks: Checks, pool: WorkerPool) {
+  /** @param checks returns those of the search's current engine */
+  constructor(seen: Rows, checks: () => Checks, pool: WorkerPool) {
     this.#seen = seen;
     this.#checks = checks;
     this.#pool = pool;
@@ -57,7 +58,7 @@ export class DeferredChecks {
   checkSpeculatively(): void {
     const task = this.#nextTask(this.costPerState.batchSize);
     const startedAt = performance.now();
-    const result = runSpeculatively(() => checkRows(this.#seen, this.#checks, task));
+    const result = runSpeculatively(() => checkRows(this.#seen, this.#checks(), task));
     this.costPerState.record(task, performance.now() - startedAt);
     this.#tasks.push({ ...task, worker: undefined, result });
   }
@@ -76,7 +77,8 @@ export class DeferredChecks {
     if (this.#tasks.length === 0) this.checkSpeculatively();
     const task = this.#tasks.shift() as Assignment;
     this.#pool.waitFor(task, 2 * (task.end - task.from) * this.costPerState.msPerState);
-    const failure = acceptResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
+    const failure =
+      acceptResult(task) === undefined ? checkRows(this.#seen, this.#checks(), task) : undefined;
     if (failure !== undefined) {
       const generated = this.#generated[failure.row & (this.#generated.length - 1)] as number;
       return { ...failure, counts: { distinct: failure.row + 1, generated } };

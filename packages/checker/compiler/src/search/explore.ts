@@ -122,7 +122,7 @@ async function search(
     void parallel?.pool?.started.then(() => (hasStarted = true));
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
-    const end = await runTimeSliced(options, inContext, () => run.step(), afterSlice);
+    const end = await runTimeSliced(options, inContext, () => run.step() ?? run.limitMemory(), afterSlice);
     const witnessed =
       end === 'complete' && run.witnesses ? await findWitnesses(run.witnesses, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({

@@ -13,7 +13,9 @@ export type WriteKey = NonNullable<Engine['representative']>;
  * As in TLC, the first state found with a given key is the one that is kept and expanded.
  */
 export function stateKeys(engine: Engine): { readonly layout: RowLayout; readonly write?: WriteKey } {
-  const { width, representative, view } = engine;
+  const { width, representative, view, viewIndices } = engine;
+  if (view !== undefined && viewIndices !== undefined)
+    return { layout: withSeparateKey(viewIndices.length, width), write: projectionKey(engine, viewIndices) };
   if (view !== undefined)
     return {
       layout: withSeparateKey(1, width),
@@ -41,6 +43,20 @@ function viewKey({ width, representative }: Engine, viewIdOf: NonNullable<Engine
   return (states, at, target, targetAt) => {
     representative?.(states, at, scratch, 0);
     target[targetAt] = representative === undefined ? viewIdOf(states, at) : viewIdOf(scratch, 0);
+  };
+}
+
+/** The key consists of some words of the state or its representative, which saves interning a tuple for each state. */
+function projectionKey({ width, representative }: Engine, indices: readonly number[]): WriteKey {
+  const project: WriteKey = (states, at, target, targetAt) => {
+    for (let i = 0; i < indices.length; i++)
+      target[targetAt + i] = states[at + (indices[i] as number)] as number;
+  };
+  if (representative === undefined) return project;
+  const scratch = new Int32Array(width);
+  return (states, at, target, targetAt) => {
+    representative(states, at, scratch, 0);
+    project(scratch, 0, target, targetAt);
   };
 }
 

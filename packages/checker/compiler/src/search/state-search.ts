@@ -1,5 +1,6 @@
 import type { Engine } from '../engine.js';
-import { type Checks, selectChecks } from './checks.js';
+import { CacheBudget } from './cache-budget.js';
+import { type CheckOptions, type Checks, selectChecks } from './checks.js';
 import { createExpander, type Expander } from './expand.js';
 import { outcomeOf, type SearchFailure } from './failure.js';
 import type { StateSink } from './insert.js';
@@ -24,18 +25,20 @@ type HighestScoring = NonNullable<EngineExploration['highest']>;
 export abstract class StateSearch implements StateSink {
   readonly seen: SeenSet;
   readonly limit: number;
-  readonly witnesses: WitnessSearch | undefined;
+  witnesses: WitnessSearch | undefined;
   defersChecks = false;
   /** The level that is being expanded. The initial states are level 1. */
   depth = 0;
-  protected readonly engine: Engine;
-  protected readonly checks: Checks;
+  protected engine: Engine;
+  protected checks: Checks;
   /** Set if the model has side effects, in which case rows are expanded one at a time. */
   protected readonly tlcRuntime: TlcRuntime | undefined;
   /** The number of states generated before the current batch. */
   protected generatedBefore = 0;
-  readonly #expander: Expander;
-  readonly #maxBytes: number;
+  protected readonly maxBytes: number;
+  #expander: Expander;
+  readonly #checkOptions: CheckOptions | undefined;
+  readonly #cacheBudget: CacheBudget;
   readonly #keepsStates: boolean;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
@@ -53,7 +56,9 @@ export abstract class StateSearch implements StateSink {
     this.checks = this.witnesses?.observing(checks) ?? checks;
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
     this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
-    this.#maxBytes = options.memory ?? machineMemory() / 2;
+    this.maxBytes = options.memory ?? machineMemory() / 2;
+    this.#cacheBudget = new CacheBudget(this.maxBytes);
+    this.#checkOptions = options.check;
     this.#expander = createExpander(this.engine, this.seen, keys.write, this.checks, this);
   }
 
@@ -80,9 +85,27 @@ export abstract class StateSearch implements StateSink {
     const { seen } = this;
     if (this.#isHeapFull()) return outOfMemory;
     while (seen.rows + count > seen.capacity) {
-      if (seen.bytesAfterGrowing > this.#maxBytes) return outOfMemory;
+      if (seen.bytesAfterGrowing > this.maxBytes) return outOfMemory;
       seen.grow();
     }
+    return undefined;
+  }
+
+  /** Call it between steps. It empties the engine's caches if they are too large, and fails if the stored values are. */
+  limitMemory(): SearchFailure | undefined {
+    const { seen } = this;
+    const sharedBytes = this.engine.memory?.sharedBytes() ?? 0;
+    if (sharedBytes > 0 && sharedBytes + 4 * seen.rows * seen.layout.stride > this.maxBytes)
+      return outOfMemory;
+    const engine = this.#cacheBudget.replacementFor(this.engine, seen.rows);
+    if (engine === undefined) return undefined;
+    const checks = selectChecks(engine, this.#checkOptions);
+    const expander = createExpander(engine, seen, stateKeys(engine).write, checks, this);
+    expander.actionSteps.set(this.#expander.actionSteps);
+    this.engine = engine;
+    this.checks = checks;
+    this.#expander = expander;
+    this.witnesses &&= new WitnessSearch(engine, seen);
     return undefined;
   }
 

@@ -118,7 +118,7 @@ export interface EngineExploreOptions extends TimeLimit {
   readonly keepStates?: boolean;
   /** Stops the search once it has found more states than this. */
   readonly limit?: number;
-  /** The memory limit for the seen set, in bytes. The default is half of the machine's memory. */
+  /** The memory limit for the seen set and its values, in bytes. It also scales the caches. The default is half of the machine's memory. */
   readonly memory?: number;
   /** Cancels the search. The result has the counts so far. */
   readonly signal?: StopSignal;

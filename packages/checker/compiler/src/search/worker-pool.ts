@@ -13,6 +13,7 @@ export interface WorkerData {
     /** Whether to record the transitions of the state graph. */
     readonly steps: boolean;
     readonly reductions: Reductions;
+    readonly maxBytes: number;
   };
   readonly port: MessagePort;
   /** Indexed by {@link counterIndex}. */

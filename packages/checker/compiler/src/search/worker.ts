@@ -1,5 +1,6 @@
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { ensureCapacity, IntList } from '@synod/spec';
+import { CacheBudget } from './cache-budget.js';
 import { selectChecks } from './checks.js';
 import { createExpander } from './expand.js';
 import { batchEntry, type StateSink } from './insert.js';
@@ -11,11 +12,11 @@ import { counterIndex, type WorkerData, type WorkerReply, type WorkerRequest } f
 
 const { options, search, port, counters, seen: memory } = workerData as WorkerData;
 const { load } = (await import(options.module)) as { readonly load: LoadEngine };
-const engine = withReductionsOf(search.reductions, await load(options.from));
-const keys = stateKeys(engine);
-const checks = selectChecks(engine, search.check);
-const seen = new SeenSet(keys.layout, memory);
-const width = batchEntry.row + keys.layout.stride;
+let engine = withReductionsOf(search.reductions, await load(options.from));
+const { layout } = stateKeys(engine);
+let checks = selectChecks(engine, search.check);
+const seen = new SeenSet(layout, memory);
+const width = batchEntry.row + layout.stride;
 
 /** The current task's successor states that are not in the seen set. */
 let unseen: Int32Array = new Int32Array(1 << 12);
@@ -45,7 +46,16 @@ const sink: StateSink = {
     steps?.push(stepTarget.excluded);
   },
 };
-const expander = createExpander(engine, seen, keys.write, checks, sink);
+let expander = createExpander(engine, seen, stateKeys(engine).write, checks, sink);
+const cacheBudget = new CacheBudget(search.maxBytes);
+
+function limitCaches(states: number): void {
+  const replacement = cacheBudget.replacementFor(engine, states);
+  if (replacement === undefined) return;
+  engine = replacement;
+  checks = selectChecks(engine, search.check);
+  expander = createExpander(engine, seen, stateKeys(engine).write, checks, sink);
+}
 
 function run(task: Task): TaskResult {
   const isExpansion = task.kind === 'expand';
@@ -54,6 +64,7 @@ function run(task: Task): TaskResult {
   steps = isExpansion && search.steps ? new IntList() : undefined;
   const result = runSpeculatively(() => {
     engine.catchUp?.();
+    limitCaches(task.end);
     return isExpansion ? expander.expand(task.from, task.end) : checkRows(seen, checks, task);
   });
   if (!result.isUsable || !isExpansion) return result;

@@ -44,7 +44,7 @@ function stringRanks(orderedTexts: readonly string[]): (text: string) => number 
 
 /**
  * Holds one object for each distinct value. A state is encoded as one 32-bit word per variable (see {@link wordOf}).
- * Values live as long as the table, and take about 100 bytes each plus 8 for every element.
+ * Values live as long as the table, so a long search replaces its table (see `search/cache-budget.ts`).
  */
 export class InternTable {
   /** The interned values, by id. FALSE and TRUE come first. */
@@ -53,6 +53,8 @@ export class InternTable {
   slots: Int32Array = new Int32Array(1 << 13);
   /** The number of occupied slots. */
   count = 0;
+  /** An estimate of the memory that the sets and functions occupy. */
+  bytes = 0;
   readonly strings: Map<string, InternedValue> = new Map();
   readonly modelValues: Map<string, InternedValue> = new Map();
   /** The text of strings and model values, by id. */
@@ -202,6 +204,9 @@ function isUpdateOf(
   return true;
 }
 
+/** The object, the header of its array, and its share of `values` and `slots`. */
+const bytesPerValue = 144;
+
 /** Stores a new set or function in a free slot. */
 function add(value: InternedValue, slot: number): InternedValue {
   const { slots, values } = internTable;
@@ -209,6 +214,7 @@ function add(value: InternedValue, slot: number): InternedValue {
   slots[slot] = value.id;
   slots[slot + 1] = value.rank;
   internTable.count += 1;
+  internTable.bytes += bytesPerValue + 8 * value.items.length;
   if (internTable.count * 3 > slots.length) grow();
   return value;
 }

@@ -6,17 +6,17 @@ import { countMismatch, mainTrace, namesBySection, type Report } from './report.
 import { TlcFailure } from './tlc/failure.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
-const minStatesForBytesPerState = 10_000;
+const minStatesForBytesPerState = 1_000_000;
 
 /** The outcome and the statistics of a check, one per line. */
 export function summaryText(report: Report): string {
   const { conclusion, result, search, flags, peakBytes } = report;
-  const { states, generated, depth, walks, records, workers, stateBytes, durationMs } = result.stats;
+  const { states, generated, depth, walks, records, workers, durationMs } = result.stats;
   const seconds = durationMs / 1000;
   const generatedText =
     generated === undefined ? 'generated count unknown' : `${thousands(generated)} generated`;
   const size =
-    states < minStatesForBytesPerState ? '' : `${Math.round(stateBytes / states)} bytes per state, `;
+    states < minStatesForBytesPerState ? '' : `${Math.round(peakBytes / states)} bytes per state, `;
   const rate = seconds === 0 ? 0 : Math.round(states / seconds);
   const skipped =
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];

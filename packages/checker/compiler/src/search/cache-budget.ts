@@ -1,0 +1,39 @@
+import type { Engine } from '../engine.js';
+import { nodeProcess } from '../platform.js';
+import { hasSharedKeys, reductionsOf, withReductionsOf } from './state-keys.js';
+
+const maxInitialBytes = 64 * 2 ** 20;
+/** Caches that grow no faster than the seen set are hitting, and are kept. */
+const bytesPerState = 16;
+/** If a model needs more than the budget, refilling the caches costs a bounded multiple of filling them once. */
+const growth = 9 / 8;
+
+/**
+ * Bounds the interned values and memo tables of one thread. Values are compared by identity, and generated code holds
+ * them in closures, so freeing single values would be unsafe. Instead the thread continues with a new engine, which
+ * joins the state encoding as a worker does, and rebuilds only the values that later states use.
+ */
+export class CacheBudget {
+  #limit: number;
+  #lastBytes = 0;
+
+  /** @param maxBytes the memory limit of the whole search */
+  constructor(maxBytes: number) {
+    this.#limit = Math.min(maxInitialBytes, maxBytes / 32);
+  }
+
+  /** Call it between batches of states. @returns the engine to continue with, if this one is over the budget */
+  replacementFor(engine: Engine, states: number): Engine | undefined {
+    const { memory } = engine;
+    // A browser may have no shared memory.
+    if (memory === undefined || nodeProcess === undefined) return undefined;
+    const bytes = memory.cacheBytes();
+    const batchBytes = bytes - this.#lastBytes;
+    this.#lastBytes = bytes;
+    if (bytes <= this.#limit + states * bytesPerState || !hasSharedKeys(engine)) return undefined;
+    // One batch may have enumerated a large constant set, which the next engine will need again.
+    this.#limit = Math.max(this.#limit * growth, this.#limit + batchBytes);
+    this.#lastBytes = 0;
+    return withReductionsOf(reductionsOf(engine), memory.withEmptyCaches());
+  }
+}
