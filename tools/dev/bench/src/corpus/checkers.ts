@@ -9,7 +9,7 @@ import type { CorpusModel } from './models.js';
 /** The result of one checker for one model. */
 export interface CheckerResult {
   readonly seconds: number;
-  /** Peak RSS, which is reported only for Synod. */
+  /** Peak RSS. */
   readonly peakBytes?: number | undefined;
   /**
    * `holds`, the kind of violation, or `error` for rejected input and evaluation errors. It is undefined after a timeout,
@@ -28,6 +28,8 @@ export interface CheckerResult {
   readonly distinct?: number | undefined;
   readonly generated?: number | null | undefined;
   readonly depth?: number | undefined;
+  /** Whether the search stopped at a limit on its time (TLC) or its states (Synod), with nothing violated. */
+  readonly isPartial?: boolean;
   /** Whether TLC ran with one worker. With several workers, TLC may overestimate the depth. */
   readonly isDepthExact?: boolean;
 }
@@ -39,14 +41,22 @@ export interface CheckerContext extends Limits {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
 }
 
-export async function runTlcOn(model: CorpusModel, context: CheckerContext): Promise<CheckerResult> {
+export async function runTlcOn(
+  model: CorpusModel,
+  context: CheckerContext,
+  ...javaOptions: readonly string[]
+): Promise<CheckerResult> {
   const compositionFlags = model.composesActions ? ['-Dtlc2.tool.impl.Tool.cdot=true'] : [];
   const options = tlcArguments(context, 'states', model.workers, model.cfg);
-  const args = [...compositionFlags, ...options, '-tool', model.module];
+  const args = [...javaOptions, ...compositionFlags, ...options, '-tool', model.module];
   const finished = await run({ command: context.tlc.java, arguments: args, cwd: model.dir }, context);
   // TLC leaves its state files behind unless it succeeds.
   await rm(join(context.scratch, 'states'), { recursive: true, force: true });
-  return { ...parseTlcResult(finished, context), isDepthExact: model.workers === '1' };
+  return {
+    ...parseTlcResult(finished, context),
+    peakBytes: finished.peakBytes,
+    isDepthExact: model.workers === '1',
+  };
 }
 
 const violations: { readonly [code: number]: string } = {
@@ -71,6 +81,13 @@ export function parseTlcResult({ code, seconds, stdout }: Run, { timeout }: Limi
   const { counts, depth, errors } = reader.outcome();
   const message = errors.join(' ').replace(/\s+/g, ' ');
   if (code === 0 && errors.length === 0) {
+    if (counts !== undefined && counts.left > 0)
+      return {
+        seconds,
+        reason: 'stopped with states in its queue',
+        isPartial: true,
+        distinct: counts.distinct,
+      };
     return { seconds, verdict: 'holds', distinct: counts?.distinct, generated: counts?.generated, depth };
   }
   // TLC exits with 12 if a finite prefix violates a temporal property.
@@ -121,6 +138,7 @@ export function parseSynodResult({ code, seconds, stdout, stderr }: Run, { timeo
     return { seconds, verdict: 'error', reason: error, isUnsupported };
   }
   const { distinct, generated, depth } = json;
+  if (outcome === 'limit') return { seconds, reason: `${says}`, isPartial: true };
   const counts = outcome === 'complete' ? { distinct, generated, depth } : {};
   if (code === 0) return { seconds, verdict: 'holds', ...counts };
   const [first] = outcome === 'complete' ? (unchecked ?? []) : [];

@@ -8,11 +8,12 @@ import { Command, InvalidArgumentError } from 'commander';
 import { parseCount } from '../cluster/command.js';
 import { withTempDir } from '../measure/temp-dir.js';
 import { currentMachine, machineText } from '../output/machine.js';
-import { corpusMarkers, replaceTable } from '../output/performance-page.js';
+import { corpusMarkers, groupMarkers, replaceTable } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
+import { benchLongModels, longestModel } from './long-models.js';
 import {
   type CorpusModel,
   findModels,
@@ -27,6 +28,7 @@ interface CorpusOptions {
   readonly module?: ReadonlyMap<string, string>;
   readonly timeout: number;
   readonly tlc?: string;
+  readonly long?: boolean;
   readonly write?: boolean;
 }
 
@@ -43,10 +45,12 @@ export function corpusCommand(root: string): Command {
     .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
     .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)
     .option('--tlc <file>', "cache TLC's results in this file")
+    .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
     .option('--write', 'update the table of large models in docs/reference/performance.md')
     .exitOverride()
     .action(async (dir: string, options: CorpusOptions) => {
-      process.exitCode = await benchCorpus(root, resolve(dir), options);
+      if (options.long === true) await benchLong(root, resolve(dir), options);
+      else process.exitCode = await benchCorpus(root, resolve(dir), options);
     });
 }
 
@@ -56,23 +60,46 @@ function addModule(text: string, modules: CorpusOptions['module']): CorpusOption
   return new Map(modules).set(model, file);
 }
 
+async function copyModels(
+  collection: string,
+  scratch: string,
+  { only = [''], module = new Map(), long }: CorpusOptions,
+): Promise<readonly CorpusModel[]> {
+  // Specifications can write files, so both checkers work in a copy.
+  const copy = join(scratch, 'collection');
+  await cp(collection, copy, {
+    recursive: true,
+    dereference: true,
+    filter: (path) => basename(path) !== '.git',
+  });
+  const models = findModels(copy, module, long === true ? longestModel : undefined).filter(({ name }) =>
+    only.some((text) => name.includes(text)),
+  );
+  if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
+  return models;
+}
+
+async function benchLong(root: string, collection: string, options: CorpusOptions): Promise<void> {
+  const tlc = await findTlc({ log: logProgress });
+  const table = await withTempDir(tmpdir(), async (scratch, signal) => {
+    const context = { root, scratch, tlc, timeout: options.timeout, signal };
+    return benchLongModels(await copyModels(collection, scratch, options), context);
+  });
+  const section = `${machineText(currentMachine())}\n\n${table}`;
+  console.log(section);
+  if (options.write === true)
+    await replaceTable(join(root, 'docs/reference/performance.md'), section, groupMarkers('corpus long'));
+}
+
 /** Returns exit code 1 if the checkers disagree on a model, and 2 if no model could be compared. */
 async function benchCorpus(root: string, collection: string, options: CorpusOptions): Promise<number> {
-  const { only = [''], module = new Map(), timeout, tlc: file } = options;
+  const { timeout, tlc: file } = options;
   const tlc = await findTlc({ log: logProgress });
   const cache: Record<string, CheckerResult> =
     file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
   const large: LargeModel[] = [];
   const all = await withTempDir(tmpdir(), async (scratch, signal) => {
-    // Specifications can write files, so both checkers work in a copy.
-    const copy = join(scratch, 'collection');
-    await cp(collection, copy, {
-      recursive: true,
-      dereference: true,
-      filter: (path) => basename(path) !== '.git',
-    });
-    const models = findModels(copy, module).filter(({ name }) => only.some((text) => name.includes(text)));
-    if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
+    const models = await copyModels(collection, scratch, options);
     const comparisons: Comparison[] = [];
     const add = async (model: CorpusModel): Promise<Comparison> => {
       const context = { root, scratch, tlc, timeout, signal };

@@ -28,13 +28,20 @@ export const largeModelHeadings: Cells = [
   'Peak RSS',
 ];
 
+export function geometricMean(ratios: readonly number[]): number {
+  return Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
+}
+
+export function megabytes(bytes: number | undefined): string {
+  return bytes === undefined ? '' : `${thousands(Math.round(bytes / 1e6))} MB`;
+}
+
 /** A row for each model, with the smallest speedup first, and rows of geometric means. */
 export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] {
   const overTlc = ({ synod, tlc }: LargeModel): number => tlc.seconds / synod.seconds;
   const overOneThread = ({ synod, oneThreadSeconds }: LargeModel): number => oneThreadSeconds / synod.seconds;
   const meanRow = (title: string, of: readonly LargeModel[]): Cells => {
-    const mean = (ratio: typeof overTlc): string =>
-      Math.exp(of.reduce((sum, model) => sum + Math.log(ratio(model)), 0) / of.length).toFixed(1);
+    const mean = (ratio: typeof overTlc): string => geometricMean(of.map(ratio)).toFixed(1);
     return [title, '', '', '', mean(overTlc), mean(overOneThread), ''];
   };
   const long = models.filter(({ oneThreadSeconds }) => oneThreadSeconds > minSeconds);
@@ -47,7 +54,7 @@ export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] 
       model.tlc.seconds.toFixed(1),
       overTlc(model).toFixed(1),
       overOneThread(model).toFixed(1),
-      model.synod.peakBytes === undefined ? '' : `${thousands(Math.round(model.synod.peakBytes / 1e6))} MB`,
+      megabytes(model.synod.peakBytes),
     ]);
   return [
     ...rows,

@@ -22,14 +22,18 @@ export interface CorpusModel {
  * @param modules maps model names to module files, where the file names do not reveal the module
  * @throws InputError if `modules` names an unknown model or module
  */
-export function findModels(collection: string, modules: ReadonlyMap<string, string>): readonly CorpusModel[] {
+export function findModels(
+  collection: string,
+  modules: ReadonlyMap<string, string>,
+  select: ModelSelection = withStateCount,
+): readonly CorpusModel[] {
   const files = readdirSync(collection, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
     .toSorted();
   const manifests = files.filter((file) => /^specifications\/[^/]+\/manifest\.json$/.test(file));
   const models =
     manifests.length > 0
-      ? manifests.flatMap((file) => manifestModels(collection, file))
+      ? manifests.flatMap((file) => manifestModels(collection, file, select))
       : files.flatMap((file) => plainModel(collection, file) ?? []);
   for (const [name, module] of modules) {
     const model = models.find((candidate) => candidate.name === name);
@@ -48,16 +52,31 @@ interface Manifest {
   readonly modules: readonly {
     readonly path: string;
     readonly features: readonly string[];
-    readonly models: readonly { readonly path: string; readonly distinctStates?: number }[];
+    readonly models: readonly ManifestEntry[];
   }[];
 }
 
-/** Only models with a recorded state count are listed, because the others may not terminate. */
-function manifestModels(collection: string, file: string): readonly CorpusModel[] {
+interface ManifestEntry {
+  readonly path: string;
+  readonly distinctStates?: number;
+  /** TLC's run time as `HH:MM:SS`, or `unknown`. */
+  readonly runtime?: string;
+  readonly mode?: unknown;
+}
+
+/** Chooses among the models of one specification of tlaplus/Examples. */
+export type ModelSelection = (entries: readonly ManifestEntry[]) => readonly ManifestEntry[];
+
+/** The others may not terminate. */
+const withStateCount: ModelSelection = (entries) =>
+  entries.filter(({ distinctStates }) => distinctStates !== undefined);
+
+function manifestModels(collection: string, file: string, select: ModelSelection): readonly CorpusModel[] {
   const { modules } = JSON.parse(readFileSync(join(collection, file), 'utf8')) as Manifest;
+  const selected = select(modules.flatMap(({ models }) => models));
   return modules.flatMap(({ path, features, models }) =>
     models
-      .filter(({ distinctStates }) => distinctStates !== undefined)
+      .filter((model) => selected.includes(model))
       .map((model) => ({
         name: model.path.replace(/^specifications\/|\.cfg$/g, ''),
         dir: join(collection, dirname(path)),

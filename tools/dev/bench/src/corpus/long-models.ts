@@ -1,0 +1,79 @@
+import { thousands } from '@synod/tla';
+import { logProgress } from '../output/progress.js';
+import { type Cells, markdownTable } from '../output/tables.js';
+import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
+import { geometricMean, largeModelHeadings, megabytes } from './large-models.js';
+import type { CorpusModel, ModelSelection } from './models.js';
+
+const minRuntime = '00:03:00';
+const tlcSeconds = 60;
+
+/** The manifests choose the models, so that the choice does not depend on Synod's speed. */
+export const longestModel: ModelSelection = (entries) =>
+  entries
+    .filter(
+      ({ mode, runtime = '' }) =>
+        mode === 'exhaustive search' && /^\d/.test(runtime) && runtime >= minRuntime,
+    )
+    .toSorted((a, b) => `${a.runtime}`.localeCompare(`${b.runtime}`))
+    .slice(-1);
+
+interface LongRun {
+  readonly name: string;
+  readonly states: number;
+  readonly tlc: CheckerResult;
+  readonly synod: CheckerResult;
+  readonly oneThread: CheckerResult;
+}
+
+/** Times both checkers up to the states that TLC finds in its first minute. @returns a Markdown table */
+export async function benchLongModels(
+  models: readonly CorpusModel[],
+  context: CheckerContext,
+): Promise<string> {
+  const runs: LongRun[] = [];
+  const omitted: string[] = [];
+  for (const model of models) {
+    const { name } = model;
+    const tlc = await runTlcOn(model, context, `-Dtlc2.TLC.stopAfter=${tlcSeconds}`);
+    const { distinct: states } = tlc;
+    if (states === undefined) {
+      logProgress(`${name}: TLC: ${tlc.reason}`);
+      omitted.push(`TLC gave no state count for ${name}.`);
+      continue;
+    }
+    const runSynod = async (...options: readonly string[]): Promise<CheckerResult> => {
+      const result = await runSynodOn(model, context, '--limit', String(states), ...options);
+      if (result.distinct === states || (tlc.isPartial === true && result.isPartial === true)) return result;
+      throw new Error(
+        `${name}: Synod did not find TLC's ${states} states: ${result.reason ?? result.verdict}`,
+      );
+    };
+    const run = { name, states, tlc, synod: await runSynod(), oneThread: await runSynod('--workers', '1') };
+    logProgress(cellsOf(run).join('  '));
+    runs.push(run);
+  }
+  const means = [overTlc, overOneThread].map((ratio) => geometricMean(runs.map(ratio)).toFixed(1));
+  const rows = [
+    ...runs.toSorted((a, b) => overTlc(a) - overTlc(b)).map(cellsOf),
+    [`Geometric mean of ${runs.length} models`, '', '', '', ...means, '', '', ''],
+  ];
+  return [markdownTable(headings, rows), ...omitted].join('\n\n');
+}
+
+const overTlc = ({ synod, tlc }: LongRun): number => tlc.seconds / synod.seconds;
+const overOneThread = ({ synod, oneThread }: LongRun): number => oneThread.seconds / synod.seconds;
+
+const headings: Cells = [...largeModelHeadings, 'RSS per state (bytes)', 'Peak RSS of TLC'];
+
+function cellsOf(run: LongRun): Cells {
+  const { name, states, synod, tlc } = run;
+  return [
+    name,
+    thousands(states),
+    ...[synod.seconds, tlc.seconds, overTlc(run), overOneThread(run)].map((number) => number.toFixed(1)),
+    megabytes(synod.peakBytes),
+    synod.peakBytes === undefined ? '' : thousands(Math.round(synod.peakBytes / states)),
+    megabytes(tlc.peakBytes),
+  ];
+}
