@@ -20,7 +20,7 @@ const reports = [
   ['async-lock #57', 'Limiter', lock('maxOccupationTime'), 'async-lock'],
 ];
 
-const filter = process.argv[2];
+const filter = process.argv.at(2);
 const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 const versionOf = (name) => dependencies[name].split('@').at(-1);
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import {
   chapters,
   exercises,
@@ -66,13 +66,14 @@ it.each([
   ['a false conjunct', 'count[g] < 1', 26],
   ['an action that allows too much', 'TRUE', 24],
 ])('gives the line of %s', async (_, guard, line) => {
-  const exercise = findExercise('counter') ?? expect.unreachable();
+  const exercise = findExercise('counter');
+  assert(exercise?.grader);
   const answer = tla(String.raw`Enter(g) ==
     /\ open
     /\ ${guard}
     /\ count' = [count EXCEPT ![g] = @ + 1] /\ UNCHANGED open
 Reset == ~open /\ open' = TRUE /\ count' = [g \in Gate |-> 0]`);
-  const grade = await gradeWith(exercise.grader ?? expect.unreachable(), exercise, submit(exercise, answer));
+  const grade = await gradeWith(exercise.grader, exercise, submit(exercise, answer));
   expect(grade).toMatchObject({ verdict: 'failed', line });
 });
 

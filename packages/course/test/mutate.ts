@@ -1,11 +1,14 @@
 import { transform } from 'sucrase';
-import { mutantsOfScript } from '../../../tools/selfcheck/mutants/test/mutate-script.js';
 import { type Mutant, mutantsOf } from '../../checker/prover/test/mutate.js';
 
 const givenPart = (module: string): string => module.replace(/BEGIN ANSWER.*END ANSWER/s, '');
 
 /** The first-order mutants of an answer. A run or a quiz loses one line. */
-export async function mutantsOfAnswer(file: string, text: string): Promise<readonly Mutant[]> {
+export async function mutantsOfAnswer(
+  file: string,
+  text: string,
+  mutantsOfScript: (code: string) => readonly Mutant[],
+): Promise<readonly Mutant[]> {
   if (file.endsWith('.ts'))
     return mutantsOfScript(transform(text, { transforms: ['typescript'], disableESTransforms: true }).code);
   if (file.endsWith('.tla')) {

@@ -18,78 +18,73 @@ const synod = './synod';
 const interop = 'node tools/dev/bench/dist/interop/main.js';
 
 /** Randomized tests get their seed on the command line, so that the command alone reproduces a run. */
-const testCommands = (seed) => {
-  return [
-    // Checks that the tests detect the seeded bugs in faults.json.
-    ['faults', 'node tools/dev/setup/faults.mjs'],
-    ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
-    ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],
-    ['simulate the replicated log', `${synod} simulate --log --seeds ${seed}..${seed + 9_999}`],
-    [
-      'simulate with model coverage',
-      `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
-    ],
-    ['cluster', `${synod} cluster --rounds 200 --decision-timeout 30 --seed ${seed}`],
-    ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
-    [
-      'upgrades',
-      `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
-    ],
-    ['deployments', `${synod} cluster --deployments --rounds 50 --seed ${seed}`],
-    ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
-    ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.long'],
-    ['ledger', `${synod} ledger --crash-test --every-value`],
-    ['import from etcd', `${interop} etcd-import`],
-    ['Kubernetes', `${interop} kubernetes`],
-    ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
-    ['consensus libraries', `node tools/dev/bench/dist/libraries/main.js --first-seed ${seed}`],
-    ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
-    [
-      'drive Python',
-      `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
-    ],
-    ['specification mutants', `${synod} mutants`],
-    ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all course/test/mutants.long'],
-    ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
-    ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
-    ['protocol mutants', `${synod} mutants --protocol`],
-    [
-      'compiler vs. TLC',
-      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run --mode all packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
-    ],
-    [
-      'validation engines vs. TLC',
-      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run --mode all tools/trace/test/checker/engines-agree`,
-    ],
-    ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
-    ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
-    ['proofs', `${synod} prove`],
-    [
-      'proof mutants',
-      'SYNOD_RUNS=8 SYNOD_PROOF_MUTANTS=all npx vitest run --mode all packages/checker/prover',
-    ],
-    ['liveness, with TLC', `${synod} live --tlc`],
-    ['certificates', `${synod} certificate --tlc`],
-    ['exports', `${synod} export --compare`],
-    [
-      'large models',
-      'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
-    ],
-    ['ObservedRaft and ObservedLog', 'SYNOD_MODELS=all npx vitest run --mode all observed/models.long'],
-    [
-      'ObservedRaft, by simulation',
-      `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
-    ],
-    ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
-    ...['20.19.0', '22', '24', '26'].map((node) => [
-      `package managers, node@${node}`,
-      `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,
-    ]),
-    ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
-    ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
-    ['Node 24', '.ci/run node24'],
-  ];
-};
+const testCommands = (seed) => [
+  // Checks that the tests detect the seeded bugs in faults.json.
+  ['faults', 'node tools/dev/setup/faults.mjs'],
+  ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
+  ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],
+  ['simulate the replicated log', `${synod} simulate --log --seeds ${seed}..${seed + 9_999}`],
+  [
+    'simulate with model coverage',
+    `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
+  ],
+  ['cluster', `${synod} cluster --rounds 200 --decision-timeout 30 --seed ${seed}`],
+  ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
+  [
+    'upgrades',
+    `${synod} cluster --lifecycle 10 --upgrade-from "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`,
+  ],
+  ['deployments', `${synod} cluster --deployments --rounds 50 --seed ${seed}`],
+  ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
+  ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.long'],
+  ['ledger', `${synod} ledger --crash-test --every-value`],
+  ['import from etcd', `${interop} etcd-import`],
+  ['Kubernetes', `${interop} kubernetes`],
+  ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
+  ['consensus libraries', `node tools/dev/bench/dist/libraries/main.js --first-seed ${seed}`],
+  ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
+  [
+    'drive Python',
+    `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
+  ],
+  ['specification mutants', `${synod} mutants`],
+  ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all mutants/test/course.long'],
+  ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
+  ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
+  ['protocol mutants', `${synod} mutants --protocol`],
+  [
+    'compiler vs. TLC',
+    `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run --mode all packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
+  ],
+  [
+    'validation engines vs. TLC',
+    `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run --mode all tools/trace/test/checker/engines-agree`,
+  ],
+  ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
+  ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
+  ['proofs', `${synod} prove`],
+  ['proof mutants', 'SYNOD_RUNS=8 SYNOD_PROOF_MUTANTS=all npx vitest run --mode all packages/checker/prover'],
+  ['liveness, with TLC', `${synod} live --tlc`],
+  ['certificates', `${synod} certificate --tlc`],
+  ['exports', `${synod} export --compare`],
+  [
+    'large models',
+    'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
+  ],
+  ['ObservedRaft and ObservedLog', 'SYNOD_MODELS=all npx vitest run --mode all observed/models.long'],
+  [
+    'ObservedRaft, by simulation',
+    `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
+  ],
+  ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
+  ...['20.19.0', '22', '24', '26'].map((node) => [
+    `package managers, node@${node}`,
+    `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,
+  ]),
+  ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
+  ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
+  ['Node 24', '.ci/run node24'],
+];
 
 const verdicts = new Map([
   [0, 'passed'],

@@ -79,7 +79,7 @@ it('rejects an outcome for a check that is not listed', () => {
 
 it('lists a count that falls short of its total', () => {
   const shortfall = { waiver: 'option', cause: 'a limit was set' } as const;
-  const conclude = (evidence) => {
+  const conclude = (evidence: { count: number; shortfall?: typeof shortfall }) => {
     const list = new Checklist([safe]);
     list.pass(safe, { unit: 'states', total: 3, ...evidence });
     const { verdict, unchecked } = list.conclude();

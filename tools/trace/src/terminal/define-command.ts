@@ -69,7 +69,7 @@ export function defineCommand(
 }
 
 export const denyHelp =
-  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, all, or a name from docs/reference/waivers.md';
+  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, all, or the name of a waiver in the manual';
 
 /** Defines a command that gives a verdict. Its handler cannot choose an exit code: that follows from the conclusion. */
 export function defineCheckingCommand(

@@ -13,16 +13,16 @@ const page = readFileSync(join(root, 'docs/reference/verdicts.md'), 'utf8');
 it('generates the page of waivers from their comments (update it with vitest -u)', async () => {
   const source = readFileSync(join(root, 'packages/shared/checklist/src/waivers.ts'), 'utf8');
   const comments = new Map(
-    Array.from(source.matchAll(/^ {2}\/\*\*(.*?)\*\/\n {2}'?([a-z-]+)/gms), ([, comment, name]) => [
+    Array.from(source.matchAll(/^ {2}\/\*\*(.*?)\*\/\n {2}'?([a-z-]+)/gms), ([, comment = '', name = '']) => [
       name,
       comment.replaceAll(/\n +\*?/g, '').trim(),
     ]),
   );
   expect([...comments.keys()]).toEqual(Object.keys(waivers));
   const sections = [...comments.keys()].toSorted().map((name) => {
-    const [, commands, meaning] = /^(.*?): (.*)$/.exec(comments.get(name));
+    const [, commands = '', meaning] = /^(.*?): (.*)$/.exec(comments.get(name) ?? '') ?? [];
     const usedBy = commands.replace(/^All/, 'all checking commands');
-    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}. Default message: \`${waivers[name]}\`.`;
+    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}. Default message: \`${waivers[name as keyof typeof waivers]}\`.`;
   });
   const text = [
     '# Waivers',

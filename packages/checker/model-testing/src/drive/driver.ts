@@ -96,11 +96,8 @@ export function createDriver<V extends Vocabulary>(
     },
     conclude(choice) {
       const examined = choice.isReplay === true ? total.behaviours : total.steps;
-      if (examined > 0)
-        checklist.pass(steps, {
-          unit: choice.isReplay === true ? 'runs' : 'requested steps',
-          count: examined,
-        });
+      const unit = choice.isReplay === true ? 'runs' : 'requested steps';
+      if (examined > 0) checklist.pass(steps, { unit, count: examined });
       else checklist.leaveUndecided(steps, 'no step was executed');
       if (failure === undefined) {
         const evidence = { taken, probed: allProbed, abandoned: total.left, refusals, canProbe };

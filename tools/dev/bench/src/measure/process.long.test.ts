@@ -41,6 +41,7 @@ describe('measuring a process', () => {
     });
     const benchmark: Benchmark = {
       id: 'r',
+      work: 'nothing',
       group: 'check',
       task: 't',
       subject: variant('subject'),

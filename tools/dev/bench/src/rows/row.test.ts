@@ -11,6 +11,7 @@ const runs = (...seconds: readonly number[]): Measurement[] =>
   seconds.map((duration) => ({ seconds: duration, peakBytes: duration * 1000, output: '' }));
 const benchmark = (goal?: Goal): Benchmark => ({
   id: 'benchmark',
+  work: 'some states',
   group: 'explore',
   task: 'example',
   subject: variant('synod'),

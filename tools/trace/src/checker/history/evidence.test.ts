@@ -9,7 +9,10 @@ import { historyCommand } from './handler.js';
 afterEach(() => vi.restoreAllMocks());
 
 /** Returns the exit code followed by the waivers, or the message of an input error. */
-async function check(events, { model = '', ...options } = {}) {
+async function check(
+  events: readonly object[],
+  { model = '', ...options }: { model?: string; deny?: string[] } = {},
+) {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   const dir = temporaryDir();
   const file = join(dir, 'history.ndjson');
@@ -25,22 +28,22 @@ async function check(events, { model = '', ...options } = {}) {
     });
     return [exitCodeOf(conclusion), ...conclusion.unchecked.flatMap(({ waiver }) => waiver ?? [])].join(' ');
   } catch (error) {
-    return `2 ${error.message}`;
+    return `2 ${(error as Error).message}`;
   }
 }
 
-const op = (f, args?, result?, process = 1) => [
+const op = (f: string, args?: unknown, result?: unknown, process = 1) => [
   { process, type: 'invoke', f, value: args },
   { process, type: 'ok', f, value: result },
 ];
 
-const writes = (read, value = (n) => n) => [
+const writes = (read: number, value = (n: number): unknown => n) => [
   ...op('write', value(3)),
   ...op('write', value(7), undefined, 2),
   ...op('read', undefined, value(read)),
 ];
 
-const clocks = [
+const clocks: ((tick: number) => unknown)[] = [
   (tick) => tick,
   (tick) => 1_790_000_000 + tick / 1000,
   (tick) => `179000000000000000${tick}n`,
@@ -48,7 +51,7 @@ const clocks = [
   (tick) => `2026-01-01T00:00:00.00000000${tick}Z`,
   (tick) => `2026-01-01T0${9 - tick}:00:0${tick}+0${9 - tick}:00`,
 ];
-const values = [
+const values: ((n: number) => unknown)[] = [
   (n) => n,
   String,
   (n) => n * 0.1,
@@ -56,8 +59,9 @@ const values = [
   (n) => ({ n }),
   (n) => [n],
 ];
-const byProcess = (events) => events.toSorted((a, b) => a.process - b.process);
-const timed = (events, clock) => events.map((event, tick) => ({ ...event, time: clock(tick) }));
+const byProcess = (events: { process: number }[]) => events.toSorted((a, b) => a.process - b.process);
+const timed = (events: { process: number }[], clock: (tick: number) => unknown) =>
+  events.map((event, tick) => ({ ...event, time: clock(tick) }));
 
 it('never passes a rewritten stale read silently', async () => {
   const rewrite = fc.record({

@@ -1,10 +1,11 @@
-import { expect, it } from 'vitest';
-import { random } from '../../checker/tla/fuzz/random.js';
-import { exercises, startingText } from '../src/internal.js';
-import { gradeExercise } from '../src/node/internal.js';
-import { answers } from './answers.js';
-import { equivalentMutants } from './equivalent-mutants.js';
-import { mutantsOfAnswer } from './mutate.js';
+import { assert, expect, it } from 'vitest';
+import { random } from '../../../../packages/checker/tla/fuzz/random.js';
+import { exercises, startingText } from '../../../../packages/course/src/internal.js';
+import { gradeExercise } from '../../../../packages/course/src/node/internal.js';
+import { answers } from '../../../../packages/course/test/answers.js';
+import { equivalentMutants } from '../../../../packages/course/test/equivalent-mutants.js';
+import { mutantsOfAnswer } from '../../../../packages/course/test/mutate.js';
+import { mutantsOfScript } from './mutate-script.js';
 
 const isFullRun = process.env['SYNOD_COURSE_MUTANTS'] === 'all';
 const sampleSize = 2;
@@ -14,8 +15,9 @@ it.for(exercises)(
   { timeout: 900_000 },
   async (exercise) => {
     const { file, name } = exercise;
-    const solution = answers[name]?.right[0] ?? expect.unreachable();
-    const all = await mutantsOfAnswer(file, solution(startingText(exercise)));
+    const solution = answers[name]?.right[0];
+    assert(solution);
+    const all = await mutantsOfAnswer(file, solution(startingText(exercise)), mutantsOfScript);
     const generator = random(1, all.length);
     const mutants = isFullRun ? all : Array.from({ length: sampleSize }, () => generator.pick(all));
     const equivalent = equivalentMutants[name] ?? [];
