@@ -35,7 +35,7 @@ MachineInit == machine = [
       reached |-> Origin,    \* the highest that it has applied or had a snapshot of
       snapshots |-> {},      \* the snapshots that it may yet load
       restarted |-> FALSE,   \* whether it has restarted since its last entry
-      batch |-> {},          \* <<index, request>> for the entry that it is executing
+      executions |-> {},     \* each <<index, request>> that its state must include
       reads |-> <<>>]],      \* reads[r]: the value of `visible` when read r started
    applied |-> {},           \* the entries that some server has applied
    skipped |-> {},           \* those that some server has passed over
@@ -73,10 +73,10 @@ ReplicasAgree(i, d) == i \in DOMAIN machine.digests => machine.digests[i] = d
 (* Requests and reads see only entries up to the last committed one.       *)
 UsesOnlyCommitted(i, last) == i <= last
 
-(* A request takes effect in one entry, and once in it.                    *)
+(* A request takes effect in one entry, and once on each server.           *)
 ExecutedOnce(s, i, r) ==
    /\ r \in DOMAIN machine.executed => machine.executed[r] = i
-   /\ <<i, r>> \notin machine.replica[s].batch
+   /\ <<i, r>> \notin machine.replica[s].executions
 
 (* A request succeeds only if a committed entry has executed it.           *)
 AcknowledgedIsExecuted(r) == r \in DOMAIN machine.executed
@@ -103,16 +103,18 @@ OnApply(s, i, answers) ==
                             !.skipped = @ \cup Gap(s, i),
                             !.visible = IF answers THEN Max(@, i) ELSE @])
 
+(* Loading an older snapshot undoes executions, which may then be repeated. *)
 OnSnapshot(s, i) ==
    Track([machine EXCEPT !.replica[s].snapshots = @ \cup {Max(i, Origin)},
                          !.replica[s].reached = Max(@, i),
-                         !.replica[s].batch = {}])
+                         !.replica[s].executions =
+                            IF \E e \in @ : e[1] > i THEN {} ELSE @])
 
+(* Reads stay open, because an answer may be on its way to the client.     *)
 OnRestart(s) ==
    Track([machine EXCEPT !.replica[s].commit = Origin,
                          !.replica[s].restarted = TRUE,
-                         !.replica[s].batch = {},
-                         !.replica[s].reads = <<>>])
+                         !.replica[s].executions = {}])
 
 OnDigest(i, d) ==
    /\ ReplicasAgree(i, d)
@@ -123,7 +125,7 @@ OnExecute(s, i, r, last) ==
    /\ ExecutedOnce(s, i, r)
    /\ Track([machine EXCEPT
                !.executed = @ @@ (r :> i),
-               !.replica[s].batch = {e \in @ : e[1] = i} \cup {<<i, r>>}])
+               !.replica[s].executions = @ \cup {<<i, r>>}])
 
 OnAcknowledge(r) ==
    /\ AcknowledgedIsExecuted(r)

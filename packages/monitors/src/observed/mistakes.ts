@@ -1,6 +1,6 @@
 const buffered = 'a buffered write is logged only once it is durable (log Buffer, then Flush)';
 const unlocked = 'two threads log their writes in another order than they make them';
-const voters = 'Voters is wrong, or a Configure line is missing';
+const voters = 'Voters is wrong, or a Configure line is missing or waits for its entry to be durable';
 const quorums = `quorums other than majorities are not declared, as in "constants": {"Quorums": [{"voters": 4, "election": 3, "commit": 2}]}`;
 const lateWrite = 'a write is logged after its reply is sent';
 const command = 'the logged command differs between servers or kinds of line';
@@ -48,5 +48,5 @@ export const loggingMistakes: { readonly [rule: string]: string } = {
   AcknowledgedIsExecuted:
     'Execute is logged after the reply, or with another form of the id; a failure is logged as Acknowledge',
   ReadIsFresh:
-    'StartRead is logged after the call; the read was not meant to be linearizable; the index is not that of the last Apply line; Apply is logged before readers can see it',
+    'StartRead is logged after the call; the read was not meant to be linearizable; the index is not that of the last Apply line, as after a snapshot that ends with a no-op; Apply is logged before readers can see it',
 };

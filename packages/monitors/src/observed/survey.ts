@@ -3,6 +3,7 @@
 import { getOrCreate } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import { createSequenceChecker, type TraceEvent, type TraceStream } from '@synod/trace-validation/internal';
+import { clientActions } from './machine/state-machines.js';
 import { type Leniency, serverList } from './monitor.js';
 import type { Step } from './steps.js';
 
@@ -29,6 +30,8 @@ export interface Survey extends Leniency {
   readonly truncatedProcess: string | undefined;
   /** For each server that has lines, its parts in order. */
   readonly servers: ReadonlyMap<string, readonly Part[]>;
+  /** Those that are not only clients. */
+  readonly replicas: ReadonlySet<string>;
   /** The servers that received a vote. */
   readonly candidates: ReadonlySet<string>;
   /** The latest configurations from before FirstIndex. There is more than one if the servers disagree. */
@@ -60,6 +63,7 @@ export async function surveyRun(
   onEvent: (events: number) => void,
 ): Promise<Survey> {
   const servers = new Map<string, Part[]>();
+  const replicas = new Set<string>();
   const candidates = new Set<string>();
   const configurations = new Map<number, { readonly voters: readonly string[]; readonly place: Place }>();
   const initial = { index: Number.NEGATIVE_INFINITY, voters: new Map<string, readonly string[]>() };
@@ -76,12 +80,13 @@ export async function surveyRun(
     const offset = found.events;
     try {
       for await (const event of stream.events) {
-        const { server, candidate, voters, index = 0 }: AnyStep = readStep(event);
+        const { action, server, candidate, voters, index = 0 }: AnyStep = readStep(event);
         const parts = getOrCreate(servers, server, () => []);
         if (servers.size > maxServers)
           throw new InputError('limit', `a run can have at most ${maxServers} servers.`, event.place);
         if (parts.at(-1)?.source !== source) parts.push({ source, offset, first: event, count: 0 });
         (parts.at(-1) as Part).count += 1;
+        if (!clientActions.has(action)) replicas.add(server);
         if (typeof candidate === 'string') candidates.add(candidate);
         if (voters !== undefined) getOrCreate(configurations, index, () => ({ voters, place: event.place }));
         if (voters !== undefined && index >= firstIndex) found.changesMembership = true;
@@ -109,6 +114,7 @@ export async function surveyRun(
     ...found,
     truncatedProcess,
     servers,
+    replicas,
     candidates,
     configurations,
     initialVoters: [...initial.voters.values()],
@@ -155,14 +161,14 @@ function sortParts(server: string, parts: Part[]): void {
   );
   if (field !== undefined) parts.sort((a, b) => (a.first[field] as number) - (b.first[field] as number));
   else if (parts.length > 1) {
-    const message = `${server} also has lines in ${parts[0]?.source.file}, and nothing shows which come first. Let a restarted server append to its file, and validate separate runs without --together.`;
+    const message = `${server} also has lines in ${parts[0]?.source.file}, and nothing shows which come first. Let a restarted server append to its file, give a client with its own file its own name, and validate separate runs without --together.`;
     throw new InputError('together', message, parts[1]?.first.place);
   }
 }
 
 /** @throws InputError if the trace does not show the initial voters */
 export function inferVoters(survey: Survey, file: string): readonly string[] {
-  const { servers, candidates, initialVoters, changesMembership } = survey;
+  const { replicas, candidates, initialVoters, changesMembership } = survey;
   const fail = (problem: string): never => {
     const message = `${problem}. List the initial voters in the header: "constants": {"Voters": [...]}.`;
     throw new InputError('no-constants', message, { file });
@@ -170,12 +176,12 @@ export function inferVoters(survey: Survey, file: string): readonly string[] {
   if (initialVoters.length > 1) fail('the servers report different initial configurations');
   if (initialVoters[0] !== undefined) return initialVoters[0];
   if (changesMembership) fail('the membership changes, so not every server may be an initial voter');
-  const names = [...new Set([...servers.keys(), ...candidates])].toSorted();
-  if (servers.size === 1)
+  const names = [...new Set([...replicas, ...candidates])].toSorted();
+  if (replicas.size <= 1)
     fail(
-      `only ${serverList([...servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
+      `only ${serverList([...survey.servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
     );
-  if (survey.emptyFiles > names.length - servers.size)
+  if (survey.emptyFiles > names.length - replicas.size)
     fail('a file has only a header, so its server is unknown');
   return names;
 }

@@ -46,6 +46,12 @@ describe.each([
     ['Execute a 1 r; Execute b 2 r', 'ExecutedOnce'],
     ['Execute b 1 r; Execute b 1 s; Execute b 1 r', 'ExecutedOnce'],
     ['Execute a 1 r; Execute b 1 r; Restart b; Execute b 1 r; Acknowledge c r', 'conforms'],
+    ['Execute b 1 r; Execute b 2 s; Execute b 1 r', 'ExecutedOnce'],
+    ['Execute a 1 r; Execute a 2 s; Execute b 2 s; Execute b 1 r', 'conforms'],
+    ['Execute b 2 r; Snapshot b 2; Execute b 2 r', 'ExecutedOnce'],
+    ['Execute b 2 r; Snapshot b 1; Execute b 2 r', 'conforms'],
+    ['StartRead b 1; Restart b; Read b 1 0', 'conforms'],
+    [`${written}; StartRead b 1; Restart b; Read b 1 0`, 'ReadIsFresh'],
     ['Execute a 4 r', 'UsesOnlyCommitted'],
     [`${written}; StartRead b 1; Read b 1 1`, 'ReadIsFresh'],
     [`StartRead b 1; ${written}; Read b 1 1`, 'conforms'],
@@ -54,6 +60,14 @@ describe.each([
     ['Read b 1 1', 'Log StartRead'],
   ])('%s: %s', async (script, outcome) => {
     expect(outcomeOf(await validate(script))).toContain(outcome);
+  });
+
+  it('does not take a client for a voter', async () => {
+    const script = `${log}; Execute a 2 r; Acknowledge p r; StartRead q 1; Read q 1 2`;
+    expect(await validateScript(script, { Voters: undefined }, spec)).toMatchObject({
+      verdict: 'conforms',
+      against: 'voters a, b',
+    });
   });
 
   it('lists each property for which the trace has no evidence', async () => {

@@ -18,6 +18,9 @@ export const machineSignatures = {
   Read: { server: 'server', read: 'value', index: 'index' },
 } as const;
 
+/** A client may log these under its own name. */
+export const clientActions: ReadonlySet<string> = new Set(['Acknowledge', 'StartRead', 'Read']);
+
 type IndexedStep = Step & { readonly index: number };
 
 /** Other steps do not concern the state machines. */
@@ -33,7 +36,8 @@ interface Replica {
   reached: number;
   readonly snapshots: Set<number>;
   restarted?: boolean;
-  batch?: { readonly index: number; readonly requests: Set<string> } | undefined;
+  /** Stands for the set `executions`: its last entry, and the prefix of its keys in the table of requests. */
+  executions?: { last: number; readonly epoch: number } | undefined;
   readonly reads: Map<string, { readonly place: Place; readonly visible: Sighting | undefined }>;
   lastDigest?: number;
   hasSnapshot?: boolean;
@@ -51,6 +55,7 @@ export class StateMachines {
   readonly #visibility: Visibility;
   readonly #origin: number;
   #highestApplied: number;
+  #epochs = 0;
 
   constructor(context: MonitorContext) {
     this.#table = context.table;
@@ -107,14 +112,13 @@ export class StateMachines {
       case 'Snapshot':
         replica.snapshots.add(Math.max(step.index, this.#origin));
         replica.reached = Math.max(replica.reached, step.index);
-        replica.batch = undefined;
+        if (step.index < (replica.executions?.last ?? step.index)) replica.executions = undefined;
         replica.hasSnapshot ||= step.index > this.#origin;
         return;
       case 'Restart':
         replica.commit = { index: this.#origin };
         replica.restarted = true;
-        replica.batch = undefined;
-        replica.reads.clear();
+        replica.executions = undefined;
         // Many wrappers also log the first start.
         replica.hasRestarted = replica.hasRestarted !== undefined;
         situations.note('a restart with a snapshot', replica.hasSnapshot === true);
@@ -122,11 +126,7 @@ export class StateMachines {
       case 'Digest':
         return this.#digest(replica, step, step.digest);
       case 'Execute':
-        if (this.#requests.get(step.request) === undefined)
-          this.#requests.add(step.request, step.index, place);
-        if (replica.batch?.index !== step.index) replica.batch = { index: step.index, requests: new Set() };
-        replica.batch.requests.add(step.request);
-        return situations.note('an executed request');
+        return this.#execute(replica, step, step.request);
       case 'Acknowledge':
         this.#visibility.add(step, (this.#requests.get(step.request) as Mark).index);
         return situations.note('an acknowledged request');
@@ -221,12 +221,21 @@ export class StateMachines {
 
   #checkExecute(step: IndexedStep, request: string): Violation | undefined {
     const { server, index } = step;
-    const { batch } = this.#replica(step);
-    const first = this.#requests.get(request);
-    const isRepeated = batch?.index === index && batch.requests.has(request);
-    if (first === undefined || (first.index === index && !isRepeated)) return undefined;
+    const { executions } = this.#replica(step);
+    const mayRepeat = executions !== undefined && index <= executions.last;
+    const own = mayRepeat ? this.#requests.get(`@${executions.epoch} ${request}`) : undefined;
+    const first = own ?? this.#requests.get(request);
+    if (first === undefined || (first.index === index && own === undefined)) return undefined;
     const message = `${server} executes a request again in entry ${index}`;
     return violated('ExecutedOnce', message, [first.place, `it is executed in entry ${first.index}`]);
+  }
+
+  #execute(replica: Replica, { index, place }: IndexedStep, request: string): void {
+    if (this.#requests.get(request) === undefined) this.#requests.add(request, index, place);
+    replica.executions ??= { last: index, epoch: this.#epochs++ };
+    replica.executions.last = Math.max(replica.executions.last, index);
+    this.#requests.add(`@${replica.executions.epoch} ${request}`, index, place);
+    this.#situations.note('an executed request');
   }
 
   #checkRead(step: IndexedStep, read: string): Violation | undefined {
