@@ -11,6 +11,7 @@ import type { Plan } from '../ir/plan.js';
 import { componentsOf } from '../ir/substitute.js';
 import { subplans } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
+import { isTlcGet } from '../lower/tlc-get.js';
 import { fromTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import { GroupAction } from '../values/symmetry.js';
@@ -78,7 +79,9 @@ function evaluate(formula: Formula, { lowering, variables, texts }: Lowered): Va
 export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefined {
   const { view, next, actionConstraints, lowering } = lowered;
   if (view === undefined) return undefined;
-  const kept = new Set(keptBy(view.body, lowered).map(identityOf));
+  const parts = keptBy(view.body, lowered);
+  const counters = parts.some((part) => isTlcGet(part, ['level'])) ? stepCounters(lowered) : [];
+  const kept = new Set([...parts.map(identityOf), ...counters]);
   const hiddenIn = (roots: readonly Formula[]): readonly Formula<'variable'>[] =>
     reachableFormulas(roots, (formula) => (kept.has(identityOf(formula)) ? [] : undefined))
       .filter((formula) => formula.op === 'variable')
@@ -89,6 +92,30 @@ export function hiddenVariable(lowered: Lowered): Formula<'variable'> | undefine
     ...actionConstraints.map(({ body }) => body),
   ];
   return hiddenIn(safetyFormulas(lowered))[0] ?? hiddenIn(inputs).find(({ index }) => !viewed.has(index));
+}
+
+/** The variables that the level determines: each starts at one constant, and every step adds 1 to it. */
+function stepCounters({ init, next, variables }: Lowered): readonly number[] {
+  if (next === undefined) return [];
+  const flatten = (plan: Plan): readonly Plan[] => [plan, ...subplans(plan).flatMap(flatten)];
+  const [initial, steps] = [flatten(init), flatten(next)];
+  // A composition of actions may count twice in one step.
+  if (steps.some(({ step }) => step === 'between')) return [];
+  return [...variables.keys()].filter((index) => {
+    const assignedIn = (plans: readonly Plan[]): readonly Formula[] =>
+      plans.flatMap((plan) => (plan.step === 'assign' && plan.variable === index ? [plan.value] : []));
+    const starts = new Set(assignedIn(initial).map(literalOf));
+    const isIncrement = (value: Formula): boolean =>
+      value.op === 'builtin' &&
+      value.name === '+' &&
+      value.arguments.some((operand) => identityOf(operand) === index) &&
+      value.arguments.some((operand) => literalOf(operand) === 1);
+    return starts.size === 1 && !starts.has(undefined) && assignedIn(steps).every(isIncrement);
+  });
+}
+
+function literalOf(formula: Formula): unknown {
+  return formula.op === 'constant' ? formula.value : undefined;
 }
 
 function identityOf(formula: Formula): number | string {
