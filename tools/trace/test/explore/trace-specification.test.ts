@@ -180,6 +180,16 @@ describe('the unmatched record', () => {
     expect((await checkModel(door(finishes, valid, pairs))).stats.records).toEqual({ matched: 4, total: 4 });
   });
 
+  it.each([
+    ['open shut open shut', 4],
+    ['open shut shut shut', 2],
+    ['open shut open', 2],
+  ])('is the first one if each step consumes two records of %s', async (events, matched) => {
+    const Next = String.raw`l < Len(Log) /\ Log[l].event = "open" /\ Log[l + 1].event = "shut" /\ l' = l + 2 /\ UNCHANGED open`;
+    const { stats } = await checkModel(door('', { 'a.ndjson': ndjson(events) }, { Next }));
+    expect(stats.records?.matched).toBe(matched);
+  });
+
   it.each(['l < Len(Log) =>', 'l = Len(Log) \\/'])(
     'is not one that steps look ahead to after %s',
     async (guard) => {

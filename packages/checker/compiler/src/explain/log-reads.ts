@@ -21,11 +21,13 @@ export interface LogRead extends Cursor {
 
 /**
  * The distinct reads, the most frequent first: steps look at neighbouring records too, but mostly at their own. If every
- * step reads a later record, as in `x = Log[l].x /\ x' = Log[l + 1].x`, that is the one that it consumes.
+ * step reads a later record, as in `x = Log[l].x /\ x' = Log[l + 1].x`, that is the one that it consumes. If steps
+ * consume several records, the first of those is.
  */
 export function findLogReads(steps: readonly Formula[], lowering: Lowering): readonly LogRead[] {
   const { facts } = lowering;
   const found = new Map<string, { read: LogRead; uses: number }>();
+  const strides: Cursor[] = [];
   const isStateless = (formula: Formula): boolean => facts.isConstant(formula, facts.free(formula));
   const isSilent = (action: Formula): boolean =>
     [...found.values()].some(
@@ -37,11 +39,14 @@ export function findLogReads(steps: readonly Formula[], lowering: Lowering): rea
   const visit = (part: Formula, offset: number): number => {
     if (isStateless(part)) return -Infinity;
     const formula = unfold(part, lowering);
+    strides.push(...stridesOf(formula, lowering));
     if (formula.op === 'apply' && isStateless(formula.function)) {
       const cursor = cursorOf(formula.argument, offset, lowering);
       if (cursor !== undefined && contains(formula.function, isRecordSource)) {
         const read = { ...cursor, log: withoutLets(formula.function, lowering) };
         getOrCompute(found, structureOf(read), () => ({ read, uses: 0 })).uses++;
+        // `Log[l']` counts as `Log[l + 1]` whatever the stride, so it needs no correction.
+        if (offset > 0 || facts.reads(formula).next.size > 0) strides.push({ ...cursor, offset: 1 });
         return read.offset;
       }
     }
@@ -49,9 +54,25 @@ export function findLogReads(steps: readonly Formula[], lowering: Lowering): rea
     return offsetOfAllBranches(formula, offsets, isSilent);
   };
   const certain = Math.max(...steps.map((step) => visit(step, 0)));
+  const rank = ({ variable, offset }: LogRead): number => {
+    const stride = Math.min(
+      ...strides.filter((item) => item.variable === variable).map((item) => item.offset),
+    );
+    return stride > 1 && offset === certain - stride + 1 ? -1 : Number(offset < certain);
+  };
   return [...found.values()]
-    .toSorted((a, b) => Number(a.read.offset < certain) - Number(b.read.offset < certain) || b.uses - a.uses)
+    .toSorted((a, b) => rank(a.read) - rank(b.read) || b.uses - a.uses)
     .map(({ read }) => read);
+}
+
+/** How far `l' = e` advances a cursor. An unknown distance counts as 1. */
+function stridesOf(formula: Formula, lowering: Lowering): readonly Cursor[] {
+  if (formula.op !== 'builtin' || formula.name !== '=') return [];
+  const [left, right] = formula.arguments as [Formula, Formula];
+  const cursor = left.op === 'prime' ? cursorOf(left.of, 0, lowering) : undefined;
+  if (cursor === undefined) return [];
+  const offset = cursorOf(right, 0, lowering)?.offset ?? 1;
+  return offset === 0 ? [] : [{ ...cursor, offset }];
 }
 
 /** @param offsets the highest offset that each subformula is certain to read */
