@@ -46,6 +46,20 @@ export function resizeField(bitLayout: BitLayout, variable: number, overflowed: 
   return new Map(larger === undefined ? otherFields : [...otherFields, [variable, larger]]);
 }
 
+/**
+ * Estimates the fields of packed functions again from the values that a search has found. A restart is the time to
+ * widen all that are filling up, because a later one would discard more work.
+ */
+export function widenFields(bitLayout: BitLayout, valueCounts: ReadonlyMap<number, number>): BitLayout {
+  return new Map(
+    Array.from(bitLayout, ([variable, field]) => {
+      const count = valueCounts.get(variable);
+      const estimate = count === undefined ? undefined : estimateField(field.size, count);
+      return [variable, estimate !== undefined && estimate.bits > field.bits ? estimate : field];
+    }),
+  );
+}
+
 /** The variables that can be bit-packed as sets or as functions, according to the read-set analysis. */
 export interface Packable {
   readonly sets: readonly number[];

@@ -1,12 +1,13 @@
 import { bindInternTable } from '../codegen/run.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
+import { copierFrom } from '../values/copy.js';
 import { type InternTable, sortedSet, type WithTable } from '../values/intern-table.js';
 import type { InternedValue } from '../values/types.js';
-import { type BitLayout, estimateBitLayout, type Packable } from './bit-fields.js';
+import { type BitLayout, estimateBitLayout, type Packable, widenFields } from './bit-fields.js';
 import { Memoizer } from './memoizer.js';
 import type { SharedEncoding, SharedValues } from './shared-values.js';
-import { createStateLayout, LayoutOverflow } from './state-layout.js';
+import { createStateLayout, LayoutOverflow, type PackedFunction } from './state-layout.js';
 import { MemoizedSuccessors } from './successors.js';
 
 /** A program that can be instantiated again for each state layout and intern table. */
@@ -38,7 +39,7 @@ export function createSearchEngine(program: LoadedProgram, shared?: SharedEncodi
   if (shared !== undefined)
     return engineFor(program, new Map(), shared.rooms, program.freshTable(table), shared);
   const { bitLayout, values } = bindInternTable(table)(() => estimateBitLayout(plain, packable));
-  return engineFor(program, values, bitLayout, table);
+  return engineFor(program, values, bitLayout, program.freshTable(table));
 }
 
 function engineFor(
@@ -49,20 +50,22 @@ function engineFor(
   shared?: SharedEncoding,
 ): Engine {
   const withTable = bindInternTable(table);
-  const withLayout = (other: BitLayout): Engine => engineFor(program, samples, other, program.table);
+  let functions: readonly PackedFunction[] = [];
   const restartOnOverflow = <T>(work: () => T): T => {
     try {
       return withTable(work);
     } catch (error) {
       if (!(error instanceof LayoutOverflow)) throw error;
-      throw new RestartSearch(() => withLayout(error.nextLayout(bitLayout)));
+      const valueCounts = new Map(functions.map(({ variable, valueCount }) => [variable, valueCount()]));
+      throw restartWith(program, samples, widenFields(error.nextLayout(bitLayout), valueCounts));
     }
   };
   return restartOnOverflow(() => {
-    const { memoizer, sharedValues } = createMemoizer(program.plain, samples, bitLayout, shared);
+    const { memoizer, sharedValues } = createMemoizer(program, samples, bitLayout, shared);
+    functions = memoizer.layout.functions;
     const instance = program.instantiate(memoizer, withTable);
     const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
-    if (shared === undefined && successors.prefersUnpacked) return withLayout(new Map());
+    if (shared === undefined && successors.prefersUnpacked) return engineFor(program, samples, new Map(), table);
     const { representative } = instance.engine;
     const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
     const initialBytes = table.bytes;
@@ -90,8 +93,13 @@ function engineFor(
   });
 }
 
+/** A closure that is created here does not keep the old engine alive. */
+function restartWith(program: LoadedProgram, samples: Samples, bitLayout: BitLayout): RestartSearch {
+  return new RestartSearch(() => engineFor(program, samples, bitLayout, program.freshTable(program.table)));
+}
+
 function createMemoizer(
-  { variables }: Engine,
+  { plain, table }: LoadedProgram,
   samples: Samples,
   bitLayout: BitLayout,
   shared: SharedEncoding | undefined,
@@ -99,12 +107,12 @@ function createMemoizer(
   let memoizer: Memoizer | undefined;
   const onElement: Parameters<typeof createStateLayout>[2] = ({ variable }, element, index) =>
     memoizer?.onNewElement(variable, element, index);
-  const layout = createStateLayout(variables.length, bitLayout, onElement, shared);
+  const layout = createStateLayout(plain.variables.length, bitLayout, onElement, shared);
   const { sharedValues } = layout;
   // A shared encoding has the domains already.
   for (const { variable } of shared === undefined ? layout.functions : []) {
     const { domain } = (samples.get(variable) as InternedValue).shape;
-    sharedValues.publishElement(variable, sharedValues.wordOf(sortedSet(domain)), () => false);
+    sharedValues.publishElement(variable, sharedValues.wordOf(sortedSet(domain.map(copierFrom(table)))), () => false);
   }
   sharedValues.catchUp();
   memoizer = new Memoizer(layout);

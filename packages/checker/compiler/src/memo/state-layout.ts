@@ -74,6 +74,8 @@ export interface PackedFunction extends PackedVariable {
   readonly shape: () => Shape;
   readonly intern: (value: ConcreteValue) => number;
   readonly valueAt: (id: number) => ConcreteValue;
+  /** The number of ids in use. */
+  readonly valueCount: () => number;
   /** The word and the mask of the field for an argument. Undefined outside the domain. */
   field(argument: ConcreteValue): readonly [word: number, bits: number] | undefined;
 }
@@ -159,7 +161,7 @@ function createInterner(
   { variable }: PackedVariable,
   capacity: number,
   sharedValues: SharedValues,
-): Pick<PackedFunction, 'intern' | 'valueAt'> & { readonly add: (word: number) => number } {
+): Pick<PackedFunction, 'intern' | 'valueAt' | 'valueCount'> & { readonly add: (word: number) => number } {
   const ids = new ElementIds();
   const publish = (word: number): number => {
     sharedValues.publishElement(variable, word, () => ids.idOf(word) >= 0);
@@ -176,6 +178,7 @@ function createInterner(
       const id = ids.idOf(word);
       return id >= 0 ? id : publish(word);
     },
+    valueCount: () => ids.size,
     valueAt: (id) => sharedValues.valueOf(ids.wordAt(id)),
   };
 }
@@ -275,7 +278,7 @@ function packedFunctionCodec(
   sharedValues: SharedValues,
 ): Codec<PackedFunction> {
   const { variable, firstWord } = packed;
-  const { add, intern, valueAt } = createInterner(packed, 2 ** bits, sharedValues);
+  const { add, intern, valueAt, valueCount } = createInterner(packed, 2 ** bits, sharedValues);
   add(maskedWord);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
@@ -313,6 +316,7 @@ function packedFunctionCodec(
       shape,
       intern,
       valueAt,
+      valueCount,
       field: (argument) => {
         const index = positionIn(shape(), argument);
         if (index < 0) return undefined;

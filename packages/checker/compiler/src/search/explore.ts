@@ -6,7 +6,7 @@ import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
-import { outOfMemory, type SearchEnd } from './state-search.js';
+import { outOfMemory, type SearchEnd, type StateSearch } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
 import type { WitnessSearch } from './witnesses.js';
@@ -47,16 +47,14 @@ export async function exploreEngine(
       tlcRuntime,
     );
     if (smallRun.ending.type !== 'limit' || limit <= smallModelStates) return smallRun;
+    // Not async: a suspended function would keep the engine alive after the search has replaced it.
+    const searchWithNew = (createEngine: () => Engine): Promise<EngineExploration> | undefined => {
+      const created = inContext(() => inTime(createEngine))?.value;
+      return created && search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime);
+    };
     for (let createEngine = engine.forSearch; ; ) {
-      const searchEngine = inContext(() => inTime(createEngine))?.value;
-      if (searchEngine === undefined) return { ...smallRun, ending: cancelled };
       try {
-        return await search(
-          withReductionsOf(reductionsOf(engine), searchEngine),
-          options,
-          inContext,
-          tlcRuntime,
-        );
+        return (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled };
       } catch (error) {
         if (!(error instanceof RestartSearch)) throw error;
         createEngine = error.engine;
@@ -95,17 +93,21 @@ function findWitnesses(
   );
 }
 
-async function search(
+function search(
   engine: Engine,
   options: EngineExploreOptions,
   inContext: InContext,
   tlcRuntime: TlcRuntime,
 ): Promise<EngineExploration> {
-  const run = new (options.depthFirst === true ? DepthFirstSearch : BreadthFirstSearch)(
-    engine,
-    options,
-    tlcRuntime,
-  );
+  const Search = options.depthFirst === true ? DepthFirstSearch : BreadthFirstSearch;
+  return runSearch(new Search(engine, options, tlcRuntime), options, inContext);
+}
+
+async function runSearch(
+  run: StateSearch,
+  options: EngineExploreOptions,
+  inContext: InContext,
+): Promise<EngineExploration> {
   const parallel = run instanceof BreadthFirstSearch ? run : undefined;
   const requireWorkers = (): void => {
     if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
