@@ -5,17 +5,17 @@ import { exploreEngine } from '../explore.js';
 import { compileModel, loadModules } from '../index.js';
 
 /** How the search for a violation of `[][action]_vars` ends: with the plain evaluator, and with hoisted guards. */
-async function endings(action: string, send: string): Promise<readonly string[]> {
+async function endings(action: string, send: string, warmUpSteps = 300): Promise<readonly string[]> {
   const text = String.raw`---- MODULE Feed ----
 EXTENDS Integers, Sequences, TLC
 VARIABLES log, sent
-Init == log = <<>> /\ sent = 0
-Add == Len(log) < 3 /\ log' = Append(log, Len(log)) /\ UNCHANGED sent
+Init == log = <<>> /\ sent = -${warmUpSteps}
+Add == sent >= 0 /\ Len(log) < 3 /\ log' = Append(log, Len(log)) /\ UNCHANGED sent
 Next == Add \/ (sent < Len(log) /\ sent' = sent + 1 /\ UNCHANGED log) \/ UNCHANGED <<log, sent>>
 Keeps(v) == v' = v
 Send(b, e) == LET size == e - b IN ${send}
 Some(first) == \E b, e \in first..Len(log) : Send(b, e)
-Property == [][${action}]_<<log, sent>>
+Property == [][sent < 0 \/ (${action})]_<<log, sent>>
 ====`;
   const modules = await loadModules('Feed', async (name) => (name === 'Feed' ? text : undefined));
   const config = parseConfig('INIT Init NEXT Next PROPERTY Property');
@@ -70,4 +70,6 @@ it('tries no binding in a step that stutters or that UNCHANGED rules out', async
   // The error shows whether the body was evaluated.
   const send = "(sent' > sent \\/ log[b + 9] = 0) /\\ UNCHANGED log";
   expect(await endings(sendOrAdd, send)).toEqual([expect.stringMatching(/^error/), 'complete']);
+  const [plain, early] = await endings(sendOrAdd, send, 0);
+  expect(early).toBe(plain);
 });

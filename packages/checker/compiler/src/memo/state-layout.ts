@@ -196,7 +196,7 @@ function cachedCodec(
   const readWords = new Int32Array(codecCacheSlots * count);
   const readValues = new Array<ConcreteValue | undefined>(codecCacheSlots).fill(undefined);
   const writtenWords = new Int32Array(codecCacheSlots * count);
-  const writtenValues = readValues.slice();
+  const writtenIds = new Int32Array(codecCacheSlots).fill(-1);
   return {
     read: (states, at) => {
       let hash = 0;
@@ -212,15 +212,17 @@ function cachedCodec(
       return (readValues[slot] = value);
     },
     write: (value) => {
-      const slot = typeof value === 'object' ? value.id & (codecCacheSlots - 1) : 0;
-      if (writtenValues[slot] === value) {
+      // Only sets and functions can be encoded, so id 0 is never cached.
+      const id = typeof value === 'object' ? value.id : 0;
+      const slot = id & (codecCacheSlots - 1);
+      if (writtenIds[slot] === id) {
         for (let i = 0; i < count; i++) out[firstWord + i] = writtenWords[slot * count + i] as number;
         return;
       }
       for (let i = 0; i < count; i++) out[firstWord + i] = 0;
       encode(value);
       for (let i = 0; i < count; i++) writtenWords[slot * count + i] = out[firstWord + i] as number;
-      writtenValues[slot] = value;
+      writtenIds[slot] = id;
     },
   };
 }

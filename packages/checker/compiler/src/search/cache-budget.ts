@@ -1,3 +1,4 @@
+import { isOutOfMemory } from '@synod/tla';
 import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
 import { hasSharedKeys, reductionsOf, withReductionsOf } from './state-keys.js';
@@ -34,6 +35,13 @@ export class CacheBudget {
     // One batch may have enumerated a large constant set, which the next engine will need again.
     this.#limit = Math.max(this.#limit * growth, this.#limit + batchBytes);
     this.#lastBytes = 0;
-    return withReductionsOf(reductionsOf(engine), memory.withEmptyCaches());
+    try {
+      return withReductionsOf(reductionsOf(engine), memory.withEmptyCaches());
+    } catch (error) {
+      if (!isOutOfMemory(error) || memory.sharedBytes() > 0) throw error;
+      // The shared table reserves more address space than `ulimit -v` may allow, and one thread can do without it.
+      this.#limit = Number.POSITIVE_INFINITY;
+      return undefined;
+    }
   }
 }

@@ -52,9 +52,9 @@ const cacheBudget = new CacheBudget(search.maxBytes);
 function limitCaches(states: number): void {
   const replacement = cacheBudget.replacementFor(engine, states);
   if (replacement === undefined) return;
-  engine = replacement;
-  checks = selectChecks(engine, search.check);
-  expander = createExpander(engine, seen, stateKeys(engine).write, checks, sink);
+  const newChecks = selectChecks(replacement, search.check);
+  expander = createExpander(replacement, seen, stateKeys(replacement).write, newChecks, sink);
+  [engine, checks] = [replacement, newChecks];
 }
 
 function run(task: Task): TaskResult {

@@ -200,7 +200,7 @@ function isUpdateOf(
   index: number,
   item: ConcreteValue,
 ): boolean {
-  for (let i = 0; i < items.length; i++) if (updated[i] !== (i === index ? item : items[i])) return false;
+  for (let i = 0; i < items.length; i++) if (!matches(updated[i], i === index ? item : items[i])) return false;
   return true;
 }
 
@@ -231,10 +231,15 @@ function firstSlot(hash: number, slots: Int32Array): number {
   return (hash >>> Math.clz32(slots.length)) << 1;
 }
 
+/** `left === right` for items that are nearly always equal. V8 inlines `Object.is` as a pointer comparison, which loads neither. */
+function matches(left: ConcreteValue | undefined, right: ConcreteValue | undefined): boolean {
+  return Object.is(left, right) || left === right;
+}
+
 function sameItems(left: readonly ConcreteValue[], right: readonly ConcreteValue[]): boolean {
   const { length } = left;
   if (length !== right.length) return false;
-  for (let i = 0; i < length; i++) if (left[i] !== right[i]) return false;
+  for (let i = 0; i < length; i++) if (!matches(left[i], right[i])) return false;
   return true;
 }
 
@@ -335,7 +340,7 @@ export function pairOf(first: ConcreteValue, second: ConcreteValue): InternedVal
     for (let slot = firstSlot(hash, slots); slots[slot] !== 0; slot = (slot + 2) & (slots.length - 1)) {
       if (slots[slot + 1] !== hash) continue;
       const existing = values[slots[slot] as number] as InternedValue;
-      if (existing.shape === shape && existing.items[0] === first && existing.items[1] === second)
+      if (existing.shape === shape && matches(existing.items[0], first) && matches(existing.items[1], second))
         return existing;
     }
   }
