@@ -48,8 +48,9 @@ export interface Engine {
   readonly catchUp?: () => void;
   /** Lets a search bound the memory of a memoizing engine. */
   readonly memory?: {
-    /** An estimate of this thread's interned values and memo tables. */
-    readonly cacheBytes: () => number;
+    /** An estimate of this thread's interned values. */
+    readonly valueBytes: () => number;
+    readonly memoBytes: () => number;
     /** The compact copies of the values in states, which all threads share. */
     readonly sharedBytes: () => number;
     /** Returns another engine with the same state encoding. */

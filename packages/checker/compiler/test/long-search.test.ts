@@ -24,7 +24,7 @@ async function outcome(engine: Engine, options: EngineExploreOptions = {}) {
 function observed(engine: Engine, sizes: number[]): Engine {
   const memory = engine.memory as NonNullable<Engine['memory']>;
   const withEmptyCaches = () => {
-    sizes.push(memory.cacheBytes());
+    sizes.push(memory.valueBytes());
     return observed(memory.withEmptyCaches(), sizes);
   };
   return Object.assign(engine, { memory: { ...memory, withEmptyCaches } });

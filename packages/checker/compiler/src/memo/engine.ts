@@ -85,7 +85,8 @@ function engineFor(
       share,
       catchUp: () => restartOnOverflow(() => sharedValues.catchUp()),
       memory: {
-        cacheBytes: () => table.bytes - initialBytes + memoizer.usage.bytes,
+        valueBytes: () => table.bytes - initialBytes,
+        memoBytes: () => memoizer.usage.bytes,
         sharedBytes: () => sharedValues.bytes,
         withEmptyCaches: () => engineFor(program, samples, bitLayout, program.freshTable(table), share()),
       },

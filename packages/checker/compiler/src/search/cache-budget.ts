@@ -3,9 +3,11 @@ import type { Engine } from '../engine.js';
 import { nodeProcess } from '../platform.js';
 import { hasSharedKeys, reductionsOf, withReductionsOf } from './state-keys.js';
 
-const maxInitialBytes = 64 * 2 ** 20;
+const maxInitialBytes = 24 * 2 ** 20;
+/** Memo tables get more, because they save more work per byte, and cost the garbage collector nothing. */
+const memoShare = 4;
 /** Caches that grow no faster than the seen set are hitting, and are kept. */
-const bytesPerState = 16;
+const bytesPerState = 8;
 /** If a model needs more than the budget, refilling the caches costs a bounded multiple of filling them once. */
 const growth = 9 / 8;
 
@@ -28,7 +30,7 @@ export class CacheBudget {
     const { memory } = engine;
     // A browser may have no shared memory.
     if (memory === undefined || nodeProcess === undefined) return undefined;
-    const bytes = memory.cacheBytes();
+    const bytes = Math.max(memory.valueBytes(), memory.memoBytes() / memoShare);
     const batchBytes = bytes - this.#lastBytes;
     this.#lastBytes = bytes;
     if (bytes <= this.#limit + states * bytesPerState || !hasSharedKeys(engine)) return undefined;

@@ -7,6 +7,7 @@ import { exitCodeOf } from '../../terminal/conclusion.js';
 import { terminalProgress } from '../../terminal/progress.js';
 import { notifySupervisor } from '../../terminal/supervisor.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
+import { limitHeapGrowth } from './heap-growth.js';
 import { outputOf } from './output.js';
 import { type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
@@ -37,6 +38,7 @@ async function checkAndPrint(
   flags: ExploreFlags,
 ): Promise<Report> {
   prestartSigintWatcher();
+  if (notifySupervisor !== undefined) limitHeapGrowth();
   const options = toOptions(flags);
   const phases = await selectEngine(flags);
   const { file, bundled } = await resolveModel(openProject, model);
