@@ -166,7 +166,7 @@ export interface RuleReport {
   /** Whether the run shows a loss of safety, at this line or a later one, or only breaks a rule that protects it. */
   readonly safety?: { readonly lost: boolean; readonly reason: string };
   /** The logging mistakes that make a correct library violate this rule. */
-  readonly mistakes?: string;
+  readonly loggingHint?: string;
   /** The earlier lines that led to the violation, and what each did. */
   readonly evidence: readonly { readonly file: string; readonly line: number; readonly note: string }[];
 }

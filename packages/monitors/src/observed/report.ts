@@ -7,7 +7,7 @@ import { type DivergenceReport, type EventReport, eventReport } from '@synod/tra
 import { singlePrefixDivergence } from '../divergence.js';
 import { machineRules } from './machine/rules.js';
 import type { Failure, Line, MergeResult } from './merge.js';
-import { loggingMistakes } from './mistakes.js';
+import { loggingHints } from './logging-hints.js';
 import type { ObservedSpecification } from './monitor.js';
 import type { Safety } from './safety.js';
 
@@ -37,7 +37,7 @@ export async function divergenceReport(
       name: rule,
       requirement: rules[rule] as string,
       safety,
-      mistakes: loggingMistakes[rule] as string,
+      loggingHint: loggingHints[rule] as string,
       evidence: evidence.flatMap(([place, note]) =>
         place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
       ),

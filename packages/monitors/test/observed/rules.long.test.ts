@@ -68,7 +68,7 @@ describe.each(cases)('$name', ({ name: spec, names, directory }) => {
       verdict: 'diverges',
       matched: lines.length - 1,
       divergence: {
-        rule: { name: rule, mistakes: expect.any(String) },
+        rule: { name: rule, loggingHint: expect.any(String) },
         prefixes: [{ next: [{ conjuncts: [{ line: expect.toSatisfy((line: number) => line > 0) }] }] }],
       },
     });

@@ -54,7 +54,7 @@ it('points to Buffer if a candidate seems to lack its own entry', async () => {
   expect(divergence?.rule).toMatchObject({
     name: 'ElectionRestriction',
     safety: { lost: false },
-    mistakes: expect.stringContaining('log Buffer'),
+    loggingHint: expect.stringContaining('log Buffer'),
   });
 });
 
@@ -85,7 +85,7 @@ describe('declared quorums', () => {
     ['ObservedLog', 'Write a 1 x; Write b 1 x; Decide a 1 x'],
   ])('let four voters commit on two in %s', async (spec, script) => {
     expect(outcomeOf(await validateScript(script, { Voters, Quorums: [sizes] }, spec))).toBe('conforms');
-    expect((await validateScript(script, { Voters }, spec)).divergence?.rule?.mistakes).toContain(
+    expect((await validateScript(script, { Voters }, spec)).divergence?.rule?.loggingHint).toContain(
       '"Quorums"',
     );
   });

@@ -83,7 +83,7 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
 }
 
 function ruleText(
-  { name, requirement, evidence, safety, mistakes }: RuleReport,
+  { name, requirement, evidence, safety, loggingHint }: RuleReport,
   colours: Colours,
 ): readonly string[] {
   const lines = evidence.map(
@@ -97,7 +97,7 @@ function ruleText(
       : [
           `  ${colours.bold(safety.lost ? 'safety was lost:' : 'no loss of safety found:')} ${safety.reason}`,
         ]),
-    ...(mistakes === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')} ${mistakes}`]),
+    ...(loggingHint === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')} ${loggingHint}`]),
   ];
 }
 

@@ -103,7 +103,7 @@ const divergence = z
         name: z.string(),
         requirement: z.string(),
         safety: z.strictObject({ lost: z.boolean(), reason: z.string() }),
-        mistakes: z.string(),
+        loggingHint: z.string(),
         evidence: z.array(z.strictObject({ file: z.string(), line: z.int().positive(), note: z.string() })),
       })
       .optional(),

@@ -10,7 +10,7 @@ const removal =
 const resumed = 'a Restart or Snapshot line is missing, or comes too late';
 
 /** For each rule, the usual reasons for which a correct library violates it. */
-export const loggingMistakes: { readonly [rule: string]: string } = {
+export const loggingHints: { readonly [rule: string]: string } = {
   TermNeverDecreases: `${unlocked}; a pre-vote is logged; a server with an erased disk keeps its name`,
   OneVotePerTerm:
     'a pre-vote, or the id of a known leader, is logged as Vote; a write of only the term is logged as a vote for "None" (log Enter)',
