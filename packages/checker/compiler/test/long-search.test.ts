@@ -55,6 +55,20 @@ it.each([
   expect(sizes).not.toEqual([]);
 });
 
+it('finds each orbit of a wide function once', async () => {
+  const body = String.raw`VARIABLE link
+Init == link = [pair \in P \X P |-> {}]
+Next == \E p, q \in P : link' = [link EXCEPT ![p, q] = {q}] \/ (p # q /\ link' = [link EXCEPT ![p, q] = P])
+Symmetry == Permutations(P)`;
+  const cfg = 'SYMMETRY Symmetry';
+  const [plain, memoized] = [await compile(body, cfg, false), await compile(body, cfg, true)];
+  expect(memoized.engine.forSearch?.().width).toBeGreaterThan(1);
+  const expected = await outcome(plain.engine);
+  // By Burnside's lemma: (5832 + 3 * 108 + 2 * 18) / 6.
+  expect(expected.distinct).toBe(1032);
+  expect(await outcome(memoized.engine, { memory: 2 ** 17 })).toEqual(expected);
+});
+
 it('counts the values of the states toward the memory limit', async () => {
   const body = `VARIABLE log\nInit == log = <<>>\nNext == log' = Append(log, 1)`;
   const { engine } = await compile(body, '', true);

@@ -5,9 +5,9 @@ import type { Project } from '@synod/models/internal';
 import { readModuleText } from '@synod/tla/node';
 import { type DivergenceReport, type EventReport, eventReport } from '@synod/trace-validation/internal';
 import { singlePrefixDivergence } from '../divergence.js';
+import { loggingHints } from './logging-hints.js';
 import { machineRules } from './machine/rules.js';
 import type { Failure, Line, MergeResult } from './merge.js';
-import { loggingHints } from './logging-hints.js';
 import type { ObservedSpecification } from './monitor.js';
 import type { Safety } from './safety.js';
 

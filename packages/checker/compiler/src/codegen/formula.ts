@@ -147,7 +147,10 @@ function writeDisjunction(w: CodeWriter, formula: Formula<'and' | 'or'>): string
   w.block(`if (${accepted} >= ${stepsAsWritten}) try`, () => w.push(`${result} = ${w.boolean(fast)};`));
   w.push('catch {}');
   w.block(`if (!${result})`, () =>
-    w.push(`${result} = ${writeJunction(w, formula)};`, `if (${result}) ${accepted} = (${accepted} ?? 0) + 1;`),
+    w.push(
+      `${result} = ${writeJunction(w, formula)};`,
+      `if (${result}) ${accepted} = (${accepted} ?? 0) + 1;`,
+    ),
   );
   return result;
 }

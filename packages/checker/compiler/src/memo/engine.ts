@@ -39,7 +39,7 @@ export function createSearchEngine(program: LoadedProgram, shared?: SharedEncodi
   if (shared !== undefined)
     return engineFor(program, new Map(), shared.rooms, program.freshTable(table), shared);
   const { bitLayout, values } = bindInternTable(table)(() => estimateBitLayout(plain, packable));
-  return engineFor(program, values, bitLayout, program.freshTable(table));
+  return engineFor(program, values, bitLayout, table);
 }
 
 function engineFor(
@@ -65,7 +65,8 @@ function engineFor(
     functions = memoizer.layout.functions;
     const instance = program.instantiate(memoizer, withTable);
     const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
-    if (shared === undefined && successors.prefersUnpacked) return engineFor(program, samples, new Map(), table);
+    if (shared === undefined && successors.prefersUnpacked)
+      return engineFor(program, samples, new Map(), table);
     const { representative } = instance.engine;
     const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
     const initialBytes = table.bytes;
@@ -113,7 +114,11 @@ function createMemoizer(
   // A shared encoding has the domains already.
   for (const { variable } of shared === undefined ? layout.functions : []) {
     const { domain } = (samples.get(variable) as InternedValue).shape;
-    sharedValues.publishElement(variable, sharedValues.wordOf(sortedSet(domain.map(copierFrom(table)))), () => false);
+    sharedValues.publishElement(
+      variable,
+      sharedValues.wordOf(sortedSet(domain.map(copierFrom(table)))),
+      () => false,
+    );
   }
   sharedValues.catchUp();
   memoizer = new Memoizer(layout);

@@ -50,7 +50,9 @@ export async function exploreEngine(
     // Not async: a suspended function would keep the engine alive after the search has replaced it.
     const searchWithNew = (createEngine: () => Engine): Promise<EngineExploration> | undefined => {
       const created = inContext(() => inTime(createEngine))?.value;
-      return created && search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime);
+      return (
+        created && search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime)
+      );
     };
     for (let createEngine = engine.forSearch; ; ) {
       try {

@@ -14,7 +14,10 @@ interface Permuter extends PackedVariable {
   readonly permute: Permute;
 }
 
-/** Omits a function whose domain the group changes, because its images do not fit the layout. */
+/**
+ * Omits a function whose domain the group changes, because its images do not fit the layout, and one that fits in a
+ * word, because it has few enough values to cache their orbits.
+ */
 export function createPermuters(
   action: GroupAction,
   { sets, functions }: Pick<StateLayout, 'sets' | 'functions'>,
@@ -24,7 +27,9 @@ export function createPermuters(
     maxPermutations: number,
     permute: Permute,
   ): Permuter => ({ variable, firstWord, count, maxPermutations, permute });
-  const closed = functions.filter(({ shape }) => action.preserves(valueOf(shape().id << 1)));
+  const closed = functions.filter(
+    ({ count, shape }) => count > 1 && action.preserves(valueOf(shape().id << 1)),
+  );
   return [
     ...closed.toReversed().map((f) => permuter(f, 12, permuteFunction(f))),
     ...sets.map((set) => permuter(set, 128, permuteSet(set))),

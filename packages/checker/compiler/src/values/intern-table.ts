@@ -200,7 +200,8 @@ function isUpdateOf(
   index: number,
   item: ConcreteValue,
 ): boolean {
-  for (let i = 0; i < items.length; i++) if (!matches(updated[i], i === index ? item : items[i])) return false;
+  for (let i = 0; i < items.length; i++)
+    if (!matches(updated[i], i === index ? item : items[i])) return false;
   return true;
 }
 

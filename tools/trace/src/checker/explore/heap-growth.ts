@@ -6,6 +6,7 @@ const delayMs = 2000;
  * flag affects the whole process, so the library does not set it.
  */
 export function limitHeapGrowth(): void {
-  const setFlag = (): void => process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=40');
+  const setFlag = (): void =>
+    process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=40');
   setTimeout(setFlag, delayMs).unref();
 }

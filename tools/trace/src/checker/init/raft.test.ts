@@ -20,7 +20,7 @@ it('writes a trace that conforms until the suggested line is deleted, and a work
     unchecked: [],
   });
   const lines = readFileSync(file, 'utf8').split('\n');
-  expect(new Set(lines.flatMap((line) => /"action":"(\w+)"/.exec(line)?.[1] ?? [])).size).toBe(11);
+  expect(new Set(lines.flatMap((line) => /"action":"(\w+)"/.exec(line)?.[1] ?? [])).size).toBe(18);
   writeFileSync(file, lines.toSpliced(deleted - 1, 1).join('\n'));
   expect((await validateTraces([file])).executions).toMatchObject([
     { divergence: { rule: { name: 'CommitRule' } } },
