@@ -22,6 +22,10 @@ jobs:
       - name: Install synod
         run: npm install --prefix synod --no-save --allow-git=root "${SYNOD:?set SYNOD in this workflow to the source to install synod from}"
 
+      # --deny vacuous fails a check that holds only because it had nothing to check.
+      - name: Check the specification
+        run: synod/node_modules/.bin/synod explore synod/Tickets.tla --deny vacuous
+
       - name: Run the program and record a trace
         run: node synod/run.mjs
 
@@ -29,7 +33,7 @@ jobs:
       - name: Validate the trace against the specification
         run: >-
           synod/node_modules/.bin/synod validate synod/trace.ndjson --spec synod/Tickets.tla
-          --strict --invariants --junit synod/report.xml --html synod/report.html
+          --strict --invariants --deny vacuous --junit synod/report.xml --html synod/report.html
 
       - name: Run the model-based test
         run: node --test synod/tickets-test.mjs
