@@ -23,7 +23,11 @@ it('a worker sees the set elements that were found after it started, and applies
   const seen = new SeenSet({ keyWidth: width, stateAt: 0, stride: width });
   const threads = { ...model.threads(2), from: { ...model.programs, joined: engine.share?.() } };
   const reductions = { view: false, symmetry: false };
-  const pool = new WorkerPool(threads, { check: undefined, steps: false, reductions }, seen);
+  const pool = new WorkerPool(
+    threads,
+    { check: undefined, steps: false, maxBytes: 2 ** 30, reductions },
+    seen,
+  );
   onTestFinished(() => pool.terminate());
   await pool.started;
 

@@ -366,7 +366,10 @@ Natural == n >= 0`;
         exitCode: 2,
         distinct: 50,
         checked: { invariants: ['Gate'], properties: [], deadlock: true },
-        unchecked: ['Settles', 'Rises'].map((name) => ({ name, status: 'undecided' })),
+        unchecked: [
+          ...['Settles', 'Rises'].map((name) => ({ name, status: 'undecided' })),
+          { waiver: 'vacuity-unknown' },
+        ],
       });
       expect((await second.exit)[0]).toBe(0);
     }));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { type Run, root, synod, synodWith, withProject } from '../synod.js';
+import { type Run, root, synod, synodWith, withoutExcerpt, withProject } from '../synod.js';
 
 const slow = { timeout: 120_000 };
 
@@ -178,7 +178,7 @@ Counterexample without Next (Success is never reached):
       const { status, stdout, stderr } = await synod(['--project', project, ...args]);
       expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
       expect(stderr).toContain(message);
-      expect(stderr.trim().split('\n')).toHaveLength(1);
+      expect(withoutExcerpt(stderr).trim().split('\n')).toHaveLength(1);
     });
   });
 

@@ -23,7 +23,7 @@ export function prunedBound(w: CodeWriter, { bound, next }: Plan<'each'>): Formu
 }
 
 function testsEachElement({ analysis }: CodeWriter, condition: Formula, subset: Local): boolean {
-  const [set, rest] =
+  const [set, rest]: readonly (Formula | undefined)[] =
     condition.op === 'builtin' && condition.name === '\\subseteq'
       ? condition.arguments
       : condition.op === 'forall' && condition.bounds.flatMap(({ locals }) => locals).length === 1

@@ -14,7 +14,7 @@ export interface Failure {
   readonly placeAt: (offset: number) => InputError['place'];
 }
 
-interface Mistake {
+interface ForeignToken {
   readonly offset: number;
   readonly text: string;
   readonly remedy: string;
@@ -64,18 +64,18 @@ function applyRules(
 }
 
 /** The first piece of another language, from the line of the token before `from` to the line of `to`. */
-function firstForeign(code: string, from: number, to: number): Mistake | undefined {
+function firstForeign(code: string, from: number, to: number): ForeignToken | undefined {
   // The text of a block comment can look like any other mistake.
   const comment = code.slice(0, to + 2).indexOf('/*');
   if (comment >= 0) return { offset: comment, text: '/*', remedy: forms.comment };
   const start = code.slice(0, from).trimEnd().lastIndexOf('\n') + 1;
   const lines = code.slice(start, `${code}\n`.indexOf('\n', to));
   if (lines.replaceAll(/\s/g, '').length > reach || /-{4}\s*MODULE.*\s*$/.test(lines)) return undefined;
-  const mistakes: Mistake[] = [];
+  const tokens: ForeignToken[] = [];
   const find = (pattern: RegExp, remedyOf: (text: string) => string | undefined): void => {
     for (const { 0: text, index } of lines.matchAll(new RegExp(pattern, 'gm'))) {
       const remedy = remedyOf(text);
-      if (remedy !== undefined) mistakes.push({ offset: start + index, text, remedy });
+      if (remedy !== undefined) tokens.push({ offset: start + index, text, remedy });
     }
   };
   for (const [pattern, remedy] of foreignSyntax) find(pattern, () => remedy);
@@ -92,7 +92,7 @@ function firstForeign(code: string, from: number, to: number): Mistake | undefin
         : undefined);
     return remedy === undefined || mayBeDeclared(text, code) ? undefined : remedy;
   });
-  return mistakes.toSorted((a, b) => a.offset - b.offset)[0];
+  return tokens.toSorted((a, b) => a.offset - b.offset)[0];
 }
 
 const keywordInLowerCase =

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { InputError } from '@synod/tla';
 
 /** What a compiled Java class refers to. */
@@ -29,8 +30,7 @@ export function readClassFile(content: Uint8Array, file: string): ClassFile {
   try {
     return parseClassFile(Buffer.from(content));
   } catch (cause) {
-    const message =
-      'cannot read this Java class, which may override operators. Check the model with "synod tlc", or remove the class';
+    const message = `cannot read the Java class ${basename(file)}, which may override operators. Check the model with "synod tlc", or remove the class`;
     throw new InputError('java-override', message, { file }, { cause });
   }
 }

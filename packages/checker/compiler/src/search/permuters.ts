@@ -22,11 +22,6 @@ export function createPermuters(
   action: GroupAction,
   { sets, functions }: Pick<StateLayout, 'sets' | 'functions'>,
 ): readonly Permuter[] {
-  const permuter = (
-    { variable, firstWord, count }: PackedVariable,
-    maxPermutations: number,
-    permute: Permute,
-  ): Permuter => ({ variable, firstWord, count, maxPermutations, permute });
   const closed = functions.filter(
     ({ count, shape }) => count > 1 && action.preserves(valueOf(shape().id << 1)),
   );
@@ -34,6 +29,14 @@ export function createPermuters(
     ...closed.toReversed().map((f) => permuter(f, 12, permuteFunction(f))),
     ...sets.map((set) => permuter(set, 128, permuteSet(set))),
   ];
+}
+
+function permuter(
+  { variable, firstWord, count }: PackedVariable,
+  maxPermutations: number,
+  permute: Permute,
+): Permuter {
+  return { variable, firstWord, count, maxPermutations, permute };
 }
 
 type Minimize = (

@@ -56,7 +56,7 @@ export async function benchLongModels(
   const means = [overTlc, overOneThread].map((ratio) => geometricMean(runs.map(ratio)).toFixed(1));
   const rows = [
     ...runs.toSorted((a, b) => overTlc(a) - overTlc(b)).map(cellsOf),
-    [`Geometric mean of ${runs.length} models`, '', '', '', ...means, '', '', ''],
+    [`Geometric mean of ${runs.length} long models`, '', '', '', ...means, '', '', ''],
   ];
   return [markdownTable(headings, rows), ...omitted].join('\n\n');
 }

@@ -6,7 +6,7 @@ const delayMs = 2000;
  * flag affects the whole process, so the library does not set it.
  */
 export function limitHeapGrowth(): void {
-  const setFlag = (): void =>
+  setTimeout(() => {
     process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=40');
-  setTimeout(setFlag, delayMs).unref();
+  }, delayMs).unref();
 }

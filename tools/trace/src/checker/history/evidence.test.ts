@@ -11,7 +11,7 @@ afterEach(() => vi.restoreAllMocks());
 /** Returns the exit code followed by the waivers, or the message of an input error. */
 async function check(
   events: readonly object[],
-  { model = '', ...options }: { model?: string; deny?: string[] } = {},
+  { model = '', ...options }: { model?: string; deny?: readonly ['vacuous'] } = {},
 ) {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   const dir = temporaryDir();
@@ -146,7 +146,7 @@ it.each([
 });
 
 it('denies a history that compares nothing', async () => {
-  const options = { deny: ['vacuous'] };
+  const options = { deny: ['vacuous'] } as const;
   expect([await check(op('write', 3), options), await check(writes(7), options)]).toEqual(['2', '0']);
 });
 

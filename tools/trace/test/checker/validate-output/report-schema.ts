@@ -176,6 +176,7 @@ const execution = z.strictObject({
   records: recordCounts.optional(),
   divergence,
   instances: instances.optional(),
+  excerpt: z.string().optional(),
   situations: z.array(z.strictObject({ name: z.string(), count: z.int() })).optional(),
   invariants,
   unchecked: unchecked.optional(),
