@@ -105,3 +105,23 @@ Next == \E p, q \in P : ${update} /\ f'[q] # 3 /\ n' = f'[q] % 3`;
     expect(await outcome(memoized.engine)).toEqual(await outcome(plain.engine));
   },
 );
+
+it.each([
+  ['{1}', '', 'complete'],
+  ['{1}', 'INVARIANT Low', 'invariant'],
+  ['{0, 2}', '', 'complete'],
+  ['{2, 4}', '', 'error'],
+  ['{"a"}', '', 'error'],
+  ['7', '', 'error'],
+])('a choice from a variable that becomes %s has the same successors %s', async (later, cfg, type) => {
+  const body = String.raw`VARIABLES active, f
+Init == active = 1..3 /\ f = [p \in 1..3 |-> 0]
+Next == \/ \E p \in active : p # 0 /\ f[p] < 8 /\ f' = [f EXCEPT ![p] = @ + 1] /\ UNCHANGED active
+        \/ f[1] + f[2] + f[3] = 15 /\ active' = ${later} /\ UNCHANGED f
+Low == f[1] + f[2] + f[3] < 18`;
+  const [plain, memoized] = [await compile(body, cfg, false), await compile(body, cfg, true)];
+  expect(memoized.programs.values.code).toContain('isWithin');
+  const expected = await outcome(plain.engine);
+  expect(expected.ending.type).toBe(type);
+  expect(await outcome(memoized.engine)).toEqual(expected);
+});

@@ -336,6 +336,11 @@ export const setOperations: Operations = {
       ? fail(span, `cannot compute the cardinality of ${show(set)}: it is infinite or too large`)
       : size;
   }),
+  // Only the optimizer uses this. Unlike `\subseteq`, it is FALSE for incomparable values.
+  isWithin: predicate.binary((subset, set, span) => {
+    const elements = elementsOf(set, span);
+    return isEnumerated(subset) && subset.items.every((item) => elements.includes(item));
+  }),
   IsFiniteSet: predicate.unary((set, span) => {
     const size = sizeOf(requireSet('IsFiniteSet', set, span));
     return Number.isNaN(size)

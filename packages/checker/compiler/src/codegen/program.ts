@@ -7,6 +7,7 @@ import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import { actionPath, type Plan, type PlanLabel } from '../ir/plan.js';
 import { labelsIn, subformulas, subplans } from '../ir/traverse.js';
+import { withConstantRanges } from '../memo/constant-ranges.js';
 import { computeReadSet, growingSets } from '../memo/read-set.js';
 import { unknownSpan } from '../values/errors.js';
 import { stringOrder } from '../values/intern-table.js';
@@ -198,7 +199,8 @@ function engineCode(
     leaves:
       next &&
       w.function(['add'], (inner) => {
-        writeLeaves(inner, next, onState, isMemoized ? leafMemoCode : undefined);
+        if (isMemoized) writeLeaves(inner, withConstantRanges(next, init, inner), onState, leafMemoCode);
+        else writeLeaves(inner, next, onState, undefined);
       }),
     invariants: arrayCode(invariants.map(withChecks)),
     constraints: arrayCode(lowered.constraints.map(withChecks)),

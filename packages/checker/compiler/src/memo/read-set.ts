@@ -27,7 +27,7 @@ interface SymbolicReadSet {
   readonly applied: readonly { readonly variable: number; readonly argumentSet: Formula }[];
 }
 
-interface ReadSetContext {
+export interface ReadSetContext {
   readonly lowering: Lowering;
   readonly variables: readonly string[];
   /** The growing sets (set variables that are extended with `\cup`). Their reads can be tracked per element. */
