@@ -157,6 +157,7 @@ it("the README's figures are those of docs/reference/performance.md (update them
   const figures = [
     measured(/\//, 'Speedup over TLC'),
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
+    measured(/^Geometric mean of \d+ long models$/, 'Speedup over TLC'),
     measured(/^\d+, put$/, 'Ratio'),
     measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
   ];

@@ -7,7 +7,7 @@ import { scriptVariant, synodCommand } from './variants.js';
 /** Benchmarks the validation of traces in which every event leads to a new state. */
 export function validateBenchmarks({ root, scratch }: BenchContext): readonly Benchmark[] {
   const spec = writeBankSpec(scratch);
-  return [100, 5000, 100_000, 1_000_000].map((events): Benchmark => {
+  return [100, 5000, 100_000].map((events): Benchmark => {
     const file = join(scratch, `bank-${events}.ndjson`);
     writeBankTrace(file, events);
     const validation = (engine: string): Variant => ({
