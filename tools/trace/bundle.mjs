@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { builtinModules } from 'node:module';
 import { basename, join, relative, resolve } from 'node:path';
 import { build } from 'esbuild';
+import { withConstantBindings } from './bundle-constants.mjs';
 import { createImportRewriter } from './bundle-imports.mjs';
 import { createUrlRewriter } from './bundle-urls.mjs';
 
@@ -27,6 +28,9 @@ const entries = {
   'load-program': 'packages/checker/compiler/dist/load-program.js',
 };
 
+/** Matches the chunks that have the inner loops of a search, by the comment that esbuild puts before each module. */
+const hotCode = /^\/\/ packages\/checker\/(?:liveness|compiler\/dist\/(?:values|builtins|memo|search))\//m;
+
 const { outputFiles } = await build({
   absWorkingDir: workspace,
   entryPoints: Object.entries(entries).map(([out, file]) => ({ in: file, out })),
@@ -41,7 +45,9 @@ const { outputFiles } = await build({
   plugins: [{ name: 'synod', setup }],
 });
 mkdirSync(bundle, { recursive: true });
-for (const { path, contents } of outputFiles) writeFileSync(path, contents);
+const chunks = outputFiles.map(({ path, text }) => [`./${basename(path)}`, text]);
+const optimized = withConstantBindings(new Map(chunks.filter(([, code]) => hotCode.test(code))));
+for (const [name, code] of chunks) writeFileSync(join(bundle, name), optimized.get(name) ?? code);
 // The root package ships only `dist`, so its binary is this copy of the launcher.
 const launcher = readFileSync(join(import.meta.dirname, 'synod.cjs'), 'utf8');
 writeFileSync(join(bundle, 'synod.cjs'), launcher.replace('./dist/bundle/', './'), { mode: 0o755 });
