@@ -8,6 +8,8 @@ const maxInitialBytes = 24 * 2 ** 20;
 const memoShare = 4;
 /** Caches that grow no faster than the seen set are hitting, and are kept. */
 const bytesPerState = 8;
+/** A liveness check decodes the recorded states again, so dropping their values would only postpone the cost. */
+const bytesPerRecordedState = 256;
 /** If a model needs more than the budget, refilling the caches costs a bounded multiple of filling them once. */
 const growth = 9 / 8;
 
@@ -19,9 +21,11 @@ const growth = 9 / 8;
 export class CacheBudget {
   #limit: number;
   #lastBytes = 0;
+  readonly #bytesPerState: number;
 
   /** @param maxBytes the memory limit of the whole search */
-  constructor(maxBytes: number) {
+  constructor(maxBytes: number, recordsGraph = false) {
+    this.#bytesPerState = recordsGraph ? bytesPerRecordedState : bytesPerState;
     this.#limit = Math.min(maxInitialBytes, maxBytes / 32);
   }
 
@@ -33,7 +37,7 @@ export class CacheBudget {
     const bytes = Math.max(memory.valueBytes(), memory.memoBytes() / memoShare);
     const batchBytes = bytes - this.#lastBytes;
     this.#lastBytes = bytes;
-    if (bytes <= this.#limit + states * bytesPerState || !hasSharedKeys(engine)) return undefined;
+    if (bytes <= this.#limit + states * this.#bytesPerState || !hasSharedKeys(engine)) return undefined;
     // One batch may have enumerated a large constant set, which the next engine will need again.
     this.#limit = Math.max(this.#limit * growth, this.#limit + batchBytes);
     this.#lastBytes = 0;

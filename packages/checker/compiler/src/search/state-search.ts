@@ -57,7 +57,7 @@ export abstract class StateSearch implements StateSink {
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
     this.limit = Math.min(options.limit ?? Number.POSITIVE_INFINITY, 2 ** 31 - 1);
     this.maxBytes = options.memory ?? machineMemory() / 2;
-    this.#cacheBudget = new CacheBudget(this.maxBytes);
+    this.#cacheBudget = new CacheBudget(this.maxBytes, options.steps);
     this.#checkOptions = options.check;
     this.#expander = createExpander(this.engine, this.seen, keys.write, this.checks, this);
   }
