@@ -125,3 +125,34 @@ Low == f[1] + f[2] + f[3] < 18`;
   expect(expected.ending.type).toBe(type);
   expect(await outcome(memoized.engine)).toEqual(expected);
 });
+
+it.each([
+  ['<<1, 9>>', 'complete'],
+  ['<<1, "a">>', 'error'],
+])('a value that was comparable with one set is compared again with {%s}', async (later, type) => {
+  const body = String.raw`VARIABLES n, edges
+Init == n = 0 /\ edges = {<<1, 3>>}
+Next == n < 5 /\ <<1, 2>> \notin edges /\ n' = n + 1 /\ edges' = IF n < 3 THEN edges ELSE {${later}}`;
+  const [plain, memoized] = [await compile(body, '', false), await compile(body, '', true)];
+  const expected = await outcome(plain.engine);
+  expect(expected.ending.type).toBe(type);
+  expect(await outcome(memoized.engine)).toEqual(expected);
+});
+
+it.each([
+  [0, 'complete'],
+  [2, 'invariant'],
+  [10, 'invariant'],
+])('an invariant over the active processes sees a fault in process %i', async (faulty, type) => {
+  const body = String.raw`VARIABLES active, f
+Init == active = {} /\ f = [p \in 1..10 |-> 0]
+Next == \E p \in 1..10 :
+  \/ p = Cardinality(active) + 1 /\ active' = active \cup {p} /\ UNCHANGED f
+  \/ p \in active /\ (f[p] = 0 \/ p = ${faulty}) /\ f' = [f EXCEPT ![p] = @ + 1] /\ UNCHANGED active
+Once == \A p \in active : f[p] < 2`;
+  const cfg = 'INVARIANT Once';
+  const [plain, memoized] = [await compile(body, cfg, false), await compile(body, cfg, true)];
+  const expected = await outcome(plain.engine);
+  expect(expected.ending.type).toBe(type);
+  expect(await outcome(memoized.engine)).toEqual(expected);
+});

@@ -1,7 +1,7 @@
 import { ensureCapacity } from '@synod/spec';
 import type { Engine, EngineProperty } from '../engine.js';
 import type { WithTable } from '../values/intern-table.js';
-import type { ConcreteValue } from '../values/types.js';
+import { type ConcreteValue, isFunction } from '../values/types.js';
 import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
 import type { Group, Memoizer, ReadSet } from './memoizer.js';
 import { type PackedSet, type StateFunction, speculate } from './state-layout.js';
@@ -180,7 +180,8 @@ function memoizePerElement(
   let registeredCount = 0;
   let isComplete = true;
   const registerElement = (index: number): void =>
-    registerChecks(elements[index] as ConcreteValue, (test, reads, siteId) => {
+    registerChecks(elements[index] as ConcreteValue, (test, reads, sourceId) => {
+      const siteId = hasOwnSite(elements, index, reads) ? `${sourceId} ${index}` : sourceId;
       const existing = sites.get(siteId);
       if (existing !== undefined) memoizer.addReads(existing.table, reads);
       const site = existing ?? newSite(memoizer.createTable(reads), wordCount);
@@ -219,6 +220,14 @@ function memoizePerElement(
     for (let i = 0; i < list.length; i++) if (!holdsAt(list[i] as Site, states, at)) return false;
     return true;
   };
+}
+
+/** Each site costs a lookup in every state. */
+const maxOwnSites = 8;
+
+/** In `\A p \in active : P(f[p])`, a table for all processes would be keyed by all of f, and would rarely hit. */
+function hasOwnSite(elements: readonly ConcreteValue[], index: number, { applied }: ReadSet): boolean {
+  return index < maxOwnSites && applied.length > 0 && !isFunction(elements[index] as ConcreteValue);
 }
 
 function newSite(table: MemoTable, wordCount: number): Site {

@@ -15,18 +15,16 @@ interface Permuter extends PackedVariable {
 }
 
 /**
- * Omits a function whose domain the group changes, because its images do not fit the layout, and one that fits in a
- * word, because it has few enough values to cache their orbits.
+ * Omits a function whose domain the group changes, because its images do not fit the layout. A function that fits in a
+ * word has fewer values, so caching its orbits pays off sooner.
  */
 export function createPermuters(
   action: GroupAction,
   { sets, functions }: Pick<StateLayout, 'sets' | 'functions'>,
 ): readonly Permuter[] {
-  const closed = functions.filter(
-    ({ count, shape }) => count > 1 && action.preserves(valueOf(shape().id << 1)),
-  );
+  const closed = functions.filter(({ shape }) => action.preserves(valueOf(shape().id << 1)));
   return [
-    ...closed.toReversed().map((f) => permuter(f, 12, permuteFunction(f))),
+    ...closed.toReversed().map((f) => permuter(f, f.count > 1 ? 12 : 2, permuteFunction(f))),
     ...sets.map((set) => permuter(set, 128, permuteSet(set))),
   ];
 }

@@ -62,6 +62,8 @@ export class InternTable {
   readonly rank: ReturnType<typeof stringRanks>;
   /** Whether lazy sets cache the results of membership tests. */
   readonly cachesMembership: boolean;
+  /** By id: the id of the last set element that a value was comparable with, or 0. Used if `cachesMembership` is set. */
+  comparableWith: Int32Array = new Int32Array(0);
   /** The ids of integers that are too large to be encoded in a word directly. */
   readonly largeIntegers: Map<number, number> = new Map();
   /** The function shapes, by the id of their domain. */

@@ -1,3 +1,4 @@
+import { ensureCapacity } from '@synod/spec';
 import { EvaluationError, InputError } from '@synod/tla';
 import { forms } from '../diagnose/foreign.js';
 import { infiniteSetRemedy, typeRemedy } from '../diagnose/values.js';
@@ -94,8 +95,21 @@ function binarySearch(items: readonly ConcreteValue[], value: ConcreteValue, spa
 function has({ items }: InternedValue, value: ConcreteValue, span: Span): boolean {
   if (items.length > maxLinearScan) return binarySearch(items, value, span) >= 0;
   if (items.includes(value)) return true;
-  if (items.length > 0) compare(value, items[0] as ConcreteValue, span);
+  if (items.length > 0) requireComparable(value, items[0] as ConcreteValue, span);
   return false;
+}
+
+/** Comparing nested values takes longer than scanning a set, and the sets of a search often start with the same element. */
+function requireComparable(value: ConcreteValue, element: ConcreteValue, span: Span): void {
+  if (typeof value !== 'object' || typeof element !== 'object' || !internTable.cachesMembership) {
+    compare(value, element, span);
+    return;
+  }
+  const { comparableWith } = internTable;
+  if (value.id < comparableWith.length && comparableWith[value.id] === element.id) return;
+  compare(value, element, span);
+  internTable.comparableWith = ensureCapacity(comparableWith, value.id + 1);
+  internTable.comparableWith[value.id] = element.id;
 }
 
 /** `set \cup {value}` */
