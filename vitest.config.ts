@@ -43,7 +43,7 @@ export default defineConfig(({ mode }) => {
     isLongTest(file) ? runsLongTests && !inOtherAreas.includes(file) : !skipsQuickTests;
   const isolated = [...filesToIsolate(root, testFiles.filter(isSelected))];
   const common = {
-    setupFiles: [`${support}/seed.mjs`, `${support}/restore-process.ts`],
+    setupFiles: [`${support}/seed.mjs`, `${support}/restore-process.ts`, `${support}/extra-certificates.ts`],
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
@@ -59,7 +59,7 @@ export default defineConfig(({ mode }) => {
       globalSetup: runsLongTests ? [`${support}/quick-java.mjs`] : [],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
-      sequence: { sequencer: SlowestFirst },
+      sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
       projects: [
         { test: { ...common, name: 'isolated', include: isolated, exclude: excluded } },
         {
