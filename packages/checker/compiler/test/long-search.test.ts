@@ -154,5 +154,16 @@ Once == \A p \in active : f[p] < 2`;
   const [plain, memoized] = [await compile(body, cfg, false), await compile(body, cfg, true)];
   const expected = await outcome(plain.engine);
   expect(expected.ending.type).toBe(type);
-  expect(await outcome(memoized.engine)).toEqual(expected);
+  // Otherwise the fault is found before the search packs the set.
+  expect(await outcome(memoized.engine.forSearch?.() as Engine)).toEqual(expected);
+});
+
+it('a choice from a variable does not compare its elements with the rest of the domain', async () => {
+  const body = String.raw`VARIABLES active, f
+Jobs == {[id |-> 1, val |-> 1], [id |-> 2, err |-> 1], [id |-> "x", val |-> 1]}
+Init == f = [j \in Jobs |-> 0] /\ \E j \in Jobs : active = {j}
+Next == \E j \in active : f[j] < 2 /\ f' = [f EXCEPT ![j] = @ + 1] /\ UNCHANGED active`;
+  const { engine, programs } = await compile(body, '', true);
+  expect(programs.values.code).toContain('isWithin');
+  expect(await outcome(engine)).toMatchObject({ ending: { type: 'complete' }, distinct: 9 });
 });

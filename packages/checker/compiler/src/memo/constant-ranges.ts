@@ -26,7 +26,9 @@ export function withConstantRanges(plan: Plan, init: Plan, context: ReadSetConte
   const when = (condition: Formula, rest: Plan): Plan => ({ step: 'when', condition, next: rest, span });
   const isSmall = builtin('<=', [builtin('Cardinality', [domain], span), constant(maxRangeSize, span)], span);
   const isWithin = builtin('isWithin', [bound.set, domain], span);
-  const isActive = builtin('\\in', [localUse(local, span), bound.set], span);
+  // `\in` could fail, because not every two elements of a set are comparable.
+  const singleton: Formula = { op: 'set', elements: [localUse(local, span)], span };
+  const isActive = builtin('isWithin', [singleton, bound.set], span);
   const rewritten = { ...plan, bound: { ...bound, set: domain }, next: when(isWithin, when(isActive, next)) };
   const otherwise = builtin('~', [{ op: 'and', items: [isSmall, isWithin], span }], span);
   return { step: 'either', branches: [when(isSmall, rewritten), when(otherwise, plan)], span };
