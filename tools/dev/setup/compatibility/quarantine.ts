@@ -1,6 +1,7 @@
-// Data directories of members whose results have diverged. Each is opened alone, so no peer can repeat or end the finding.
+// Data directories of members whose states have diverged. Each is opened alone, so no peer can repeat or end the finding.
 
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import type { ReplicatedLog } from '@synod/log';
 import type { Divergence, ServiceError, StateMachine } from '@synod/services';
 import { importPackage, until, withScratch } from './clone.js';
@@ -21,12 +22,18 @@ const two = ['a1', 'a3'];
 const common = { cluster: 'shop', log: () => {} };
 const quarantineTag = 21;
 
-const machine = (result: string): StateMachine<null, string, null, string> => ({
-  apply: () => result,
-  query: () => 'served',
-  snapshot: () => ['empty'],
-  restore: () => {},
-});
+/** The result becomes the state, because only a different state quarantines a member. */
+function machine(result: string): StateMachine<null, string, null, string> {
+  let state = 'empty';
+  return {
+    apply: () => (state = result),
+    query: () => 'served',
+    snapshot: () => [state],
+    restore: async (chunks) => {
+      state = await text(chunks);
+    },
+  };
+}
 
 export function writeQuarantineSamples(root: string): Promise<Record<string, QuarantineSample>> {
   return withScratch(async ({ dir }) => {
@@ -77,8 +84,10 @@ async function diverge(root: string, dir: string, members: readonly string[]): P
   try {
     await running[0]?.execute(null);
     await until('the onset', () => running.every((member) => hasOnset(member.status().different)));
+    // The quarantined member keeps its log.
+    const peers = running.filter((_, index) => members[index] !== 'a3');
     await until('a snapshot', () =>
-      running.every((member) => member.status().quarantined === undefined || member.status().snapshot > 0),
+      peers.every((member) => member.status().quarantined === undefined || member.status().snapshot > 0),
     );
     const files = pack(dir);
     await running[0]?.execute(null);
