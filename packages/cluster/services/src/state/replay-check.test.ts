@@ -51,3 +51,17 @@ test.each([
   check.onApplied(4, report('a1', 7, 3), computed);
   expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
 });
+
+test.each([
+  ['confirms the interval', report('a1', 7), false],
+  ['contradicts the replay', report('a1', 8), true],
+  ['of another member contradicts the replay', report('a2', 8), true],
+])('whether a1 stops if a report that was overtaken %s', (_, late, stops) => {
+  const check = new ReplayCheck('a1', () => false);
+  check.onApplied(1, { type: 'compare', state: true }, computed);
+  check.onApplied(2, { type: 'compare', state: false }, computed);
+  check.onApplied(3, report('a1', 7, 2), computed);
+  expect(check.hasDoubt).toBe(true);
+  check.onApplied(4, late, computed);
+  expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
+});

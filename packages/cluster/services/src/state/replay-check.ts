@@ -19,7 +19,8 @@ export class ReplayCheck {
   readonly #member: number;
   readonly #isQuarantined: () => boolean;
   readonly #checkpoints = new Map<number, Checkpoint>();
-  readonly #suspects = new Set<Checkpoint>();
+  /** Each with a test of whether it still differs, given the reports that have arrived since. */
+  readonly #suspects = new Map<Checkpoint, () => boolean>();
 
   constructor(id: string, isQuarantined: () => boolean) {
     this.#member = memberNumber(id);
@@ -45,19 +46,16 @@ export class ReplayCheck {
     if (report.member !== this.#member) return;
     // A legacy digest covers all earlier results, so the latest one says what this member last served.
     if (report.isLegacy) this.#suspects.clear();
-    const differsEarlier =
-      report.legacyResults !== checkpoint.computed.digest && this.#followsGap(checkpoint);
-    if (differsEarlier || contradicts(checkpoint.computed, report)) this.#suspects.add(checkpoint);
+    if (contradicts(checkpoint.computed, report)) this.#suspects.set(checkpoint, () => true);
+    else if (report.legacyResults !== checkpoint.computed.digest) this.#suspectIfAfterGap(checkpoint);
   }
 
-  /** Whether no report confirms some earlier interval. Only the running digest covers the results in it. */
-  #followsGap(checkpoint: Checkpoint): boolean {
-    return [...this.#checkpoints.values()].some(
-      ({ index, computed, reports }) =>
-        index < checkpoint.index &&
-        computed.recentDigest !== 0 &&
-        [...reports.values()].every((report) => contradicts(computed, report)),
+  /** A gap may still close, because a report with a digest of the state can be overtaken by those of later checkpoints. */
+  #suspectIfAfterGap(checkpoint: Checkpoint): void {
+    const gaps = [...this.#checkpoints.values()].filter(
+      (other) => other.index < checkpoint.index && isGap(other),
     );
+    if (gaps.length > 0) this.#suspects.set(checkpoint, () => gaps.some(isGap));
   }
 
   /**
@@ -66,7 +64,9 @@ export class ReplayCheck {
    * @returns the error with which the member must stop, if any
    */
   conclude(): ServiceError | undefined {
-    const contradicted = [...this.#suspects].find((checkpoint) => this.#wasAgreed(checkpoint));
+    const contradicted = [...this.#suspects].find(
+      ([checkpoint, differs]) => differs() && this.#wasAgreed(checkpoint),
+    )?.[0];
     this.#suspects.clear();
     // A quarantined member serves nothing until its state agrees with that of the others.
     if (contradicted === undefined || this.#isQuarantined()) return undefined;
@@ -85,6 +85,13 @@ export class ReplayCheck {
     const dissenters = [...reports.values()].filter((other) => contradicts(recorded, other));
     return 2 * dissenters.length < reports.size;
   }
+}
+
+/** Whether no report confirms the interval before a checkpoint. Only the running digest covers the results in it. */
+function isGap({ computed, reports }: Checkpoint): boolean {
+  return (
+    computed.recentDigest !== 0 && [...reports.values()].every((report) => contradicts(computed, report))
+  );
 }
 
 function contradicts({ digest, recentDigest }: ResultDigests, { results, legacyResults }: Report): boolean {
