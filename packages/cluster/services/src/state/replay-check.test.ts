@@ -55,7 +55,7 @@ test.each([
 test.each([
   ['confirms the interval', report('a1', 7), false],
   ['contradicts the replay', report('a1', 8), true],
-  ['of another member contradicts the replay', report('a2', 8), true],
+  ['is from another member, which may have run the new rules', report('a2', 7), true],
 ])('whether a1 stops if a report that was overtaken %s', (_, late, stops) => {
   const check = new ReplayCheck('a1', () => false);
   check.onApplied(1, { type: 'compare', state: true }, computed);

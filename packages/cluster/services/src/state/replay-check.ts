@@ -55,7 +55,12 @@ export class ReplayCheck {
     const gaps = [...this.#checkpoints.values()].filter(
       (other) => other.index < checkpoint.index && isGap(other),
     );
-    if (gaps.length > 0) this.#suspects.set(checkpoint, () => gaps.some(isGap));
+    // Only this member's report closes it. Another member may have been running the new rules already.
+    const isOpen = ({ computed, reports }: Checkpoint): boolean => {
+      const own = reports.get(this.#member);
+      return own === undefined || contradicts(computed, own);
+    };
+    if (gaps.length > 0) this.#suspects.set(checkpoint, () => gaps.some(isOpen));
   }
 
   /**
