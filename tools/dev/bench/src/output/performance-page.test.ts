@@ -8,8 +8,12 @@ import { failoverRows } from '../services/failover.js';
 import { snapshotTable } from '../services/snapshot.js';
 import { markdownTable, resultMarkdown, resultTable } from './tables.js';
 
-/** Masks the measurements, which change with every run of the benchmarks. */
-const layoutOf = (text: string): readonly string[] => text.replaceAll(/\d+(?:[,.]\d+)*/g, '#').split('\n');
+/** Masks the measurements, which change with every run of the benchmarks. A single run has no range. */
+const layoutOf = (text: string): readonly string[] =>
+  text
+    .replaceAll(/\d+(?:[,.]\d+)*/g, '#')
+    .replaceAll(' (#–#)', '')
+    .split('\n');
 
 const page = layoutOf(
   readFileSync(new URL('../../../../../docs/reference/performance.md', import.meta.url), 'utf8'),
