@@ -10,6 +10,7 @@ import { format } from 'node:util';
 import type * as Log from '@synod/log';
 import type * as Roles from '@synod/roles';
 import type * as Runtime from '@synod/runtime';
+import type * as Schedules from '@synod/schedules';
 import type * as Services from '@synod/services';
 import type * as Simulator from '@synod/simulator';
 import type * as Trace from '@synod/trace';
@@ -22,6 +23,7 @@ interface Packages {
   readonly log: typeof Log;
   readonly roles: typeof Roles;
   readonly runtime: typeof Runtime;
+  readonly schedules: typeof Schedules;
   readonly services: typeof Services;
   readonly simulator: typeof Simulator;
   readonly trace: typeof Trace;

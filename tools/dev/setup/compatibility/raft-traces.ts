@@ -25,6 +25,34 @@ export function writeRaftSample(root: string): Promise<RaftSample> {
   });
 }
 
+const line = (action: string, ...params: unknown[]): object => ({ action, params });
+
+/** Traces whose verdicts depend on whether a follower's buffered entry is durable, or on the declared quorums. */
+export async function writeBufferedRaftSample(root: string): Promise<RaftSample> {
+  const Voters = ['s1', 's2', 's3'];
+  const trace = (ending: readonly object[], constants = {}): string => {
+    const lines = [
+      { trace: 1, spec: 'ObservedRaft', order: 'total', constants: { Voters, ...constants } },
+      ...Voters.map((server) => line('Vote', server, 's1', 1)),
+      line('Store', 's1', 1, 1, 'x'),
+      line('Buffer', 's2', 1, [[1, 'x']]),
+      ...ending,
+    ];
+    return btoa(lines.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
+  };
+  const [flush, commit] = [line('Flush', 's2', 1), line('Commit', 's1', 1)];
+  const restartAt = (index: number): object => line('Restart', 's2', 1, 's1', index);
+  const files = {
+    'commit-after-flush.ndjson': trace([flush, commit]),
+    'commit-before-flush.ndjson': trace([commit, flush]),
+    'buffer-survives.ndjson': trace([restartAt(1), commit]),
+    'buffer-is-lost.ndjson': trace([restartAt(0)]),
+    'flushed-entry-is-lost.ndjson': trace([flush, restartAt(0)]),
+    'declared-quorums.ndjson': trace([commit], { Quorums: [{ voters: 3, election: 3, commit: 1 }] }),
+  };
+  return { files, results: await validateRaftTraces(root, files) };
+}
+
 export function validateRaftTraces(root: string, files: Files): Promise<RaftSample['results']> {
   return withScratch(async ({ dir }) => {
     unpack(files, dir);

@@ -11,10 +11,12 @@ import { writeCourseSample } from './course.js';
 import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
 import { writeLeaseSample } from './lease-checkpoints.js';
+import { writeVersionSample } from './machine-versions.js';
 import { writeQuarantineSamples } from './quarantine.js';
-import { writeRaftSample } from './raft-traces.js';
+import { writeBufferedRaftSample, writeRaftSample } from './raft-traces.js';
 import { readApi } from './read-api.js';
 import { releasesDir } from './releases.js';
+import { writeTokenSamples } from './replay-tokens.js';
 import {
   writeAdapterSamples,
   writeProjectSample,
@@ -44,6 +46,9 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'lease-checkpoints.json': [writeLeaseSample, 2],
   'client-records.json': [writeClientRecordSample, 2],
   'raft-traces.json': [writeRaftSample, 2],
+  'buffered-raft-traces.json': [writeBufferedRaftSample, 2],
+  'machine-versions.json': [writeVersionSample, 2],
+  'replay-tokens.json': [writeTokenSamples, 1],
   'course.json': [writeCourseSample, 1],
   'search-checkpoint.json': [writeSearchSample, 2],
 };

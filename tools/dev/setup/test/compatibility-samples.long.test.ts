@@ -5,9 +5,11 @@ import { findTlc } from '@synod/tlc';
 import { assert, describe, expect, it } from 'vitest';
 import { runCommand, thisClone, withScratch } from '../compatibility/clone.js';
 import { type CourseSample, unpackCourse } from '../compatibility/course.js';
+import { readBackup, readWithEachCode, type VersionSample } from '../compatibility/machine-versions.js';
 import { type QuarantineSample, readFinding } from '../compatibility/quarantine.js';
 import { type RaftSample, validateRaftTraces } from '../compatibility/raft-traces.js';
 import { recorded } from '../compatibility/releases.js';
+import { replayToken, type TokenSamples } from '../compatibility/replay-tokens.js';
 import {
   type AdapterSamples,
   adapterErrors,
@@ -111,12 +113,31 @@ describe.each(recorded<Record<string, QuarantineSample>>('quarantines.json'))(
   },
 );
 
-it.each(recorded<RaftSample>('raft-traces.json'))(
+it.each(['raft-traces.json', 'buffered-raft-traces.json'].flatMap(recorded<RaftSample>))(
   'the Raft and log traces of %s keep their verdicts',
   async (_, { files, results }) => {
     expect(await validateRaftTraces(thisClone, files)).toEqual(results);
   },
 );
+
+describe.each(recorded<VersionSample>('machine-versions.json'))(
+  'the switched state machine of %s',
+  (_, sample) => {
+    it('opens with its own code, and stops older code and code that gives other results', async () => {
+      expect(await readWithEachCode(thisClone, sample.files)).toEqual(sample.member);
+    });
+
+    it('is restored from a backup that is still marked as unverified', async () => {
+      expect(await readBackup(thisClone, sample.files)).toMatchObject(sample.backup);
+    });
+  },
+);
+
+describe.each(recorded<TokenSamples>('replay-tokens.json'))('a replay token of %s', (_, samples) => {
+  it.each(Object.entries(samples))('selects the same schedule: %s', async (token, events) => {
+    expect(await replayToken(thisClone, token)).toBe(events);
+  });
+});
 
 describe.each(recorded<CourseSample>('course.json'))('the course directory of %s', (_, sample) => {
   it('keeps its record of passed exercises', () =>
