@@ -47,15 +47,17 @@ function eventText(event: TraceEvent): string {
 }
 
 /** Serializes the payload of an event. */
-export function payloadJson({ action, parameters, state, derived }: EventPayload): {
+export function payloadJson({ action, parameters, step, state, derived }: EventPayload): {
   readonly action?: string;
   readonly params?: Json;
+  readonly step?: false;
   readonly state?: ObservationJson;
   readonly derived?: ObservationJson;
 } {
   return {
     ...(action === undefined ? {} : { action }),
     ...(parameters === undefined ? {} : { params: parametersJson(parameters) }),
+    ...(step === undefined ? {} : { step }),
     ...(state.size === 0 ? {} : { state: observationJson(state) }),
     ...(derived.size === 0 ? {} : { derived: observationJson(derived) }),
   };

@@ -182,9 +182,11 @@ export interface EventReport {
   readonly line?: number;
   readonly action?: string;
   readonly params?: Json;
+  /** Set if the event takes no step. */
+  readonly step?: false;
   readonly state?: { readonly [variable: string]: Json };
   readonly derived?: { readonly [operator: string]: Json };
-  /** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
+  /** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` or `observe x` if there is no action. */
   readonly text: string;
 }
 

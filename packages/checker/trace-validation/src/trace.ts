@@ -11,6 +11,8 @@ export type EventParameters =
 export interface TraceEvent {
   readonly action: string | undefined;
   readonly parameters: EventParameters | undefined;
+  /** Set if the event takes no step, and observes the current state. It then has no action. */
+  readonly step?: false | undefined;
   /** The values of variables immediately after the step. */
   readonly state: Observation;
   /** The values of parameterless operators after the step. */
@@ -68,7 +70,7 @@ export interface Trace {
 }
 
 /** The payload of an event. Events with equal payloads share one object. */
-export type EventPayload = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived'>;
+export type EventPayload = Pick<TraceEvent, 'action' | 'parameters' | 'step' | 'state' | 'derived'>;
 
 /** The events of a trace in line order, stored in a few bytes each. */
 export interface EventLog {

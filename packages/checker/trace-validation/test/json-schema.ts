@@ -31,6 +31,7 @@ const checks: { readonly [keyword: string]: Check } = {
   const: (json, value) => json === value,
   enum: (json, values) => asArray(values).includes(json as Json),
   anyOf: (json, schemas, isValid) => asArray(schemas).some((schema) => isValid(json, schema)),
+  not: (json, schema, isValid) => !isValid(json, schema),
   required: (json, names) =>
     !isObject(json) || asArray(names).every((name) => Object.hasOwn(json, name as string)),
   properties: (json, schemas, isValid) =>

@@ -58,10 +58,10 @@ const valuesByName = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom<unknown>({}, [], 'x', null) },
 );
 
-/** Occasionally adds an unknown field. */
+/** Occasionally adds an unknown field, or `step`, which most lines must not have. */
 const extraField = fc.oneof(
   { weight: 12, arbitrary: fc.constant({}) },
-  { weight: 1, arbitrary: fc.constantFrom({ odd: 1 }, { Action: 'A' }) },
+  { weight: 1, arbitrary: fc.constantFrom({ odd: 1 }, { Action: 'A' }, { step: false }, { step: true }) },
 );
 const withExtraField = (line: fc.Arbitrary<object>): fc.Arbitrary<object> =>
   fc.tuple(line, extraField).map(([base, extra]) => ({ ...base, ...extra }));

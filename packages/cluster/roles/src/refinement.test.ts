@@ -49,7 +49,7 @@ describe('the trace event for an action', () => {
 });
 
 it('a learned value is an event without an action', () => {
-  expect(learnedEvent('K')).toEqual({ derived: { chosen: { '#contains': ['K'] } } });
+  expect(learnedEvent('K')).toEqual({ step: false, derived: { chosen: { '#contains': ['K'] } } });
 });
 
 describe('the refinement mapping', () => {

@@ -90,6 +90,7 @@ export function traceHeader({ acceptors, quorums }: Cluster, values?: readonly s
 export interface TraceEvent {
   readonly action?: string;
   readonly params?: Readonly<Record<string, string | number>>;
+  readonly step?: false;
   readonly state?: Readonly<Record<string, unknown>>;
   readonly derived?: Readonly<Record<string, unknown>>;
 }
@@ -120,7 +121,7 @@ function ownVariables(message: Action['sent']): Readonly<Record<string, unknown>
  * Creates the event for a learned value. It is not an action: it asserts that the value is chosen in the current state.
  */
 export function learnedEvent(val: string): TraceEvent {
-  return { derived: { chosen: { '#contains': [val] } } };
+  return { step: false, derived: { chosen: { '#contains': [val] } } };
 }
 
 /** A summary of a node's trace: the highest ballot of each kind of action, or -1 if there is no such action. */

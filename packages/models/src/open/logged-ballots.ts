@@ -86,7 +86,8 @@ function maxUnnamed(trace: Trace, specification: Specification): number {
   const mayBeFirst = new Set(all.slice(0, firstLogged + 1).flat());
   const count = (event: EventPayload): number => {
     const isOpen =
-      (event.action === undefined || mayBeFirst.has(event.action)) && !namesItsBallot(event, specification);
+      (event.action === undefined ? event.step !== false : mayBeFirst.has(event.action)) &&
+      !namesItsBallot(event, specification);
     // Without hidden steps in new ballots, an observed message belongs to a ballot that is already counted.
     const patterns = firstLogged === 0 ? [] : [...event.state.values(), ...event.derived.values()];
     return patterns.reduce((sum, pattern) => sum + elementsWithoutBallot(pattern), Number(isOpen));

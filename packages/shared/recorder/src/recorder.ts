@@ -8,6 +8,8 @@ import { createProcessClock, type VectorClock } from './vector-clock.js';
 export interface RecordedEvent {
   readonly action?: string;
   readonly params?: unknown;
+  /** Marks an event without an action that takes no step, and observes the current state. */
+  readonly step?: false;
   readonly state?: unknown;
   readonly derived?: unknown;
   readonly meta?: unknown;
@@ -175,13 +177,15 @@ function isRecord(value: unknown): value is object {
 }
 
 /** Serializes the fields of an event as the rest of a JSON object, without the opening brace. */
-function serializeFields({ action, params, state, derived, meta }: RecordedEvent): string {
+function serializeFields({ action, params, step, state, derived, meta }: RecordedEvent): string {
   if (action === undefined && isEmpty(state) && isEmpty(derived)) {
     const message = 'the event is empty: it needs at least one of action, state and derived.';
     throw new RecorderError('event', message);
   }
   try {
-    return traceJson({ action, params, state, derived, meta }).slice(1);
+    return traceJson({ action, params, step: step === false ? step : undefined, state, derived, meta }).slice(
+      1,
+    );
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new RecorderError('event', `cannot serialize the event as JSON: ${reason}.`, { cause });

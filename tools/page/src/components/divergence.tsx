@@ -102,8 +102,8 @@ export function DivergencePanels({
 }
 
 /** The event's fields, as they were recorded. */
-function rawEventText({ action, params, state, derived }: EventReport): string {
-  return JSON.stringify({ action, params, state, derived });
+function rawEventText({ action, params, step, state, derived }: EventReport): string {
+  return JSON.stringify({ action, params, step, state, derived });
 }
 
 /** The full divergence report, in a collapsed section. */

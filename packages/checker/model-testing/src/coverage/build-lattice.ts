@@ -149,11 +149,17 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       if (hiddenNames.size > 0) visitSteps(hiddenLabels, state, visit);
     },
     event(kind, state, visit) {
-      const { question: eventQuery, checks, repeats } = kinds[kind] as (typeof kinds)[number];
+      const {
+        question: eventQuery,
+        checks,
+        repeats,
+        step: takesStep,
+      } = kinds[kind] as (typeof kinds)[number];
       const cache = (observed[kind] ??= new Map<number, boolean>());
       const matchesObservation = (after: number): boolean =>
         getOrCreate(cache, after, () => satisfiesChecks(checks, after));
       if ((eventQuery === undefined || repeats === true) && matchesObservation(state)) visit(-1, state);
+      if (takesStep === false) return;
       visitSteps(
         (matchingLabels[kind] ??= matchingLabelMask(graph, eventQuery ?? anyStep)),
         state,

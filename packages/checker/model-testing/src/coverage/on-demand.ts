@@ -59,7 +59,7 @@ export function actionCoverage(
   const named = new Set([...namedActionsOf(validation)].filter((action) => actions.includes(action)));
   const namesEveryStep =
     trace.header.hidden.every((action) => named.has(action)) &&
-    search.binder.kinds.every(({ question }) => named.has(question?.action ?? ''));
+    search.binder.kinds.every(({ question, step }) => step === false || named.has(question?.action ?? ''));
   if (namesEveryStep || named.size === actions.length) return result(true, named);
   try {
     // Hidden steps may never end, and each may make the state larger.
@@ -92,8 +92,15 @@ function spaceSteps(
           for (const id of actionsOf(state, step)) visit(id, step.to);
     },
     event(kind, state, visit) {
-      const { question, steps, checks, repeats } = binder.kinds[kind] as (typeof binder.kinds)[number];
+      const {
+        question,
+        steps,
+        checks,
+        repeats,
+        step: takesStep,
+      } = binder.kinds[kind] as (typeof binder.kinds)[number];
       if ((question === undefined || repeats === true) && satisfiesChecks(checks, state)) visit(-1, state);
+      if (takesStep === false) return;
       for (const step of space.steps(state, steps))
         if (satisfiesChecks(checks, step.to)) for (const id of actionsOf(state, step)) visit(id, step.to);
     },

@@ -12,7 +12,7 @@ import type {
   PrefixReport,
   StateReport,
 } from '../report.js';
-import { type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
+import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
@@ -179,12 +179,12 @@ function stepsBetween(
   from: number,
   to: number,
 ): { readonly hidden: readonly string[]; readonly eventLabel: string | undefined } {
-  const { steps: stepQuery, checks } = kind;
+  const { checks } = kind;
   const labels = new Map<number, readonly string[]>([[from, []]]);
   for (const [state, path] of labels) {
     if (mayStutter(kind) && state === to && satisfiesChecks(checks, to))
       return { hidden: path, eventLabel: undefined };
-    for (const step of space.steps(state, stepQuery)) {
+    for (const step of candidateSteps(space, state, kind)) {
       if (step.to === to) return { hidden: path, eventLabel: step.label.key };
     }
     for (const query of hidden) {
@@ -277,8 +277,10 @@ export function eventReport(event: TraceEvent, index: number, space: StateSpace 
   };
 }
 
-/** Formats an event: `Phase1b(a1)`, `Phase2a(b = 1)` if parameters are missing, or `any step` if it has no action. */
-function eventText({ action, parameters }: TraceEvent, space: StateSpace | undefined): string {
+/** Formats an event: `Phase1b(a1)`, `Phase2a(b = 1)` if parameters are missing, or without an action `any step` or `observe x`. */
+function eventText(event: TraceEvent, space: StateSpace | undefined): string {
+  const { action, parameters, step, state, derived } = event;
+  if (step === false) return `observe ${[...state.keys(), ...derived.keys()].join(', ')}`;
   if (action === undefined) return 'any step';
   if (parameters === undefined) return action;
   if (parameters.by === 'position') return formatCall(action, parameters.values.map(patternText));

@@ -45,7 +45,7 @@ function stepMismatch(
     return { event, kind: 'init', message, conjuncts: [], possible: [] };
   }
   if (eventQuery === undefined) {
-    const message = `the logged values do not match ${describeStates(states)} or any successor state`;
+    const message = `the logged values do not match ${describeStates(states)}${kind.step === false ? '' : ' or any successor state'}`;
     return {
       event,
       kind: 'observation',
@@ -180,7 +180,7 @@ function nearestGuards(
 function closestStep(
   space: StateSpace,
   states: readonly number[],
-  { question: eventQuery, steps: stepQuery, checks }: EventKind,
+  { question: eventQuery, steps: stepQuery, checks, step }: EventKind,
 ): { readonly nearest?: NearestReport } {
   const sampleQuery: StepQuery = { ...stepQuery, after: undefined, some: true };
   let best: NearestReport | undefined;
@@ -193,6 +193,7 @@ function closestStep(
   };
   for (const state of states) {
     if (eventQuery === undefined) consider(state, undefined);
+    if (step === false) continue;
     for (const { label, to } of space.steps(state, sampleQuery)) {
       if (++examined > maxSteps) break;
       consider(to, label.key);

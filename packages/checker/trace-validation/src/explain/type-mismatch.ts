@@ -171,9 +171,9 @@ export function rangeOf(space: StateSpace, action: string, parameter: number): r
 export function mistypedState(
   space: StateSpace,
   states: readonly number[],
-  { question: eventQuery, steps: stepQuery, checks }: EventKind,
+  { question: eventQuery, steps: stepQuery, checks, step }: EventKind,
 ): TypeMismatch | undefined {
-  const targets = Array.from(sampleSteps(space, states, stepQuery), ({ to }) => to);
+  const targets = step === false ? [] : Array.from(sampleSteps(space, states, stepQuery), ({ to }) => to);
   const candidates = eventQuery === undefined ? [...states.slice(0, maxSampledSteps), ...targets] : targets;
   return firstOf(checks, ({ name, pattern, read }) => mistyped(pattern, candidates.map(read), name));
 }

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
 import { describeValue, firstViolation, formatFieldPath } from '../read/field-errors.js';
+import { stepWithAction } from '../read/line-schema.js';
 import { readHeader } from '../read/parse-line.js';
 import type { ResolveRepeat } from '../read/repeated-keys.js';
 import { createFail, type Fail } from './errors.js';
@@ -148,7 +149,7 @@ function readTimeZoneField(name: string | undefined, fail: Fail): TimeZone | und
 }
 
 /** The fields of an event, in the order in which a trace line lists them. */
-const eventFields = ['action', 'params', ...commonFieldNames] as const;
+const eventFields = ['action', 'params', 'step', ...commonFieldNames] as const;
 
 /**
  * Compiles a rule.
@@ -177,6 +178,7 @@ function compileRule(rule: RuleJson, defaults: CommonFields, number: number, sco
   if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
     scope.fail(ruleName, 'needs at least one of "action", "state", "derived" and "ignore".');
   }
+  if (rule.step === false && rule.action !== undefined) scope.fail(ruleName, stepWithAction);
   const inner = { ...scope, names: new Set([...scope.names, ...groups]) };
   const isSeqCounted = merged.seq === 'count';
   const fields = new Map<string, Template>();

@@ -52,6 +52,7 @@ export interface RuleJson extends CommonFields {
   readonly gap?: true | undefined;
   readonly action?: unknown;
   readonly params?: unknown;
+  readonly step?: false | undefined;
 }
 
 /** The fields that are allowed both in a rule and in `every`, which holds the defaults for all rules. */

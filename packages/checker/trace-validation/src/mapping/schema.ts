@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { stepSchema } from '../read/line-schema.js';
 import { type CommonFields, type MappingFile } from './file.js';
 
 // The mapping file format, version 1 (docs/reference/mapping.md). Both the parser and the published JSON Schema use these
@@ -123,6 +124,7 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
         .describe(
           "The action's parameters: an object keyed by name, or an array of all parameters in order.",
         ),
+      step: stepSchema(z),
       ...common,
     })
     .meta({

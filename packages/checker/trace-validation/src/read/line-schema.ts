@@ -20,6 +20,7 @@ export interface HeaderLine {
 export interface EventLine {
   readonly action?: string | undefined;
   readonly params?: ValuesByName | readonly unknown[] | undefined;
+  readonly step?: false | undefined;
   readonly state?: ValuesByName | undefined;
   readonly derived?: ValuesByName | undefined;
   readonly process?: string | undefined;
@@ -98,6 +99,19 @@ export function headerSchema(z: Zod, { complete, observed }: ValueSchemas): z.Zo
 /** The fields that constrain a step. An event needs at least one. */
 const payloadFields = ['action', 'state', 'derived'] as const;
 
+/** The schema of `step`, in an event or in a rule of a mapping. */
+export function stepSchema(z: Pick<Zod, 'literal'>): z.ZodOptional<z.ZodLiteral<false>> {
+  return z
+    .literal(false, 'must be false or absent')
+    .optional()
+    .describe(
+      'The event takes no step: "state" and "derived" must hold in the current state. Excludes "action".',
+    );
+}
+
+export const stepWithAction =
+  '"step": false cannot be combined with "action", which takes a step. Omit one of them.';
+
 /** The schema of an event line. */
 export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<EventLine> {
   const { name, byName, meta } = sharedFields(z);
@@ -117,6 +131,7 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
           })
           .optional()
           .describe("The action's parameters: some or all of them by name, or all of them by position."),
+        step: stepSchema(z),
         state: byName(observed, 'variables')
           .optional()
           .describe('Values of variables immediately after the step.'),
@@ -143,10 +158,11 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
     .refine(({ action, params }) => params === undefined || action !== undefined, {
       error: '"params" requires "action". Name the action, or omit the parameters.',
     })
+    .refine(({ action, step }) => step === undefined || action === undefined, { error: stepWithAction })
     .meta({
       id: 'event',
       description:
-        'Every line after the header: a step of the named action or, without "action", any step or a stuttering step.',
+        'Every line after the header: a step of the named action or, without "action", any step or a stuttering step. With "step": false, no step.',
       // The refinements above, restated for JSON Schema.
       anyOf: [
         { required: ['action'] },
@@ -154,6 +170,7 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
         { required: ['derived'], properties: { derived: { minProperties: 1 } } },
       ],
       dependentRequired: { params: ['action'] },
+      not: { required: ['step', 'action'] },
     });
 }
 

@@ -35,6 +35,7 @@ const headerFields: { readonly [field: string]: Check } = {
 const eventFields: { readonly [field: string]: Check } = {
   action: isName,
   params: (value) => typeof value === 'object' && value !== null,
+  step: (value) => value === false,
   state: isObject,
   derived: isObject,
   process: isName,
@@ -53,8 +54,8 @@ export function isValidHeaderFast(json: unknown): json is HeaderLine {
 /** Fast check for a valid event. If it returns true, the schema would accept the line too. */
 export function isValidEventFast(json: unknown): json is EventLine {
   if (!hasValidFields(json, eventFields)) return false;
-  const { action, params, state = {}, derived = {} } = json as EventLine;
-  if (action !== undefined) return true;
+  const { action, params, step, state = {}, derived = {} } = json as EventLine;
+  if (action !== undefined) return step === undefined;
   return params === undefined && Object.keys(state).length + Object.keys(derived).length > 0;
 }
 
@@ -125,6 +126,7 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
   const read: TraceEvent = {
     action: event.action,
     parameters: event.params === undefined ? undefined : readParameters(event.params, values, place),
+    step: event.step,
     state: values.observation(event.state, 'state', place),
     derived: values.observation(event.derived, 'derived', place),
     process: event.process,

@@ -168,10 +168,11 @@ class EventColumns implements EventLog {
   #materialize(index: number): TraceEvent {
     const fullEvent = this.#fullEvents.get(index);
     if (fullEvent !== undefined) return fullEvent;
-    const { action, parameters, state, derived } = this.said[this.saidBy(index)] as EventPayload;
+    const { action, parameters, step, state, derived } = this.said[this.saidBy(index)] as EventPayload;
     return {
       action,
       parameters,
+      step,
       state,
       derived,
       process: this.#processes[index],

@@ -21,7 +21,7 @@ export interface Check {
 export interface EventKind {
   /**
    * The query for the event's action and parameters. Undefined if the event names no action, in which case it matches
-   * any single step, including a stuttering step.
+   * any single step, including a stuttering step, unless `step` is false.
    */
   readonly question: StepQuery | undefined;
   /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
@@ -29,6 +29,17 @@ export interface EventKind {
   readonly checks: readonly Check[];
   /** Set if the event repeats an earlier step of a repeatable action, so that it also matches stuttering. */
   readonly repeats?: true;
+  /** Set if the event matches no transition: its checks must hold in the current state. */
+  readonly step?: false;
+}
+
+/** The transitions from a state that an event may take, before its checks are applied. */
+export function candidateSteps(
+  space: StateSpace,
+  state: number,
+  { step, steps }: Pick<EventKind, 'step' | 'steps'>,
+): ReturnType<StateSpace['steps']> {
+  return step === false ? [] : space.steps(state, steps);
 }
 
 /** Whether an event may match without a step, if its checks hold in the current state. */
@@ -40,7 +51,7 @@ export function mayStutter({
 }
 
 /** The fields of an event that `Binder` reads. */
-type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
+type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'step' | 'state' | 'derived' | 'place'>;
 
 /** Whether a state satisfies all checks of an observation. */
 export function satisfiesChecks(checks: readonly Check[], state: number): boolean {
@@ -84,6 +95,7 @@ export class Binder {
     const kind: EventKind = {
       question: eventQuery,
       steps: { action: undefined, parameters: [], ...eventQuery, after },
+      ...(event.step === false && { step: false }),
       checks: [
         ...observed,
         ...[...event.derived].flatMap(([name, pattern]) => this.#derived(name, pattern, event.place)),
@@ -315,10 +327,16 @@ function qualifyOperator(name: string, operators: readonly string[]): string | u
   return qualified.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
 }
 
-function kindKey({ action, parameters, state, derived }: BoundEvent): string {
+function kindKey({ action, parameters, step, state, derived }: BoundEvent): string {
   const parameterKeys =
     parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(patternKey);
-  return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
+  return JSON.stringify([
+    action ?? step,
+    parameters?.by,
+    parameterKeys,
+    patternKeys(state),
+    patternKeys(derived),
+  ]);
 }
 
 /** Lists the valid names, for the error about an unknown one. */

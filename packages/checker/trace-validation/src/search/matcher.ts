@@ -1,6 +1,6 @@
 import { getOrCreate, limitError, timeoutMessage } from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
-import { type EventKind, mayStutter, satisfiesChecks } from './bind.js';
+import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from './bind.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
 
 /** The number of expanded states between deadline checks. */
@@ -146,13 +146,13 @@ export class Matcher {
   }
 
   #matchingSuccessors(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
-    const { steps: stepQuery, checks } = kind;
+    const { checks } = kind;
     const successors = new Set<number>();
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
       if (mayStutter(kind) && satisfiesChecks(checks, from)) successors.add(from);
-      for (const { to } of this.#space.steps(from, stepQuery)) {
+      for (const { to } of candidateSteps(this.#space, from, kind)) {
         if (!successors.has(to) && satisfiesChecks(checks, to)) successors.add(to);
       }
     }

@@ -71,11 +71,10 @@ export function createEventFormulas(
     kinds,
     hidden,
     initial,
-    kind: ({ question: eventQuery, checks, repeats }) => {
+    kind: ({ question: eventQuery, checks, repeats, step: takesStep }) => {
       const observations = observationTests(checks, "'");
-      const step = stepName(
-        steps.intern(repeats === true ? `(${stepOf(eventQuery)}) \\/ ${stutter}` : stepOf(eventQuery)),
-      );
+      const formula = takesStep === false ? stutter : stepOf(eventQuery);
+      const step = stepName(steps.intern(repeats === true ? `(${formula}) \\/ ${stutter}` : formula));
       return kinds.intern(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
     },
     init: (checks) => initial.intern(checks.length === 0 ? 'TRUE' : asBoolean(observationTests(checks, ''))),

@@ -100,12 +100,14 @@ function withoutObservations(event: TraceEvent): TraceEvent {
 }
 
 function classify(
-  { text, action }: EventReport,
+  { text, action, step }: EventReport,
   hasStates: boolean,
   matchesWithoutObservations: boolean,
   matchesOtherParameters: boolean,
 ): Pick<MismatchReport, 'kind' | 'message'> {
   if (!hasStates) return { kind: 'init', message: 'no initial state matches the values in "init"' };
+  if (step === false)
+    return { kind: 'observation', message: 'the logged values do not match the state here' };
   if (matchesWithoutObservations)
     return {
       kind: 'observation',

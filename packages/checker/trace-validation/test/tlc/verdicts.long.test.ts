@@ -56,6 +56,19 @@ const cases: readonly (readonly [string, string, object, readonly object[]])[] =
     opened,
     [{ state: { trace: { '#set': [] } } }, { state: { log: { a: [3] } } }],
   ],
+  ['"step": false, where a step is needed', '0', opened, [{ step: false, state: { log: { a: [3] } } }]],
+  [
+    '"step": false, after that step',
+    'conforms',
+    opened,
+    [write('a', 3), { step: false, state: { log: { a: [3] } } }],
+  ],
+  [
+    '"step": false, after a hidden step',
+    'conforms',
+    { ...opened, hidden: ['Toggle'] },
+    [{ step: false, state: { open: false } }],
+  ],
   ['a state that needs two steps', '0', opened, [{ state: { log: { a: [3, 1] } } }]],
   [
     'records, functions and sets',

@@ -12,6 +12,9 @@ const maxCacheBytes = 48 * 1024 * 1024;
 /** Lines up to this many bytes are cached whole, because a trace with short lines has few distinct lines. */
 const maxCachedLineBytes = 64;
 
+/** Takes the place of the action's ID in the payload of an event with `"step": false`. */
+const noStep = -4;
+
 const noObservation: Observation = new Map();
 
 /**
@@ -77,7 +80,11 @@ export class FastEventParser {
     if (state < -1 || derived < -1) return -1;
     if (action < 0 && this.#sizeOf(state) === 0 && this.#sizeOf(derived) === 0) return -1;
     this.process = process < 0 ? undefined : this.#strings.at(process);
-    return this.#payloadId(action, params, state, derived);
+    const step = starts[fieldIndex.step] as number;
+    if (step < 0) return this.#payloadId(action, params, state, derived);
+    // The only JSON value that starts with "f" is false.
+    const isValid = action < 0 && bytes[step] === 102 && this.#isJson(bytes, fieldIndex.step);
+    return isValid ? this.#payloadId(noStep, params, state, derived) : -1;
   }
 
   /** Caches the fields of an event that was fully parsed, and returns its payload ID. */
@@ -91,7 +98,9 @@ export class FastEventParser {
       this.#add(fieldIndex.derived, bytes, this.#observations, derived),
     ] as const;
     this.#add(fieldIndex.process, bytes, this.#strings, process);
-    return ids.some((id) => id < -1) ? this.#addUncached(event) : this.#payloadId(...ids);
+    if (ids.some((id) => id < -1)) return this.#addUncached(event);
+    const [actionId, ...others] = ids;
+    return this.#payloadId(event.step === false ? noStep : actionId, ...others);
   }
 
   /** Returns the ID of a field's value; -1 if the event lacks the field, -2 if the value is not cached. */
@@ -137,6 +146,7 @@ export class FastEventParser {
     this.payloads.push({
       action: action < 0 ? undefined : this.#strings.at(action),
       parameters: params < 0 ? undefined : this.#parameters.at(params),
+      step: action === noStep ? false : undefined,
       state: state < 0 ? noObservation : this.#observations.at(state),
       derived: derived < 0 ? noObservation : this.#observations.at(derived),
     });
@@ -144,9 +154,9 @@ export class FastEventParser {
   }
 
   /** Assigns a payload ID to an event whose fields could not be cached. */
-  #addUncached({ action, parameters, state, derived }: EventPayload): number {
+  #addUncached({ action, parameters, step, state, derived }: EventPayload): number {
     this.#tuple.set([-3, this.#uncachedCount++, 0, 0]);
-    this.payloads.push({ action, parameters, state, derived });
+    this.payloads.push({ action, parameters, step, state, derived });
     return this.#tuples.add(this.#tuple);
   }
 
@@ -219,10 +229,19 @@ export class FastEventParser {
 }
 
 /** The event fields that the fast path handles, by index. */
-const fieldNames = ['action', 'params', 'state', 'derived', 'process', 'seq', 'meta'] as const;
+const fieldNames = ['action', 'params', 'state', 'derived', 'process', 'seq', 'meta', 'step'] as const;
 
 /** The index of each field. */
-const fieldIndex = { action: 0, params: 1, state: 2, derived: 3, process: 4, seq: 5, meta: 6 } as const;
+const fieldIndex = {
+  action: 0,
+  params: 1,
+  state: 2,
+  derived: 3,
+  process: 4,
+  seq: 5,
+  meta: 6,
+  step: 7,
+} as const;
 
 const names: readonly Uint8Array[] = fieldNames.map((name) => new TextEncoder().encode(name));
 
