@@ -18,6 +18,9 @@ inputs:
   together:
     description: 'Whether all traces belong to one run: true or false'
     default: 'false'
+  per-directory:
+    description: 'Whether the files of each directory are one run: true or false'
+    default: 'false'
   strict:
     description: 'Whether to fail if part of a trace was skipped or could not be compared: true or false'
     default: 'true'
@@ -53,6 +56,7 @@ runs:
         model: ${{ inputs.model }}
         map: ${{ inputs.map }}
         together: ${{ inputs.together }}
+        per_directory: ${{ inputs.per-directory }}
         strict: ${{ inputs.strict }}
         invariants: ${{ inputs.invariants }}
         deny: ${{ inputs.deny }}
@@ -67,13 +71,11 @@ runs:
           echo "::warning::Invariants and properties were not checked: a state graph has none. Set the inputs spec and cfg to check them."
           invariants=false
         fi
-        # Without these inputs, the traces are of a bundled specification. Its invariants hold, and the engine for the replicated log rejects the option.
-        if [ "$invariants" = true ] && [ -z "$spec$graph$model" ]; then invariants=false; fi
-        for name in together strict invariants; do
+        for name in together per_directory strict invariants; do
           case ${!name} in
-            true) options+=("--$name") ;;
+            true) options+=("--${name/_/-}") ;;
             false) ;;
-            *) echo "synod: $name must be true or false, not ${!name}" >&2; exit 2 ;;
+            *) echo "synod: ${name/_/-} must be true or false, not ${!name}" >&2; exit 2 ;;
           esac
         done
 
@@ -128,4 +130,16 @@ runs:
         if [ ${#files[@]} = 0 ]; then echo "synod: traces must name a file, a directory or a pattern" >&2; exit 2; fi
 
         mkdir -p -- "$report"
-        "$RUNNER_TEMP/synod/node_modules/.bin/synod" validate "${options[@]}" -- "${files[@]}"
+        validate() { "$RUNNER_TEMP/synod/node_modules/.bin/synod" validate "${options[@]}" -- "${files[@]}"; }
+        if [ "$invariants" = false ] || [ -n "$spec$graph$model$map" ]; then validate; exit; fi
+
+        # The traces select their engine, and those for Synod's own log and store refuse --invariants, which is the last option.
+        status=0
+        output=$(validate 2>&1) || status=$?
+        case $status:$output in
+          2:*'does not use a cfg file. Omit --invariants'* | 2:*'their own specifications: omit --invariants'*)
+            echo "::warning::Validating without --invariants, which the traces of Synod's replicated log and store do not support. Validate any other traces in a separate step."
+            unset "options[$((${#options[@]} - 1))]"
+            validate ;;
+          *) printf '%s\n' "$output"; exit $status ;;
+        esac

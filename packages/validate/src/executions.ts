@@ -3,8 +3,11 @@ import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { type Input, openInput } from '@synod/tla/node/internal';
 import {
+  isSilentLog,
   joinTraces,
   readExecution,
+  SilentLogError,
+  silentLogWarning,
   type Trace,
   type TraceSource,
   type TraceStream,
@@ -36,7 +39,7 @@ export interface ReadOptions extends Pick<Settings, 'map' | 'together'> {
   /** The mapping in the file `map`, if it has been read already. A pipe can be read only once. */
   readonly mapping?: Mapping | undefined;
   /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
-  readonly ambiguousFiles?: ReadonlySet<string>;
+  readonly ambiguousFiles?: ReadonlySet<string> | undefined;
   readonly expired?: Deadline;
   /** Returns the input of a path, if the caller has opened it already. */
   readonly open?: (path: string) => Input;
@@ -88,33 +91,51 @@ export async function* eachExecution(
       ? trace
       : { ...trace, warnings: [...trace.warnings, rotated.warning] };
   };
-  if (!isPart) {
-    for (const file of files) {
-      const result = await tryRead([file], () => read(file));
-      yield isNonTrace(result, ambiguousFiles) ? { ...result, isNonTrace: true } : withAdvice(result, false);
-    }
-    return;
+  if (isPart) return yield* readRun(files, read, { mapping, ambiguousFiles });
+  for (const file of files) {
+    const result = await tryRead([file], () => read(file));
+    yield 'error' in result && isNonTrace(result, ambiguousFiles)
+      ? { ...result, isNonTrace: true }
+      : withAdvice(result);
   }
+}
+
+/** Joins the logs of one run. Yields the files that are not traces, and then the execution. */
+async function* readRun(
+  files: readonly string[],
+  read: (file: string, log: RotatedLog) => Promise<Trace>,
+  { mapping, ambiguousFiles }: ReadOptions,
+): AsyncGenerator<ReadResult> {
   const skipped: ReadFailure[] = [];
-  const parts: string[] = [];
+  let parts = files;
   const joined = await tryRead(files, async () => {
     const traces: Trace[] = [];
+    const silent: ReadFailure[] = [];
+    const warnings: string[] = [];
     const logs =
       mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
     for (const log of logs) {
-      const result = await tryRead(log.files, () => read(log.files.at(-1) as string, log));
-      if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });
-      else if ('error' in result) throw result.error;
-      else {
-        traces.push(result.trace);
-        parts.push(...log.files);
-      }
+      const file = log.files.at(-1) as string;
+      const result = await tryRead(log.files, () => read(file, log));
+      if ('error' in result ? isSilentLog(result.error) : result.trace.events.length === 0)
+        warnings.push(silentLogWarning(file));
+      if (!('error' in result)) traces.push(result.trace);
+      else if (isSilentLog(result.error)) silent.push(result);
+      else if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });
+      else throw result.error;
     }
-    if (traces.length === 0 && skipped[0] !== undefined) throw skipped[0].error;
-    return withUnusedRules(joinTraces(traces), mapping);
+    const unread = [...skipped, ...silent].map(({ error }) => error);
+    // A file with lines explains best why the run has no events.
+    const cause = unread.find(({ code }) => code !== 'empty') ?? unread[0];
+    if (traces.length === 0 && cause !== undefined) throw cause;
+    for (const { error } of silent) if (error instanceof SilentLogError) traces.push(error.trace);
+    const trace = joinTraces(traces);
+    const others = new Set(skipped.flatMap((result) => result.files));
+    parts = logs.flatMap((log) => log.files).filter((file) => !others.has(file));
+    return withUnusedRules({ ...trace, warnings: [...trace.warnings, ...warnings] }, mapping);
   });
   yield* skipped;
-  yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
+  yield 'error' in joined ? withAdvice(joined) : { ...joined, files: parts };
 }
 
 export function sourceOf({ name, chunks }: Input): TraceSource {
@@ -129,28 +150,15 @@ function withUnusedRules(trace: Trace, mapping: Mapping | undefined): Trace {
 }
 
 /** Appends command-line advice to the error for a file in which no events were recognized. */
-function withAdvice(result: ReadResult, isOneOfSeveral: boolean): ReadResult {
-  if (!('error' in result)) return result;
+function withAdvice(result: ReadResult): ReadResult {
+  if (!('error' in result) || !result.error.message.startsWith('unrecognized format')) return result;
   const { code, message, place } = result.error;
-  const advise = (advice: string): ReadResult => ({
-    ...result,
-    error: new InputError(code, `${message} ${advice}`, place, { cause: result.error }),
-  });
-  if (message.startsWith('unrecognized format')) return advise('For a log in another format, pass --map.');
-  return code === 'mapping-fits-nothing' && isOneOfSeveral
-    ? advise('If that process took no step, omit its file.')
-    : result;
+  const advised = `${message} For a log in another format, pass --map.`;
+  return { ...result, error: new InputError(code, advised, place, { cause: result.error }) };
 }
 
-function isNonTrace(
-  result: ReadResult,
-  ambiguousFiles: ReadonlySet<string> | undefined,
-): result is ReadFailure {
-  return (
-    'error' in result &&
-    nonTraceCodes.has(result.error.code) &&
-    ambiguousFiles?.has(result.files[0] ?? '') === true
-  );
+function isNonTrace(result: ReadFailure, ambiguousFiles: ReadonlySet<string> | undefined): boolean {
+  return nonTraceCodes.has(result.error.code) && ambiguousFiles?.has(result.files[0] ?? '') === true;
 }
 
 /** Streams a trace, or an application log converted by the mapping, while it is being written. */

@@ -1,5 +1,6 @@
 // Looks at the start of each input, so that its engine can be chosen before it is read.
 
+import { extname } from 'node:path';
 import { segmentName } from '@synod/monitors/internal';
 import type { Deadline, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
@@ -15,6 +16,7 @@ interface Classification {
   readonly isSegment?: boolean;
   /** Why it is not a trace at all. Absent for an invalid trace. */
   readonly nonTraceReason?: string;
+  readonly isEmpty?: boolean;
 }
 
 export type ClassifiedInput = Input & Classification;
@@ -57,9 +59,21 @@ async function classifyContent(input: Input, isFollowed: boolean): Promise<Class
     return { header };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    if (nonTraceCodes.has(error.code)) return { nonTraceReason: error.message };
+    if (nonTraceCodes.has(error.code))
+      return { nonTraceReason: error.message, isEmpty: error.code === 'empty' };
     return { isSegment: /^\{\s*"segment"\s*:/.test(await peekStart(input)) };
   }
+}
+
+/** An empty file belongs to a run if it is named like its traces: `n3.log` beside `n1.log`, but not beside `n1.ndjson`. */
+export function withEmptyLogs(run: readonly ClassifiedInput[]): readonly ClassifiedInput[] {
+  const extensions = new Set(
+    run.filter(({ header }) => header !== undefined).map(({ path }) => extname(path)),
+  );
+  return run.map((input) => {
+    const { nonTraceReason: _, ...log } = input;
+    return input.isEmpty === true && extensions.has(extname(input.path)) ? log : input;
+  });
 }
 
 /** The first few characters, as far as they can be read. */

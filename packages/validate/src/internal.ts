@@ -6,8 +6,9 @@
 
 export { concludeReports, uncheckedOf } from './conclude.js';
 export { searchOptions } from './context.js';
-export { type Execution, eachExecution, readOptionFile } from './executions.js';
+export { type Execution, readOptionFile } from './executions.js';
 export { hasObservedTrace } from './observed-runs.js';
 export type { SkippedFile } from './result.js';
+export { eachRun, groupByDirectory } from './runs.js';
 export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';

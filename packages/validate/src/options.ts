@@ -32,6 +32,8 @@ export interface ValidateTracesOptions extends DenyOption {
   readonly map?: FileReference | undefined;
   /** Treats all inputs as one run: one trace per process, or a store's trace directories. */
   readonly together?: boolean | undefined;
+  /** Treats the files of each directory as one run, as `together` does. A subdirectory is a run of its own. */
+  readonly perDirectory?: boolean | undefined;
   /** Validates only this part of the files. The shards together have every file once, and one without a file conforms. */
   readonly shard?: Shard | undefined;
   /** Files in the input directories that are neither validated nor reported as skipped. */
@@ -71,6 +73,7 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   ballots: 'count',
   map: 'path',
   together: 'boolean',
+  perDirectory: 'boolean',
   shard: ['{ index, count } with integers 1 <= index <= count', isShard],
   exclude: 'paths',
   strict: 'boolean',
@@ -119,7 +122,10 @@ export function settingsOf(options: ValidateTracesOptions): Settings {
     rejectOptions(
       '"signal" for validateTraces requires "follow"; use "timeoutMs" to limit other validations',
     );
-  return settings;
+  if (settings.perDirectory !== true) return settings;
+  if (settings.follow === true) rejectOptions('--per-directory cannot be used with --follow');
+  // An engine is given one run at a time.
+  return { ...settings, together: true };
 }
 
 /**

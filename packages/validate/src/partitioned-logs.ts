@@ -8,7 +8,7 @@ import {
   type TraceSource,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
-import { createTargetChooser, type Target } from './choose-target.js';
+import type { Target } from './choose-target.js';
 import {
   type EngineContext,
   type Findings,
@@ -21,6 +21,7 @@ import { inputFinder, nonTraceCodes } from './inputs.js';
 import type { Settings } from './options.js';
 import type { SkippedFile } from './result.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
+import { sharedTargetChooser } from './runs.js';
 
 /** The number of events between progress messages. */
 const progressInterval = 16_384;
@@ -55,7 +56,7 @@ export async function validatePartitionedLogs(
 ): Promise<Findings> {
   const mapping = context.mapping as Mapping;
   const inputAt = inputFinder(inputs);
-  const choice = await createTargetChooser(context)({ header: mapping.header, events: [], warnings: [] });
+  const choice = await sharedTargetChooser(context)({ header: mapping.header, events: [], warnings: [] });
   const all: TraceReport[] = [];
   const executions: TraceReport[] = [];
   const skipped: SkippedFile[] = [];

@@ -1,13 +1,14 @@
 // Divides trace files among the jobs of a CI matrix.
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
-import { basename, sep } from 'node:path';
+import { basename, dirname, sep } from 'node:path';
 import { segmentName } from '@synod/monitors/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { eachExecution, type ReadOptions } from './executions.js';
 import type { Settings } from './options.js';
 import type { Shard, SkippedFile } from './result.js';
+import { groupByDirectory } from './runs.js';
 import type { TraceFiles } from './trace-files.js';
 
 /**
@@ -16,8 +17,9 @@ import type { TraceFiles } from './trace-files.js';
  * @throws InputError `options`, `no-file`
  */
 export function assertDivisible(files: readonly string[], options: Settings): void {
-  const { together, follow, spec, cfg, map, graph, tlcOutput } = options;
-  if (together === true) rejectOptions('--shard cannot divide the one run that --together validates');
+  const { together, perDirectory, follow, spec, cfg, map, graph, tlcOutput } = options;
+  if (together === true && perDirectory !== true)
+    rejectOptions('--shard cannot divide the one run that --together validates');
   if (follow === true) rejectOptions('--shard cannot be used with --follow');
   if (files.includes('-')) rejectOptions('--shard cannot divide standard input');
   for (const file of [...files, spec, cfg, map, graph, tlcOutput]) {
@@ -40,14 +42,29 @@ export function assertDivisible(files: readonly string[], options: Settings): vo
  */
 export function filesOfShard(
   { files, namesInDirectory }: Pick<TraceFiles, 'files' | 'namesInDirectory'>,
-  { index, count }: Shard,
+  shard: Shard,
 ): readonly string[] {
   return files.filter((file) => {
     // The segments of a store's trace are one run, wherever they are.
     const name = segmentName(file) === undefined ? (namesInDirectory.get(file) ?? basename(file)) : '';
-    const portableName = name.normalize().replaceAll(sep, '/');
-    return createHash('sha256').update(portableName).digest().readUInt32BE() % count === index - 1;
+    return isInShard(name, shard);
   });
+}
+
+/** Like `filesOfShard`, but by the name of each file's directory, so that a run is never divided. */
+export function runsOfShard(
+  { files, namesInDirectory }: TraceFiles,
+  shard: Shard,
+): readonly (readonly string[])[] {
+  return groupByDirectory(files).filter(([file = '']) => {
+    const name = dirname(namesInDirectory.get(file) ?? '');
+    return isInShard(name === '.' ? basename(dirname(file)) : name, shard);
+  });
+}
+
+function isInShard(name: string, { index, count }: Shard): boolean {
+  const portableName = name.normalize().replaceAll(sep, '/');
+  return createHash('sha256').update(portableName).digest().readUInt32BE() % count === index - 1;
 }
 
 /**

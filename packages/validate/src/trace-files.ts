@@ -1,6 +1,7 @@
 import { type BigIntStats, type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { describeFileError, InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import { logPartOf } from '@synod/trace-validation/internal';
 import type { ReadResult } from './executions.js';
 import type { Settings } from './options.js';
@@ -46,9 +47,10 @@ const maxFiles = 100_000;
 export function traceFiles(
   paths: readonly string[],
   optionFiles: readonly (string | undefined)[] = [],
-  { map, together }: Pick<Settings, 'map' | 'together'> = {},
+  { map, together, perDirectory = false }: Pick<Settings, 'map' | 'together' | 'perDirectory'> = {},
 ): TraceFiles {
-  const readsArchives = map !== undefined && together === true;
+  if (perDirectory && paths.includes('-')) rejectOptions('--per-directory cannot read standard input');
+  const readsArchives = map !== undefined && (together === true || perDirectory);
   const files: string[] = [];
   const ambiguousFiles = new Set<string>();
   const namesInDirectory = new Map<string, string>();
@@ -60,7 +62,7 @@ export function traceFiles(
       continue;
     }
     const before = files.length;
-    for (const file of walkFiles(name, new Set(excluded))) {
+    for (const file of walkFiles(name, new Set(excluded), perDirectory)) {
       // A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block.
       const isFile = tryStat(file)?.isFile() ?? true;
       const log = readsArchives ? logPartOf(file).log : file;
@@ -77,8 +79,12 @@ export function traceFiles(
   return { files, ambiguousFiles, namesInDirectory, skipped };
 }
 
-/** Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths take precedence. */
-function* walkFiles(root: string, visited: Set<string>): Generator<string> {
+/**
+ * Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths take precedence.
+ *
+ * @param yieldsEmpty whether to yield empty directories too, so that a run that wrote nothing is listed as skipped
+ */
+function* walkFiles(root: string, visited: Set<string>, yieldsEmpty: boolean): Generator<string> {
   let count = 0;
   const queue = [root];
   for (let directory = queue.shift(); directory !== undefined; directory = queue.shift()) {
@@ -88,10 +94,12 @@ function* walkFiles(root: string, visited: Set<string>): Generator<string> {
       visited.add(real);
     }
     const dirs: string[] = [];
-    for (const entry of readSortedEntries(directory)) {
+    const entries = readSortedEntries(directory).filter(({ name }) => !ignoredFiles.test(name));
+    if (yieldsEmpty && entries.length === 0) yield join(directory, sep);
+    for (const entry of entries) {
       const path = join(directory, entry.name);
       // A dangling symlink has no real path, so it is yielded and reported later.
-      if (ignoredFiles.test(entry.name) || visited.has(realPath(path) ?? '')) continue;
+      if (visited.has(realPath(path) ?? '')) continue;
       const shouldTraverse = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
       if (shouldTraverse) (entry.isSymbolicLink() ? queue : dirs).push(path);
       else yield path;
@@ -135,7 +143,10 @@ function realPath(path: string): string | undefined {
 
 /** Returns the files and directories that were skipped because of their names. */
 export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
-  return skipped.map((file) => ({ file, reason: 'not a trace file name' }));
+  return skipped.map((file) => ({
+    file,
+    reason: file.endsWith(sep) ? 'an empty directory' : 'not a trace file name',
+  }));
 }
 
 /** Separates executions from files that turned out not to be traces. If none is a trace, all are reported as errors. */

@@ -8,11 +8,12 @@ import {
   type TraceReport,
   traceReportFields,
 } from '@synod/trace-validation/internal';
-import { createTargetChooser, type EngineChoice } from './choose-target.js';
+import type { EngineChoice } from './choose-target.js';
 import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
 import { type ReadResult, readExecutions } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
 import type { Settings } from './options.js';
+import { sharedTargetChooser } from './runs.js';
 import type { TlcCase } from './tlc-engine.js';
 import { separateNonTraces } from './trace-files.js';
 
@@ -45,7 +46,7 @@ async function validateExecutions(
   context: ValidationContext,
 ): Promise<readonly TraceReport[]> {
   const { options, search, progress, host } = context;
-  const choose = createTargetChooser(context);
+  const choose = sharedTargetChooser(context);
   const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
   const reports: (TraceReport | undefined)[] = [];
   const tlcCases: (TlcCase & { readonly index: number })[] = [];

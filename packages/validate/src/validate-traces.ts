@@ -4,7 +4,12 @@ import { segmentName } from '@synod/monitors/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { type Input, openInput } from '@synod/tla/node/internal';
-import { denyInReport, reportedVerdicts } from '@synod/trace-validation/internal';
+import {
+  concludeTrace,
+  denyInReport,
+  reportedVerdicts,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
 import { concludeReports } from './conclude.js';
 import {
   type EngineContext,
@@ -15,12 +20,13 @@ import {
 } from './context.js';
 import { validateInputs } from './engines.js';
 import { loadMapping } from './executions.js';
-import { type ClassifiedInput, classify, withDeadline } from './inputs.js';
+import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './inputs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import { assertSupportsPartition } from './partitioned-logs.js';
 import type { Shard, ValidateTracesResult } from './result.js';
+import { groupByDirectory } from './runs.js';
 import { followDirectories, followsDirectories, rejectFollowedSegment } from './segments.js';
-import { asSkipped, assertDivisible, filesOfShard } from './shard.js';
+import { asSkipped, assertDivisible, filesOfShard, runsOfShard } from './shard.js';
 import { withSkippedArchives } from './skipped-archives.js';
 import { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 
@@ -90,9 +96,32 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
     const { followFile } = await import('./follow.js');
     return { executions: [await followFile(files[0] as string, engineContext)], skippedFiles: [] };
   }
+  if (options.perDirectory === true) return validateDirectories(inputs, engineContext);
   return options.shard === undefined
     ? validateFiles(inputs, engineContext)
     : validateShard(options.shard, inputs, engineContext);
+}
+
+async function validateDirectories(inputs: TraceFiles, context: EngineContext): Promise<Findings> {
+  const { shard } = context.options;
+  const all = groupByDirectory(inputs.files);
+  const runs = shard === undefined ? all : runsOfShard(inputs, shard);
+  const executions: TraceReport[] = [];
+  const skippedFiles = [...skippedByName(inputs)];
+  for (const files of runs) {
+    const found = await validateFiles({ ...inputs, files, skipped: [] }, { ...context, paths: files });
+    // The events of other runs must not make up for a store's trace that has none.
+    const isEmpty = found.executions.every(({ verdict, matched }) => verdict === 'conforms' && matched === 0);
+    for (const report of found.executions)
+      executions.push(
+        isEmpty
+          ? concludeTrace({ ...report, verdict: 'could not tell', reason: 'the run has no events.' })
+          : withSkippedArchives(report, inputs.skipped),
+      );
+    skippedFiles.push(...found.skippedFiles);
+  }
+  const sizes = { selected: runs.flat().length, total: all.flat().length };
+  return { executions, skippedFiles, ...(shard && { shard: { ...shard, ...sizes } }) };
 }
 
 async function validateShard(
@@ -121,7 +150,8 @@ async function validateFiles(found: TraceFiles, context: EngineContext): Promise
     assertPipesAreDistinct(inputs);
     const classified: ClassifiedInput[] = [];
     for (const input of inputs) classified.push(await classify(input, context.mapping));
-    const { executions, skippedFiles } = await validateInputs(classified, context);
+    const candidates = context.options.together === true ? withEmptyLogs(classified) : classified;
+    const { executions, skippedFiles } = await validateInputs(candidates, context);
     return {
       executions: executions.map((report) => withSkippedArchives(report, found.skipped)),
       skippedFiles: [...skippedByName(found), ...skippedFiles],

@@ -41,6 +41,7 @@ export { readTrace } from './read/parser.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
 export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
+export { isSilentLog, SilentLogError, silentLogWarning } from './read/silent-log.js';
 export { type Line, splitLines } from './read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
 export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './record-counts.js';

@@ -1,12 +1,12 @@
 import type { Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
-import type { TraceEvent, TraceStream } from '@synod/trace-validation/internal';
+import { isSilentLog, type TraceEvent, type TraceStream } from '@synod/trace-validation/internal';
 import { assertSameRun, declaredConstants } from './header.js';
 import { observedLog } from './log/specification.js';
 import type { Constants, ObservedSpecification } from './monitor.js';
 import { observedRaft } from './raft/specification.js';
 import { type Step, stepReader } from './steps.js';
-import { inferVoters, type ObservedSource, type Survey, surveyRun } from './survey.js';
+import { inferVoters, type ObservedSource, type OpenedSource, type Survey, surveyRun } from './survey.js';
 
 export interface ObservedContext {
   readonly openProject: () => Promise<Project>;
@@ -28,6 +28,21 @@ export interface Run {
   readonly onMatched: (events: number) => void;
 }
 
+/** An empty file is read as if it had only the header of the others. */
+async function openSources(sources: Run['sources']): Promise<readonly OpenedSource[]> {
+  const streams = new Map<ObservedSource, TraceStream>();
+  for (const source of sources) {
+    try {
+      streams.set(source, await source.open());
+    } catch (error) {
+      if (!isSilentLog(error) || (streams.size === 0 && source === sources.at(-1))) throw error;
+    }
+  }
+  const [{ header }] = [...streams.values()] as [TraceStream];
+  const empty = { header, warnings: [], leftOut: [], events: { async *[Symbol.asyncIterator]() {} } };
+  return sources.map((source) => ({ source, stream: streams.get(source) ?? empty }));
+}
+
 /**
  * @param follow the only source is still growing, so it is not read yet
  * @throws InputError for invalid input, or if the voters are unknown
@@ -39,8 +54,7 @@ export async function openRun(
   { expired, progress }: ObservedContext,
 ): Promise<Run> {
   const specification = spec === observedLog.name ? observedLog : observedRaft;
-  const opened = [];
-  for (const source of sources) opened.push({ source, stream: await source.open() });
+  const opened = await openSources(sources);
   const streams = opened.map(({ stream }) => stream) as [TraceStream, ...TraceStream[]];
   const [[{ header }], [{ file }]] = [streams, sources];
   assertSameRun(streams.map((stream) => stream.header));

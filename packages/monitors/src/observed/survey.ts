@@ -2,7 +2,12 @@
 
 import { getOrCreate } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
-import { createSequenceChecker, type TraceEvent, type TraceStream } from '@synod/trace-validation/internal';
+import {
+  createSequenceChecker,
+  isSilentLog,
+  type TraceEvent,
+  type TraceStream,
+} from '@synod/trace-validation/internal';
 import { clientActions } from './machine/state-machines.js';
 import { type Leniency, serverList } from './monitor.js';
 import type { Step } from './steps.js';
@@ -11,6 +16,11 @@ import type { Step } from './steps.js';
 export interface ObservedSource {
   readonly file: string;
   open(): Promise<TraceStream>;
+}
+
+export interface OpenedSource {
+  readonly source: ObservedSource;
+  readonly stream: TraceStream;
 }
 
 /** The lines of one server in one file. */
@@ -24,8 +34,8 @@ export interface Part {
 
 export interface Survey extends Leniency {
   readonly events: number;
-  /** The number of files that have only a header. */
-  readonly emptyFiles: number;
+  /** The files without events. */
+  readonly emptyFiles: readonly string[];
   /** A process of which some clock has seen a later event than its last line. */
   readonly truncatedProcess: string | undefined;
   /** For each server that has lines, its parts in order. */
@@ -57,7 +67,7 @@ type AnyStep = Step & {
  * @throws InputError for an invalid line or sequence number
  */
 export async function surveyRun(
-  opened: readonly { readonly source: ObservedSource; readonly stream: TraceStream }[],
+  opened: readonly OpenedSource[],
   readStep: (event: TraceEvent) => Step,
   firstIndex: number,
   onEvent: (events: number) => void,
@@ -69,12 +79,13 @@ export async function surveyRun(
   const initial = { index: Number.NEGATIVE_INFINITY, voters: new Map<string, readonly string[]>() };
   const found = {
     events: 0,
-    emptyFiles: 0,
+    emptyFiles: [] as string[],
     changesMembership: false,
     hasClocks: false,
     hasTimestamps: false,
     isFullyTimed: true,
   };
+  let noEvents: InputError | undefined;
   const numbering = new Numbering();
   for (const { source, stream } of opened) {
     const offset = found.events;
@@ -103,11 +114,14 @@ export async function surveyRun(
         onEvent(found.events);
       }
     } catch (error) {
-      const isEmpty = error instanceof InputError && error.code === 'no-events';
-      found.emptyFiles += 1;
-      if (!isEmpty || found.emptyFiles === opened.length) throw error;
+      if (!isSilentLog(error)) throw error;
+      noEvents ??= error as InputError;
     }
+    // A process that only relays vector clocks is not a server.
+    const isRelay = (stream.header.loggedClocks?.size ?? 0) > 0;
+    if (found.events === offset && !isRelay) found.emptyFiles.push(source.file);
   }
+  if (found.events === 0) throw noEvents ?? new InputError('no-events', 'the logs have no events.');
   for (const [server, parts] of servers) sortParts(server, parts);
   const truncatedProcess = numbering.finish();
   return {
@@ -181,7 +195,7 @@ export function inferVoters(survey: Survey, file: string): readonly string[] {
     fail(
       `only ${serverList([...survey.servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
     );
-  if (survey.emptyFiles > names.length - replicas.size)
-    fail('a file has only a header, so its server is unknown');
+  if (survey.emptyFiles.length > names.length - replicas.size)
+    fail('a file has no events, so its server is unknown');
   return names;
 }

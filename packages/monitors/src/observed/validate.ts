@@ -6,6 +6,7 @@ import {
   corruptLineReason,
   gapText,
   type MatchReport,
+  silentLogWarning,
   strictReasons,
   sumRecords,
   type TraceReport,
@@ -65,7 +66,11 @@ export async function validateObserved(
       order,
       events: run.survey?.events ?? matched + (failure === undefined ? 0 : 1),
       matched,
-      warnings: [...run.streams.flatMap(({ warnings }) => warnings), ...uncompared],
+      warnings: [
+        ...run.streams.flatMap(({ warnings }) => warnings),
+        ...(run.survey?.emptyFiles.map(silentLogWarning) ?? []),
+        ...uncompared,
+      ],
       ...(skippedLines.length === 0 ? {} : { skippedLines }),
       ...(records && { records }),
       ...(await verdictOf(run, attempt, context)),
@@ -131,7 +136,7 @@ function serversWithoutFile({ survey, sources, constants }: Run): readonly strin
   if (survey === undefined) return [];
   const silent = constants.voters.filter((voter) => !survey.servers.has(voter));
   const isSplit = sources.length > 1 || survey.servers.size === 1;
-  return isSplit && silent.length > survey.emptyFiles ? silent : [];
+  return isSplit && silent.length > survey.emptyFiles.length ? silent : [];
 }
 
 /** Libraries save "no vote" as one of these values. A real candidate would have logged its own vote. */

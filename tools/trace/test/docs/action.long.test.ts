@@ -110,6 +110,22 @@ NeverNegative == n >= 0
     expect(outcome).toMatchObject({ status: 0, output: expect.stringContaining('window') });
   });
 
+  it.each([{}, { map: 'map.json' }])('is passed for a bundled specification, with %j', (inputs) => {
+    const { output } = run(files, { traces, 'per-directory': 'true', ...inputs }, printArguments);
+    expect(output).toMatch(/--per-directory\s+--strict\s+--invariants/);
+  });
+
+  it.each([1, 2])('is not dropped after the exit code %i', (status) => {
+    const synod = `case "$*" in *--invariants*) exit ${status} ;; esac`;
+    expect(run(files, { traces }, synod).status).toBe(status);
+  });
+
+  it('is dropped with a warning for the segments of a store', () => {
+    const segment = { [traces]: '{"segment":1,"spec":"ReplicatedLog"}\n' };
+    const { output } = run(segment, { traces }, `exec '${process.execPath}' '${main}' "$@"`);
+    expect(output).toMatch(/::warning::Validating without --invariants.*cannot be piped or renamed/s);
+  });
+
   it('must be true or false', () => {
     expect(run(files, { traces, invariants: 'no' }, printArguments).status).toBe(2);
   });

@@ -2,6 +2,7 @@ import { getOrCreate } from '@synod/state-space/core/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
+import { SilentLogError } from '../read/silent-log.js';
 import { type RecordCounts, unusedWarnings } from '../record-counts.js';
 import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
@@ -206,7 +207,10 @@ export function finishLog(
       throw new InputError('empty', `the file is empty; expected a log of ${expected}.`, { file });
     }
     const message = `the mapping produces no events from ${first.file}: ${noEventsReason(mapping, first)}.`;
-    throw new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
+    const error = new InputError('mapping-fits-nothing', oneLine(message), { file: mapping.file });
+    const records = totals.summary(mapping, 0);
+    if (records.ignored < records.total) throw error;
+    throw new SilentLogError(error, { header: mapping.header, warnings, records });
   }
   for (const rule of totals.usedRules) if (!rule.ignore) usedRules?.add(rule.title);
   if (usedRules !== undefined) return warnings;

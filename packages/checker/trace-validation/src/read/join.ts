@@ -22,10 +22,9 @@ import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
 export function joinTraces(traces: readonly Trace[]): Trace {
   const [first, ...rest] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
-  for (const part of rest) {
-    checkAgreement(first.header, part.header);
-    if (first.header.partition === undefined) assertPartialOrder(first, part);
-  }
+  for (const part of rest) checkAgreement(first.header, part.header);
+  const [active, otherActive] = traces.filter((trace) => trace.events.length > 0);
+  if (first.header.partition === undefined && active && otherActive) assertPartialOrder(active, otherActive);
   if (first.header.partition !== undefined && first.header.order === 'total') assertSeparateInstances(traces);
   const events = traces.every(({ header }) => header.byTime === true)
     ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))

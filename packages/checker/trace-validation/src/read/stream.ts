@@ -9,6 +9,7 @@ import { readEvent, readHeader } from './parse-line.js';
 import { repeatedKeyError } from './repeated-key-error.js';
 import type { JsonPath } from './repeated-keys.js';
 import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
+import { SilentLogError } from './silent-log.js';
 import { checkTraceSource } from './source-options.js';
 import { type Line, readLines } from './split-lines.js';
 
@@ -120,7 +121,8 @@ export class TraceLineReader {
     this.#sequenceChecker?.finish();
     if (this.#count > 0) return events;
     const message = 'the trace has no events, so there is nothing to validate.';
-    throw new InputError('no-events', message, place);
+    const { header, warnings, leftOut } = this;
+    throw new SilentLogError(new InputError('no-events', message, place), { header, warnings, leftOut });
   }
 
   #events(items: readonly LogItem[]): readonly TraceEvent[] {

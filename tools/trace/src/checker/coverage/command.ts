@@ -20,6 +20,7 @@ export interface CoverageOptions
       | 'variables'
       | 'map'
       | 'together'
+      | 'perDirectory'
       | 'maxFrontier'
       | 'timeout'
       | 'json'
@@ -44,6 +45,7 @@ Measure how many of a specification's actions, transitions and states a set of t
 [trace...]               trace files or directories, as for "synod validate"
 --map <file>             mapping file that converts log lines in another format to events
 --together               treat the files as the traces of a single run, such as one per process
+--per-directory          treat the files of each directory as one run, as --together does
 --max-frontier <n>       give up on a trace when more than n states match its events so far
 --timeout <seconds>      stop after this many seconds
 --merge <report...>      merge in reports that earlier runs wrote with --out

@@ -24,7 +24,7 @@ import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import {
   type Execution,
-  eachExecution,
+  eachRun,
   hasObservedTrace,
   readOptionFile,
   type SkippedFile,
@@ -169,7 +169,7 @@ function validateCommandLine(files: readonly string[], options: CoverageOptions)
   );
   const extraArgs = [
     ...(graph === undefined && spec !== undefined ? ['--engine spec'] : []),
-    ...(together === true ? ['--together'] : []),
+    ...(together === true || options.perDirectory === true ? ['--together'] : []),
   ];
   return ['synod validate', ...files.map(shellQuote), ...flagArgs, ...extraArgs].join(' ');
 }
@@ -201,7 +201,7 @@ async function measureCoverage(
   const warnings = new Set(model.warnings);
   let filesRead = 0;
   const skipped: SkippedFile[] = [...skippedByName(inputs)];
-  for await (const result of eachExecution(files, { ...options, ambiguousFiles, expired })) {
+  for await (const result of eachRun(files, { ...options, ambiguousFiles, expired })) {
     if ('error' in result && result.isNonTrace === true) {
       skipped.push(...result.files.map((file) => ({ file, reason: '' })));
     } else if ('error' in result) {

@@ -34,6 +34,7 @@ export async function situationCoverage(
   const settings = {
     map,
     together,
+    perDirectory: options.perDirectory,
     maxFrontier,
     timeoutMs,
     deny: options.deny,

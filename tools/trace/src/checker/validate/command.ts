@@ -29,6 +29,8 @@ export interface ValidateOptions extends DenyOption {
   readonly map?: string;
   /** Treat all files as parts of a single execution. */
   readonly together?: boolean;
+  /** Treat the files of each directory as one execution. */
+  readonly perDirectory?: boolean;
   readonly shard?: Shard;
   readonly follow?: boolean;
   /** Ignore cached data for a bundled model. */
@@ -55,6 +57,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the enabling conditions of ReplicatedLog.tla over a sliding window of slots (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the inputs as one run: one trace per process, or a store's trace directory
+--per-directory      treat the files of each directory as one run, as --together does
 --shard <i/n>        validate only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if part of a trace was skipped or could not be compared with the specification

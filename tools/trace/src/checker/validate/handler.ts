@@ -56,7 +56,7 @@ function libraryOptions(
   progress: Progress,
   signal: AbortSignal | undefined,
 ): ValidateTracesOptions {
-  const { engine, ballots, map, together, follow, maxFrontier, timeout } = options;
+  const { engine, ballots, map, together, perDirectory, follow, maxFrontier, timeout } = options;
   const { strict, invariants, suggestHidden, shrink, shard } = options;
   return {
     ...selectionOf(options),
@@ -64,6 +64,7 @@ function libraryOptions(
     ballots,
     map,
     together,
+    perDirectory,
     follow,
     maxFrontier,
     strict,

@@ -11,7 +11,7 @@ import {
 } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { thousands } from '@synod/tla';
-import { type ConcludedTraces, uncheckedOf } from '@synod/validate/internal';
+import { type ConcludedTraces, groupByDirectory, uncheckedOf } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { writeReportFile } from '../../terminal/report-file.js';
@@ -64,6 +64,10 @@ export async function printReports(
     console.log(
       [...(reports.length === 0 && skippedText !== undefined ? [skippedText] : []), shardLine].join('\n'),
     );
+  if (options.together === true && reports.some(mayMixRuns))
+    console.error(
+      'synod: --together read several directories as one run. If each is a run of its own, use --per-directory.',
+    );
   if (process.env['GITHUB_ACTIONS'] === 'true') {
     const { annotations, skippedFileAnnotations } = await import('./ci-reports.js');
     for (const line of [...annotations(reports), ...skippedFileAnnotations(skipped, rejectsSkipped)])
@@ -84,6 +88,12 @@ export async function printReports(
     const problems = [skippedText, shardLine].filter((line) => line !== undefined);
     await writeReportFile(options.html, pageText({ judged: pageResults, problems }));
   }
+}
+
+function mayMixRuns({ verdict, files, covered }: TraceReport): boolean {
+  // The members of a store usually have a directory each.
+  if (verdict === 'conforms' || covered !== undefined) return false;
+  return groupByDirectory(files).filter((run) => run.length > 1).length > 1;
 }
 
 /** Formats the reports as JSON. TLA+ values are in canonical text form. */
