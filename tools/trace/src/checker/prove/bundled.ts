@@ -23,6 +23,7 @@ export const bundledModules: readonly BundledModule[] = [
   { module: 'Paxos' },
   { module: 'FlexibleVoting' },
   { module: 'FlexiblePaxos' },
+  { module: 'ObservedPaxosProof' },
   // Its theorem Implementation needs lemmas, so MultiPaxosProof restates and proves it.
   { module: 'MultiPaxos', theorems: ['Induction', 'Invariance', 'Refinement', 'Liveness'] },
   { module: 'MultiPaxosProof' },

@@ -1,0 +1,24 @@
+-------------------------- MODULE MCObservedPaxos ---------------------------
+(* ObservedPaxos with three acceptors, two values, two ballots and a slot. *)
+(* The rule Agreement is waived, so that it must follow from the others.   *)
+EXTENDS ObservedPaxosProof
+
+CONSTANT Multi   \* the acceptors that use PromiseAll instead of Promise
+
+MCNext ==
+   \/ \E n \in Node, v \in Value \ NoOp : Request(n, v)
+   \/ \E a \in Acceptor \ Multi, s \in Slot, b \in Ballot : Promise(a, s, b)
+   \/ \E a \in Multi, b \in Ballot : PromiseAll(a, b)
+   \/ \E s \in Slot, v \in Value :
+         \/ \E n \in Node, b \in Ballot : Propose(n, s, b, v)
+         \/ \E a \in Acceptor, b \in Ballot : Accept(a, s, b, v)
+         \/ \E n \in Node : Decide(n, s, v)
+
+SameChoice == chosen = V!chosen
+
+ImplementsVotingSafe == V!SafeSpec
+ImplementsConsensus == C!Spec
+
+(* False, for the reasons in ObservedPaxosProof.                           *)
+ImplementsVoting == V!Spec
+=============================================================================
