@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { singlePrefixDivergence } from './divergence.js';
 export { validateObserved } from './observed/validate.js';
 export { configurationNumber } from './replicated-log/configuration.js';
 export { validateLog, validateLogs } from './replicated-log/validate.js';

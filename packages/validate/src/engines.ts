@@ -11,6 +11,7 @@ import {
   logPolicy,
   type OptionPolicy,
   observedPolicy,
+  paxosPolicy,
   searchPolicy,
   storePolicy,
   withIgnoredOptions,
@@ -40,6 +41,16 @@ const followWithSearch: TraceEngine['follow'] = async (input, context, following
 
 /** In order of precedence, which is also the order of the reports. */
 const engines: readonly TraceEngine[] = [
+  {
+    select: runsWith(
+      (input, { options: { engine } }) =>
+        hasUnboundedSpec(input, 'ObservedPaxos') && engine !== 'tlc' && engine !== 'graph',
+    ),
+    options: paxosPolicy,
+    validate: async (inputs, context) =>
+      (await import('./paxos/engine.js')).validatePaxosRuns(inputs, context),
+    follow: async (input, context) => (await import('./paxos/engine.js')).followPaxosRun(input, context),
+  },
   {
     select: runsWith((input) => hasUnboundedSpec(input, ...observedSpecs)),
     options: observedPolicy,

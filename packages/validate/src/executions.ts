@@ -4,7 +4,8 @@ import { readText } from '@synod/tla/node';
 import { type Input, openInput } from '@synod/tla/node/internal';
 import {
   isSilentLog,
-  joinTraces,
+  joinParts,
+  type ParameterOptions,
   readExecution,
   SilentLogError,
   silentLogWarning,
@@ -27,7 +28,7 @@ export interface Execution {
 /** An execution, or the error from reading it. */
 export type ReadResult = Execution | ReadFailure;
 
-interface ReadFailure {
+export interface ReadFailure {
   readonly files: readonly string[];
   readonly error: InputError;
   /** Set if the files were found in a directory and turned out not to be traces. */
@@ -35,7 +36,9 @@ interface ReadFailure {
 }
 
 /** How to read traces: with or without a mapping, and separately or as one execution. */
-export interface ReadOptions extends Pick<Settings, 'map' | 'together'> {
+export interface ReadOptions extends Pick<Settings, 'map' | 'together'>, ParameterOptions {
+  /** Whether files may be joined although nothing orders them. The caller then interleaves their events. */
+  readonly unordered?: boolean | undefined;
   /** The mapping in the file `map`, if it has been read already. A pipe can be read only once. */
   readonly mapping?: Mapping | undefined;
   /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
@@ -64,6 +67,8 @@ export async function* eachExecution(
     together,
     ambiguousFiles,
     expired,
+    rawParameters,
+    unordered,
     open = (path) => withDeadline(openInput(path), expired),
   }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
@@ -81,7 +86,7 @@ export async function* eachExecution(
     }
   };
   const readInputs = async (inputs: readonly Input[], rotated?: RotatedLog): Promise<Trace> => {
-    const source = { ...sourceOf(inputs.at(-1) as Input), part: isPart };
+    const source = { ...sourceOf(inputs.at(-1) as Input), part: isPart, rawParameters };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/trace-validation/internal');
     if (rotated === undefined) return readMappedLog(mapping, source);
@@ -91,7 +96,7 @@ export async function* eachExecution(
       ? trace
       : { ...trace, warnings: [...trace.warnings, rotated.warning] };
   };
-  if (isPart) return yield* readRun(files, read, { mapping, ambiguousFiles });
+  if (isPart) return yield* readRun(files, read, { mapping, ambiguousFiles, unordered });
   for (const file of files) {
     const result = await tryRead([file], () => read(file));
     yield 'error' in result && isNonTrace(result, ambiguousFiles)
@@ -104,7 +109,7 @@ export async function* eachExecution(
 async function* readRun(
   files: readonly string[],
   read: (file: string, log: RotatedLog) => Promise<Trace>,
-  { mapping, ambiguousFiles }: ReadOptions,
+  { mapping, ambiguousFiles, unordered }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const skipped: ReadFailure[] = [];
   let parts = files;
@@ -129,7 +134,7 @@ async function* readRun(
     const cause = unread.find(({ code }) => code !== 'empty') ?? unread[0];
     if (traces.length === 0 && cause !== undefined) throw cause;
     for (const { error } of silent) if (error instanceof SilentLogError) traces.push(error.trace);
-    const trace = joinTraces(traces);
+    const trace = joinParts(traces, unordered === true);
     const others = new Set(skipped.flatMap((result) => result.files));
     parts = logs.flatMap((log) => log.files).filter((file) => !others.has(file));
     return withUnusedRules({ ...trace, warnings: [...trace.warnings, ...warnings] }, mapping);
@@ -164,7 +169,7 @@ function isNonTrace(result: ReadFailure, ambiguousFiles: ReadonlySet<string> | u
 /** Streams a trace, or an application log converted by the mapping, while it is being written. */
 export async function openTraceStream(
   mapping: Mapping | undefined,
-  source: TraceSource,
+  source: TraceSource & ParameterOptions,
 ): Promise<TraceStream> {
   const { streamMappedLog, streamTrace } = await import('@synod/trace-validation/internal');
   return mapping === undefined ? streamTrace(source) : streamMappedLog(mapping, source);

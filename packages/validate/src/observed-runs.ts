@@ -10,12 +10,14 @@ import { groupRotatedLogs } from './rotated-logs.js';
 
 export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
-/** Whether a file, or the mapping, names one of these specifications. Pipes are left unread. */
+const kitSpecs: readonly string[] = [...observedSpecs, 'ObservedPaxos'];
+
+/** Whether a file, or the mapping, names a specification of the Raft or Paxos kit. Pipes are left unread. */
 export async function hasObservedTrace(files: readonly string[], map: string | undefined): Promise<boolean> {
-  if (map !== undefined) return observedSpecs.includes((await loadMapping(map)).header.spec ?? '');
+  if (map !== undefined) return kitSpecs.includes((await loadMapping(map)).header.spec ?? '');
   for (const file of files) {
     const input = openInput(file);
-    if (input.canReopen && observedSpecs.includes((await classify(input, undefined)).header?.spec ?? ''))
+    if (input.canReopen && kitSpecs.includes((await classify(input, undefined)).header?.spec ?? ''))
       return true;
   }
   return false;

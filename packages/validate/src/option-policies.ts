@@ -53,6 +53,8 @@ export const observedPolicy: OptionPolicy = {
   invariants: 'apply',
 };
 
+export const paxosPolicy: OptionPolicy = { ...observedPolicy, engine: 'ignore' };
+
 export const logPolicy: OptionPolicy = {
   ...everyMonitor,
   spec: 'decline',
@@ -122,8 +124,9 @@ export function withIgnoredOptions(
   policy: OptionPolicy,
   options: Settings,
 ): TraceReport {
+  const validator = report.engine === 'window' ? 'the window engine' : `the validator of ${report.spec}`;
   const warnings = givenOptions(policy, 'warn', options).map(
-    (flag) => `${flag} was ignored: the ${report.engine} engine does not support it.`,
+    (flag) => `${flag} was ignored: ${validator} does not support it.`,
   );
   if (report.verdict !== 'diverges' || warnings.length === 0) return report;
   return { ...report, warnings: [...report.warnings, ...warnings] };

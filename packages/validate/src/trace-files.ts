@@ -3,7 +3,7 @@ import { join, relative, sep } from 'node:path';
 import { describeFileError, InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { logPartOf } from '@synod/trace-validation/internal';
-import type { ReadResult } from './executions.js';
+import type { Execution, ReadFailure } from './executions.js';
 import type { Settings } from './options.js';
 import type { SkippedFile } from './result.js';
 
@@ -150,8 +150,10 @@ export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
 }
 
 /** Separates executions from files that turned out not to be traces. If none is a trace, all are reported as errors. */
-export function separateNonTraces(results: readonly ReadResult[]): {
-  readonly executions: readonly ReadResult[];
+export function separateNonTraces<T extends object = Execution>(
+  results: readonly (NoInfer<T> | ReadFailure)[],
+): {
+  readonly executions: readonly (T | ReadFailure)[];
   readonly skipped: readonly SkippedFile[];
 } {
   const executions = results.filter((result) => !('error' in result && result.isNonTrace === true));

@@ -92,7 +92,11 @@ export class BundledContent {
     const [trace] = traces;
     if (trace === undefined) throw new Error('Open a .tla file or a trace together with this file.');
     const { spec = 'Paxos', model, constants } = parseHeader(mapping?.text ?? firstLine(trace.text));
-    if (model === undefined && cfg === undefined && ['ObservedRaft', 'ObservedLog'].includes(spec))
+    if (
+      model === undefined &&
+      cfg === undefined &&
+      ['ObservedPaxos', 'ObservedRaft', 'ObservedLog'].includes(spec)
+    )
       throw new Error(
         `The viewer cannot validate a trace of ${spec}. Run "synod validate TRACE --html report.html", which shows the violated rule and its lines.`,
       );

@@ -52,6 +52,7 @@ export {
   extendedModules,
   type OpenedEngine,
   type OpenedModule,
+  openedModule,
   writesRegisters,
 } from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';

@@ -17,6 +17,7 @@ export {
 } from './conclude-trace.js';
 export * from './core-internal.js';
 export { divergenceOf } from './divergence.js';
+export { payloadJson } from './events.js';
 export {
   checkSafety,
   heldInvariants,
@@ -28,15 +29,17 @@ export {
 export { lineOrderReason } from './line-order.js';
 export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
-export { type EventOrder, orderEvents } from './order.js';
+export { type EventOrder, orderEvents, orderWarnings } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
-export { readPattern } from './pattern/read.js';
+export { type ParameterOptions, rawPattern, readPattern } from './pattern/read.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
+export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
+export { joinParts } from './read/join.js';
 export { readTrace } from './read/parser.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
 export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';
@@ -88,6 +91,7 @@ export { searchOptionKinds } from './search/options.js';
 export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { commutativity } from './search/stubborn-sets.js';
+export { TotalOrderSearch } from './search/total-order.js';
 export * from './text-internal.js';
 export { narrowOrder } from './time-order.js';
 export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';
@@ -108,3 +112,4 @@ export type {
   Trace,
   TraceEvent,
 } from './trace.js';
+export { bindHeader } from './validate.js';

@@ -42,7 +42,7 @@ export interface TraceReport {
   readonly unchecked?: readonly Unchecked[];
   /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
-  /** For a conforming trace of ObservedRaft or ObservedLog, how often it reaches each situation, such as a truncation. */
+  /** For a conforming trace of the Paxos or Raft kit, how often it reaches each situation, such as a truncation. */
   readonly situations?: readonly { readonly name: string; readonly count: number }[];
   readonly seconds: number;
 }
@@ -141,7 +141,7 @@ export interface InvariantReport {
 export interface DivergenceReport {
   /** The first event that no behaviour matches. */
   readonly first: EventReport;
-  /** For ObservedRaft and ObservedLog, the rule that this event violates. */
+  /** For the Paxos and Raft kits, the rule that this event violates. */
   readonly rule?: RuleReport;
   /** The longest (maximal) matching prefixes, largest first. With a partial order, there can be several, of different sizes. */
   readonly prefixes: readonly PrefixReport[];

@@ -95,9 +95,9 @@ export const waivers = {
   'null-state': 'that is taken as the next state; to reject a result, return undefined',
   /** `history`: The `step` of a custom model changed its state in place. The search returns to earlier states, so the verdict may be wrong. */
   'mutated-state': '"step" changes its state in place, so the verdict may be wrong; return a copy',
-  /** `validate`: A member of the store, or a Raft library, does not write the records that this check needs. */
+  /** `validate`: A member of the store, or a Raft or Paxos library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
-  /** `validate`: The traces of the store have no case of this check, or a Raft trace commits nothing or has no read after a write. */
+  /** `validate`: The traces of the store have no case of this check, a Raft trace commits nothing or has no read after a write, or a trace of the Paxos kit has no decision. */
   'nothing-to-check': 'the traces have no case to check',
   /**
    * `validate`: The members' files end at different points, and the events after their longest consistent prefix were
@@ -108,6 +108,15 @@ export const waivers = {
   'out-of-reach': 'no trace can show this',
   /** `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go unnoticed. */
   'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
+  /** `validate`: The files of a Paxos run have no clocks, so a node that acts before its quorum is complete can go unnoticed. */
+  'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
+  /** `validate`: The header of a Paxos trace lists the rule under `Waived`. */
+  'waived-rule': 'the trace waives it',
+  /**
+   * `validate`: A Paxos acceptor promised or voted below its own earlier vote. Some designs allow that; in the others, the
+   * acceptor has lost its state.
+   */
+  'vote-is-no-promise': 'an acceptor does not treat its vote as a promise',
   /** `prove`: A conjunct of a theorem is pure liveness. */
   liveness: 'liveness is not proved',
   /** `prove` without a file: A bundled theorem has no proof yet. */

@@ -78,13 +78,13 @@ async function readEvents(
 }
 
 /** Parses mapped events and checks their sequence numbers. */
-function createEventReader({ header, file }: Mapping, { part: isPart }: LogSource) {
-  const patternReader = createPatternReader();
+function createEventReader({ header, file }: Mapping, source: LogSource) {
+  const patternReader = createPatternReader(source);
   // Events that are ordered by time get their `process` and `seq` when they are sorted.
   const order = header.byTime === true ? 'total' : header.order;
   // Each instance of a partitioned log is numbered on its own, and checked when it is validated.
   const sequenceChecker =
-    isPart === true || header.partition !== undefined ? undefined : createSequenceChecker(order);
+    source.part === true || header.partition !== undefined ? undefined : createSequenceChecker(order);
   return {
     read({ json, place, rule, key, scope }: MappedLine): TraceEvent {
       let event: TraceEvent;

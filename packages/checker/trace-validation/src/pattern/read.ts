@@ -143,10 +143,23 @@ const maxCacheSize = 50_000;
 
 const noObservation: Observation = new Map();
 
+/** What Synod's own callers may add to the source of a trace. */
+export interface ParameterOptions {
+  /** Lets parameters be any JSON, such as `null`. The caller must convert them before they are matched. */
+  readonly rawParameters?: boolean | undefined;
+}
+
+/** Carries JSON that need not be a TLA+ value. */
+export function rawPattern(json: Json): Pattern {
+  return { type: 'resembles', json };
+}
+
 /** Traces repeat the same values often, so each distinct one is parsed once and shared. */
-export function createPatternReader(): PatternReader {
+export function createPatternReader(source: object = {}): PatternReader {
+  const { rawParameters = false }: ParameterOptions = source;
   const cache = new Map<unknown, Pattern>();
   const pattern: PatternReader['pattern'] = (json, field, step, place) => {
+    if (rawParameters && field === 'params' && !nestsDeeper(json, maxDepth)) return rawPattern(json);
     const text = memoKey(json);
     const cached = text === undefined ? undefined : cache.get(text);
     if (cached !== undefined) return cached;

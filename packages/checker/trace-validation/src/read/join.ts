@@ -20,11 +20,17 @@ import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
  * not increase
  */
 export function joinTraces(traces: readonly Trace[]): Trace {
+  return joinParts(traces, false);
+}
+
+/** @param mayBeUnordered whether totally ordered files are accepted, and concatenated */
+export function joinParts(traces: readonly Trace[], mayBeUnordered: boolean): Trace {
   const [first, ...rest] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
   for (const part of rest) checkAgreement(first.header, part.header);
   const [active, otherActive] = traces.filter((trace) => trace.events.length > 0);
-  if (first.header.partition === undefined && active && otherActive) assertPartialOrder(active, otherActive);
+  if (!mayBeUnordered && first.header.partition === undefined && active && otherActive)
+    assertPartialOrder(active, otherActive);
   if (first.header.partition !== undefined && first.header.order === 'total') assertSeparateInstances(traces);
   const events = traces.every(({ header }) => header.byTime === true)
     ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))

@@ -1,11 +1,12 @@
 import { checkOptions } from '@synod/tla/internal';
 
-/** The fields of a `TraceSource`, and of `LogSource`, which extends it. */
+/** The fields of a `TraceSource`, of `LogSource`, which extends it, and of `ParameterOptions`. */
 const sourceKinds = {
   // A string is an iterable of strings too.
   chunks: 'any',
   file: 'string',
   part: 'boolean',
+  rawParameters: 'boolean',
   archives: 'array',
   counts: 'object',
   usedRules: 'object',

@@ -1,7 +1,7 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
-import { createPatternReader } from '../pattern/read.js';
+import { createPatternReader, type PatternReader } from '../pattern/read.js';
 import type { RecordCounts } from '../record-counts.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
@@ -81,16 +81,17 @@ export class TraceLineReader {
   });
   /** A key with different values in the JSON that was scanned last. */
   #repeatedKey: JsonPath | undefined;
-  readonly #patternReader = createPatternReader();
+  readonly #patternReader: PatternReader;
   #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
   #headerText = '';
   /** The next value is the first of a rotated file, so it may repeat the header. */
   #isRotated = false;
 
-  constructor({ file, part }: Pick<TraceSource, 'file' | 'part'>) {
-    this.#file = file;
-    this.#isPart = part === true;
+  constructor(source: Pick<TraceSource, 'file' | 'part'>) {
+    this.#file = source.file;
+    this.#isPart = source.part === true;
+    this.#patternReader = createPatternReader(source);
   }
 
   /** Whether the next line may continue a value that has already started. */

@@ -1,4 +1,4 @@
-// Coverage for ObservedRaft and ObservedLog. They have no state graph, so their validator counts situations instead.
+// Coverage for the Paxos and Raft kits. They have no state graph, so their validators count situations instead.
 
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text';
@@ -28,7 +28,7 @@ export async function situationCoverage(
   const { map, together, maxFrontier, timeout, out, merge, html, minActions, minSteps, minStates } = options;
   if ((merge ?? html ?? minActions ?? minSteps ?? minStates) !== undefined)
     rejectOptions(
-      '--merge, --html and the thresholds need a model, and traces of ObservedRaft and ObservedLog have none',
+      '--merge, --html and the thresholds need a model, and traces of ObservedPaxos, ObservedRaft and ObservedLog have none',
     );
   const timeoutMs = timeout === undefined ? undefined : timeout * 1000;
   const settings = {

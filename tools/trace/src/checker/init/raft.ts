@@ -1,6 +1,7 @@
 // The starting point for the maintainer of a Raft library.
 
-import { type Template, workflowText } from './template.js';
+import { kitWorkflow } from './kit-workflow.js';
+import type { Template } from './template.js';
 
 /** Has every kind of line, so that it serves as a reference for the storage wrapper. */
 const example = `{"trace":1,"spec":"ObservedRaft","order":"total","constants":{"Voters":["s1","s2","s3"],"FirstIndex":1}}
@@ -36,29 +37,7 @@ export const raft: Template = {
   files: [
     { path: 'example.ndjson', text: example, purpose: 'a run of three servers, with every kind of line' },
   ],
-  workflow: ({ dir, ...options }) =>
-    workflowText(
-      { dir, ...options },
-      {
-        purpose: 'Checks that the runs of the tests follow the rules of Raft.',
-        env: `  TEST_COMMAND: "" # <- runs your tests, which write one NAME.ndjson per cluster to $RAFT_TRACES
-  RAFT_TRACES: \${{ github.workspace }}/${dir}/traces
-`,
-        steps: `      - name: Run the tests and record their traces
-        run: |
-          mkdir -p "$RAFT_TRACES"
-          bash -ec "\${TEST_COMMAND:?set TEST_COMMAND in this workflow to the command that runs your tests}"
-
-      # GitHub annotates the line that violates a rule. The step also fails if there are no traces.
-      - name: Validate the traces
-        run: >-
-          ${dir}/node_modules/.bin/synod validate "$RAFT_TRACES"
-          --strict --deny vacuous --junit ${dir}/report.xml --html ${dir}/report.html
-
-      - name: List the situations that the tests never reach
-        run: ${dir}/node_modules/.bin/synod coverage "$RAFT_TRACES"`,
-      },
-    ),
+  workflow: kitWorkflow('Raft'),
   instructions: (path, synod, workflowPath) => [
     'Run this command, which should pass:',
     `  ${synod} validate ${path('example.ndjson')}`,

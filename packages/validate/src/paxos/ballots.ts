@@ -1,0 +1,58 @@
+// Encodes ballots so that their order is the lexicographic order of short sequences of small integers. Unlike a rank,
+// the encoding does not depend on the other ballots of the run, which a growing trace has yet to show.
+
+import type { Json } from '@synod/tla';
+import { longNumberText } from '@synod/trace-validation/internal';
+import { canonicalText, elementsOf } from './json-values.js';
+
+export interface Ballot {
+  /** As the program logged it. */
+  readonly text: string;
+  /** Such as `[integer, string]`. Ballots of different forms have no order. */
+  readonly form: string;
+  /** An element of `TraceBallot`. */
+  readonly code: readonly number[];
+}
+
+export const ballotAdvice =
+  'an integer, or an array that starts with an integer and is compared from left to right, such as [3, "node-1"]. In a mapping, convert text with "as": "int"';
+
+/** Returns undefined if the order of such values is not evident, as with `"10"` and `"9"`, or the fields of an object. */
+export function readBallot(json: Json): Ballot | undefined {
+  const parts = partsOf(json);
+  if (typeof parts[0] !== 'bigint' || !parts.every((part) => part !== undefined)) return undefined;
+  const types = parts.map((part) => (typeof part === 'string' ? 'string' : 'integer'));
+  return {
+    text: canonicalText(json),
+    form: parts.length === 1 ? 'integer' : `[${types.join(', ')}]`,
+    code: parts.flatMap((part) => (typeof part === 'string' ? stringCode(part) : integerCode(part))),
+  };
+}
+
+function partsOf(json: Json): readonly (bigint | string | undefined)[] {
+  if (typeof json === 'string') return [json];
+  if (typeof json === 'number') return [Number.isInteger(json) ? BigInt(json) : undefined];
+  const digits = longNumberText(json);
+  if (digits !== undefined) return [digits.includes('.') ? undefined : BigInt(digits)];
+  return elementsOf(json, '#tup')?.flatMap(partsOf) ?? [undefined];
+}
+
+const base = 2n ** 30n;
+
+/** The number of digits, then the digits. All have the sign of the integer. */
+function integerCode(integer: bigint): readonly number[] {
+  const digits: number[] = [];
+  for (let rest = integer; rest !== 0n; rest /= base) digits.unshift(Number(rest % base));
+  return [integer < 0n ? -digits.length : digits.length, ...digits];
+}
+
+/** The code points, and a terminator that sorts a prefix first. */
+function stringCode(text: string): readonly number[] {
+  return [...Array.from(text, (character) => character.codePointAt(0) as number), -1];
+}
+
+/** The order of `TraceBelow`, for reports. No code is a prefix of another of the same form. */
+export function compareBallots({ code: a }: Ballot, { code: b }: Ballot): number {
+  const index = a.findIndex((element, i) => element !== b[i]);
+  return index < 0 ? 0 : (a[index] as number) - (b[index] as number);
+}

@@ -1,0 +1,90 @@
+// Rewrites a trace of Paxos.tla or MultiPaxos.tla as one of ObservedPaxos.
+
+import type { Project } from '@synod/models/internal';
+import { isArray } from '@synod/state-space/internal';
+import type { Json } from '@synod/tla';
+import {
+  payloadJson,
+  rawPattern,
+  type SearchOptions,
+  type Trace,
+  type TraceEvent,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
+import { checkRun } from './check-run.js';
+import { elementsOf, nameText } from './json-values.js';
+import type { Action } from './lines.js';
+import { loadObservedPaxos } from './matcher.js';
+
+/** Returns undefined if the trace lacks something that ObservedPaxos needs, such as the ballot of a promise. */
+export type StepChecker = (
+  trace: Trace,
+  files: readonly string[],
+  search?: SearchOptions,
+) => TraceReport | undefined;
+
+/** Checks the promises, proposals, votes and decisions of such traces, and nothing else that they record. */
+export async function stepChecker(project: Project): Promise<StepChecker> {
+  const createMatcher = await loadObservedPaxos(project);
+  return (trace, files, search = {}) => {
+    const observed = asObserved(trace);
+    return observed && checkRun({ trace: observed, logs: [files] }, { createMatcher, search });
+  };
+}
+
+function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace | undefined {
+  const none = new Map<string, never>();
+  const events: TraceEvent[] = [];
+  for (const step of steps) {
+    if (step.action === 'Phase1a') continue;
+    const [action, ...parameters] = lineOf(step, header.spec === 'MultiPaxos');
+    if (action === undefined || !parameters.every((json) => json !== undefined)) return undefined;
+    const values = parameters.map(rawPattern);
+    events.push({
+      ...step,
+      action,
+      parameters: { by: 'position', values },
+      step: undefined,
+      state: none,
+      derived: none,
+    });
+  }
+  // Vector clocks still refer to the prepares.
+  const loggedClocks = new Map(header.loggedClocks);
+  for (const { process = '', clock, place } of steps) {
+    const logged = clock?.get(process) ?? 0;
+    if (logged > (loggedClocks.get(process)?.logged ?? 0))
+      loggedClocks.set(process, { logged, seen: logged, place });
+  }
+  const constants = new Map(
+    [...header.constants].filter(([name]) => name === 'Acceptor' || name === 'Quorum'),
+  );
+  const fields = { spec: 'ObservedPaxos', constants, loggedClocks, init: none, hidden: [], repeatable: [] };
+  return { header: { ...header, ...fields }, events, warnings, leftOut };
+}
+
+function lineOf(event: TraceEvent, hasSlots: boolean): readonly [Action?, ...(Json | undefined)[]] {
+  const { action, params = {}, state, derived } = payloadJson(event);
+  const node = event.process ?? 'a node';
+  const named = (...formals: string[]): readonly (Json | undefined)[] =>
+    formals.map((name, i) => (isArray(params) ? params[i] : fieldOf(params, name)));
+  if (hasSlots) {
+    if (action === 'Phase1b') return ['PromiseAll', ...named('a', 'b')];
+    const [a, b, s, v] = action === 'Phase2a' ? [node, ...named('b', 's', 'v')] : named('a', 'b', 's', 'v');
+    if (action === 'Phase2a') return ['Propose', a, s, b, v];
+    return action === 'Phase2b' ? ['Accept', a, s, b, v] : [];
+  }
+  const [acceptor] = named('a');
+  const own = (variable: string): Json | undefined => fieldOf(state?.[variable], nameText(acceptor ?? null));
+  if (action === 'Phase1b') return ['Promise', acceptor, own('maxBal')];
+  if (action === 'Phase2a') return ['Propose', node, ...named('b', 'v')];
+  if (action === 'Phase2b') return ['Accept', acceptor, own('maxVBal'), own('maxVal')];
+  const chosen = derived?.['chosen'] ?? null;
+  const values = elementsOf(fieldOf(chosen, '#contains') ?? chosen, '#set');
+  return action === undefined && values?.length === 1 ? ['Decide', node, values[0]] : [];
+}
+
+function fieldOf(json: Json | undefined, name: string): Json | undefined {
+  const isRecord = typeof json === 'object' && json !== null && !isArray(json);
+  return isRecord && Object.hasOwn(json, name) ? json[name] : undefined;
+}

@@ -1,0 +1,71 @@
+import { getOrCreate } from '@synod/state-space/internal';
+import { compareBallots } from './ballots.js';
+import { hasQuorum, type PaxosConstants } from './constants.js';
+import type { Action, Line } from './lines.js';
+
+/** An index of lines, from which reports quote. It has no part in accepting a line. */
+export class History {
+  readonly constants: PaxosConstants;
+  /** The lines that repeat an earlier one. They are not indexed. */
+  readonly repeats: Line[] = [];
+  readonly #bySlot = new Map<Line['slot'], Map<Action, Line[]>>();
+
+  constructor(lines: readonly Line[], constants: PaxosConstants) {
+    this.constants = constants;
+    const seen = new Set<string>();
+    for (const line of lines) {
+      const { action, node, slot, ballot, value } = line;
+      const key = JSON.stringify([action, node, slot, ballot.text, value]);
+      const byAction = getOrCreate(this.#bySlot, slot, () => new Map<Action, Line[]>());
+      (seen.has(key) ? this.repeats : getOrCreate(byAction, action, () => [])).push(line);
+      seen.add(key);
+    }
+  }
+
+  get slots(): readonly Line['slot'][] {
+    return [...this.#bySlot.keys()];
+  }
+
+  lines(action: Action, slot?: Line['slot']): readonly Line[] {
+    return this.#bySlot.get(slot)?.get(action) ?? [];
+  }
+
+  /** The promises that cover a slot. */
+  promises(slot: Line['slot']): readonly Line[] {
+    return [...this.lines('PromiseAll'), ...this.lines('Promise', slot)];
+  }
+
+  promisesFor({ slot, ballot }: Line): readonly Line[] {
+    return this.promises(slot).filter((promise) => promise.ballot === ballot);
+  }
+
+  /** The highest vote below a proposal's ballot, of each acceptor that promised that ballot and has one. */
+  lastVotes(proposal: Line): readonly Line[] {
+    const earlier = this.lines('Accept', proposal.slot).filter((vote) => isBelow(vote, proposal));
+    return nodesOf(this.promisesFor(proposal)).flatMap(
+      (acceptor) => highest(earlier.filter(({ node }) => node === acceptor)) ?? [],
+    );
+  }
+
+  /** One vote for each proposal that a quorum has accepted. */
+  chosen(slot: Line['slot']): readonly Line[] {
+    const byProposal = new Map<string, Line[]>();
+    for (const vote of this.lines('Accept', slot))
+      getOrCreate(byProposal, `${vote.ballot.text} ${vote.value}`, () => []).push(vote);
+    return [...byProposal.values()]
+      .filter((votes) => hasQuorum(this.constants.phase2, nodesOf(votes)))
+      .map((votes) => votes.at(-1) as Line);
+  }
+}
+
+export function nodesOf(lines: readonly Line[]): readonly string[] {
+  return [...new Set(lines.map(({ node }) => node))];
+}
+
+export function isBelow(a: Line, b: Line): boolean {
+  return compareBallots(a.ballot, b.ballot) < 0;
+}
+
+export function highest(lines: readonly Line[]): Line | undefined {
+  return lines.toSorted((a, b) => compareBallots(b.ballot, a.ballot))[0];
+}

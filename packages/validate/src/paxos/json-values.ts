@@ -1,0 +1,34 @@
+// Names, slots and values are only compared for equality, so each is reduced to a canonical text.
+
+import { isArray } from '@synod/state-space/internal';
+import type { Json } from '@synod/tla';
+import { longNumberText } from '@synod/trace-validation/internal';
+
+/** JSON with sorted keys, and with all the digits of long numbers. */
+export function canonicalText(json: Json): string {
+  if (typeof json !== 'object' || json === null) return JSON.stringify(json);
+  if (isArray(json)) return `[${json.map(canonicalText).join(',')}]`;
+  const keys = Object.keys(json).toSorted();
+  if (keys.length === 1) {
+    const { '#set': elements, '#tup': parts } = json;
+    if (elements !== undefined && isArray(elements))
+      return `{"#set":[${[...new Set(elements.map(canonicalText))].toSorted().join(',')}]}`;
+    if (parts !== undefined && isArray(parts)) return canonicalText(parts);
+    const digits = longNumberText(json);
+    if (digits !== undefined) return digits;
+  }
+  return `{${keys.map((key) => `${JSON.stringify(key)}:${canonicalText(json[key] as Json)}`).join(',')}}`;
+}
+
+/** The name of a node or a slot. `1` and `"1"` are the same, because a regular expression captures only strings. */
+export function nameText(json: Json): string {
+  return typeof json === 'string' ? json : canonicalText(json);
+}
+
+/** The elements of an array, which may also be written with the trace format's tag. */
+export function elementsOf(json: Json, tag: '#set' | '#tup'): readonly Json[] | undefined {
+  if (typeof json !== 'object' || json === null) return undefined;
+  if (isArray(json)) return json;
+  const tagged = json[tag];
+  return tagged !== undefined && isArray(tagged) && Object.keys(json).length === 1 ? tagged : undefined;
+}

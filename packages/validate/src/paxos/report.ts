@@ -1,0 +1,87 @@
+// Reports a violated rule in the form that the Raft kit uses.
+
+import { singlePrefixDivergence } from '@synod/monitors/internal';
+import {
+  type DivergenceReport,
+  type EventReport,
+  eventReport,
+  type RuleReport,
+} from '@synod/trace-validation/internal';
+import type { Explanation } from './explain.js';
+import type { History } from './history.js';
+import { callText, placeText, sentence, slotText, valueText } from './line-text.js';
+import type { Line } from './lines.js';
+import type { Violation } from './matcher.js';
+import type { Merge } from './merge.js';
+import { rules } from './rules.js';
+
+const recentLines = 6;
+
+export function divergenceReport(
+  { lanes, cut, taken }: Merge,
+  violation: Violation,
+  { message, evidence }: Explanation,
+  run: History,
+): DivergenceReport {
+  const { line, rule, conjunct } = violation;
+  const shown = lanes.map(({ process, lines }, lane) => {
+    const matched = cut[lane] as number;
+    const earlier = Math.max(0, matched - recentLines);
+    const events = lines.slice(earlier, matched + 1).map((recent) => lineReport(recent, process));
+    return { process, matched, events, earlier, later: lines.length - earlier - events.length };
+  });
+  const event = shown
+    .flatMap(({ events }) => events)
+    .find(({ index }) => index === line.index) as EventReport;
+  const next = [{ event, kind: 'action', message, conjuncts: [conjunct], possible: [] }] as const;
+  return {
+    ...singlePrefixDivergence(taken.length, next, shown),
+    rule: {
+      name: rule,
+      requirement: rules[rule].requirement,
+      safety: assessSafety(violation, run),
+      loggingHint: rules[rule].loggingHint,
+      evidence: evidence
+        .toSorted((a, b) => a.index - b.index)
+        .map((earlier) => ({
+          file: earlier.event.place.file ?? '',
+          line: earlier.event.place.line ?? 0,
+          note: sentence(earlier),
+        })),
+    },
+  };
+}
+
+function lineReport(line: Line, process: string | undefined): EventReport {
+  const event = process === undefined ? line.event : { ...line.event, process };
+  return { ...eventReport(event, line.index, undefined), text: callText(line) };
+}
+
+function assessSafety({ line, rule }: Violation, run: History): NonNullable<RuleReport['safety']> {
+  const conflict = disagreement(run);
+  if (conflict !== undefined) return { lost: true, reason: `agreement was lost: ${conflict}` };
+  const kept = 'agreement was kept: no two values were chosen or decided';
+  const hasValue = ({ value }: Line): boolean => value === line.value;
+  const decision = run.lines('Decide', line.slot).find(hasValue);
+  if (rule === 'WasRequested' && decision !== undefined && !run.lines('Request').some(hasValue))
+    return { lost: true, reason: `validity was lost: ${outcomeText(decision)}; ${kept}` };
+  const advice = `. This rule only protects agreement; to skip it, add "Waived": ["${rule}"] to the constants`;
+  return { lost: false, reason: `${kept}${rules[rule].isWaivable ? advice : ''}` };
+}
+
+/** Two values in one slot, preferably two decisions. No order of the lines, and no missing line, could excuse them. */
+export function disagreement(run: History): string | undefined {
+  for (const includesChosen of [false, true]) {
+    for (const slot of run.slots) {
+      const outcomes = [...run.lines('Decide', slot), ...(includesChosen ? run.chosen(slot) : [])];
+      const other = outcomes.find(({ value }) => value !== outcomes[0]?.value);
+      if (other !== undefined) return `${outcomeText(outcomes[0] as Line)}, and ${outcomeText(other)}`;
+    }
+  }
+  return undefined;
+}
+
+function outcomeText(line: Line): string {
+  const choice = `a quorum chooses ${valueText(line)} in ballot ${line.ballot.text}${slotText(line)}`;
+  return `${line.action === 'Decide' ? sentence(line) : choice} (${placeText(line)})`;
+}
