@@ -46,6 +46,7 @@ export {
   type SingleInstanceReport,
   setDifference,
   shorten,
+  shortFileNames,
   shrunkTitle,
   specText,
   stateDifferences,

@@ -13,6 +13,7 @@ export {
   shrunkTitle,
   suggestionText,
 } from './text/divergence.js';
+export { shortFileNames } from './text/event-list.js';
 export {
   contradictsInit,
   divergencePlace,

@@ -33,6 +33,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'page/test/page.long',
     'page/test/refinement.long',
     'test/site.long',
+    'validate/eight-processes.long',
   ],
   firefox: ['page/test/page.long'],
   go: ['etcd-raft.long', 'etcdctl-keys.long', 'etcdctl-members.long', 'go-recipes.long'],

@@ -56,7 +56,7 @@ export function BallotDiagram(props: DiagramProps): JSX.Element {
     <>
       <div
         class="ballot-diagram"
-        style={`--columns: ${Math.max(columns.length, 1)}`}
+        style={`--columns: ${Math.max(columns.length, 1)}; --label: ${Math.max(0, ...ballotState.acceptors.map(({ length }) => length))}`}
         role="img"
         aria-label={describeDiagram(ballotState, omitted > 0)}
       >

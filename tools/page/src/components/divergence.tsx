@@ -6,6 +6,7 @@ import type {
   TraceReport,
 } from '@synod/conformance/internal';
 import {
+  firstMismatch,
   placeText as locationText,
   mismatchLabels,
   cutText as prefixSummary,
@@ -16,7 +17,7 @@ import {
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
-import type { RunRow } from './run-list.js';
+import { lineText, type RunRow } from './run-list.js';
 
 interface DivergenceProps {
   readonly report: TraceReport;
@@ -42,28 +43,35 @@ export function DivergencePanels({
   loggedLine,
   goTo,
 }: DivergenceProps): JSX.Element {
-  const { first, suggestions = [], prefixes } = divergence;
-  const enabled = (prefixes[0]?.enabled ?? []).toSorted((a, b) =>
-    a.localeCompare(b, 'en', { numeric: true }),
-  );
+  const { first, suggestions = [], rule } = divergence;
   return (
     <div class="next-column">
+      <RulePanel divergence={divergence} />
       <Panel title="What to check">
         <ol class="todo">
+          {rule?.evidence.map(({ file, line, note }, index) => (
+            <li key={`evidence ${index}`}>
+              <code>
+                {file}:{line}
+              </code>
+              : {note}
+            </li>
+          ))}
           {promiseRow !== undefined && (
             <li>
               <button type="button" class="link" onClick={() => goTo(promiseRow + 1)}>
-                Line {rows[promiseRow]?.number}
+                {lineText(rows[promiseRow], 'Line')}
               </button>
               , where {rows[promiseRow]?.description}. Did the implementation persist this promise? It must be
               durable before the reply is sent, or it is lost on restart.
             </li>
           )}
           {promiseRow === undefined &&
+            rule === undefined &&
             causes.map((rowIndex) => (
               <li key={rowIndex}>
                 <button type="button" class="link" onClick={() => goTo(rowIndex + 1)}>
-                  Line {rows[rowIndex]?.number}
+                  {lineText(rows[rowIndex], 'Line')}
                 </button>{' '}
                 is the last step that changed a value that this step depends on: {rows[rowIndex]?.description}
                 .
@@ -81,23 +89,55 @@ export function DivergencePanels({
               : 'As a trace event:'}
             <code class="raw">{rawEventText(first)}</code>
           </li>
+          {rule?.loggingHint !== undefined && <li>Usual logging mistakes: {rule.loggingHint}</li>}
           {suggestions.map((suggestion, index) => (
             <li key={index}>Is an event missing? {suggestionText(suggestion, divergence, report.events)}.</li>
           ))}
         </ol>
       </Panel>
-      <Panel title={`Enabled instead of ${first.line === undefined ? 'this step' : `line ${first.line}`}`}>
-        <ul class="labels">
-          {enabled.map((label) => (
-            <li key={label}>
-              <code>{label}</code>
-            </li>
-          ))}
-        </ul>
-        {enabled.length === 0 && <p class="muted">No action is enabled.</p>}
-      </Panel>
+      <EnabledPanel divergence={divergence} />
       <DivergenceDetails report={report} />
     </div>
+  );
+}
+
+function EnabledPanel({
+  divergence: { first, prefixes },
+}: {
+  divergence: DivergenceReport;
+}): JSX.Element | null {
+  const enabled = prefixes[0]?.enabled?.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  if (enabled === undefined) return null;
+  return (
+    <Panel title={`Enabled instead of ${first.line === undefined ? 'this step' : `line ${first.line}`}`}>
+      <ul class="labels">
+        {enabled.map((label) => (
+          <li key={label}>
+            <code>{label}</code>
+          </li>
+        ))}
+      </ul>
+      {enabled.length === 0 && <p class="muted">No action is enabled.</p>}
+    </Panel>
+  );
+}
+
+/** The violated rule of a kit, and whether safety was lost. */
+function RulePanel({ divergence }: { divergence: DivergenceReport }): JSX.Element | null {
+  if (divergence.rule === undefined) return null;
+  const { name, requirement, safety } = divergence.rule;
+  return (
+    <Panel title="Violated rule">
+      <p class="violation">{firstMismatch(divergence)?.mismatch.message}</p>
+      <p>
+        <b>{name}:</b> {requirement}
+      </p>
+      {safety !== undefined && (
+        <p>
+          <b>{safety.lost ? 'Safety was lost:' : 'No loss of safety found:'}</b> {safety.reason}
+        </p>
+      )}
+    </Panel>
   );
 }
 

@@ -8,6 +8,8 @@ import { type Fold, isOpen, layOutRun } from './run-folds.js';
 export interface RunRow {
   /** The line number in the trace, or the step number. */
   readonly number: number;
+  /** The name of the row's file, if the trace has several. */
+  readonly file?: string | undefined;
   readonly description: string;
   readonly label: string;
   /** The process that took the step. */
@@ -43,6 +45,26 @@ const overscanRows = 12;
 export const maxUnscrolledRows = 40;
 const noFolds: readonly Fold[] = [];
 
+/** Formats a row's location as `7` or `a1.log:7`. */
+function placeOf({ file, number }: RunRow): string {
+  return file === undefined ? String(number) : `${file}:${number}`;
+}
+
+/** Formats a row's location for a sentence, as `line 7` or `a1.log:7`. */
+export function lineText(row: RunRow | undefined, word = 'line'): string {
+  return row?.file === undefined ? `${word} ${row?.number}` : placeOf(row);
+}
+
+function longest(rows: readonly RunRow[], textOf: (row: RunRow) => string): number {
+  return rows.reduce((most, row) => Math.max(most, textOf(row).length), 4);
+}
+
+/** Estimates the width at which no row is cut, in rem. */
+export function runWidth(rows: readonly RunRow[]): number {
+  const characters = longest(rows, placeOf) + longest(rows, ({ description }) => description);
+  return characters / 2 + (defaultLanes(rows).length * laneWidth) / 16 + 3;
+}
+
 /** Lists the steps of a run, with one lane per process. Only the rows near the viewport are rendered. */
 export function RunList(props: RunProps): JSX.Element {
   const { rows, position, values, laneOrder, folds = noFolds, loopStart, goTo } = props;
@@ -71,7 +93,7 @@ export function RunList(props: RunProps): JSX.Element {
         ? openFolds.filter(({ first: start }) => start !== fold.first)
         : [...openFolds, fold],
     );
-  const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
+  const digits = useMemo(() => longest(rows, placeOf), [rows]);
   return (
     <div
       class={isLong ? 'run long' : 'run'}
@@ -131,7 +153,7 @@ interface ItemProps extends Pick<RunProps, 'position' | 'goTo'> {
 }
 
 function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.Element {
-  const { marker, number, description, label } = row;
+  const { marker, description, label } = row;
   const kind =
     marker === 'rejected' ? 'failing' : rowIndex >= position || marker === 'unchecked' ? 'future' : '';
   return (
@@ -141,7 +163,7 @@ function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.E
       aria-current={rowIndex === position - 1 ? 'step' : undefined}
     >
       <button type="button" onClick={() => goTo(rowIndex + 1)}>
-        <span class="number">{number}</span>
+        <span class="number">{placeOf(row)}</span>
         <span class="description" title={description}>
           {description}
         </span>

@@ -1,5 +1,5 @@
 import type { Conjunct, EventReport, TraceReport } from '@synod/conformance/internal';
-import { firstMismatch } from '@synod/conformance/text';
+import { firstMismatch, shortFileNames } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
 import type { RunRow } from '../components/run-list.js';
@@ -67,6 +67,7 @@ export function explainDivergence(
   ballotState: BallotState | undefined,
 ): DivergenceExplanation {
   const { text, line, index, action = '', params } = divergence.first;
+  if (divergence.rule !== undefined) return { text: `${text} violates ${divergence.rule.name}.`, row: text };
   const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
   const conjuncts = firstMismatch(divergence)?.mismatch.conjuncts ?? [];
@@ -137,8 +138,14 @@ export function traceRows(
     return hasProcesses ? { ...step, lane: process } : step;
   });
   const reads = messageSources(described.slice(0, allowed));
+  const names = shortFileNames(steps);
   return described.map((step, index): RunRow => {
-    const row = { ...step, number: lineNumber(steps[index], index), reads: reads[index] ?? [] };
+    const row = {
+      ...step,
+      file: names.get(steps[index]?.file),
+      number: lineNumber(steps[index], index),
+      reads: reads[index] ?? [],
+    };
     if (index === violatingIndex) return { ...row, marker: 'rejected' };
     if (report.divergence === undefined || index < allowed) return row;
     if (index > allowed) return { ...row, marker: 'unchecked' };
@@ -168,8 +175,11 @@ function lineNumber(step: TraceStep | undefined, index: number): number {
 }
 
 /** The indexes of the steps that caused the divergence. */
-export function causeIndexes({ steps }: ValidatedTrace): readonly number[] {
-  return steps.flatMap(({ isCause }, index) => (isCause === true ? [index] : []));
+export function causeIndexes({ steps, report }: ValidatedTrace): readonly number[] {
+  const { evidence = [] } = report.divergence?.rule ?? {};
+  const isCited = (step: TraceStep): boolean =>
+    evidence.some(({ file, line }) => file === step.file && line === step.line);
+  return steps.flatMap((step, index) => (step.isCause === true || isCited(step) ? [index] : []));
 }
 
 /** The number of steps before and after the divergence that are never folded. */

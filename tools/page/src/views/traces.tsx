@@ -1,6 +1,6 @@
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { InstancesReport, TraceReport } from '@synod/conformance/internal';
-import { instancesText, recordsText } from '@synod/conformance/text';
+import { filesText, instancesText, recordsText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -9,7 +9,7 @@ import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
 import { InstanceTable } from '../components/instance-table.js';
-import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
+import { lineText, maxUnscrolledRows, RunList, type RunRow, runWidth } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { Warnings } from '../components/verdict.js';
 import {
@@ -163,7 +163,7 @@ function VerdictTable(props: {
           <tr key={index} aria-current={index === props.position ? 'true' : undefined}>
             <th scope="row">
               <button type="button" onClick={() => props.select(index)}>
-                {report.files.join(', ')}
+                {filesText(report)}
               </button>
             </th>
             <td class={isViolation(report) ? 'violation' : ''}>
@@ -241,6 +241,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
       explanation,
       rows,
       folds,
+      width: runWidth(rows),
       causes: causeIndexes(result),
       ...diagramExtent(last === undefined ? [] : [last]),
     };
@@ -262,7 +263,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
       </ViewHeader>
       {report.records !== undefined && <p class="muted">{recordsText(report.records)}</p>}
       <Warnings warnings={warningsOf(report)} />
-      <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
+      <div class={layoutOf(result, derived.width)} style={`--run: ${derived.width}rem`}>
         <Panel
           title="Trace"
           aside={
@@ -291,9 +292,17 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   );
 }
 
+/** A wide list of steps leaves room for only one other column, and a report without states needs no more. */
+function layoutOf({ report, start }: ValidatedTrace, widthRem: number): string {
+  const columns = report.divergence === undefined ? 'two-columns' : 'three-columns';
+  return widthRem > 27 || start === undefined ? `${columns} wide-run` : columns;
+}
+
 /** Formats the position in a trace as a line number rather than a step number. */
 function positionText(rows: readonly RunRow[], position: number): string {
-  return position === 0 ? 'start' : `line ${rows[position - 1]?.number} of ${rows.at(-1)?.number}`;
+  const row = rows[position - 1];
+  if (row === undefined) return 'start';
+  return row.file === undefined ? `${lineText(row)} of ${rows.at(-1)?.number}` : lineText(row);
 }
 
 function TraceSummary({
@@ -324,8 +333,8 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const stepCount = Math.min(position, allowed);
   const state = stateAfter(result, stepCount);
   const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
-  const conditions = isAtDivergence ? falseConjuncts(report) : [];
-  const title = position === 0 ? 'Before the first line' : `After line ${rows[position - 1]?.number}`;
+  const conditions = isAtDivergence && divergence.rule === undefined ? falseConjuncts(report) : [];
+  const title = position === 0 ? 'Before the first line' : `After ${lineText(rows[position - 1])}`;
   return (
     <div class="current">
       {ballotState !== undefined && (

@@ -14,7 +14,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import { escapeInvisible, listedRuns, shorten } from '@synod/conformance/text';
+import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
 import { valueText } from '../state/values.js';
@@ -149,7 +149,7 @@ export function toValidatedTrace(
   report: TraceReport,
   validationResult: ModelValidation | undefined,
 ): ValidatedTrace {
-  const { divergence, matched } = report;
+  const { divergence } = report;
   if (report.instances !== undefined) {
     const instances = listedRuns(report).map((run, i) =>
       toValidatedTrace(run, validationResult?.instances?.[i]),
@@ -157,7 +157,7 @@ export function toValidatedTrace(
     return { report, start: undefined, steps: [], allowed: 0, instances };
   }
   if (validationResult === undefined || report.verdict === 'could not tell')
-    return { report, start: undefined, steps: listedSteps(report), allowed: matched };
+    return { report, start: undefined, ...listedSteps(report) };
   const { order, outcome, search, space } = validationResult.validation;
   // The number of matched events per process.
   const cut = outcome.maximal[0]?.cut ?? order.counts;
@@ -227,11 +227,14 @@ function hiddenStepsByEvent(behaviour: readonly BehaviourStep[]): readonly (read
 }
 
 /** The events that the report itself lists, for when no validation result is available. */
-function listedSteps({ divergence }: TraceReport): readonly TraceStep[] {
-  const events = (divergence?.lanes ?? [])
-    .flatMap((lane) => lane.events)
-    .toSorted((a, b) => a.index - b.index);
-  return events.map(toTraceStep);
+function listedSteps({ divergence, matched }: TraceReport): Pick<ValidatedTrace, 'steps' | 'allowed'> {
+  if (divergence === undefined) return { steps: [], allowed: matched };
+  const { first } = divergence;
+  const [prefix] = orderedPrefixes(divergence);
+  const { before = [], next = [], after = [] } = prefix === undefined ? {} : laneRows(divergence, prefix);
+  const earlier = before.flatMap((row) => (row.type === 'event' ? row.event : []));
+  const later = [...next, ...after].map(({ event }) => event).filter(({ index }) => index !== first.index);
+  return { steps: [...earlier, first, ...later].map(toTraceStep), allowed: earlier.length };
 }
 
 function toTraceStep({ text, file, line, process }: EventReport): TraceStep {

@@ -1,6 +1,7 @@
 import type { Colours } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla';
 import type { DivergenceReport, EventReport, PrefixReport } from '../report.js';
+import { loggedStateText, shortFileNames } from './event-list.js';
 import { columns, shorten } from './layout.js';
 
 /**
@@ -8,11 +9,11 @@ import { columns, shorten } from './layout.js';
  * before the cut if there is only one lane.
  */
 const [rowsBefore, rowsAfter, rowsBeforeSingleLane] = [10, 3, 6];
-/** The minimum width of a lane, and the gap between lanes. */
-const [minLaneWidth, gap] = [10, 2];
+/** The maximum numbers of lanes and of mismatched events, and the gap between lanes. */
+const [maxLanes, maxNextRows, gap] = [5, 8, 2];
 
 /**
- * Draws the events around a cut, with one lane per process: `+` for a matched event, `x` for a next event that does not
+ * Draws the events around a cut, in lanes or as a list: `+` for a matched event, `x` for a next event that does not
  * match, `.` for later events, and `~` for a hidden step. The result fits the width of a CI log viewer.
  */
 export function lanesText(
@@ -25,24 +26,34 @@ export function lanesText(
     divergence.lanes.reduce((sum, lane) => sum + (lane[direction] ?? 0), 0);
   const before = rows.before.slice(-(divergence.lanes.length === 1 ? rowsBeforeSingleLane : rowsBefore));
   const after = rows.after.slice(0, rowsAfter);
-  const drawing = layOut(divergence, [...rows.next, ...before.toReversed(), ...after]);
+  const next = rows.next.slice(0, maxNextRows);
+  const visible = [...before, ...next, ...after].filter((row) => row.type === 'event');
+  const drawing = asLanes(divergence, visible, colours) ?? asList(divergence, visible);
   const draw = (
     mark: string,
     shown: readonly LaneRow[],
     colourize: (text: string) => string,
-  ): readonly string[] => shown.flatMap((row) => drawRow(drawing, mark, row, colourize));
+  ): readonly string[] =>
+    shown.map((row) =>
+      row.type === 'hidden'
+        ? `${drawing.indent}~ ${shorten(row.label, drawing.width - 2)}`
+        : drawing.row(row, (text, width) => colourize(shorten(`${mark} ${text}`, width))),
+    );
+  const hiddenLanes = divergence.lanes.length - new Set(visible.map(({ lane }) => lane)).size;
   return [
-    ...headerText(drawing, divergence, colours),
+    drawing.header,
     ...elided(drawing, omitted('earlier') + rows.before.length - before.length, 'earlier'),
     ...draw('+', before, (text) => text),
     `${drawing.indent}${'-'.repeat(drawing.width)}`,
-    ...draw('x', rows.next, colours.red),
+    ...draw('x', next, colours.red),
     ...draw('.', after, colours.dim),
-    ...elided(drawing, omitted('later') + rows.after.length - after.length, 'later'),
-    ...(drawing.hiddenLaneCount > 0
-      ? [
-          `  ${thousands(drawing.hiddenLaneCount)} more ${drawing.hiddenLaneCount === 1 ? 'process is' : 'processes are'} not shown`,
-        ]
+    ...elided(
+      drawing,
+      omitted('later') + rows.next.length - next.length + rows.after.length - after.length,
+      'later',
+    ),
+    ...(hiddenLanes > 0
+      ? [`  ${thousands(hiddenLanes)} more ${hiddenLanes === 1 ? 'process is' : 'processes are'} not shown`]
       : []),
     legend(before),
   ];
@@ -53,85 +64,68 @@ function legend(before: readonly LaneRow[]): string {
   return `        + matched   x mismatch   . not reached${hidden}`;
 }
 
-type Drawing = ReturnType<typeof layOut>;
+interface Drawing {
+  readonly header: string;
+  /** The space before the events, and their width. */
+  readonly indent: string;
+  readonly width: number;
+  readonly row: (row: EventRow, marked: (text: string, width: number) => string) => string;
+}
 
-/**
- * Chooses which lanes to show, and their widths.
- *
- * @param visibleRows the rows to show, nearest to the cut first
- */
-function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
-  const events = visibleRows.filter((row): row is EventRow => row.type === 'event');
-  const gutter = Math.max(4, ...events.map(({ event }) => lineNumberText(event).length));
+/** One column per process. Returns undefined if they do not fit, or if a lane does not identify the file of a line. */
+function asLanes(
+  divergence: DivergenceReport,
+  rows: readonly EventRow[],
+  colours: Colours,
+): Drawing | undefined {
+  const spansFiles = divergence.lanes.some(({ events }) =>
+    events.some(({ file }) => file !== events[0]?.file),
+  );
+  if (spansFiles || divergence.lanes.length > maxLanes) return undefined;
+  const gutter = Math.max(4, ...rows.map(({ event }) => String(lineNumber(event)).length));
   const indent = ' '.repeat(gutter + 4);
   const available = columns - indent.length;
-  // If not all lanes fit, prefer the lanes that have an unmatched next event.
-  const activeLanes = new Set(events.map(({ lane }) => lane));
-  const maxLanes = Math.max(1, Math.floor((available + gap) / (minLaneWidth + gap)));
-  const lanes = [...activeLanes].slice(0, maxLanes).toSorted((a, b) => a - b);
-  const naturalWidths = lanes.map(
-    (lane) =>
-      Math.max(
-        (divergence.lanes[lane]?.process ?? '').length,
-        ...events.filter((row) => row.lane === lane).map(({ event }) => event.text.length),
-      ) + 2,
-  );
-  const availableWidth = available - gap * (lanes.length - 1);
-  const widths = fitWidths(naturalWidths, availableWidth);
+  const offsets: number[] = [];
+  let names = '';
+  for (const [lane, { process = '' }] of divergence.lanes.entries()) {
+    const lengths = rows.filter((row) => row.lane === lane).map(({ event }) => event.text.length);
+    offsets.push(names.length);
+    if (lengths.length > 0) names += process.padEnd(Math.max(process.length, ...lengths) + 2 + gap);
+  }
+  const width = names.length - gap;
+  if (width > available && divergence.lanes.length > 1) return undefined;
+  const heads = shorten(names.trimEnd(), available);
   return {
-    lanes,
-    widths: new Map(lanes.map((lane, i) => [lane, widths[i] as number])),
-    /** The number of lanes not shown. */
-    hiddenLaneCount: divergence.lanes.length - lanes.length,
-    /** The width of the line numbers. */
-    gutter,
+    header: `  ${'line'.padStart(gutter)}${heads === '' ? '' : `  ${colours.bold(heads)}`}`,
     indent,
-    width: Math.max(
-      20,
-      widths.reduce((sum, width) => sum + width, gap * (lanes.length - 1)),
-    ),
+    width: Math.max(20, Math.min(width, available)),
+    row: ({ lane, event }, marked) =>
+      `  ${String(lineNumber(event)).padStart(gutter)}  ${' '.repeat(offsets[lane] ?? 0)}${marked(event.text, available)}`,
   };
 }
 
-/** Gives each lane its natural width, narrowing the widest until all fit. */
-function fitWidths(naturalWidths: readonly number[], availableWidth: number): readonly number[] {
-  let limit = Math.max(0, ...naturalWidths);
-  const total = (): number => naturalWidths.reduce((sum, width) => sum + Math.min(width, limit), 0);
-  while (total() > availableWidth && limit > 1) limit--;
-  return naturalWidths.map((width) => Math.min(width, limit));
-}
-
-function headerText(drawing: Drawing, { lanes }: DivergenceReport, colours: Colours): readonly string[] {
-  const names = drawing.lanes.map((lane) => lanes[lane]?.process ?? '');
-  const cells = drawing.lanes.map((lane, i) => cell(drawing, lane, names[i] as string));
-  const headerRow = cells.join(' '.repeat(gap)).trimEnd();
-  if (headerRow === '') return [`  ${'line'.padStart(drawing.gutter)}`];
-  return [`  ${'line'.padStart(drawing.gutter)}  ${colours.bold(headerRow)}`];
-}
-
-function drawRow(
-  drawing: Drawing,
-  mark: string,
-  row: LaneRow,
-  colourize: (text: string) => string,
-): readonly string[] {
-  if (row.type === 'hidden') return [`${drawing.indent}~ ${shorten(row.label, drawing.width - 2)}`];
-  const { lanes, gutter } = drawing;
-  if (!lanes.includes(row.lane)) return [];
-  const before = lanes.slice(0, lanes.indexOf(row.lane));
-  const skip = before.map((lane) => ' '.repeat((drawing.widths.get(lane) as number) + gap)).join('');
-  const text = cell(drawing, row.lane, `${mark} ${row.event.text}`).trimEnd();
-  return [`  ${lineNumberText(row.event).padStart(gutter)}  ${skip}${colourize(text)}`];
+/** One column for all processes, which leaves room for each event's file and logged state. */
+function asList({ lanes }: DivergenceReport, rows: readonly EventRow[]): Drawing {
+  const names = shortFileNames(lanes.flatMap(({ events }) => events));
+  const labelOf = ({ lane, event }: EventRow): string => {
+    const place = `${names.get(event.file)?.concat(':') ?? ''}${lineNumber(event)}`;
+    const process = lanes[lane]?.process ?? event.process ?? '';
+    return place.startsWith(`${process}.`) ? place : `${place} ${shorten(process, 24)}`.trimEnd();
+  };
+  const textOf = ({ event }: EventRow): string => `${event.text}  ${loggedStateText(event)}`.trimEnd();
+  const gutter = Math.max(4, ...rows.map((row) => labelOf(row).length));
+  const available = Math.max(40, columns - gutter - 4);
+  return {
+    header: `  ${'line'.padEnd(gutter)}  event`,
+    indent: ' '.repeat(gutter + 4),
+    width: Math.min(available, Math.max(20, ...rows.map((row) => textOf(row).length + 2))),
+    row: (row, marked) => `  ${labelOf(row).padEnd(gutter)}  ${marked(textOf(row), available)}`,
+  };
 }
 
 /** An event's line number, or its position if it has no line. */
-function lineNumberText({ line, index }: EventRow['event']): string {
-  return String(line ?? index + 1);
-}
-
-function cell(drawing: Drawing, lane: number, text: string): string {
-  const width = drawing.widths.get(lane) as number;
-  return shorten(text, width).padEnd(width);
+function lineNumber({ line, index }: EventReport): number {
+  return line ?? index + 1;
 }
 
 function elided(drawing: Drawing, count: number, direction: string): readonly string[] {

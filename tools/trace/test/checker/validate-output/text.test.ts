@@ -117,7 +117,7 @@ describe('the per-process lanes', () => {
       plain,
     ).split('\n');
     const drawn = lines.filter(
-      (line) => /^ +\d+ {2}/.test(line) || line.startsWith('  line') || line.includes('----'),
+      (line) => /^ +\d+ (?: |process)/.test(line) || line.startsWith('  line') || line.includes('----'),
     );
     expect(drawn.length).toBeGreaterThan(processes > 8 ? 8 : processes);
     expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(100);
@@ -126,7 +126,7 @@ describe('the per-process lanes', () => {
   it('always include the processes that have an unmatched event', () => {
     const text = reportText([reportWithProcesses(30, 'Act')], plain);
     expect(text.match(/^ .* x Act/gm)).toHaveLength(2);
-    expect(text).toContain('  23 more processes are not shown');
+    expect(text).toContain('  18 more processes are not shown');
   });
 
   it('do not mark an event as rejected if it is waiting for other events', () => {
