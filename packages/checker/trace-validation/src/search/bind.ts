@@ -249,7 +249,7 @@ export class Binder {
     }
     if (arity === undefined) {
       this.#warnings.add(
-        "parameters are not compared, because the graph's transitions have none. Use an export that labels each transition with its parameters.",
+        'parameters are not compared, because the graph\'s transitions have none. Use "synod export --spec MODULE.tla", which labels each transition with its parameters.',
       );
       return [];
     }

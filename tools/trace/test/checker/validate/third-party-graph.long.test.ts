@@ -66,7 +66,7 @@ const overflow = write('over.ndjson', [
   '{"action":"Fill","params":{"n":2}}',
 ]);
 const notCompared =
-  "parameters are not compared, because the graph's transitions have none. Use an export that labels each transition with its parameters.";
+  'parameters are not compared, because the graph\'s transitions have none. Use "synod export --spec MODULE.tla", which labels each transition with its parameters.';
 
 describe('a graph without parameters', () => {
   it('warns once that parameters cannot be compared, and validates the rest', slow, async () => {
