@@ -1,9 +1,10 @@
 import type { TlaSet } from '@synod/tla';
 
-declare const value: unique symbol;
-
-/** A value that may be proposed: a model value, a string or a number. */
-export type Value = (symbol | string | number) & { readonly [value]: never };
+/**
+ * A value that may be proposed: a model value, a string or a number. The tag is never set. It keeps the types of
+ * different constants apart, and is optional so that a literal needs no cast.
+ */
+export type Value = (symbol | string | number) & { readonly '~constant'?: 'Value' };
 
 /** The constants of Consensus. */
 export type Constants = {

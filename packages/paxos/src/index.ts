@@ -4,15 +4,14 @@
  * @packageDocumentation
  */
 
+export { Phase1b, Phase2b } from './checked-actions.js';
 export { NoneAssumption } from './constants.js';
 export { InductiveInv, LastVote } from './InductiveInv.js';
 export { Init } from './Init.js';
 export { Inv } from './Inv.js';
 export { Next } from './Next.js';
 export { Phase1a } from './Phase1a.js';
-export { Phase1b } from './Phase1b.js';
 export { Phase2a } from './Phase2a.js';
-export { Phase2b } from './Phase2b.js';
 export { Send } from './Send.js';
 export { Paxos } from './specification.js';
 export type {

@@ -1,10 +1,8 @@
 import type { TlaFunction, TlaSet } from '@synod/tla';
 import type { Acceptor, Ballot, BallotOrNone, Value, Constants as VotingConstants } from '@synod/voting';
 
-declare const none: unique symbol;
-
 /** The type of the constant None. */
-export type None = (symbol | string | number) & { readonly [none]: never };
+export type None = (symbol | string | number) & { readonly '~constant'?: 'None' };
 
 /** Prepare: requests a promise for ballot `bal`. */
 export type Message1a = { readonly type: '1a'; readonly bal: Ballot };

@@ -1,5 +1,6 @@
 import { type Constants as Assignment, assume, integer, readConstants, scalar, setOf } from '@synod/spec';
 import { BallotAssumption, QuorumAssumption } from './assumptions.js';
+import { quorumAdvice } from './quorum-advice.js';
 import type { Constants } from './state.js';
 
 /**
@@ -21,11 +22,6 @@ export function constants(assignment: Assignment): Constants {
 
 /** Checks Voting's assumptions about its constants. Paxos makes the same assumptions. */
 export function assumeVoting(module: string, k: Constants): void {
-  assume(
-    module,
-    'QuorumAssumption',
-    QuorumAssumption(k),
-    'a quorum contains a non-acceptor, or two quorums are disjoint; change Quorum',
-  );
+  assume(module, 'QuorumAssumption', QuorumAssumption(k), quorumAdvice(k));
   assume(module, 'BallotAssumption', BallotAssumption(k), 'Ballot must be 0..n for some n, without gaps');
 }

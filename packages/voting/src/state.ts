@@ -1,14 +1,11 @@
 import type { Value } from '@synod/consensus';
 import type { TlaFunction, TlaSet } from '@synod/tla';
 
-declare const acceptor: unique symbol;
-declare const ballot: unique symbol;
-
 /** A process that votes. */
-export type Acceptor = (symbol | string | number) & { readonly [acceptor]: never };
+export type Acceptor = (symbol | string | number) & { readonly '~constant'?: 'Acceptor' };
 
 /** A ballot number: 0, 1, 2, … */
-export type Ballot = number & { readonly [ballot]: never };
+export type Ballot = number & { readonly '~constant'?: 'Ballot' };
 
 /** A ballot, or -1 for "none yet", which is below all ballots. */
 export type BallotOrNone = Ballot | -1;

@@ -3,12 +3,12 @@ import { operator } from '@synod/spec';
 import { equal, exists, forAll, implies, set } from '@synod/tla';
 import { Inv, OneVote, VotesSafe } from './invariants.js';
 import { NoneOtherChoosableAt, SafeAt, ShowsSafeAt } from './safety.js';
-import type { Ballot, Predicate } from './state.js';
+import type { Predicate } from './state.js';
 import { ChosenAt, chosen } from './votes.js';
 
 /** @spec Voting!AllSafeAtZero */
 export const AllSafeAtZero: Predicate = operator((k, s) => {
-  return forAll(k.Value, (v) => SafeAt(k, s, 0 as Ballot, v));              // \A v \in Value : SafeAt(0, v)
+  return forAll(k.Value, (v) => SafeAt(k, s, 0, v));                        // \A v \in Value : SafeAt(0, v)
 });
 
 /** @spec Voting!ChoosableThm */

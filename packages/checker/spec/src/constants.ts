@@ -1,4 +1,4 @@
-import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
+import { InputError, isTuple, key, set, TlaSet, type TlaValue } from '@synod/tla';
 
 /** The expected type of a constant. */
 export interface Shape {
@@ -25,7 +25,7 @@ export function setOf(element: Shape): Shape {
 }
 
 /**
- * Validates the constants that a cfg file assigns to a module.
+ * Validates the constants that a cfg file assigns to a module. Arrays become sets where the shape requires that.
  *
  * @throws InputError if a constant is missing, has the wrong shape, or is not declared by the module
  */
@@ -41,17 +41,26 @@ export function readConstants(
       throw new InputError('unknown-constant', message);
     }
   }
+  const sets: Record<string, TlaValue> = {};
   for (const [name, shape] of Object.entries(shapes)) {
     const value = assignment[name];
     if (value === undefined) {
       throw new InputError('missing-constant', `the constant ${name} of ${module} has no value`);
     }
-    if (!shape.fits(value)) {
-      const message = `the constant ${name} of ${module} must be ${shape.what}, got ${constantKey(name, value)}`;
+    if (shape.fits(value)) continue;
+    const given = constantKey(name, value);
+    const converted = arraysToSets(value);
+    if (!shape.fits(converted)) {
+      const message = `the constant ${name} of ${module} must be ${shape.what}, got ${given}`;
       throw new InputError('bad-constant', message);
     }
+    sets[name] = converted;
   }
-  return assignment;
+  return Object.keys(sets).length === 0 ? assignment : { ...assignment, ...sets };
+}
+
+function arraysToSets(value: TlaValue): TlaValue {
+  return isTuple(value) || value instanceof TlaSet ? set(Array.from(value, arraysToSets)) : value;
 }
 
 function constantKey(name: string, value: TlaValue): string {

@@ -12,6 +12,7 @@ export * from './memoized-operator.js';
 export { randomNumbers } from './random.js';
 export { type Components, countComponents, createSccFinder, type SccFinder } from './scc.js';
 export { depth, type Paths, shortestPaths } from './shortest-paths.js';
+export { single } from './single.js';
 export * from './specification.js';
 export { GraphBuilder, type StateGraph } from './state-graph.js';
 export * from './transition-system.js';

@@ -76,7 +76,7 @@ export interface Specification<K = unknown, S = unknown, V extends Vocabulary = 
   /** The name of the module's next-state action if it is not `Next`, such as `LeaderNext`. */
   readonly nextName?: string;
   /**
-   * Validates the constants of a model.
+   * Validates the constants of a model. The bundled specifications accept an array for a set.
    *
    * @throws InputError if a constant is missing or has the wrong shape, or if an ASSUME is false
    */

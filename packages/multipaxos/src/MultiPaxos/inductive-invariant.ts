@@ -17,7 +17,7 @@ export function Voted(state: Sent, a: Acceptor, b: Ballot, s: Slot, v: Command):
 /** r is NoVote, or a vote that a has cast in slot s. @spec MultiPaxos!IsVote */
 export function IsVote(k: Constants, state: Sent, a: Acceptor, s: Slot, r: Vote): boolean {
   return equal(r, NoVote(k))                                                // r = NoVote
-    || Voted(state, a, r.bal as Ballot, s, r.val as Command);               // \/ Voted(a, r.bal, s, r.val)
+    || Voted(state, a, r.bal, s, r.val as Command);                         // \/ Voted(a, r.bal, s, r.val)
 }
 
 /** An acceptor records only votes that it cast, and none above its maxBal. @spec MultiPaxos!AcceptorInv */

@@ -2,14 +2,11 @@ import type { TlaFunction, TlaSet } from '@synod/tla';
 import type { Acceptor, Ballot, BallotOrNone, Quorum } from '@synod/voting';
 import type { Command } from '../Log/index.js';
 
-declare const slot: unique symbol;
-declare const none: unique symbol;
-
 /** A position in the log: 1, 2, 3, … */
-export type Slot = number & { readonly [slot]: never };
+export type Slot = number & { readonly '~constant'?: 'Slot' };
 
 /** The type of the constant None. */
-export type None = (symbol | string | number) & { readonly [none]: never };
+export type None = (symbol | string | number) & { readonly '~constant'?: 'None' };
 
 /** An acceptor's last vote for a slot: a command in a ballot, or None and -1. @spec MultiPaxos!Vote */
 export type Vote = { readonly bal: Ballot; readonly val: Command } | { readonly bal: -1; readonly val: None };

@@ -25,8 +25,8 @@ export function packageDir(name: string): string {
   return dirname(dirname(fileURLToPath(import.meta.resolve(`@synod/${name}`))));
 }
 
-/** Files that contain no definitions. */
-const skippedFiles = new Set(['index.js', 'state.js']);
+/** Files that transcribe no definitions. */
+const skippedFiles = new Set(['index.js', 'state.js', 'checked-actions.js', 'quorum-advice.js']);
 
 /**
  * Reads the compiled files of a package's modules, sorted by name.

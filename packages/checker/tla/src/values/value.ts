@@ -41,6 +41,30 @@ export function nameOf(value: ModelValue): string {
  */
 abstract class Keyed {
   abstract get key(): string;
+
+  static {
+    // Defined here, because a declaration file cannot name this symbol without Node's types.
+    Object.defineProperty(Keyed.prototype, Symbol.for('nodejs.util.inspect.custom'), {
+      value: inspectAsTla,
+      writable: true,
+    });
+  }
+}
+
+/** Makes `console.log` print TLA+ text. A long set of composite values, such as messages, gets a line for each. */
+function inspectAsTla(this: Keyed, _depth: number, { breakLength = 80 } = {}): unknown {
+  if (
+    this instanceof TlaSet &&
+    this.key.length > breakLength &&
+    this.some((element) => typeof element === 'object')
+  )
+    return `{\n  ${this.keys.join(',\n  ')}\n}`;
+  try {
+    return this.key;
+  } catch {
+    // A function that holds an invalid value has no key, and is printed as an object.
+    return this;
+  }
 }
 
 /**

@@ -20,7 +20,7 @@ export const assumptions: readonly StateWitness[] = [
       'Voting!QuorumAssumption:forAll(k.Quorum)→exists#3',
       'Voting!QuorumAssumption:Q1 in intersection(Q1,Q2)→Q2',
       "Voting!constants:assumeVoting('Voting',k)→left out",
-      "Voting!assumeVoting:assume(module,'QuorumAssumption',Quo…oint;change Quorum')→left out",
+      "Voting!assumeVoting:assume(module,'QuorumAssumption',Quo…(k),quorumAdvice(k))→left out",
     ],
   },
   {

@@ -1,0 +1,21 @@
+import { EvaluationError, key, set, type TlaValue } from '@synod/tla';
+
+/**
+ * Returns the one state that `Init` or an action yields. Equal states count once.
+ *
+ * @param condition selects among the states of a nondeterministic action
+ * @throws EvaluationError if there is no such state, or more than one
+ */
+export function single<S extends TlaValue>(
+  states: Iterable<S>,
+  condition: (state: S) => boolean = () => true,
+): S {
+  const all = set(states);
+  if (all.size === 0) throw new EvaluationError('expected one state, but the action is not enabled');
+  const [first, second] = all.filter(condition);
+  if (first === undefined) throw new EvaluationError('expected one state, but none satisfies the condition');
+  if (second === undefined) return first;
+  throw new EvaluationError(
+    `expected one state, but there are several; select one with a condition. Two of them:\n${key(first)}\n${key(second)}`,
+  );
+}
