@@ -14,5 +14,5 @@ it('the README contains the tested example', () => {
 
 it('the example behaves as the README says', () => {
   expect(agreement()).toEqual([3, true]);
-  expect(successors.map((state) => key(state.chosen))).toEqual(['{v1}', '{v2}']);
+  expect(successors.map((state) => key(state.chosen))).toEqual(['{"x"}', '{"y"}']);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { chosenBeforeAndAfter } from './readme-example.js';
+import { chosen } from './readme-example.js';
 
 it('the README contains the tested example', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -12,5 +12,5 @@ it('the README contains the tested example', () => {
 });
 
 it('the example chooses a value', () => {
-  expect(chosenBeforeAndAfter()).toEqual(['{}', '{v2}']);
+  expect(chosen).toEqual(['y']);
 });

@@ -1,20 +1,10 @@
-import { explore, instantiate } from '@synod/spec';
-import { key, modelValue, set } from '@synod/tla';
-import { chosen, Voting } from '@synod/voting';
+import { single } from '@synod/spec';
+import { C, IncreaseMaxBal, Init, type Value, VoteFor, Voting } from '@synod/voting';
 
-const [a1, a2, a3] = [modelValue('a1'), modelValue('a2'), modelValue('a3')];
+const k = Voting.constants({ Value: ['x', 'y'], Acceptor: ['a', 'b'], Quorum: [['a', 'b']], Ballot: [0] });
 
-// Any sets of acceptors can be quorums, provided that every two of them intersect.
-const constants = {
-  Value: set([modelValue('v1'), modelValue('v2')]),
-  Acceptor: set([a1, a2, a3]),
-  Quorum: set([set([a1, a2]), set([a1, a3]), set([a2, a3])]),
-  Ballot: set([0, 1]),
-};
+let s = single(Init(k));
+for (const a of k.Acceptor) s = single(IncreaseMaxBal(s, a, 0));
+for (const a of k.Acceptor) s = single(VoteFor(k, s, a, 0, 'y'));
 
-/** The sets of chosen values, over all states of the model. */
-export function outcomes(): readonly string[] {
-  const { states } = explore(instantiate(Voting, constants));
-  const k = Voting.constants(constants);
-  return [...new Set(states.map((state) => key(chosen(k, state))))].toSorted();
-}
+export const chosen: readonly Value[] = [...C(k, s).chosen];

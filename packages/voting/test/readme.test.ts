@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { outcomes } from './readme-example.js';
+import { chosen } from './readme-example.js';
 
 it('the README contains the tested example', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -11,6 +11,6 @@ it('the README contains the tested example', () => {
   expect(readme).toContain(`\`\`\`ts\n${example}\`\`\`\n`);
 });
 
-it('the example chooses nothing or one value', () => {
-  expect(outcomes()).toEqual(['{v1}', '{v2}', '{}']);
+it('the example chooses a value', () => {
+  expect(chosen).toEqual(['y']);
 });

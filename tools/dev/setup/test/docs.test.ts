@@ -72,7 +72,8 @@ it('examples import only the entry points of the synod package', () => {
 
 it('pages for users name no workspace package, because only the workspace can import one', () => {
   const forUsers = allPages.filter(
-    (page) => !/^(?:tools\/(?:dev|trace)|packages\/shared\/testing)\//.test(page),
+    (page) =>
+      page !== 'CONTRIBUTING.md' && !/^(?:tools\/(?:dev|trace)|packages\/shared\/testing)\//.test(page),
   );
   expect(forUsers.filter((page) => /@synod\/\w/.test(read(page)))).toEqual([]);
 });
