@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { zod } from '../read/bundled-zod.js';
 import { stepSchema } from '../read/line-schema.js';
 import { type CommonFields, type MappingFile } from './file.js';
 
@@ -124,7 +125,7 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
         .describe(
           "The action's parameters: an object keyed by name, or an array of all parameters in order.",
         ),
-      step: stepSchema(z),
+      step: stepSchema(zod()),
       ...common,
     })
     .meta({
