@@ -34,8 +34,20 @@ export function divergenceReport(
     .flatMap(({ events }) => events)
     .find(({ index }) => index === line.index) as EventReport;
   const next = [{ event, kind: 'action', message, conjuncts: [conjunct], possible: [] }] as const;
+  const divergence = singlePrefixDivergence(taken.length, next, shown);
+  // Without the order of the merge, a vote could be listed above its proposal.
+  const listed = new Set(shown.flatMap(({ events }) => events.map(({ index }) => index)));
+  const behaviour = taken
+    .filter(({ index }) => listed.has(index))
+    .map((step) => ({ label: callText(step), event: step.index }));
+  const omitted = taken.length - behaviour.length;
   return {
-    ...singlePrefixDivergence(taken.length, next, shown),
+    ...divergence,
+    prefixes: divergence.prefixes.map((prefix) => ({
+      ...prefix,
+      behaviour,
+      ...(omitted > 0 && { earlier: omitted }),
+    })),
     rule: {
       name: rule,
       requirement: rules[rule].requirement,

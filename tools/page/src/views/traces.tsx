@@ -236,7 +236,8 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
     const last = stateAfter(result, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
     const rows = traceRows(result, explanation);
-    const folds = rows.length > maxUnscrolledRows ? traceFolds(result, rows) : [];
+    const folds =
+      rows.length > maxUnscrolledRows || divergence?.rule !== undefined ? traceFolds(result, rows) : [];
     return {
       explanation,
       rows,

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput } from '@synod/conformance/internal';
@@ -58,7 +59,10 @@ export async function printReports(
     )
   )
     console.log(
-      [reportText(reports, colours), ...(skippedText === undefined ? [] : [skippedText])].join('\n\n'),
+      [
+        reportText(reports, colours, options.perDirectory),
+        ...(skippedText === undefined ? [] : [skippedText]),
+      ].join('\n\n'),
     );
   if (shardLine !== undefined && options.json !== true)
     console.log(
@@ -106,16 +110,27 @@ export function reportsJson({ conclusion, executions, skippedFiles, shard }: Con
 }
 
 /** Formats every divergence, followed by a table with one row per execution, and by what was not checked. */
-export function reportText(reports: readonly TraceReport[], colours: Colours): string {
+export function reportText(reports: readonly TraceReport[], colours: Colours, perDirectory = false): string {
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
   const printable = reports.map((report) => escapeInvisible(report));
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
   const table = [
     reportTable(printable, colours),
     ...reports.flatMap(recordLines),
-    ...uncheckedLines(printable.flatMap(uncheckedOf)),
+    ...(perDirectory ? uncheckedByRun(printable) : uncheckedLines(printable.flatMap(uncheckedOf))),
   ].join('\n');
   return [...divergences, ...ranges, ...printable.flatMap(instanceTotals), table].join('\n\n');
+}
+
+/** Lists what was not checked and, unless that applies to all runs, in which. */
+function uncheckedByRun(reports: readonly TraceReport[]): readonly string[] {
+  const lines = reports.map((report) => uncheckedLines(uncheckedOf(report)));
+  return [...new Set(lines.flat())].map((line) => {
+    const runs = reports
+      .filter((_, index) => lines[index]?.includes(line))
+      .map(({ files }) => dirname(files[0] ?? ''));
+    return runs.length === reports.length ? line : `${line} (in ${filesText({ files: runs })})`;
+  });
 }
 
 /** For a partitioned log, formats the totals, and why the listed instances are inconclusive. */

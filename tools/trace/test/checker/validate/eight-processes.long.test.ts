@@ -47,7 +47,33 @@ const raftTraces = (): string[] =>
     ]),
   );
 
+const kitActions: Record<string, string> = { promise: 'Promise', propose: 'Propose', accepted: 'Accept' };
+const kitTraces = (): string[] =>
+  nodes.map((name) =>
+    writeJson(`${name}.ndjson`, [
+      { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors } },
+      ...lines
+        .filter(({ node, event }) => node === name && event in kitActions)
+        .map(({ node, event, ballot, value }) => ({
+          action: kitActions[event],
+          params: {
+            node,
+            slot: 17,
+            ballot: [ballot + 8, `proposer-${(ballot % 3) + 1}`],
+            ...(event !== 'promise' && { value }),
+          },
+        })),
+    ]),
+  );
+
 describe.each([
+  {
+    spec: 'ObservedPaxos',
+    inputs: kitTraces,
+    row: /proposer-3\.ndjson:3 +\+ Propose.*\+ Accept\(acceptor-1, 17, \[13,"proposer-3"\], "red"\)/s,
+    cause: 'acceptor-4.ndjson:6: acceptor-4 promises',
+    rejected: 'acceptor-4.ndjson:7',
+  },
   {
     spec: 'Paxos',
     inputs: () => [...paxosLogs(paxosMapping), '--engine', 'model'],

@@ -55,6 +55,10 @@ const raftMapping = {
 };
 const raftLogs: Files = { 'b.log': [{ event: 'vote', node: 'b' }], 'c.log': [{ event: 'vote', node: 'c' }] };
 
+const kitHeader = { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: ['a', 'b', 'c'] } };
+const promise = (node: string) => [kitHeader, { action: 'Promise', params: { node, ballot: 1 } }];
+const promises: Files = { 'b.log': promise('b'), 'c.log': promise('c') };
+
 describe('a process that took no step', () => {
   it('is named in the output of a strict pass', () => {
     const { synod } = setUp({ down: { ...ballotLogs('red'), 'n3.log': started } }, paxosMapping);
@@ -67,6 +71,7 @@ describe('a process that took no step', () => {
   describe.each([
     ['Paxos logs', ballotLogs('red'), started, paxosMapping, 'model'],
     ['Paxos traces', clocked, `${clockHeader}\n`, undefined, undefined],
+    ['Paxos kit traces', promises, `${JSON.stringify(kitHeader)}\n`, undefined, undefined],
     ['Raft logs', raftLogs, started, raftMapping, undefined],
     ['Raft traces', election, `${JSON.stringify(raftHeader)}\n`, undefined, undefined],
   ] as const)('in %s', (_, others, silent, mapping, engine) => {
@@ -138,6 +143,14 @@ describe('--per-directory', () => {
       expect((await setUp({ elected, failed }).validate(perDirectory)).verdict).toBe('could not tell');
     },
   );
+
+  it('says in which runs something was not checked', () => {
+    const { synod } = setUp({
+      all: { ...promises, 'a.log': promise('a') },
+      down: { ...promises, 'a.log': '' },
+    });
+    expect(synod('validate runs --per-directory').stdout).toMatch(/^not checked: .* \(in runs.down\)$/m);
+  });
 
   it('puts each run in exactly one shard', async () => {
     const { validate } = setUp(Object.fromEntries(Array.from({ length: 9 }, (_, n) => [`run${n}`, elected])));
