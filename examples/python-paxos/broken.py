@@ -1,8 +1,9 @@
-"""Acceptors and proposers with one seeded bug each. Each bug needs a specific message order or crash to trigger."""
+"""Acceptors, proposers and learners with one seeded bug each. Most need a specific message order or crash."""
 
 from __future__ import annotations
 
 from acceptor import Acceptor
+from learner import Learner
 from proposer import Proposer
 
 
@@ -41,12 +42,38 @@ class TakesAnyMajority(Proposer):
         return 2 * len(self.promises) > len(self.contacted)
 
 
+class AdoptsPlaceholder(Proposer):
+    """Takes the "None" of an acceptor that has never voted for a value."""
+
+    def choose(self) -> str:
+        return max((promise["mbal"], promise["mval"]) for promise in self.promises.values())[1]
+
+
+class CountsDuplicates(Learner):
+    """Counts messages instead of acceptors."""
+
+    def support(self, vote: dict) -> int:
+        return sum(other["bal"] == vote["bal"] for other in self.votes)
+
+
+class MixesBallots(Learner):
+    """Adds up the votes for a value in different ballots."""
+
+    def support(self, vote: dict) -> int:
+        return len({other["acc"] for other in self.votes if other["val"] == vote["val"]})
+
+
 ACCEPTORS = {
     "votes-below-promise": VotesBelowPromise,
     "forgets-promise": ForgetsPromise,
     "hides-vote": HidesVote,
 }
-PROPOSERS = {"ignores-votes": IgnoresVotes, "takes-any-majority": TakesAnyMajority}
+PROPOSERS = {
+    "ignores-votes": IgnoresVotes,
+    "takes-any-majority": TakesAnyMajority,
+    "adopts-placeholder": AdoptsPlaceholder,
+}
+LEARNERS = {"counts-duplicates": CountsDuplicates, "mixes-ballots": MixesBallots}
 
 
 def acceptor_class(bug: str) -> type[Acceptor]:
@@ -55,3 +82,7 @@ def acceptor_class(bug: str) -> type[Acceptor]:
 
 def proposer_class(bug: str) -> type[Proposer]:
     return PROPOSERS.get(bug, Proposer)
+
+
+def learner_class(bug: str) -> type[Learner]:
+    return LEARNERS.get(bug, Learner)

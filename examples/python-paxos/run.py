@@ -1,4 +1,4 @@
-"""Runs three acceptors and two proposers as separate processes, and writes their traces to a directory.
+"""Runs three acceptors, a learner and one proposer per ballot as separate processes, which record what they do.
 
 A scenario specifies which messages are delivered and when, and drops all others, so it reproduces a bug every time.
 """
@@ -13,11 +13,12 @@ import sys
 from pathlib import Path
 from typing import Union
 
-from broken import ACCEPTORS, PROPOSERS
+from broken import ACCEPTORS, LEARNERS, PROPOSERS
 
 PROCESS = Path(__file__).resolve().parent / "process.py"
 NAMES = ["a1", "a2", "a3"]
-VALUES = {0: "v1", 1: "v2"}
+SERVERS = [*NAMES, "learner"]
+BALLOTS = range(5)
 
 Step = Union[tuple[str, int, str], tuple[str, str]]
 """("prepare", 0, "a1 a2"): ballot 0 runs phase 1 with a1 and a2. ("restart", "a1"): a1 is killed and restarted."""
@@ -43,6 +44,10 @@ SCENARIOS: dict[str, list[Step]] = {
     ],
     # Only one acceptor is reachable.
     "alone": [("prepare", 0, "a1"), ("propose", 0, "a1")],
+    # The proposal reaches only one acceptor, but twice.
+    "duplicate": [("prepare", 0, "a1 a2"), ("propose", 0, "a1 a1")],
+    # Two ballots get one vote each, for the same value.
+    "split": [("prepare", 0, "a1 a2"), ("propose", 0, "a1"), ("prepare", 1, "a1 a2"), ("propose", 1, "a2")],
 }
 
 
@@ -69,36 +74,46 @@ class Child:
 
 
 class Cluster:
-    def __init__(self, directory: Path, bug: str) -> None:
-        self.directory, self.bug = str(directory), bug
+    def __init__(self, logs: Path, traces: Path, bug: str) -> None:
+        self.arguments = [str(logs), str(traces), bug]
         self.ports: dict[str, int] = {}
-        self.acceptors: dict[str, Child] = {}
+        self.servers: dict[str, Child] = {}
         self.proposers: dict[int, Child] = {}
 
-    def start(self) -> None:
-        for name in NAMES:
-            self.start_acceptor(name)
-        for bal, value in VALUES.items():
-            self.proposers[bal] = Child("proposer", str(bal), value, self.directory, self.bug)
-
-    def start_acceptor(self, name: str) -> None:
-        self.acceptors[name] = Child("acceptor", name, self.directory, self.bug)
-        self.ports[name] = self.acceptors[name].receive()["port"]
+    def start(self, name: str) -> None:
+        self.servers[name] = Child("acceptor" if name in NAMES else "learner", name, *self.arguments)
+        self.ports[name] = self.servers[name].receive()["port"]
 
     def begin(self, phase: str, bal: int, acceptors: list[str]) -> None:
-        self.proposers[bal].send({"do": phase, "acceptors": {name: self.ports[name] for name in acceptors}})
+        if bal not in self.proposers:
+            self.proposers[bal] = Child("proposer", f"p{bal}", *self.arguments, str(bal), f"v{bal + 1}")
+        self.proposers[bal].send({"do": phase, "to": acceptors, "ports": self.ports})
 
     def end(self, phase: str, bal: int) -> None:
         print(f"ballot {bal}, {phase}: {self.proposers[bal].receive()['done']}")
 
     def restart(self, name: str) -> None:
-        self.acceptors[name].kill()
-        self.start_acceptor(name)
+        self.servers[name].kill()
+        self.start(name)
         print(f"{name} is killed and restarted")
 
     def stop(self) -> None:
-        for child in [*self.acceptors.values(), *self.proposers.values()]:
+        for child in [*self.servers.values(), *self.proposers.values()]:
             child.kill()
+
+
+def random_faults(seed: int) -> list[Step]:
+    """A scenario of overlapping ballots, in which messages are lost or duplicated, and servers restart."""
+    rng = random.Random(seed)
+    steps: list[Step] = []
+    started: set[int] = set()
+    for bal in sorted([*BALLOTS, *BALLOTS], key=lambda bal: bal + 2.5 * rng.random()):
+        receivers = [name for name in NAMES for _ in range(rng.choice([0, 1, 1, 2]))]
+        steps.append(("propose" if bal in started else "prepare", bal, " ".join(receivers)))
+        started.add(bal)
+        if rng.random() < 0.3:
+            steps.append(("restart", rng.choice(SERVERS)))
+    return steps
 
 
 def run_scenario(cluster: Cluster, steps: list[Step]) -> None:
@@ -113,33 +128,38 @@ def run_scenario(cluster: Cluster, steps: list[Step]) -> None:
 
 
 def run_race(cluster: Cluster, seed: int) -> None:
-    """Runs both ballots concurrently, with messages in any order. The seed determines which messages are lost."""
+    """Runs two ballots concurrently, with messages in any order. The seed determines which messages are lost."""
     rng = random.Random(seed)
     for phase in ["prepare", "propose"]:
-        for bal in VALUES:
+        for bal in [0, 1]:
             cluster.begin(phase, bal, rng.sample(NAMES, rng.choice([2, 3])))
-        for bal in VALUES:
+        for bal in [0, 1]:
             cluster.end(phase, bal)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("scenario", choices=[*SCENARIOS, "race"])
-    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS], default="", metavar="BUG")
-    parser.add_argument("--seed", type=int, default=1, help="random seed for the race scenario")
-    parser.add_argument("--out", type=Path, default=Path("traces"), metavar="DIR")
+    parser.add_argument("scenario", choices=[*SCENARIOS, "faults", "race"])
+    parser.add_argument("--broken", choices=[*ACCEPTORS, *PROPOSERS, *LEARNERS], default="", metavar="BUG")
+    parser.add_argument("--seed", type=int, default=1, help="random seed for faults and race")
+    parser.add_argument("--logs", type=Path, default=Path("logs"), metavar="DIR", help="for the Paxos kit's logs")
+    parser.add_argument("--out", type=Path, default=Path("traces"), metavar="DIR", help="for traces and storage")
     args = parser.parse_args()
-    args.out.mkdir(parents=True, exist_ok=True)
-    for name in [*NAMES, *(f"p{bal}" for bal in VALUES)]:
-        for suffix in [".ndjson", ".json"]:
-            (args.out / f"{name}{suffix}").unlink(missing_ok=True)
-    cluster = Cluster(args.out, args.broken)
+    if args.logs.resolve() == args.out.resolve():
+        parser.error("--logs and --out must be different directories")
+    for directory in [args.logs, args.out]:
+        directory.mkdir(parents=True, exist_ok=True)
+        for name in [*SERVERS, *(f"p{bal}" for bal in BALLOTS)]:
+            for suffix in [".ndjson", ".json"]:
+                (directory / f"{name}{suffix}").unlink(missing_ok=True)
+    cluster = Cluster(args.logs, args.out, args.broken)
     try:
-        cluster.start()
+        for name in SERVERS:
+            cluster.start(name)
         if args.scenario == "race":
             run_race(cluster, args.seed)
         else:
-            run_scenario(cluster, SCENARIOS[args.scenario])
+            run_scenario(cluster, SCENARIOS.get(args.scenario) or random_faults(args.seed))
     finally:
         cluster.stop()
 

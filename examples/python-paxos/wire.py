@@ -8,7 +8,7 @@ from typing import Callable
 
 from tracelog import Trace
 
-TIMEOUT_SECONDS = 20.0
+TIMEOUT_SECONDS = 120.0
 """The socket timeout. It guarantees that every process eventually exits."""
 
 

@@ -13,12 +13,25 @@ import {
   readExecution,
   type TraceReport,
 } from '@synod/conformance';
+import { validateTraces } from '@synod/validate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
 const hasPython =
   spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 9))']).status === 0;
 const skipNote = hasPython ? '' : ' (skipped: needs Python 3.9 or later)';
+
+/** Each bug, its scenario, the rule and the node that the kit blames, and whether the run loses safety. */
+const bugs = [
+  ['votes-below-promise', 'overtaken', 'KeepsPromise', 'a1', false],
+  ['forgets-promise', 'restart', 'PromisesIncrease', 'a1', false],
+  ['hides-vote', 'takeover', 'KeepsEarlierValue', 'p1', true],
+  ['ignores-votes', 'takeover', 'KeepsEarlierValue', 'p1', true],
+  ['takes-any-majority', 'alone', 'PromisedByQuorum', 'p0', false],
+  ['adopts-placeholder', 'calm', 'WasRequested', 'p0', true],
+  ['counts-duplicates', 'duplicate', 'ChosenByQuorum', 'learner', false],
+  ['mixes-ballots', 'split', 'ChosenByQuorum', 'learner', false],
+] as const;
 
 // example-pages.long.test.ts runs the README's commands. This file tests the claims that the README does not
 // demonstrate.
@@ -58,14 +71,42 @@ describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
     return checkTrace(joinTraces(await Promise.all(parts)), model, files).report;
   }
 
-  it.each(['calm', 'overtaken', 'restart', 'alone'])('conforms in the scenario %s', async (name) => {
+  const validateLogs = () => validateTraces([join(scratch, 'logs')], { together: true, strict: true });
+
+  it.each([...new Set(bugs.map(([, name]) => name))])('conforms in the scenario %s', async (name) => {
     expect(scenario(name)).toMatch(/^ballot \d, prepare: promised by a1/);
+    expect(await validateLogs()).toMatchObject({ verdict: 'conforms' });
     expect(await validateLastRun()).toMatchObject({ verdict: 'conforms', warnings: [] });
+  });
+
+  it.each(bugs)('with the bug %s, the scenario %s violates %s', async (bug, name, rule, node, lost) => {
+    scenario(name, '--broken', bug);
+    expect((await validateLogs()).executions).toMatchObject([
+      {
+        verdict: 'diverges',
+        divergence: { first: { process: node }, rule: { name: rule, safety: { lost } } },
+      },
+    ]);
+    // The step-by-step traces have no decisions, and their model lacks the placeholder.
+    if (node === 'learner' || rule === 'WasRequested') return;
+    expect(await validateLastRun()).toMatchObject({ verdict: 'diverges' });
+  });
+
+  it('conforms and decides one value under loss, duplication and restarts', async () => {
+    let outputs = '';
+    for (const seed of ['1', '2', '3']) {
+      const output = scenario('faults', '--seed', seed);
+      expect(new Set(output.match(/v\d(?=.*decided)/g)).size).toBe(1);
+      expect(await validateLogs()).toMatchObject({ verdict: 'conforms' });
+      outputs += output;
+    }
+    for (const fault of [/no quorum/, /(a\d), \1/, /a\d is killed/]) expect(outputs).toMatch(fault);
   });
 
   it('conforms with concurrent ballots and message loss', async () => {
     for (const seed of ['1', '2', '3']) {
       scenario('race', '--seed', seed);
+      expect(await validateLogs()).toMatchObject({ verdict: 'conforms' });
       expect(await validateLastRun()).toMatchObject({ verdict: 'conforms' });
     }
   });
@@ -94,6 +135,7 @@ describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
       'votes-below-promise',
       'the implementation accepted Phase2b(a1), which the specification does not allow here',
     ],
+    ['adopts-placeholder', 'Phase2a'],
     ['hides-vote', "after Phase1b(a1), the implementation's state does not match the specification: msgs"],
     [
       'ignores-votes',
@@ -115,15 +157,11 @@ describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
     expect(report).toMatchObject({ verdict: 'conforms', refusals: 4857 });
   });
 
-  it('has only seeded bugs that the README or this file tests', () => {
-    const known = [
-      'votes-below-promise',
-      'forgets-promise',
-      'hides-vote',
-      'ignores-votes',
-      'takes-any-majority',
-    ];
-    const names = run('-c', 'import broken; print(*broken.ACCEPTORS, *broken.PROPOSERS)').trim().split(' ');
+  it('has only seeded bugs that this file tests', () => {
+    const known = bugs.map(([bug]) => bug);
+    const names = run('-c', 'import broken; print(*broken.ACCEPTORS, *broken.PROPOSERS, *broken.LEARNERS)')
+      .trim()
+      .split(' ');
     expect(names.toSorted()).toEqual(known.toSorted());
   });
 });

@@ -166,7 +166,7 @@ describe('--per-directory', () => {
 
   it('compiles the specification once', async () => {
     const { cwd } = setUp({ one: clocked, two: clocked });
-    const cacheFor = vi.fn<() => undefined>();
+    const cacheFor = vi.fn<() => never>();
     const { executions } = await concludeTraces([cwd], perDirectory, {
       openProject: () => openProject(undefined),
       cacheFor,
