@@ -3,6 +3,7 @@ import {
   type Config,
   fromJson,
   InputError,
+  isTuple,
   type Json,
   key,
   modelValue,
@@ -12,7 +13,7 @@ import {
 } from '@synod/tla';
 import { didYouMean } from '@synod/tla/internal';
 import { isArray } from '../is-array.js';
-import { untypedKey } from '../space/pattern.js';
+import { equalsLogged, traceKey, untypedKey } from '../space/pattern.js';
 import type { TraceHeader } from './trace-header.js';
 
 /** The names of the model values that a cfg file declares. */
@@ -104,9 +105,13 @@ export function assertConstantsMatch(
 ): void {
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
     const expected = constants[name] as TlaValue;
-    if (key(value) === key(expected)) continue;
+    if (key(value) === key(expected) || traceKey(value) === traceKey(expected)) continue;
+    const logged = fromJson(trace.header.constants.get(name) as Json);
+    if (equalsLogged(logged, expected, true)) continue;
     if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
-    const message = `constants.${name}: the trace has ${key(value)}, but ${modelName} has ${key(expected)}. ${advice}.`;
+    // Shown in the form of the model's value, so that only real differences stand out.
+    const shown = (key(expected) === traceKey(expected) ? traceKey : key)(isTuple(expected) ? logged : value);
+    const message = `constants.${name}: the trace has ${shown}, but ${modelName} has ${key(expected)}. ${advice}.`;
     throw new InputError('other-constants', message, trace.header.place);
   }
 }

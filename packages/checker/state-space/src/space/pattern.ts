@@ -194,8 +194,11 @@ function isEmpty(value: TlaValue): boolean {
 /**
  * Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and a key
  * such as `"1"` may match an integer.
+ *
+ * @param isConstant whether a logged array may also denote a set
  */
-function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
+export function equalsLogged(logged: TlaValue, value: TlaValue, isConstant = false): boolean {
+  if (isConstant && isTuple(logged) && value instanceof TlaSet) return equalsLogged(set(logged), value, true);
   if (typeof logged !== 'object' || typeof value !== 'object') return traceKey(logged) === traceKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);
   if (logged instanceof TlaSet || value instanceof TlaSet) {
@@ -203,10 +206,10 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
       logged instanceof TlaSet &&
       value instanceof TlaSet &&
       logged.elements.every((loggedElement) =>
-        value.elements.some((element) => equalsLogged(loggedElement, element)),
+        value.elements.some((element) => equalsLogged(loggedElement, element, isConstant)),
       ) &&
       value.elements.every((element) =>
-        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element)),
+        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element, isConstant)),
       )
     );
   }
@@ -216,7 +219,7 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
   return domain.every((argument, i) => {
     const entryValue = lookUp(value, { argument, key: traceKey(argument) });
-    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue);
+    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue, isConstant);
   });
 }
 
