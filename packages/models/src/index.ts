@@ -25,6 +25,7 @@ export {
   openSelected,
   type SpecificationSelection,
 } from './open/selection.js';
+export { traceConstants } from './open/trace-constants.js';
 export { typeScriptTarget } from './open/typescript-target.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
 export { type Algorithm, readAlgorithms, readStoryModels, type StoryModel } from './study/algorithms.js';

@@ -9,8 +9,9 @@ import {
   openSelected,
   type Project,
   restrictToBundled,
+  traceConstants,
 } from '@synod/models/internal';
-import { getOrCreate, headerConstants, type Model } from '@synod/state-space/internal';
+import { getOrCreate, type Model } from '@synod/state-space/internal';
 import { InputError, key } from '@synod/tla';
 import type { Trace, TraceValidator } from '@synod/trace-validation/internal';
 import type { TlcModel } from '@synod/trace-validation/node/internal';
@@ -107,14 +108,15 @@ export function createTargetChooser({
 /**
  * Returns the module named in the header of a trace that specifies no model.
  *
- * @throws InputError unless the module is bundled and the `model` engine was requested
+ * @throws InputError unless the module is bundled, and the header has constants or the `model` engine was requested
  */
 async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): Promise<string> {
   const error = noSpecificationError('given for this trace', header.place.file);
   const { transcribedModules } = await importTranscriptions();
   if (header.spec === undefined || !transcribedModules.includes(header.spec)) throw error;
-  if (engine === 'model') return header.spec;
-  const message = `${error.message}, or --engine model for the bundled specification without bounds`;
+  // A name alone, such as Consensus, may be that of the user's own module.
+  if (engine === 'model' || (engine === undefined && header.constants.size > 0)) return header.spec;
+  const message = `${error.message}. For the bundled specification without bounds, add "constants" to the header or mapping, or use --engine model`;
   throw new InputError(error.code, message, error.place);
 }
 
@@ -143,7 +145,7 @@ async function importTranscriptions() {
 
 async function bundledTlcModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
   const { constantNames } = (await importTranscriptions()).transcriptionOf(entry.module).specification;
-  const constants = Object.entries(headerConstants(trace, constantNames)).map(
+  const constants = Object.entries(traceConstants(trace, constantNames)).map(
     ([name, value]) => [name, key(value)] as const,
   );
   return {

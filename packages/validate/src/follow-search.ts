@@ -24,6 +24,7 @@ import {
   type ValidationContext,
   withGrace,
 } from './context.js';
+import { watchDecisions, withUncheckedDecisions } from './decisions.js';
 import { openTraceStream, sourceOf } from './executions.js';
 
 /** Matches events against a state space as they arrive, until one is rejected or the input ends. */
@@ -93,7 +94,7 @@ async function followRun(
     // held back to be sorted: they have all been read by now.
     if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
   }
-  return reportNow();
+  return withUncheckedDecisions(reportNow(), trace());
 }
 
 /** Validates the instances of a partitioned log as their events arrive, until one is rejected or `stop` is aborted. */
@@ -121,11 +122,13 @@ async function followInstances(
     validator.checkPending();
     if (validator.hasRejection) stop.abort();
   };
+  const decisions = watchDecisions(stream.header);
   let error: InputError | undefined;
   try {
     for await (const event of stream.events) {
       current = event;
       validator.push(event);
+      decisions.see(event);
       if (validator.hasRejection) break;
       current = undefined;
       progress(`${name}: ${validator.events} events in ${validator.instances} instances; waiting for more`);
@@ -135,7 +138,7 @@ async function followInstances(
     if (!(caught instanceof InputError)) throw caught;
     error = caught;
   }
-  return validator.finish(error, isHeldBack ? undefined : finalDeadline(search)).report;
+  return decisions.amend(validator.finish(error, isHeldBack ? undefined : finalDeadline(search)).report);
 }
 
 /**

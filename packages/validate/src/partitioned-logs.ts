@@ -16,6 +16,7 @@ import {
   reportOptions,
   type ValidationContext,
 } from './context.js';
+import { watchDecisions } from './decisions.js';
 import { sourceOf } from './executions.js';
 import { inputFinder, nonTraceCodes } from './inputs.js';
 import type { Settings } from './options.js';
@@ -98,10 +99,12 @@ async function validateLog(
     files,
     options: { ...reportOptions(options, search), engine },
   });
+  const decisions = watchDecisions(mapping.header);
   let error: InputError | undefined;
   try {
     for await (const event of stream.events) {
       validator.push(event);
+      decisions.see(event);
       if (validator.events % progressInterval === 0) progress(`${current.file}: ${validator.events} events`);
     }
   } catch (caught) {
@@ -109,7 +112,9 @@ async function validateLog(
     error = caught;
   }
   const { report: found, result } = validator.finish(error, finalDeadline(search));
-  const report = warning === undefined ? found : { ...found, warnings: [...found.warnings, warning] };
+  const report = decisions.amend(
+    warning === undefined ? found : { ...found, warnings: [...found.warnings, warning] },
+  );
   host.onValidated?.(report, result instanceof InputError ? undefined : result);
   return { report, error };
 }

@@ -10,6 +10,7 @@ import {
 } from '@synod/trace-validation/internal';
 import type { EngineChoice } from './choose-target.js';
 import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
+import { withUncheckedDecisions } from './decisions.js';
 import { type ReadResult, readExecutions } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
 import type { Settings } from './options.js';
@@ -65,11 +66,12 @@ async function validateExecutions(
     } else {
       let validationResult: ModelValidation | undefined;
       const onJudged = (result: ModelValidation): void => void (validationResult = result);
-      const report = reportTrace(input.trace, choice.target, input.files, {
+      const found = reportTrace(input.trace, choice.target, input.files, {
         ...reportOptions(options, search),
         engine: choice.engine,
         onJudged,
       });
+      const report = withUncheckedDecisions(found, input.trace);
       reports[index] = report;
       host.onValidated?.(report, validationResult);
     }
@@ -77,7 +79,8 @@ async function validateExecutions(
   if (tlcCases.length > 0) {
     const { validateWithTlcEngine } = await import('./tlc-engine.js');
     const tlcReports = await validateWithTlcEngine(tlcCases, context);
-    for (const [i, { index }] of tlcCases.entries()) reports[index] = tlcReports[i];
+    for (const [i, { index, execution }] of tlcCases.entries())
+      reports[index] = withUncheckedDecisions(tlcReports[i] as TraceReport, execution.trace);
   }
   return reports.filter((report) => report !== undefined);
 }

@@ -1,8 +1,9 @@
 // Which ballots a trace names, and how many others a matching behaviour may need. The specifications only compare
 // ballots, so a few unnamed ones in each gap between the named ones stand for all the rest.
-import type { EventPayload, Pattern, Trace } from '@synod/conformance/internal';
+import type { EventPayload, Pattern, Trace, TraceEvent } from '@synod/conformance/internal';
 import type { Specification } from '@synod/spec';
-import type { Json } from '@synod/tla';
+import { formatError, InputError, type Json } from '@synod/tla';
+import { entries } from './infer-constants.js';
 import { ballotFields, baseName, voteFields } from './ranked-space.js';
 
 /** The ballots of a trace. */
@@ -27,6 +28,24 @@ export function loggedBallots(trace: Trace, specification: Specification): Logge
     named: [...named].filter((ballot) => ballot >= 0n).toSorted((a, b) => (a < b ? -1 : 1)),
     unnamed: maxUnnamed(trace, specification),
   };
+}
+
+/** If a rejected event has a tuple or a record as its ballot, says that it could not be compared, and what to do. */
+export function compoundBallotReason(
+  event: TraceEvent | undefined,
+  specification: Specification,
+): string | undefined {
+  if (event === undefined) return undefined;
+  const observed = [...event.state].flatMap(([name, { json }]) =>
+    ballotFields.has(name) ? entries(json) : [],
+  );
+  const ballot = [
+    parameterOf(event, 'Ballot', specification)?.json,
+    ...observed.map(([, json]) => json),
+  ].find((json) => typeof json === 'object' && integerOf(json) === undefined);
+  if (ballot === undefined) return undefined;
+  const message = `the ballot ${JSON.stringify(ballot)} is not an integer, which ${specification.name} requires. Convert ballots to integers in the same order, such as 10 * round + the proposer's number (see docs/reference/paxos-step-by-step.md for a mapping), or use "spec": "ObservedPaxos", which takes tuples as they are.`;
+  return formatError(new InputError('trace-value', message, event.place));
 }
 
 /** The logged value of the parameter that ranges over a constant. */

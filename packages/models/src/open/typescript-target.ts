@@ -1,6 +1,6 @@
 import {
   type ExplainGuards,
-  headerConstants,
+  type ExtendedSpace,
   interruptible,
   type ModelValidation,
   modelSpace,
@@ -17,8 +17,10 @@ import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
 import { guardExplainerFactory } from './explain-bundled.js';
 import { inferConstants, inferredConstantsText } from './infer-constants.js';
+import { compoundBallotReason } from './logged-ballots.js';
 import { type RankedSpace, rankedSpace } from './ranked-space.js';
 import { searchBallots } from './search-ballots.js';
+import { traceConstants } from './trace-constants.js';
 
 /**
  * Creates a trace validator from the TypeScript port of a specification. Each constant is taken from the trace's
@@ -41,13 +43,13 @@ export async function typeScriptTarget(
     options: SearchOptions,
     inferred: Constants,
   ): ModelValidation => {
-    const fromHeader = headerConstants(trace, constantNames);
+    const fromHeader = traceConstants(trace, constantNames);
     // The ballots are chosen to fit the trace, so `Ballot` is not reported as one of the model's bounds.
     const { Ballot: _, ...bounds } = { ...inferred, ...model?.constants, ...fromHeader };
     const validateIn = (open: () => RankedSpace): ModelValidation => {
       const opened = interruptible(options.expired, open);
       const target = {
-        space: opened.space,
+        space: withTheorems(opened.space),
         guards: guardsFor(opened, createGuardExplainer),
         constants: bounds,
       };
@@ -61,7 +63,7 @@ export async function typeScriptTarget(
     // Reports a set that is not 0..n as the specification does.
     if (declared !== undefined && !isBallotRange(declared))
       specification.constants({ ...bounds, Ballot: declared });
-    return searchBallots({
+    const result = searchBallots({
       trace,
       specification,
       constants: bounds,
@@ -69,21 +71,33 @@ export async function typeScriptTarget(
       isDeclared: declared !== undefined,
       validate: (trimmed, chosen) => validateIn(() => rankedSpace(trimmed, bounds, chosen)),
     });
+    const reason = compoundBallotReason(result.validation.outcome.first, specification);
+    return reason === undefined ? result : { ...result, reason, code: 'trace-value' };
   };
   return {
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const specified = { ...model?.constants, ...headerConstants(trace, constantNames) };
+      const specified = { ...model?.constants, ...traceConstants(trace, constantNames) };
       const missing = constantNames.filter((name) => name !== 'Ballot' && specified[name] === undefined);
       const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
       if (inferred === undefined) return validateWithBallots(trace, options, {});
-      const constants = headerConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
+      const constants = traceConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
       return {
         ...validateWithBallots(trace, options, constants),
         assumptions: [inferredConstantsText(inferred)],
       };
     },
+  };
+}
+
+/** The properties of a transcription are its refinements, which no conforming trace can violate. */
+function withTheorems(space: ExtendedSpace): ExtendedSpace {
+  const reason = `a theorem about every behaviour of ${space.name}, so it is not evaluated on a trace`;
+  const names = space.checks?.config?.properties ?? [];
+  return {
+    ...space,
+    properties: () => names.map((name) => ({ name, remainder: { waiver: 'no-module', reason } })),
   };
 }
 

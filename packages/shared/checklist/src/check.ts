@@ -18,6 +18,7 @@ export type CheckKind =
   | 'transitions'
   | 'threshold'
   | 'comparison'
+  | 'decisions'
   | 'action'
   | 'operator'
   | 'refinement'

@@ -17,6 +17,7 @@ interface Units extends Record<CheckKind, string> {
   transitions: 'requested steps' | 'runs';
   threshold: 'runs' | 'states';
   comparison: 'states' | 'transitions' | 'exercises';
+  decisions: 'events';
   action: 'requested steps';
   operator: 'states';
   refinement: 'abstract steps';

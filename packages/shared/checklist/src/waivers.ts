@@ -100,6 +100,11 @@ export const waivers = {
   /** `validate`: The traces of the store have no case of this check, a Raft trace commits nothing or has no read after a write, or a trace of the Paxos kit has no decision. */
   'nothing-to-check': 'the traces have no case to check',
   /**
+   * `validate`: A run of Paxos or MultiPaxos records no [decision](paxos-step-by-step.md#decisions), or records one with an
+   * event that may take a step.
+   */
+  'no-decisions': 'no event compares a decision with the chosen value',
+  /**
    * `validate`: The members' files end at different points, and the events after their longest consistent prefix were
    * checked only in part.
    */

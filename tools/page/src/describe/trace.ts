@@ -70,7 +70,14 @@ export function explainDivergence(
   if (divergence.rule !== undefined) return { text: `${text} violates ${divergence.rule.name}.`, row: text };
   const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
-  const conjuncts = firstMismatch(divergence)?.mismatch.conjuncts ?? [];
+  const { conjuncts = [], nearest } = firstMismatch(divergence)?.mismatch ?? {};
+  const [difference] = nearest?.differences ?? [];
+  if (divergence.first.step === false && difference !== undefined) {
+    const { path, trace, specification = 'no value' } = difference;
+    const sentence = `${location} observes ${path} as ${JSON.stringify(trace)}, but the specification has ${specification}.`;
+    // Large values do not fit in a heading, and the full report has them.
+    return sentence.length > 140 ? generic : { text: sentence, row: text };
+  }
   const failure = ballotState && guardFailure(action, conjuncts, ballotState);
   if (ballotState === undefined || failure === undefined) return generic;
   const bound = (name: string): string | undefined => {

@@ -34,7 +34,12 @@ describe('synod cluster', () => {
     const file = join(data, 'merged', merged);
     expect(readFileSync(file, 'utf8')).toContain('"order":"clock"');
     // The merged files are ordinary traces.
-    expect((await synod(['validate', file, '--engine', 'model'])).status).toBe(0);
+    expect((await synod(['validate', file, '--deny', 'no-decisions'])).status).toBe(0);
+    writeFileSync(file, readFileSync(file, 'utf8').replace('"chosen":{"#contains":["', '$&not '));
+    expect(await synod(['validate', file])).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('chosen: the trace has'),
+    });
     rmSync(join(data, '..'), { recursive: true });
   });
 

@@ -23,6 +23,7 @@ testPages([
   ['docs/check/logs.md'],
   ['docs/check/paxos.md'],
   ['docs/reference/model-based-testing.md', undefined, undefined, 'docs/start/validate-your-program.md'],
+  ['docs/reference/paxos-step-by-step.md'],
   ['docs/internals/simulator.md'],
   ['docs/check/proofs.md'],
   ['docs/check/raft.md'],

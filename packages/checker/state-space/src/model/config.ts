@@ -106,7 +106,7 @@ export function assertConstantsMatch(
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
     const expected = constants[name] as TlaValue;
     if (key(value) === key(expected) || traceKey(value) === traceKey(expected)) continue;
-    const logged = fromJson(trace.header.constants.get(name) as Json);
+    const logged = fromJson(trace.header.constants.get(name));
     if (equalsLogged(logged, expected, true)) continue;
     if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
     // Shown in the form of the model's value, so that only real differences stand out.

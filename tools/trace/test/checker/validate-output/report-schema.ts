@@ -19,6 +19,7 @@ const event = z.strictObject({
   line: z.int().positive().optional(),
   action: z.string().optional(),
   params: z.json().optional(),
+  step: z.literal(false).optional(),
   state: z.record(z.string(), z.json()).optional(),
   derived: z.record(z.string(), z.json()).optional(),
   text: z.string(),

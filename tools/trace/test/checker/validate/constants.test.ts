@@ -27,6 +27,7 @@ it.each([
     'Cart.cfg',
     `CONSTANT m = m Item ${/[[<]/.test(value) ? '<- Given' : `= ${value}`} INIT Init NEXT Next`,
   );
+  const refusal = { status: 2, stderr: expect.stringContaining('constants.Item: the trace has') };
   const event = '{"action":"Add"}';
   for (const Item of [same, other]) {
     const header = { spec: 'Cart', constants: { Item } };
@@ -34,9 +35,7 @@ it.each([
     const map = write('map.json', JSON.stringify({ map: 1, ...header, lines: [{ action: '$.action' }] }));
     for (const input of [[trace], [write('run.log', [event]), '--map', map]])
       expect(await validate([...input, '--spec', 'Cart.tla', '--strict'])).toMatchObject(
-        Item === same
-          ? { status: 0, stderr: '' }
-          : { status: 2, stderr: expect.stringContaining('constants.Item: the trace has') },
+        Item === same ? { status: 0, stderr: '' } : refusal,
       );
   }
 });
