@@ -68,11 +68,13 @@ Chooses(a, s, b, v) ==
    HasQuorum2({c \in Acceptor : c = a \/ HasVoted(c, s, b, v)})
 
 \* Some quorum has not voted between ballots c and b, and never will.
+\* The second conjunct follows from the third, and saves scanning the votes.
 NothingChosenBetween(s, c, b) ==
-   HasQuorum1({a \in Acceptor :
-                 /\ ~Below(MaxBal(a, s), b)
-                 /\ \A vt \in At(s).voted[a] :
-                       ~(Below(c, vt[1]) /\ Below(vt[1], b))})
+   LET IsBetween(d) == Below(c, d) /\ Below(d, b)
+   IN  HasQuorum1({a \in Acceptor :
+                     /\ ~Below(MaxBal(a, s), b)
+                     /\ ~IsBetween(At(s).maxVBal[a])
+                     /\ \A vt \in At(s).voted[a] : ~IsBetween(vt[1])})
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* The rules that state the problem.                                       *)
@@ -84,7 +86,7 @@ ChosenByQuorum(s, v) == v \in At(s).chosen
 WasRequested(v) == v \in NoOp \/ v \in requested
 
 (***************************************************************************)
-(* The rules from which Agreement follows. The proof assumes only these.   *)
+(* The rules from which Agreement follows.                                 *)
 (***************************************************************************)
 FirstBallotIsLowest(b) == ~Below(b, FirstBallot)
 

@@ -7,7 +7,7 @@
 (*                                                                         *)
 (* The header of the trace supplies the remaining constants.               *)
 (***************************************************************************)
-EXTENDS ObservedPaxos, FiniteSets, Sequences, TLC
+EXTENDS ObservedPaxos, FiniteSets, Sequences
 
 (***************************************************************************)
 (* Any Size1 acceptors are a quorum too, so that the majorities need not   *)
@@ -32,10 +32,11 @@ TraceBelow(b, c) ==
          /\ i > Len(b) \/ b[i] < c[i]
          /\ \A j \in 1..(i - 1) : j <= Len(b) /\ b[j] = c[j]
 
-\* Only the slots in use are stored.
+\* The slots are numbered from 1, and stored only up to the last one in use.
 TraceNoSlots == <<>>
-TraceAt(s) == IF s \in DOMAIN slots THEN slots[s] ELSE EmptySlot
+TraceAt(s) == IF s <= Len(slots) THEN slots[s] ELSE EmptySlot
 TraceWith(s, record) ==
-   IF s \in DOMAIN slots THEN [slots EXCEPT ![s] = record]
-                         ELSE slots @@ (s :> record)
+   IF s <= Len(slots)
+      THEN [slots EXCEPT ![s] = record]
+      ELSE slots \o Append([i \in 1..(s - Len(slots) - 1) |-> EmptySlot], record)
 =============================================================================

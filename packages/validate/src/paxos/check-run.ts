@@ -46,7 +46,7 @@ interface OpenedRun extends PaxosRun {
   /** Whether only each node's own order is known. */
   readonly isUnordered: boolean;
   readonly logOf: (line: Line) => string;
-  readonly match: (lanes: readonly Lane[]) => Merge;
+  readonly match: (lanes: readonly Lane[], excused?: Line) => Merge;
 }
 
 /** Invalid input yields an inconclusive report that gives the reason. */
@@ -110,7 +110,7 @@ function openRun({ trace, logs }: PaxosRun, { createMatcher, search, together }:
         place: { file = '' },
       },
     }) => names.get(file) ?? file,
-    match: (lanes) => merge(lanes, createMatcher({ header, constants, hasRequests, search })),
+    match: (lanes, excused) => merge(lanes, createMatcher({ header, constants, hasRequests, search }), excused),
   };
 }
 
@@ -121,7 +121,7 @@ function rejection(
 ): Pick<TraceReport, 'verdict' | 'reason' | 'divergence'> {
   const { trace, lines, constants, isUnordered } = run;
   const history = new History(lines, constants);
-  const cause = rootCause(merged.violations, history);
+  const cause = rootCause(merged.violations, history, (line) => run.match(merged.lanes, line));
   const { message, evidence } = explain(cause, new History(merged.taken, constants));
   const doubt = missingLogs(run, cause) ?? untriedOrder(run, merged, cause, evidence);
   const header = isUnordered ? ({ ...trace.header, order: 'clock' } as const) : trace.header;

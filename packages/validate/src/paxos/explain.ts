@@ -6,6 +6,7 @@ import { type History, highest, isBelow, nodesOf } from './history.js';
 import { sentence, valueText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
+import type { Merge } from './merge.js';
 import { type RuleName, rules } from './rules.js';
 
 export interface Explanation {
@@ -85,20 +86,27 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
  * Chooses the likeliest cause among the lines at which the nodes are stuck. The others mostly wait for lines behind it.
  *
  * @param run all lines, taken or not
+ * @param mergeWithout merges them again, and passes over one line
  */
-export function rootCause(violations: readonly Violation[], run: History): Violation {
+export function rootCause(violations: readonly Violation[], run: History, mergeWithout: (line: Line) => Merge): Violation {
   const rank = (violation: Violation): number => {
     if (rules[violation.rule].dependsOn !== 'other nodes') return 0;
     if (!isSuppliedLater(violation, run)) return 1;
     // The nodes wait for each other. An acceptor rarely invents a proposal, but a node may well act too early.
     return violation.rule === 'WasProposed' ? 3 : 2;
   };
-  return violations.toSorted(
+  const likeliest = violations.toSorted(
     (a, b) =>
       rank(a) - rank(b) ||
       Number(a.line.action === 'Decide') - Number(b.line.action === 'Decide') ||
       compareBallots(a.line.ballot, b.line.ballot),
   )[0] as Violation;
+  if (violations.length === 1 || rank(likeliest) < 2) return likeliest;
+  // An early decision can hold up the very proposal that would justify it.
+  const decision = violations.find(
+    ({ line }) => line.action === 'Decide' && mergeWithout(line).taken.includes(likeliest.line),
+  );
+  return decision ?? likeliest;
 }
 
 function isSuppliedLater({ line, rule }: Violation, run: History): boolean {

@@ -64,8 +64,9 @@ function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace 
 }
 
 function lineOf(event: TraceEvent, hasSlots: boolean): readonly [Action?, ...(Json | undefined)[]] {
-  const { action, params = {}, state, derived } = payloadJson(event);
+  const { action, params = {}, state } = payloadJson(event);
   const node = event.process ?? 'a node';
+  if (action === undefined) return decisionOf(node, event);
   const named = (...formals: string[]): readonly (Json | undefined)[] =>
     formals.map((name, i) => (isArray(params) ? params[i] : fieldOf(params, name)));
   if (hasSlots) {
@@ -79,9 +80,16 @@ function lineOf(event: TraceEvent, hasSlots: boolean): readonly [Action?, ...(Js
   if (action === 'Phase1b') return ['Promise', acceptor, own('maxBal')];
   if (action === 'Phase2a') return ['Propose', node, ...named('b', 'v')];
   if (action === 'Phase2b') return ['Accept', acceptor, own('maxVBal'), own('maxVal')];
-  const chosen = derived?.['chosen'] ?? null;
-  const values = elementsOf(fieldOf(chosen, '#contains') ?? chosen, '#set');
-  return action === undefined && values?.length === 1 ? ['Decide', node, values[0]] : [];
+  return [];
+}
+
+/** An observation that one value is `chosen`, or is in `Chosen(slot)`. */
+function decisionOf(node: string, { derived }: TraceEvent): ReturnType<typeof lineOf> {
+  const [[name, { json }] = ['', rawPattern(null)]] = derived;
+  const operator = /^(?:(?:V!)?chosen|Chosen\((\d+)\))$/.exec(name);
+  const values = elementsOf(fieldOf(json, '#contains') ?? json, '#set');
+  if (operator === null || derived.size > 1 || values?.length !== 1) return [];
+  return operator[1] === undefined ? ['Decide', node, ...values] : ['Decide', node, operator[1], ...values];
 }
 
 function fieldOf(json: Json | undefined, name: string): Json | undefined {

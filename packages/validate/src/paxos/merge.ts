@@ -64,7 +64,8 @@ export function nodeLanes(lines: readonly Line[], logOf: (line: Line) => string)
     });
 }
 
-export function merge(lanes: readonly Lane[], matcher: LineMatcher): Merge {
+/** @param excused a line that counts as taken without a step */
+export function merge(lanes: readonly Lane[], matcher: LineMatcher, excused?: Line): Merge {
   const cut = lanes.map(() => 0);
   const taken: Line[] = [];
   const nextOf = (lane: number): Line | undefined => {
@@ -76,7 +77,8 @@ export function merge(lanes: readonly Lane[], matcher: LineMatcher): Merge {
   for (let before = -1; before < taken.length; ) {
     before = taken.length;
     for (const lane of lanes.keys()) {
-      for (let line = nextOf(lane); line !== undefined && matcher.take(line); line = nextOf(lane)) {
+      for (let line = nextOf(lane); line !== undefined; line = nextOf(lane)) {
+if (line !== excused && !matcher.take(line)) break;
         taken.push(line);
         cut[lane] = (cut[lane] as number) + 1;
       }

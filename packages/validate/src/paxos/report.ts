@@ -77,7 +77,7 @@ function assessSafety({ line, rule }: Violation, run: History): NonNullable<Rule
   const decision = run.lines('Decide', line.slot).find(hasValue);
   if (rule === 'WasRequested' && decision !== undefined && !run.lines('Request').some(hasValue))
     return { lost: true, reason: `validity was lost: ${outcomeText(decision)}; ${kept}` };
-  const advice = `. This rule only protects agreement; to skip it, add "Waived": ["${rule}"] to the constants`;
+  const advice = `. This rule only protects agreement. If the program breaks it by design, add "Waived": ["${rule}"] to the constants`;
   return { lost: false, reason: `${kept}${rules[rule].isWaivable ? advice : ''}` };
 }
 

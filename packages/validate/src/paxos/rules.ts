@@ -23,7 +23,7 @@ export type RuleName =
   | 'PromisedByQuorum';
 
 const misordered =
-  'lines are written when replies are sent, and not in the order of the state changes; the parts of a ballot are not in the order in which the program compares them';
+  'a candidate logs its own promise before that binds its acceptor (log it when phase 1 completes); lines are written when replies are sent, and not in the order of the state changes; the parts of a ballot are not in the order in which the program compares them';
 
 export const rules: Readonly<Record<RuleName, RuleDescription>> = {
   Agreement: {

@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
+import { expect } from 'vitest';
+import { type TraceReport, type ValidateTracesOptions, validateTraces } from '../../src/index.js';
+
+/** An action, its node and its other parameters. */
+export type Line = readonly [action: string, node: unknown, ...unknown[]];
+
+export const acceptors = ['a', 'b', 'c'];
+
+export const ndjson = (values: readonly unknown[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
+
+export const eventOf = ([action, ...params]: Line) => ({ action, params });
+
+export function trace(lines: readonly Line[], constants = {}, header = {}) {
+  const first = { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors, ...constants }, ...header };
+  return ndjson([first, ...lines.map(eventOf)]);
+}
+
+/** One file per node, and per acceptor without lines. */
+export function split(lines: readonly Line[], constants = {}): Record<string, string> {
+  const nodes = [...acceptors, ...lines.map(([, node]) => String(node))];
+  return Object.fromEntries(
+    nodes.map((node) => [`${node}.ndjson`, trace(lines.filter((line) => line[1] === node), constants)]),
+  );
+}
+
+/** Parses `Promise a 1; Propose p 1 x`. */
+export function parse(text: string): readonly Line[] {
+  return text.split('; ').map((line) => {
+    const [action = '', node, ...rest] = line.split(' ');
+    return [action, node, ...rest.map((word) => (/^\d+$/.test(word) ? Number(word) : word))];
+  });
+}
+
+export async function check(input: string | Record<string, string>, options: ValidateTracesOptions = {}) {
+  const files = typeof input === 'string' ? { 'run.ndjson': input } : input;
+  const dir = writeFiles(files);
+  const { executions } = await validateTraces([dir], {
+    strict: true,
+    together: typeof input !== 'string',
+    map: 'map.json' in files ? join(dir, 'map.json') : undefined,
+    ...options,
+  });
+  expect(executions).toHaveLength(1);
+  return executions[0] as TraceReport;
+}
+
+export const outcomeOf = ({ divergence, reason, verdict }: TraceReport) => divergence?.rule?.name ?? reason ?? verdict;
+
+export const messageOf = ({ divergence }: TraceReport) => divergence?.prefixes[0]?.next[0]?.message;
+
+export const proposed = 'Promise a 1; Promise b 1; Propose p 1 x';
+export const chosen = `${proposed}; Accept a 1 x; Accept b 1 x`;
