@@ -641,6 +641,9 @@ importers:
       '@opentelemetry/sdk-trace-base':
         specifier: 2.12.2
         version: 2.12.2(@opentelemetry/api@1.9.0)
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../shared/testing
       pino:
         specifier: 10.4.0
         version: 10.4.0

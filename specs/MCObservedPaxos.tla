@@ -14,6 +14,10 @@ MCNext ==
          \/ \E a \in Acceptor, b \in Ballot : Accept(a, s, b, v)
          \/ \E n \in Node : Decide(n, s, v)
 
+(* Replacements that switch a rule off, by number of parameters.           *)
+Off3(a, b, c) == TRUE
+Off4(a, b, c, d) == TRUE
+
 SameChoice == chosen = V!chosen
 
 ImplementsVotingSafe == V!SafeSpec

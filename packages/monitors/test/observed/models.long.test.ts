@@ -1,4 +1,4 @@
-// Model-checks ObservedRaft.tla and ObservedLog.tla. specs/README.md describes the models and lists the results.
+// Model-checks ObservedPaxos.tla, ObservedRaft.tla and ObservedLog.tla. specs/README.md describes the models and lists the results.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,6 +24,8 @@ const smallModels: readonly (readonly [...Variant, number])[] = [
   ['MCObservedRaft', 'Server = {s1, s2} Voters = {s1}', 1853],
   ['MCObservedLog', '', 65_911],
   ['MCRaftObserved', '', 43_144],
+  ['MCObservedPaxos', '', 9856],
+  ['MCPaxosObserved', '', 3921],
 ];
 
 const largeModels: typeof smallModels = [
@@ -38,6 +40,7 @@ const largeModels: typeof smallModels = [
   ['MCObservedRaft', `MaxTerm = 4 ${uncovered} ${orderly}`, 400_802],
   ['MCRaftObserved', `MaxLen = 2 ${constrained}`, 108_408],
   ['MCRaftObserved', `Term = {1, 2, 3} ${constrained}`, 582_687],
+  ['MCPaxosObserved', 'Ballot = {0, 1, 2}', 185_369],
 ];
 
 /** Each with a property that fails without the rule. */
@@ -56,6 +59,16 @@ const mutants: readonly (readonly [...Variant, string])[] = [
   ['MCObservedLog', 'DecidedOnMajority <- Off2', 'DecisionsAreFinal'],
   ['MCObservedLog', 'DecidedEntrySurvives <- Off1', 'DecisionsAreFinal'],
   ['MCObservedLog', 'ConfigurationAgreement <- Off2', 'DecisionsAreFinal'],
+];
+
+/** These are small enough for CI. */
+const paxosMutants: typeof mutants = [
+  ['MCObservedPaxos', 'OneValuePerBallot <- Off3', 'OneChosen'],
+  ['MCObservedPaxos', 'KeepsEarlierValue <- Off3', 'OneChosen'],
+  ['MCObservedPaxos', 'WasProposed <- Off3', 'OneChosen'],
+  ['MCObservedPaxos', 'KeepsPromise <- Off4', 'OneChosen'],
+  ['MCObservedPaxos', 'Waived = {"VotesIncrease"}', 'ImplementsVotingSafe'],
+  ['MCObservedPaxos', 'ImplementsVotingSafe <- ImplementsVoting', 'ImplementsVotingSafe'],
 ];
 
 /** Only `npm run trials` runs the large models and the mutants. */
@@ -87,8 +100,11 @@ describe('the models of the observed specifications', { timeout: 1_800_000 }, ()
     },
   );
 
-  it.each(checksAll ? mutants : [])('%s with %s violates %s', async (model, overrides, name) => {
-    const { ending } = await explore([model, overrides], name);
-    expect(ending).toMatchObject({ name });
-  });
+  it.each([...paxosMutants, ...(checksAll ? mutants : [])])(
+    '%s with %s violates %s',
+    async (model, overrides, name) => {
+      const { ending } = await explore([model, overrides], name);
+      expect(ending).toMatchObject({ name });
+    },
+  );
 });

@@ -88,7 +88,11 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
  * @param run all lines, taken or not
  * @param mergeWithout merges them again, and passes over one line
  */
-export function rootCause(violations: readonly Violation[], run: History, mergeWithout: (line: Line) => Merge): Violation {
+export function rootCause(
+  violations: readonly Violation[],
+  run: History,
+  mergeWithout: (line: Line) => Merge,
+): Violation {
   const rank = (violation: Violation): number => {
     if (rules[violation.rule].dependsOn !== 'other nodes') return 0;
     if (!isSuppliedLater(violation, run)) return 1;

@@ -78,7 +78,7 @@ export function merge(lanes: readonly Lane[], matcher: LineMatcher, excused?: Li
     before = taken.length;
     for (const lane of lanes.keys()) {
       for (let line = nextOf(lane); line !== undefined; line = nextOf(lane)) {
-if (line !== excused && !matcher.take(line)) break;
+        if (line !== excused && !matcher.take(line)) break;
         taken.push(line);
         cut[lane] = (cut[lane] as number) + 1;
       }

@@ -1,5 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { acceptors, check, chosen, type Line, messageOf, ndjson, outcomeOf, parse, proposed, trace } from './traces.js';
+import {
+  acceptors,
+  check,
+  chosen,
+  type Line,
+  messageOf,
+  ndjson,
+  outcomeOf,
+  parse,
+  proposed,
+  trace,
+} from './traces.js';
 
 const event = (action: string, params: string) => `{"action":"${action}","params":[${params}]}\n`;
 
@@ -39,7 +50,13 @@ describe('what a Paxos program logs', () => {
   });
 
   it('any names and slots, and more acceptors than majorities could be listed for', async () => {
-    const Acceptor = [0, '10.0.0.1:80', '__proto__', ['eu', 1], ...Array.from({ length: 37 }, (_, i) => `n-${i}`)];
+    const Acceptor = [
+      0,
+      '10.0.0.1:80',
+      '__proto__',
+      ['eu', 1],
+      ...Array.from({ length: 37 }, (_, i) => `n-${i}`),
+    ];
     const run = (count: number): Line[] => [
       ...Acceptor.slice(0, count).map((node): Line => ['Promise', node, ['key', 2 ** 40], 1]),
       ['Propose', 'p', ['key', 2 ** 40], 1, 'x'],
@@ -56,8 +73,14 @@ describe('what a Paxos program logs', () => {
       { ignore: true },
     ];
     const map = JSON.stringify({ map: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors }, lines });
-    const log = (node: string, name: string) => ndjson([{ node, event: name, ballot: [1, 'p'], value: null }]);
-    const files = { 'map.json': map, 'a.log': log('a', 'Promise'), 'c.log': log('c', 'started'), 'p.log': log('p', 'Propose') };
+    const log = (node: string, name: string) =>
+      ndjson([{ node, event: name, ballot: [1, 'p'], value: null }]);
+    const files = {
+      'map.json': map,
+      'a.log': log('a', 'Promise'),
+      'c.log': log('c', 'started'),
+      'p.log': log('p', 'Propose'),
+    };
     expect(outcomeOf(await check({ ...files, 'b.log': log('b', 'Promise') }))).toBe('conforms');
     expect(outcomeOf(await check({ ...files, 'b.log': '' }))).toBe('PromisedByQuorum');
   });

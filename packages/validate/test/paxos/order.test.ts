@@ -3,14 +3,27 @@ import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
 import { validateTraces } from '../../src/index.js';
-import { check, chosen, eventOf, messageOf, ndjson, outcomeOf, parse, proposed, split, trace } from './traces.js';
+import {
+  check,
+  chosen,
+  eventOf,
+  messageOf,
+  ndjson,
+  outcomeOf,
+  parse,
+  proposed,
+  split,
+  trace,
+} from './traces.js';
 
 const early = parse(`${proposed}; Accept a 1 x; Decide p x; Accept b 1 x`);
 
 describe('the order of a Paxos run', () => {
   it('shows an early decision in one file, and is listed as unknown in several', async () => {
     expect(messageOf(await check(trace(early)))).toContain('pass --together');
-    expect(outcomeOf(await check(trace(early, {}, { order: 'total' }), { together: true }))).toBe('ChosenByQuorum');
+    expect(outcomeOf(await check(trace(early, {}, { order: 'total' }), { together: true }))).toBe(
+      'ChosenByQuorum',
+    );
     for (const input of [split(early), trace(early)]) {
       const { verdict, unchecked } = await check(input, { together: true });
       expect(verdict).toBe('conforms');
@@ -42,14 +55,21 @@ describe('the order of a Paxos run', () => {
 
   it.each([
     ['Promise a 1; Propose p 1 x; Accept a 1 x; Accept b 1 x; Promise b 1; Decide q x', 'PromisedByQuorum'],
-    [`${chosen}; Promise b 2; Promise c 2; Propose q 2 y; Accept b 2 y; Accept c 2 y; Decide a y`, 'KeepsEarlierValue'],
-    [`${proposed}; Accept a 1 x; Decide b x; Promise a 2; Promise b 2; Propose q 2 x; Accept a 2 x; Accept b 2 x`, 'ChosenByQuorum'],
+    [
+      `${chosen}; Promise b 2; Promise c 2; Propose q 2 y; Accept b 2 y; Accept c 2 y; Decide a y`,
+      'KeepsEarlierValue',
+    ],
+    [
+      `${proposed}; Accept a 1 x; Decide b x; Promise a 2; Promise b 2; Propose q 2 x; Accept a 2 x; Accept b 2 x`,
+      'ChosenByQuorum',
+    ],
   ])('blames the cause, and not a node that waits for it: %s', async (text, rule) => {
     expect(outcomeOf(await check(split(parse(text))))).toBe(rule);
   });
 
   it('needs the file of an acceptor only if its lines could matter', async () => {
-    const without = (text: string) => Object.fromEntries(Object.entries(split(parse(text))).filter(([name]) => name !== 'c.ndjson'));
+    const without = (text: string) =>
+      Object.fromEntries(Object.entries(split(parse(text))).filter(([name]) => name !== 'c.ndjson'));
     expect(outcomeOf(await check(without(`${chosen}; Decide p x`)))).toBe('conforms');
     expect(outcomeOf(await check(without(`${proposed}; Accept a 1 x; Decide p x`)))).toMatch(/no lines of c/);
     expect(outcomeOf(await check(without(`${chosen}; Decide p x; Decide q y`)))).toBe('ChosenByQuorum');

@@ -11,38 +11,91 @@ const faults: readonly (readonly [string, string, string, string, readonly numbe
   ['PromisesIncrease', 'Promise a 2', 'Promise a 1', 'Promise a 3', [2]],
   ['PromisesIncrease', 'PromiseAll a 2', 'PromiseAll a 1', 'PromiseAll b 1', [2]],
   ['PromisesIncrease', 'Promise a 7 1; Promise a 8 2', 'Promise a 8 1', 'Promise a 9 1', [3]],
-  ['PromisedByQuorum', 'Promise a 1; Promise a 1; Promise b 2; Promise c 2', 'Propose p 1 x', 'Propose p 2 x', [2]],
+  [
+    'PromisedByQuorum',
+    'Promise a 1; Promise a 1; Promise b 2; Promise c 2',
+    'Propose p 1 x',
+    'Propose p 2 x',
+    [2],
+  ],
   ['PromisedByQuorum', 'Promise a 7 1; Promise b 7 1', 'Propose p 8 1 x', 'Propose p 7 1 x', []],
   ['PromisedByQuorum', 'Promise a 2', 'Propose p 2 x', 'Propose p 1 x', [2], { FirstBallot: 1 }],
-  ['PromisedByQuorum', `${takeover}; Promise b 3`, 'Propose p 2 x', 'Propose p 3 x', [2, 3], { Quorum: [['b']] }],
+  [
+    'PromisedByQuorum',
+    `${takeover}; Promise b 3`,
+    'Propose p 2 x',
+    'Propose p 3 x',
+    [2, 3],
+    { Quorum: [['b']] },
+  ],
   ['FirstBallotIsLowest', 'Propose p 5 x', 'Promise a 4', 'Promise a 6', [], { FirstBallot: 5 }],
   ['OneValuePerBallot', proposed, 'Propose p 1 y', 'Propose q 1 x', [4]],
-  ['KeepsEarlierValue', `${proposed}; Accept a 1 x; ${takeover}`, 'Propose q 2 y', 'Propose q 2 x', [5, 6, 7]],
-  ['KeepsEarlierValue', `${twoVotes}; Promise a 3; Promise b 3`, 'Propose p 3 x', 'Propose p 3 y', [5, 9, 10, 11]],
-  ['KeepsEarlierValue', `${leader}; Accept a 7 1 x; PromiseAll a 2; PromiseAll c 2`, 'Propose q 7 2 y', 'Propose q 8 2 y', [5, 6, 7]],
+  [
+    'KeepsEarlierValue',
+    `${proposed}; Accept a 1 x; ${takeover}`,
+    'Propose q 2 y',
+    'Propose q 2 x',
+    [5, 6, 7],
+  ],
+  [
+    'KeepsEarlierValue',
+    `${twoVotes}; Promise a 3; Promise b 3`,
+    'Propose p 3 x',
+    'Propose p 3 y',
+    [5, 9, 10, 11],
+  ],
+  [
+    'KeepsEarlierValue',
+    `${leader}; Accept a 7 1 x; PromiseAll a 2; PromiseAll c 2`,
+    'Propose q 7 2 y',
+    'Propose q 8 2 y',
+    [5, 6, 7],
+  ],
   ['WasProposed', proposed, 'Accept a 1 y', 'Accept c 1 x', [4]],
   ['KeepsPromise', `${proposed}; Promise a 2`, 'Accept a 1 x', 'Accept b 1 x', [5]],
   ['KeepsPromise', `${leader}; PromiseAll a 2; Promise b 8 2`, 'Accept a 7 1 x', 'Accept b 7 1 x', [5]],
   ['ChosenByQuorum', chosen, 'Decide p y', 'Decide p x', [5, 6]],
-  ['ChosenByQuorum', `${proposed}; Accept a 1 x; Accept a 1 x`, 'Decide p x', 'Accept c 1 x; Decide p x', [5]],
-  ['ChosenByQuorum', `${proposed}; Accept a 1 x; ${takeover}; Propose q 2 x; Accept c 2 x`, 'Decide p x', 'Accept a 2 x; Decide p x', [5, 9]],
+  [
+    'ChosenByQuorum',
+    `${proposed}; Accept a 1 x; Accept a 1 x`,
+    'Decide p x',
+    'Accept c 1 x; Decide p x',
+    [5],
+  ],
+  [
+    'ChosenByQuorum',
+    `${proposed}; Accept a 1 x; ${takeover}; Propose q 2 x; Accept c 2 x`,
+    'Decide p x',
+    'Accept a 2 x; Decide p x',
+    [5, 9],
+  ],
   ['ChosenByQuorum', chosen, 'Decide p x', 'Accept c 1 x; Decide p x', [5, 6], { Quorum1: 1, Quorum2: 3 }],
   ['WasRequested', `Request k x; ${takeover}`, 'Propose p 2 y', 'Propose p 2 x', []],
   ['WasRequested', `Request k x; ${takeover}`, 'Propose p 2 y', 'Propose p 2 nop', [], { NoOp: ['nop'] }],
-  ['Agreement', 'Accept a 1 x; Accept b 1 x; Accept b 2 y', 'Accept c 2 y', 'Accept c 1 x', [2, 3], { Waived: ['WasProposed'] }],
+  [
+    'Agreement',
+    'Accept a 1 x; Accept b 1 x; Accept b 2 y',
+    'Accept c 2 y',
+    'Accept c 1 x',
+    [2, 3],
+    { Waived: ['WasProposed'] },
+  ],
 ];
 
 describe('the rules of ObservedPaxos', () => {
-  it.each(faults)('%s: after %s, rejects %s and accepts %s', async (rule, prefix, fault, twin, quoted, constants) => {
-    const [bad, good] = [parse(`${prefix}; ${fault}`), parse(`${prefix}; ${twin}`)];
-    expect((await check(trace(bad, constants))).divergence).toMatchObject({
-      first: { line: bad.length + 1 },
-      rule: { name: rule, evidence: quoted.map((line) => ({ line })) },
-    });
-    expect(outcomeOf(await check(split(bad, constants)))).toBe(rule);
-    expect(outcomeOf(await check(trace(good, constants)))).toBe('conforms');
-    expect(outcomeOf(await check(split(good, constants)))).toBe('conforms');
-  });
+  it.each(faults)(
+    '%s: after %s, rejects %s and accepts %s',
+    async (rule, prefix, fault, twin, quoted, constants) => {
+      const [bad, good] = [parse(`${prefix}; ${fault}`), parse(`${prefix}; ${twin}`)];
+      expect((await check(trace(bad, constants))).divergence).toMatchObject({
+        first: { line: bad.length + 1 },
+        rule: { name: rule, evidence: quoted.map((line) => ({ line })) },
+      });
+      expect(outcomeOf(await check(split(bad, constants)))).toBe(rule);
+      expect(outcomeOf(await check(trace(good, constants)))).toBe('conforms');
+      expect(outcomeOf(await check(split(good, constants)))).toBe('conforms');
+    },
+  );
 
   it('each have a planted fault', () => {
     expect(new Set(faults.map(([rule]) => rule))).toEqual(new Set(Object.keys(rules)));
@@ -83,7 +136,9 @@ describe('a report', () => {
   });
 
   it('suggests FirstBallot only for a ballot that may be the lowest', async () => {
-    expect(messageOf(await check(trace([['Propose', 'p', [0, 'p'], 'x']])))).toContain('"FirstBallot": [0,"p"]');
+    expect(messageOf(await check(trace([['Propose', 'p', [0, 'p'], 'x']])))).toContain(
+      '"FirstBallot": [0,"p"]',
+    );
     expect(messageOf(await check(trace(parse('Promise a 1; Propose p 2 x'))))).not.toContain('FirstBallot');
   });
 
@@ -97,7 +152,8 @@ describe('a report', () => {
   });
 
   it('lists what a conforming run did not show', async () => {
-    const names = async (text: string) => (await check(trace(parse(text)))).unchecked?.map(({ name }) => name);
+    const names = async (text: string) =>
+      (await check(trace(parse(text)))).unchecked?.map(({ name }) => name);
     expect(await names(chosen)).toEqual(['decisions', 'validity', 'the acceptor c']);
     expect(await names(`Request k x; ${chosen}; Promise c 1; Decide p x`)).toEqual([]);
     expect((await check(trace(parse(chosen)), { deny: ['vacuous'] })).verdict).toBe('could not tell');
@@ -106,10 +162,13 @@ describe('a report', () => {
   it('counts the situations that a run reaches', async () => {
     const reached = async (text: string) => {
       const { situations = [] } = await check(trace(parse(text)));
-      return Object.fromEntries(situations.filter(({ count }) => count > 0).map(({ name, count }) => [name, count]));
+      return Object.fromEntries(
+        situations.filter(({ count }) => count > 0).map(({ name, count }) => [name, count]),
+      );
     };
     expect(await reached(`${chosen}; Decide p x`)).toEqual({ 'a decision': 1 });
-    const rest = 'Accept c 2 y; Promise a 3; Promise b 3; Propose p 3 y; Accept c 3 y; Accept c 3 y; Promise a 3';
+    const rest =
+      'Accept c 2 y; Promise a 3; Promise b 3; Propose p 3 y; Accept c 3 y; Accept c 3 y; Promise a 3';
     expect(await reached(`${twoVotes}; ${rest}; Decide p y; Decide q y`)).toEqual({
       'a decision': 1,
       'decisions of several nodes': 1,

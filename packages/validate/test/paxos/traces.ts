@@ -8,12 +8,18 @@ export type Line = readonly [action: string, node: unknown, ...unknown[]];
 
 export const acceptors = ['a', 'b', 'c'];
 
-export const ndjson = (values: readonly unknown[]) => values.map((value) => `${JSON.stringify(value)}\n`).join('');
+export const ndjson = (values: readonly unknown[]) =>
+  values.map((value) => `${JSON.stringify(value)}\n`).join('');
 
 export const eventOf = ([action, ...params]: Line) => ({ action, params });
 
 export function trace(lines: readonly Line[], constants = {}, header = {}) {
-  const first = { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: acceptors, ...constants }, ...header };
+  const first = {
+    trace: 1,
+    spec: 'ObservedPaxos',
+    constants: { Acceptor: acceptors, ...constants },
+    ...header,
+  };
   return ndjson([first, ...lines.map(eventOf)]);
 }
 
@@ -21,7 +27,13 @@ export function trace(lines: readonly Line[], constants = {}, header = {}) {
 export function split(lines: readonly Line[], constants = {}): Record<string, string> {
   const nodes = [...acceptors, ...lines.map(([, node]) => String(node))];
   return Object.fromEntries(
-    nodes.map((node) => [`${node}.ndjson`, trace(lines.filter((line) => line[1] === node), constants)]),
+    nodes.map((node) => [
+      `${node}.ndjson`,
+      trace(
+        lines.filter((line) => line[1] === node),
+        constants,
+      ),
+    ]),
   );
 }
 
@@ -46,7 +58,8 @@ export async function check(input: string | Record<string, string>, options: Val
   return executions[0] as TraceReport;
 }
 
-export const outcomeOf = ({ divergence, reason, verdict }: TraceReport) => divergence?.rule?.name ?? reason ?? verdict;
+export const outcomeOf = ({ divergence, reason, verdict }: TraceReport) =>
+  divergence?.rule?.name ?? reason ?? verdict;
 
 export const messageOf = ({ divergence }: TraceReport) => divergence?.prefixes[0]?.next[0]?.message;
 
