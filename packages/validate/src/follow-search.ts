@@ -26,6 +26,7 @@ import {
 } from './context.js';
 import { watchDecisions, withUncheckedDecisions } from './decisions.js';
 import { openTraceStream, sourceOf } from './executions.js';
+import { withSafeDeviation } from './safe-deviation.js';
 
 /** Matches events against a state space as they arrive, until one is rejected or the input ends. */
 export async function followSearch(
@@ -53,8 +54,9 @@ interface FollowedLog extends Following {
 
 async function followRun(
   { file, name, stream, target, engine, hooks, stop }: FollowedLog,
-  { options, search, progress }: ValidationContext,
+  context: ValidationContext,
 ): Promise<TraceReport> {
+  const { options, search, progress } = context;
   const { header, events, warnings, leftOut: skippedLines } = stream;
   const received: TraceEvent[] = [];
   let isRejected = false;
@@ -94,7 +96,7 @@ async function followRun(
     // held back to be sorted: they have all been read by now.
     if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
   }
-  return withUncheckedDecisions(reportNow(), trace());
+  return withSafeDeviation(withUncheckedDecisions(reportNow(), trace()), trace(), context);
 }
 
 /** Validates the instances of a partitioned log as their events arrive, until one is rejected or `stop` is aborted. */

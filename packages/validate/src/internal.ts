@@ -8,6 +8,7 @@ export { concludeReports, uncheckedOf } from './conclude.js';
 export { searchOptions } from './context.js';
 export { type Execution, readOptionFile } from './executions.js';
 export { hasObservedTrace } from './observed-runs.js';
+export { stepChecker } from './paxos/from-steps.js';
 export type { SkippedFile } from './result.js';
 export { eachRun, groupByDirectory } from './runs.js';
 export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';

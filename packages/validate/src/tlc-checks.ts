@@ -1,7 +1,7 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
 
 import { join } from 'node:path';
-import { type ExtendedSpace, once } from '@synod/state-space/internal';
+import { checkHeader, type ExtendedSpace, once } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
 import { formatError, InputError } from '@synod/tla';
 import {
@@ -18,6 +18,8 @@ import {
 import type { TlcModel, TlcTraceOutcome } from '@synod/trace-validation/node/internal';
 
 export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
+  /** Says if the trace has other constants than the cfg file, which is all that TLC reads. */
+  readonly constantWarnings: (trace: Trace) => readonly string[];
   /** Whether a trace that TLC rejects may have crossed a constraint, and the reason or a warning if so. */
   readonly constraintCause: (
     trace: Trace,
@@ -32,11 +34,12 @@ export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
 
 /** @throws InputError if the model cannot be read */
 export async function openTlcChecks(
-  { dir, module, cfg, library }: TlcModel,
+  { dir, module, cfg, library, constants }: TlcModel,
   search: SearchOptions,
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
-  const { modules, config, formulas } = await openModule(spec, cfg, library, undefined, search.expired);
+  const opened = await openModule(spec, cfg, library, undefined, search.expired);
+  const { modules, config, formulas } = opened;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(() => openSpecification({ spec, cfg, library, expired: search.expired }));
   /** Returns the result of the compiled specification, or why there is none. */
@@ -51,6 +54,17 @@ export async function openTlcChecks(
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
     checks: { modules, root: module, config, assumptions: [], ignoredConjuncts: formulas.ignoredConjuncts },
+    constantWarnings({ header }) {
+      // A bundled model takes its constants from the trace.
+      if (constants !== undefined) return [];
+      try {
+        checkHeader({ header: { ...header, spec: undefined } }, opened, module);
+        return [];
+      } catch (error) {
+        if (error instanceof InputError) return [formatError(error)];
+        throw error;
+      }
+    },
     async constraintCause(trace) {
       const names = [...constraints, ...actionConstraints];
       if (names.length === 0) return {};

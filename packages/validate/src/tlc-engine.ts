@@ -76,7 +76,8 @@ export async function validateWithTlcEngine(
         continue;
       }
       checks ??= await openTlcChecks(model, context.search);
-      const warnings = [...trace.warnings, ...outcome.warnings];
+      const uncompared = [...outcome.warnings, ...checks.constantWarnings(trace)];
+      const warnings = [...trace.warnings, ...uncompared];
       const match = await matchOutcome(tlcCase, outcome, { ...context, tlc, checks }, (warning) =>
         warnings.push(warning),
       );
@@ -84,7 +85,7 @@ export async function validateWithTlcEngine(
       const evidence = {
         space: checks,
         safety,
-        uncompared: [...strictReasons(trace), ...outcome.warnings],
+        uncompared: [...strictReasons(trace), ...uncompared],
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
       };

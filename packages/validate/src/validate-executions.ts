@@ -5,6 +5,7 @@ import {
   inconclusiveVerdict,
   type ModelValidation,
   reportTrace,
+  type Trace,
   type TraceReport,
   traceReportFields,
 } from '@synod/trace-validation/internal';
@@ -15,6 +16,7 @@ import { type ReadResult, readExecutions } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
 import type { Settings } from './options.js';
 import { sharedTargetChooser } from './runs.js';
+import { withSafeDeviation } from './safe-deviation.js';
 import type { TlcCase } from './tlc-engine.js';
 import { separateNonTraces } from './trace-files.js';
 
@@ -51,6 +53,8 @@ async function validateExecutions(
   const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
   const reports: (TraceReport | undefined)[] = [];
   const tlcCases: (TlcCase & { readonly index: number })[] = [];
+  const amend = (report: TraceReport, trace: Trace, result?: ModelValidation): Promise<TraceReport> =>
+    withSafeDeviation(withUncheckedDecisions(report, trace), trace, context, result);
   for (const [index, input] of inputTraces.entries()) {
     if ('error' in input) {
       reports[index] = unreadableReport({ files: input.files }, input.error, engine);
@@ -71,7 +75,7 @@ async function validateExecutions(
         engine: choice.engine,
         onJudged,
       });
-      const report = withUncheckedDecisions(found, input.trace);
+      const report = await amend(found, input.trace, validationResult);
       reports[index] = report;
       host.onValidated?.(report, validationResult);
     }
@@ -80,7 +84,7 @@ async function validateExecutions(
     const { validateWithTlcEngine } = await import('./tlc-engine.js');
     const tlcReports = await validateWithTlcEngine(tlcCases, context);
     for (const [i, { index, execution }] of tlcCases.entries())
-      reports[index] = withUncheckedDecisions(tlcReports[i] as TraceReport, execution.trace);
+      reports[index] = await amend(tlcReports[i] as TraceReport, execution.trace);
   }
   return reports.filter((report) => report !== undefined);
 }

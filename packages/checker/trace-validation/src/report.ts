@@ -153,6 +153,8 @@ export interface DivergenceReport {
   readonly bound?: string;
   /** Advice on how to allow an unmatched event that repeats an earlier one. */
   readonly repeated?: string;
+  /** Set if a run diverges from Paxos.tla or MultiPaxos.tla, but the Paxos kit accepts it. */
+  readonly deviation?: string;
   readonly suggestions?: readonly SuggestionReport[];
   readonly shrunk?: ShrunkReport;
 }
@@ -164,7 +166,12 @@ export interface RuleReport {
   /** What the rule requires, and where it is published. */
   readonly requirement: string;
   /** Whether the run shows a loss of safety, at this line or a later one, or only breaks a rule that protects it. */
-  readonly safety?: { readonly lost: boolean; readonly reason: string };
+  readonly safety?: {
+    readonly lost: boolean;
+    readonly reason: string;
+    /** The one property that `lost` is about, such as `agreement`. */
+    readonly property?: string;
+  };
   /** The logging mistakes that make a correct library violate this rule. */
   readonly loggingHint?: string;
   /** The earlier lines that led to the violation, and what each did. */

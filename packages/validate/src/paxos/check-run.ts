@@ -1,6 +1,6 @@
 // The verdict on one run of any implementation of Paxos.
 
-import { InputError } from '@synod/tla';
+import { counted, InputError } from '@synod/tla';
 import {
   concludeTrace,
   corruptLineReason,
@@ -67,7 +67,7 @@ export function checkRun(input: PaxosRun, options: PaxosOptions): TraceReport {
     const match: MatchReport = {
       ...base,
       ...(isUnordered && { order: 'clock' }),
-      against: `acceptors ${constants.acceptors.join(', ')}`,
+      against: counted(constants.acceptors.length, 'acceptor'),
       matched: merged.taken.length,
       warnings: [...trace.warnings, ...misordered],
       ...(merged.violations.length === 0 ? { verdict: 'conforms' } : rejection(run, merged, options)),

@@ -73,7 +73,7 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
     const vote = highest(votes.filter(({ value }) => value !== line.value));
     // Only if other rules are waived.
     if (vote === undefined) return ['no quorum shows that this value is safe', before.promisesFor(line)];
-    const conflict = `${vote.node} voted for ${valueText(vote)} in ballot ${vote.ballot.text}, so that value may have been chosen. The vote was lost, not reported or ignored`;
+    const conflict = `${vote.node} voted for ${valueText(vote)} in ballot ${vote.ballot.text}. That vote was lost, not reported or ignored`;
     return [conflict, [...votes, ...before.promisesFor(line)]];
   },
   WasProposed: otherProposal,

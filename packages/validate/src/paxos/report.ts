@@ -71,14 +71,16 @@ function lineReport(line: Line, process: string | undefined): EventReport {
 
 function assessSafety({ line, rule }: Violation, run: History): NonNullable<RuleReport['safety']> {
   const conflict = disagreement(run);
-  if (conflict !== undefined) return { lost: true, reason: `agreement was lost: ${conflict}` };
-  const kept = 'agreement was kept: no two values were chosen or decided';
+  if (conflict !== undefined) return { property: 'agreement', lost: true, reason: conflict };
+  const kept = 'no two values were chosen or decided';
   const hasValue = ({ value }: Line): boolean => value === line.value;
   const decision = run.lines('Decide', line.slot).find(hasValue);
   if (rule === 'WasRequested' && decision !== undefined && !run.lines('Request').some(hasValue))
-    return { lost: true, reason: `validity was lost: ${outcomeText(decision)}; ${kept}` };
-  const advice = `. This rule only protects agreement. If the program breaks it by design, add "Waived": ["${rule}"] to the constants`;
-  return { lost: false, reason: `${kept}${rules[rule].isWaivable ? advice : ''}` };
+    return { property: 'validity', lost: true, reason: `${outcomeText(decision)}, although ${kept}` };
+  // Other rules can be waived too, but that is rarely the remedy.
+  const isOptional = rule === 'PromisesIncrease' || rule === 'PromisedByQuorum';
+  const advice = `. If the program breaks this rule by design, add "Waived": ["${rule}"] to the constants`;
+  return { property: 'agreement', lost: false, reason: `${kept} in this run${isOptional ? advice : ''}` };
 }
 
 /** Two values in one slot, preferably two decisions. No order of the lines, and no missing line, could excuse them. */

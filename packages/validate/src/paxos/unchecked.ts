@@ -17,8 +17,8 @@ export function uncheckedProperties(
     checklist.waive(check, waiver, reason);
   };
   const lacks = (action: Action): boolean => !taken.some((line) => line.action === action);
-  if (lacks('Decide')) list('decisions', 'nothing-to-check', 'no Decide lines');
-  if (lacks('Request')) list('validity', 'not-recorded', 'no Request lines');
+  if (lacks('Decide')) list('the decisions', 'nothing-to-check', 'no Decide lines');
+  if (lacks('Request')) list('the validity of the values', 'not-recorded', 'no Request lines');
   for (const rule of constants.waived) list(`the rule ${rule}`, 'waived-rule');
   for (const acceptor of silentAcceptors(taken, constants))
     list(`the acceptor ${acceptor}`, 'not-recorded', 'it logged no promise or vote');

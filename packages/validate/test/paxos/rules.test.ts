@@ -126,13 +126,13 @@ describe('a report', () => {
   const second = 'Promise b 2; Promise c 2; Propose q 2 y; Accept b 2 y; Accept c 2 y';
 
   it.each([
-    [early, false, /agreement was kept/],
+    [early, false, /no two values/],
     [`${early}; ${second}; Decide q y`, true, /p decides "x" .*:6\), and q decides "y" .*:12\)/],
     [`${chosen}; ${second}`, true, /chooses "x" in ballot 1 .* chooses "y" in ballot 2/],
-    [`Request k y; ${chosen}; Decide p x`, true, /validity was lost/],
+    [`Request k y; ${chosen}; Decide p x`, true, /p decides "x" .* although/],
   ])('says whether agreement was lost in %s', async (text, lost, reason) => {
     const { divergence } = await check(trace(parse(text)));
-    expect(divergence?.rule?.safety).toEqual({ lost, reason: expect.stringMatching(reason) });
+    expect(divergence?.rule?.safety).toMatchObject({ lost, reason: expect.stringMatching(reason) });
   });
 
   it('suggests FirstBallot only for a ballot that may be the lowest', async () => {
@@ -154,7 +154,7 @@ describe('a report', () => {
   it('lists what a conforming run did not show', async () => {
     const names = async (text: string) =>
       (await check(trace(parse(text)))).unchecked?.map(({ name }) => name);
-    expect(await names(chosen)).toEqual(['decisions', 'validity', 'the acceptor c']);
+    expect(await names(chosen)).toEqual(['the decisions', 'the validity of the values', 'the acceptor c']);
     expect(await names(`Request k x; ${chosen}; Promise c 1; Decide p x`)).toEqual([]);
     expect((await check(trace(parse(chosen)), { deny: ['vacuous'] })).verdict).toBe('could not tell');
   });

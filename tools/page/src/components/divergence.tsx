@@ -90,6 +90,7 @@ export function DivergencePanels({
             <code class="raw">{rawEventText(first)}</code>
           </li>
           {rule?.loggingHint !== undefined && <li>Usual logging mistakes: {rule.loggingHint}</li>}
+          {divergence.deviation !== undefined && <li>This may be safe: {divergence.deviation}.</li>}
           {suggestions.map((suggestion, index) => (
             <li key={index}>Is an event missing? {suggestionText(suggestion, divergence, report.events)}.</li>
           ))}
@@ -126,6 +127,7 @@ function EnabledPanel({
 function RulePanel({ divergence }: { divergence: DivergenceReport }): JSX.Element | null {
   if (divergence.rule === undefined) return null;
   const { name, requirement, safety } = divergence.rule;
+  const property = safety?.property ?? 'safety';
   return (
     <Panel title="Violated rule">
       <p class="violation">{firstMismatch(divergence)?.mismatch.message}</p>
@@ -134,7 +136,12 @@ function RulePanel({ divergence }: { divergence: DivergenceReport }): JSX.Elemen
       </p>
       {safety !== undefined && (
         <p>
-          <b>{safety.lost ? 'Safety was lost:' : 'No loss of safety found:'}</b> {safety.reason}
+          <b>
+            {safety.lost
+              ? `${property.replace(/^./, (first) => first.toUpperCase())} was lost:`
+              : `No loss of ${property} found:`}
+          </b>{' '}
+          {safety.reason}
         </p>
       )}
     </Panel>

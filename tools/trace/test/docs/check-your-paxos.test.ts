@@ -1,83 +1,40 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { root, synod, withFolder } from '../synod.js';
+import { writeFiles } from '@synod/testing';
+import { validateTraces } from '@synod/validate';
+import { expect, it } from 'vitest';
+import { root } from '../synod.js';
 
-const page = readFileSync(join(root, 'docs/check/paxos.md'), 'utf8');
-const block = (language: string): string =>
-  new RegExp(`\`\`\`${language}(?: \\S+)?\\n(.*?)\`\`\``, 's').exec(page)?.[1] ?? '';
-const log = block('log');
-const line = (text: string): string => `2026-03-02 09:14:02,000 INFO ${text}\n`;
+const mapping =
+  /```json paxos.map.json\n(.*?)```/s.exec(readFileSync(join(root, 'docs/check/paxos.md'), 'utf8'))?.[1] ??
+  '';
 
-/** Runs the page's command. Returns the exit code, followed by the output. */
-async function validate(logs: { readonly [file: string]: string }, changes: object = {}): Promise<string> {
-  let result = '';
-  await withFolder(async (cwd) => {
-    for (const [file, text] of Object.entries(logs)) writeFileSync(join(cwd, file), text);
-    writeFileSync(join(cwd, 'paxos.map.json'), JSON.stringify({ ...JSON.parse(block('json')), ...changes }));
-    const files = 'paxos.log' in logs ? 'paxos.log' : `--together ${Object.keys(logs).join(' ')}`;
-    const [command = ''] = block('console').split('\n');
-    const args = command.replace('paxos.log', files).split(' ').slice(2);
-    const { status, stdout, stderr } = await synod(args, { cwd });
-    result = `exit ${status}\n${stdout}${stderr}`;
+const proposed = 'p prepare 1; node-1 promise 1; node-2 promise 1; p propose 1 red';
+const oneVote = `${proposed}; node-1 accepted 1 red`;
+const second =
+  'node-2 promise 2; node-3 promise 2; q propose 2 blue; node-2 accepted 2 blue; node-3 accepted 2 blue';
+const late = `${proposed}; node-3 accepted 1 red; node-3 promise 1`;
+
+it.each([
+  ['a decision', `${oneVote}; node-2 accepted 1 red; p decided 1 red`, 'conforms'],
+  ['an early decision', `${oneVote}; p decided 1 red`, 'ChosenByQuorum at 6'],
+  ['two decisions', `${oneVote}; p decided 1 red; ${second}; q decided 2 blue`, 'ChosenByQuorum at 6'],
+  ['a late prepare', late, 'conforms'],
+  ['a late prepare after another promise', `node-3 promise 0; ${late}`, 'conforms'],
+  ['a lower promise', `${late}; node-3 promise 0`, 'PromisesIncrease at 7'],
+  [
+    'an ignored vote',
+    `${oneVote}; node-1 promise 2; node-3 promise 2; q propose 2 blue`,
+    'KeepsEarlierValue at 8',
+  ],
+  ['too few promises', 'node-1 promise 1; p propose 1 red', 'PromisedByQuorum at 2'],
+])("the Paxos guide's mapping judges %s", async (_, run, expected) => {
+  const log = run.split('; ').map((line) => {
+    const [node, event, round, value = ''] = line.split(' ');
+    return `09:14:01,100 INFO ${node} ${event} ballot=(${round}, p) value=${value}\n`;
   });
-  return result;
-}
-
-describe('the guide to checking a Paxos implementation', () => {
-  it('shows a log that conforms, with inferred constants', async () => {
-    const result = await validate({ 'paxos.log': log });
-    expect(result).toMatch(/^exit 0/);
-    expect(result).toContain('Value = ["apple"]; Quorum = the majorities of Acceptor');
-  });
-
-  it('shows how to merge per-node logs by timestamp', async () => {
-    const outputOf = (node: string): string =>
-      log
-        .split(/^/m)
-        .filter((text) => text.includes(`INFO ${node}`))
-        .join('');
-    const fields = JSON.parse(`{${block('jsonc').replace(/,\s*$/, '')}}`) as object;
-    const result = await validate({ 'b.log': outputOf('node-2'), 'a.log': outputOf('node-1') }, fields);
-    expect(result).toMatch(/^exit 0/);
-    expect(result).not.toContain('no line matches');
-  });
-
-  it('relies on "repeatable", which the error suggests if a promise is logged twice', async () => {
-    expect(await validate({ 'paxos.log': log }, { repeatable: undefined })).toMatch(
-      /^exit 1.*repeated step\? paxos.log:4 .* as paxos.log:3\. .*"repeatable": \["Phase1b"\]/s,
-    );
-  });
-
-  it('relies on "constants", which the error suggests if they cannot be inferred', async () => {
-    expect(await validate({ 'paxos.log': log }, { constants: undefined })).toMatch(
-      /^exit 2.*Add "constants":\{"Acceptor":\["node-1","node-2"\]\}/s,
-    );
-  });
-
-  it('counts an acceptor that is listed twice only once', async () => {
-    const minority = log.replaceAll(/^.*node-2 .*\n/gm, '');
-    const constants = { Acceptor: ['node-1', 'node-1', 'node-2'] };
-    expect(await validate({ 'paxos.log': minority }, { constants })).toMatch(/^exit 1.*paxos.log:3: /s);
-  });
-
-  it.each([
-    ['a second value in a ballot', ['node-1 propose ballot=(1, 1) value=pear']],
-    [
-      'a forgotten promise',
-      ['node-3 prepare ballot=(2, 3)', 'node-2 promise ballot=(2, 3)', 'node-2 promise ballot=(1, 1)'],
-    ],
-    [
-      'a proposal without a quorum of promises',
-      [
-        'node-3 prepare ballot=(2, 3)',
-        'node-3 promise ballot=(2, 3)',
-        'node-3 propose ballot=(2, 3) value=pear',
-      ],
-    ],
-  ])('still detects %s', async (_, texts) => {
-    const result = await validate({ 'paxos.log': log + texts.map(line).join('') });
-    expect(result).toMatch(new RegExp(`^exit 1.*paxos.log:${7 + texts.length}: `, 's'));
-    expect(result).not.toContain('repeated step?');
-  });
+  const dir = writeFiles({ 'paxos.log': log.join(''), 'map.json': mapping });
+  const { verdict, executions } = await validateTraces([dir], { map: join(dir, 'map.json'), strict: true });
+  const divergence = executions[0]?.divergence;
+  expect(divergence ? `${divergence.rule?.name} at ${divergence.first.line}` : verdict).toBe(expected);
 });

@@ -77,6 +77,9 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
     ...(divergence.repeated === undefined
       ? []
       : [`  ${colours.bold('repeated step?')} ${divergence.repeated}`]),
+    ...(divergence.deviation === undefined
+      ? []
+      : [`  ${colours.bold('safe deviation?')} ${divergence.deviation}`]),
     ...suggestionsText(divergence, report.events, colours),
     ...(divergence.shrunk === undefined ? [] : shrunkText(divergence.shrunk, report.events, colours)),
   ];
@@ -86,6 +89,7 @@ function ruleText(
   { name, requirement, evidence, safety, loggingHint }: RuleReport,
   colours: Colours,
 ): readonly string[] {
+  const property = safety?.property ?? 'safety';
   const lines = evidence.map(
     ({ file, line, note }) => `      ${file}:${line}: ${shorten(note, maxLineLength)}`,
   );
@@ -95,7 +99,7 @@ function ruleText(
     ...(safety === undefined
       ? []
       : [
-          `  ${colours.bold(safety.lost ? 'safety was lost:' : 'no loss of safety found:')} ${safety.reason}`,
+          `  ${colours.bold(safety.lost ? `${property} was lost:` : `no loss of ${property} found:`)} ${safety.reason}`,
         ]),
     ...(loggingHint === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')} ${loggingHint}`]),
   ];

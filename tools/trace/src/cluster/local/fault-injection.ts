@@ -16,6 +16,7 @@ import {
   runSingleDecreeTest,
   runSoakTest,
 } from '@synod/trials';
+import { stepChecker } from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { plainTable } from '../../terminal/table.js';
@@ -72,12 +73,18 @@ export function faultTestHost(progress: Progress): FaultTestHost {
       if ('rejection' in result) throw new Error(result.rejection);
       await waitUntilJoined({}, id, result.configuration, timeout, () => {});
     },
-    /** Returns a validator for single-decree traces. */
+    /** Returns a validator for single-decree traces, which must satisfy both Paxos.tla and the Paxos kit. */
     async valuesJudge() {
-      const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
+      const project = await openProject(undefined);
+      const target = await typeScriptTarget(project, 'Paxos', undefined, undefined);
+      const checkWithKit = await stepChecker(project);
       return async (file) => {
         const trace = await readTrace({ chunks: [readFileSync(file, 'utf8')], file });
-        return toCheckedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
+        const report = reportTrace(trace, target, [file], { engine: 'model' });
+        if (report.verdict !== 'conforms') return toCheckedTrace(report);
+        const observed = checkWithKit(trace, [file]);
+        if (observed === undefined) throw new Error("expected a node's trace to have every ballot and value");
+        return toCheckedTrace(observed.verdict === 'conforms' ? report : observed);
       };
     },
     /** Validates the traces of a replicated log's members. */

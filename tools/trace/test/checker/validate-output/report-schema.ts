@@ -103,7 +103,7 @@ const divergence = z
       .strictObject({
         name: z.string(),
         requirement: z.string(),
-        safety: z.strictObject({ lost: z.boolean(), reason: z.string() }),
+        safety: z.strictObject({ lost: z.boolean(), reason: z.string(), property: z.string().optional() }),
         loggingHint: z.string(),
         evidence: z.array(z.strictObject({ file: z.string(), line: z.int().positive(), note: z.string() })),
       })
@@ -119,6 +119,7 @@ const divergence = z
       }),
     ),
     bound: z.string().optional(),
+    deviation: z.string().optional(),
     repeated: z.string().optional(),
     suggestions: z.array(suggestion).optional(),
     shrunk: z
