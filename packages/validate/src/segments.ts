@@ -5,6 +5,7 @@ import { rejectOptions } from '@synod/tla/internal';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { EngineContext, Findings, ValidationContext } from './context.js';
 import type { ClassifiedInput } from './inputs.js';
+import { hasObservedTrace } from './observed-runs.js';
 import { assertSupported, storePolicy, withIgnoredOptions } from './option-policies.js';
 import type { Settings } from './options.js';
 import { hasTraceExtension, traceFiles } from './trace-files.js';
@@ -21,6 +22,12 @@ export async function followDirectories(
   paths: readonly string[],
   context: ValidationContext,
 ): Promise<Findings> {
+  const files = paths.flatMap(listFiles);
+  if (
+    files.every((file) => segmentName(file) === undefined) &&
+    (await hasObservedTrace(files, context.options.map))
+  )
+    rejectOptions('--follow requires exactly one trace: let all nodes append to one file');
   assertSupported(storePolicy, context.options);
   const reports = await validateRotatingTraces(paths, context);
   const others = paths

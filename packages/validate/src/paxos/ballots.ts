@@ -31,7 +31,7 @@ export function readBallot(json: Json): Ballot | undefined {
 
 function partsOf(json: Json): readonly (bigint | string | undefined)[] {
   if (typeof json === 'string') return [json];
-  if (typeof json === 'number') return [Number.isInteger(json) ? BigInt(json) : undefined];
+  if (typeof json === 'number') return [Number.isInteger(json) ? BigInt(canonicalText(json)) : undefined];
   const digits = longNumberText(json);
   if (digits !== undefined) return [digits.includes('.') ? undefined : BigInt(digits)];
   return elementsOf(json, '#tup')?.flatMap(partsOf) ?? [undefined];

@@ -124,7 +124,7 @@ function rejection(
   const history = new History(lines, constants);
   const cause = rootCause(merged.violations, history, (line) => run.match(merged.lanes, line));
   const { message, evidence } = explain(cause, new History(merged.taken, constants));
-  const doubt = missingLogs(run, cause) ?? untriedOrder(run, merged, cause, evidence);
+  const doubt = missingLines(run, cause) ?? untriedOrder(run, merged, cause, evidence);
   const header = isUnordered ? ({ ...trace.header, order: 'clock' } as const) : trace.header;
   const reason =
     gapReason(trace) ??
@@ -133,19 +133,26 @@ function rejection(
     (doubt && `${placeText(cause.line)}: ${cause.rule}: ${message}. ${doubt}.`);
   if (reason !== undefined && disagreement(history) === undefined)
     return { verdict: 'could not tell', reason };
-  const advice = orderAdvice(run, cause);
+  const advice = orderAdvice(run, cause) ?? silenceAdvice(run, cause);
   const explanation = { message: advice === undefined ? message : `${message}. ${advice}`, evidence };
   return { verdict: 'diverges', divergence: divergenceReport(merged, cause, explanation, history) };
 }
 
-/** An acceptor without a file may have been down, or its file may have been left out. */
-function missingLogs({ logs, lines, constants, logOf }: OpenedRun, { rule }: Violation): string | undefined {
-  if (logs.length === 1 || rules[rule].dependsOn !== 'other nodes') return undefined;
+/** The lines that a rejected one waits for may be in a file that was cut off or left out. */
+function missingLines(
+  { trace, logs, lines, constants, logOf, isUnordered }: OpenedRun,
+  { rule }: Violation,
+): string | undefined {
   const nodes = nodesOf(lines);
-  const absent = silentAcceptors(lines, constants).filter((acceptor) => !nodes.includes(acceptor));
+  const isSplit = logs.length > 1 || (isUnordered && nodes.length === 1);
+  if (!isSplit || rules[rule].dependsOn !== 'other nodes') return undefined;
+  const truncated = trace.leftOut?.find(({ reason }) => reason.startsWith('truncated'));
+  if (truncated !== undefined)
+    return `But ${truncated.file} is truncated. Flush each line before sending a message that depends on it`;
+  const absent = constants.acceptors.filter((acceptor) => !nodes.includes(acceptor));
   const emptyLogs = logs.length - new Set(lines.map(logOf)).size;
   if (absent.length <= emptyLogs) return undefined;
-  return `But there are no lines of ${absent.join(', ')}. Pass the files of all acceptors; that of one that never ran may be empty`;
+  return `But there are no lines of ${absent.join(', ')}, and too few empty files to account for that. Pass the files of all acceptors; that of one that never ran may be empty`;
 }
 
 /** The two cases in which the merge may have missed an order that conforms. */
@@ -161,6 +168,13 @@ function untriedOrder(
   if (mayBeLate && rules[rule].dependsOn === 'other nodes' && constants.waived.includes('KeepsPromise'))
     return 'With KeepsPromise waived, that depends on the order across nodes. Write all lines to one file, or waive KeepsEarlierValue too';
   return undefined;
+}
+
+/** An empty file does not say whose it is, so that of a client may stand in for an acceptor's. */
+function silenceAdvice({ logs, lines, constants }: OpenedRun, { rule }: Violation): string | undefined {
+  const silent = silentAcceptors(lines, constants);
+  if (logs.length === 1 || silent.length === 0 || rules[rule].dependsOn !== 'other nodes') return undefined;
+  return `No file has a promise or vote of ${silent.join(', ')}`;
 }
 
 /** Says so if the violation is visible only in an order that the user may not have meant to claim. */

@@ -47,7 +47,7 @@ const missingPromises: FindConflict = (line, before) => {
     return [`only ${nodesOf(promises).join(', ')} promised it, which is no quorum`, promises];
   const mayBeFirst =
     before.constants.firstBallot === undefined &&
-    !before.promises(line.slot).some((other) => isBelow(other, line));
+    !before.slots.some((slot) => before.promises(slot).some((other) => isBelow(other, line)));
   const advice = `. If the lowest ballot skips phase 1 by design, add "FirstBallot": ${line.ballot.text} to the constants`;
   return [`no acceptor has promised it${mayBeFirst ? advice : ''}`, []];
 };

@@ -1,23 +1,35 @@
 // Names, slots and values are only compared for equality, so each is reduced to a canonical text.
 
 import { isArray } from '@synod/state-space/internal';
-import type { Json } from '@synod/tla';
+import { InputError, type Json } from '@synod/tla';
 import { longNumberText } from '@synod/trace-validation/internal';
 
 /** JSON with sorted keys, and with all the digits of long numbers. */
 export function canonicalText(json: Json): string {
+  if (typeof json === 'number') return numberText(json);
   if (typeof json !== 'object' || json === null) return JSON.stringify(json);
   if (isArray(json)) return `[${json.map(canonicalText).join(',')}]`;
   const keys = Object.keys(json).toSorted();
   if (keys.length === 1) {
-    const { '#set': elements, '#tup': parts } = json;
-    if (elements !== undefined && isArray(elements))
-      return `{"#set":[${[...new Set(elements.map(canonicalText))].toSorted().join(',')}]}`;
+    const { '#set': elements, '#tup': parts, '#map': pairs } = json;
+    const unordered = elements ?? pairs;
+    if (unordered !== undefined && isArray(unordered))
+      return `{"${keys[0]}":[${[...new Set(unordered.map(canonicalText))].toSorted().join(',')}]}`;
     if (parts !== undefined && isArray(parts)) return canonicalText(parts);
     const digits = longNumberText(json);
     if (digits !== undefined) return digits;
   }
   return `{${keys.map((key) => `${JSON.stringify(key)}:${canonicalText(json[key] as Json)}`).join(',')}}`;
+}
+
+function numberText(number: number): string {
+  // All numbers beyond the range of a double are parsed to the same value.
+  if (!Number.isFinite(number))
+    throw new InputError('trace-value', 'params: a number is too large to compare; log it as a string.');
+  const [digits = '', exponent] = String(number).split('e+');
+  if (exponent === undefined) return digits;
+  const [whole, fraction = ''] = digits.split('.');
+  return `${whole}${fraction.padEnd(Number(exponent), '0')}`;
 }
 
 /** The name of a node or a slot. `1` and `"1"` are the same, because a regular expression captures only strings. */

@@ -1,11 +1,12 @@
+import { crc32 } from 'node:zlib';
 import { type Line, signatures } from './lines.js';
 
 const maxValueLength = 120;
 
-/** A long value keeps both ends, where two commands usually differ. */
+/** A long value gets a checksum, because two batches may differ only in the omitted part. */
 export function valueText({ value }: Line): string {
-  const half = maxValueLength / 2;
-  return value.length <= maxValueLength ? value : `${value.slice(0, half)}...${value.slice(-half)}`;
+  if (value.length <= maxValueLength) return value;
+  return `${value.slice(0, maxValueLength - 20)}... (CRC ${crc32(value).toString(16)})`;
 }
 
 export function placeText({ event: { place } }: Line): string {

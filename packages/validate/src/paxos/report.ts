@@ -51,7 +51,7 @@ export function divergenceReport(
     rule: {
       name: rule,
       requirement: rules[rule].requirement,
-      safety: assessSafety(violation, run),
+      safety: assessSafety(rule, run),
       loggingHint: rules[rule].loggingHint,
       evidence: evidence
         .toSorted((a, b) => a.index - b.index)
@@ -69,18 +69,28 @@ function lineReport(line: Line, process: string | undefined): EventReport {
   return { ...eventReport(event, line.index, undefined), text: callText(line) };
 }
 
-function assessSafety({ line, rule }: Violation, run: History): NonNullable<RuleReport['safety']> {
+function assessSafety(rule: Violation['rule'], run: History): NonNullable<RuleReport['safety']> {
   const conflict = disagreement(run);
   if (conflict !== undefined) return { property: 'agreement', lost: true, reason: conflict };
-  const kept = 'no two values were chosen or decided';
-  const hasValue = ({ value }: Line): boolean => value === line.value;
-  const decision = run.lines('Decide', line.slot).find(hasValue);
-  if (rule === 'WasRequested' && decision !== undefined && !run.lines('Request').some(hasValue))
-    return { property: 'validity', lost: true, reason: `${outcomeText(decision)}, although ${kept}` };
+  const kept = 'no two values were chosen or decided in the lines that were read';
+  const invalid = unrequestedDecision(run);
+  if (invalid !== undefined)
+    return {
+      property: 'validity',
+      lost: true,
+      reason: `${outcomeText(invalid)}, which no client requested; ${kept}`,
+    };
   // Other rules can be waived too, but that is rarely the remedy.
   const isOptional = rule === 'PromisesIncrease' || rule === 'PromisedByQuorum';
   const advice = `. If the program breaks this rule by design, add "Waived": ["${rule}"] to the constants`;
-  return { property: 'agreement', lost: false, reason: `${kept} in this run${isOptional ? advice : ''}` };
+  return { property: 'agreement', lost: false, reason: `${kept}${isOptional ? advice : ''}` };
+}
+
+function unrequestedDecision(run: History): Line | undefined {
+  const requested = run.lines('Request').map(({ value }) => value);
+  if (requested.length === 0) return undefined;
+  const valid = new Set([...requested, ...run.constants.noOps]);
+  return run.slots.flatMap((slot) => run.lines('Decide', slot)).find(({ value }) => !valid.has(value));
 }
 
 /** Two values in one slot, preferably two decisions. No order of the lines, and no missing line, could excuse them. */

@@ -44,10 +44,13 @@ function stepBelowVote(lines: readonly Line[]): string | undefined {
     const step = `${acceptor} ${action} ${ballot.text}`;
     if (seen.has(step)) continue;
     seen.add(step);
-    const vote = highestVotes.get(acceptor);
+    const anySlot = JSON.stringify([node]);
+    const vote = highestVotes.get(action === 'PromiseAll' ? anySlot : acceptor);
     if (vote !== undefined && isBelow(line, vote))
       return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). That is safe only if it still reports the higher vote`;
-    if (action === 'Accept') highestVotes.set(acceptor, line);
+    if (action !== 'Accept') continue;
+    highestVotes.set(acceptor, line);
+    if (!isBelow(line, highestVotes.get(anySlot) ?? line)) highestVotes.set(anySlot, line);
   }
   return undefined;
 }

@@ -40,6 +40,8 @@ describe('what a Paxos program logs', () => {
     ['1.5', '1.50', '"1.5"'],
     ['{"a":1,"b":[null]}', '{"b":[null],"a":1}', '{"a":1}'],
     ['{}', '{}', '[]'],
+    ['1.5e23', '150000000000000000000000', '1.5e22'],
+    ['{"#map":[[1,2],[3,4]]}', '{"#map":[[3,4],[1,2]]}', '{"#map":[[2,1],[3,4]]}'],
     ['{"#id":1}', '{"#id":1}', '{}'],
     ['{"#set":[1,2]}', '{"#set":[2,1]}', '[1,2]'],
     ['9007199254740993', '{"#bigint":"9007199254740993"}', '9007199254740992'],
@@ -124,6 +126,7 @@ describe('an input that cannot be checked', () => {
   it.each([
     ['hidden steps', trace(parse(chosen), {}, { hidden: ['Accept'] })],
     ['a truncated line', `${trace(parse(chosen))}{"action":"Dec`],
+    ['a number that overflows', trace([]) + event('Request', '"k",1e400')],
     ['no events', trace([])],
     ['a gap before a rejected line', trace(parse('Decide p x'), {}, { meta: { midRun: true } })],
   ])('has %s', async (_, text) => {

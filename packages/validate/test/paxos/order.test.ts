@@ -75,6 +75,15 @@ describe('the order of a Paxos run', () => {
     expect(outcomeOf(await check(without(`${chosen}; Decide p x; Decide q y`)))).toBe('ChosenByQuorum');
   });
 
+  it('does not blame a node for lines that were cut off or left out', async () => {
+    const files = split(parse(`${chosen}; Decide p x`));
+    const own = files['b.ndjson'] ?? '';
+    expect(outcomeOf(await check({ ...files, 'b.ndjson': own.slice(0, -9) }))).toMatch(
+      /b.ndjson is truncated/,
+    );
+    expect(outcomeOf(await check({ 'b.ndjson': own }))).toMatch(/no lines of a, c/);
+  });
+
   it('is unknown if an acceptor has two files', async () => {
     const files = { ...split(parse(chosen)), 'restart.ndjson': trace(parse('Promise a 0')) };
     expect(outcomeOf(await check(files))).toMatch(/the acceptor a also has lines in/);
@@ -82,6 +91,10 @@ describe('the order of a Paxos run', () => {
 });
 
 describe('following a Paxos run', () => {
+  it('refuses a directory, instead of waiting for the traces of a store', async () => {
+    await expect(check(split(early), { follow: true })).rejects.toThrow('exactly one trace');
+  });
+
   it.each([
     ['Promise c 9; Promise c 5', 'PromisesIncrease'],
     ['Request k y', 'WasRequested'],

@@ -116,6 +116,11 @@ describe('the rules of ObservedPaxos', () => {
     expect(outcomeOf(await check(trace(parse(run))))).toBe('conforms');
     expect(outcomeOf(await check(trace(parse(run)), { deny }))).toMatch(/:9\) after its vote in ballot 2/);
     expect(outcomeOf(await check(trace(parse(chosen)), { deny }))).toBe('conforms');
+    const inSlots = 'PromiseAll a 5; PromiseAll b 5; Propose p 7 5 x; Accept c 7 5 x; PromiseAll c';
+    expect(outcomeOf(await check(trace(parse(`${inSlots} 3`)), { deny }))).toMatch(
+      /after its vote in ballot 5/,
+    );
+    expect(outcomeOf(await check(trace(parse(`${inSlots} 5`)), { deny }))).toBe('conforms');
     const forgotten = `${run}; Promise a 3; Promise c 3; Propose p 3 x`;
     expect(outcomeOf(await check(trace(parse(forgotten))))).toBe('KeepsEarlierValue');
   });
@@ -129,7 +134,8 @@ describe('a report', () => {
     [early, false, /no two values/],
     [`${early}; ${second}; Decide q y`, true, /p decides "x" .*:6\), and q decides "y" .*:12\)/],
     [`${chosen}; ${second}`, true, /chooses "x" in ballot 1 .* chooses "y" in ballot 2/],
-    [`Request k y; ${chosen}; Decide p x`, true, /p decides "x" .* although/],
+    [`Request k y; ${chosen}; Decide p x`, true, /p decides "x" .* no client requested/],
+    [`Request k z; ${proposed}; ${second}; Decide q y`, true, /q decides "y" .* no client requested/],
   ])('says whether agreement was lost in %s', async (text, lost, reason) => {
     const { divergence } = await check(trace(parse(text)));
     expect(divergence?.rule?.safety).toMatchObject({ lost, reason: expect.stringMatching(reason) });
@@ -139,7 +145,9 @@ describe('a report', () => {
     expect(messageOf(await check(trace([['Propose', 'p', [0, 'p'], 'x']])))).toContain(
       '"FirstBallot": [0,"p"]',
     );
-    expect(messageOf(await check(trace(parse('Promise a 1; Propose p 2 x'))))).not.toContain('FirstBallot');
+    expect(messageOf(await check(trace(parse('Promise a 7 1; Propose p 8 2 x'))))).not.toContain(
+      'FirstBallot',
+    );
   });
 
   it('lists a waived rule, and no waiver hides two decisions', async () => {

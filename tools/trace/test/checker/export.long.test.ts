@@ -112,6 +112,22 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
     expect((await runSynod(['validate', trace, '--spec', spec, '--engine', 'tlc'])).status).toBe(1);
   });
 
+  it.each([
+    [2, 0],
+    [3, 2],
+  ])('compares the constant %i with validate --engine tlc, and exits with %i', async (Most, status) => {
+    const body = "CONSTANT Most\nVARIABLE x\nInit == x = 0\nUp == x' = Most\nNext == Up";
+    const { spec } = model('Bound', body, 'CONSTANT Most = 2 INIT Init NEXT Next');
+    const trace = join(dir, 'bound.ndjson');
+    writeFileSync(
+      trace,
+      `${JSON.stringify({ trace: 1, spec: 'Bound', constants: { Most } })}\n{"action":"Up"}\n`,
+    );
+    expect((await runSynod(['validate', trace, '--spec', spec, '--engine', 'tlc', '--strict'])).status).toBe(
+      status,
+    );
+  });
+
   it('rejects strings that TLC would merge, as does validate --engine tlc', async () => {
     const body = `VARIABLE x\nInit == x = "⊥"\nUp == x' = "¥"\nNext == Up`;
     const options = model('Merged', body, 'INIT Init NEXT Next');
