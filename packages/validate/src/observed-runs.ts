@@ -10,15 +10,14 @@ import { groupRotatedLogs } from './rotated-logs.js';
 
 export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 
-const kitSpecs: readonly string[] = [...observedSpecs, 'ObservedPaxos'];
+const kitSpecs: ReadonlySet<string> = new Set([...observedSpecs, 'ObservedPaxos']);
 
 /** Whether a file, or the mapping, names a specification of the Raft or Paxos kit. Pipes are left unread. */
 export async function hasObservedTrace(files: readonly string[], map: string | undefined): Promise<boolean> {
-  if (map !== undefined) return kitSpecs.includes((await loadMapping(map)).header.spec ?? '');
+  if (map !== undefined) return kitSpecs.has((await loadMapping(map)).header.spec ?? '');
   for (const file of files) {
     const input = openInput(file);
-    if (input.canReopen && kitSpecs.includes((await classify(input, undefined)).header?.spec ?? ''))
-      return true;
+    if (input.canReopen && kitSpecs.has((await classify(input, undefined)).header?.spec ?? '')) return true;
   }
   return false;
 }

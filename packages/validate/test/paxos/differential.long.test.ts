@@ -96,10 +96,12 @@ it.each(['total', 'clock'])(
     expect(results(kit)).toEqual(results(plain));
     for (const verdict of ['conforms', 'diverges'])
       expect(kit.executions.filter((report) => report.verdict === verdict).length).toBeGreaterThan(30);
-    for (const [i, lines] of runs.entries()) {
-      const decisions = lines.filter(([action]) => action === 'Decide');
-      if (decisions.some((a) => decisions.some((b) => a[2] === b[2] && a[3] !== b[3])))
-        expect(kit.executions[i]?.divergence?.rule?.safety?.lost).toBe(true);
-    }
+    const disagreeing = kit.executions.filter((_, i) => {
+      const decisions = runs[i]?.filter(([action]) => action === 'Decide') ?? [];
+      return decisions.some((a) => decisions.some((b) => a[2] === b[2] && a[3] !== b[3]));
+    });
+    expect(new Set(disagreeing.map(({ divergence }) => divergence?.rule?.safety?.lost))).toEqual(
+      new Set([true]),
+    );
   },
 );

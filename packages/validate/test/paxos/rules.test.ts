@@ -7,7 +7,7 @@ const twoVotes = `${proposed}; Accept a 1 x; Promise b 2; Promise c 2; Propose q
 const leader = 'PromiseAll a 1; PromiseAll b 1; Propose p 7 1 x';
 
 /** A rule, a correct prefix, a line that violates the rule, its correct twin, and the lines that the report quotes. */
-const faults: readonly (readonly [string, string, string, string, readonly number[], object?])[] = [
+const faults: readonly [string, string, string, string, readonly number[], object?][] = [
   ['PromisesIncrease', 'Promise a 2', 'Promise a 1', 'Promise a 3', [2]],
   ['PromisesIncrease', 'PromiseAll a 2', 'PromiseAll a 1', 'PromiseAll b 1', [2]],
   ['PromisesIncrease', 'Promise a 7 1; Promise a 8 2', 'Promise a 8 1', 'Promise a 9 1', [3]],

@@ -74,7 +74,7 @@ export async function runSingleDecreeTest(options: SingleDecreeTestOptions): Pro
       ],
       [
         'traces',
-        `${thousands(conforming)} of ${counted(run.instances.length, 'instance')} ${conforming === 1 ? 'conforms' : 'conform'} to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${maxBallot}`,
+        `${thousands(conforming)} of ${counted(run.instances.length, 'instance')} ${conforming === 1 ? 'conforms' : 'conform'} to Paxos.tla and ObservedPaxos.tla: ${thousands(findings.events)} events, ballots up to ${maxBallot}`,
       ],
       [
         'responses',
