@@ -5,5 +5,6 @@
  */
 
 export { bytesOf } from './bytes.js';
+export { type JoinGuard, joinGuard } from './configuration/join-guard.js';
 export { restoringDirectoryName } from './storage/member-disk.js';
 export { ApplicationRecords, withApplicationRecords } from './trace/application-records.js';

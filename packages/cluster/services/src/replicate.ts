@@ -28,11 +28,13 @@ import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
 import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
+import { VersionSupport } from './server/version-support.js';
 import { withInitialSwitch } from './server/version-switch.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
+import { prepareRehearsal } from './state/rehearsal.js';
 import { snapshotDefects } from './state/snapshot-audit.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 import { deepCopy } from './util/deep-copy.js';
@@ -122,6 +124,7 @@ export async function openMember<Command, Result, Query, Reply>(
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
   let wantsFinalSnapshot: (() => boolean) | undefined;
+  const versions = new VersionSupport(state, await prepareRehearsal(create, application), reporter.report);
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
@@ -130,6 +133,7 @@ export async function openMember<Command, Result, Query, Reply>(
     log: warnOperator,
     ...logOptions,
     ...tracing.logOptions,
+    ...versions.logOptions(() => service?.readBarrier()),
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
@@ -153,13 +157,9 @@ export async function openMember<Command, Result, Query, Reply>(
   // The initial state is not worth reading if a snapshot is about to replace it.
   if (log.status().restoring === true) state.index = undefined;
   else started.resolve();
+  const context = { state, log, options, trace, quarantine, reporter, versions };
   const { baseService, applyLoop } = startService({
-    state,
-    log,
-    options,
-    trace,
-    quarantine,
-    reporter,
+    ...context,
     onStateDigest: tracing.onStateDigest,
     application,
     health: monitor.health,
@@ -261,7 +261,7 @@ function startService(
   const hasFixedWording = quotaPolicyOf(context.application) !== undefined;
   const consistency = new ConsistencySchedule({ ...context, hasFixedWording });
   const leaseRecorder = trace && createLeaseRecorder(state, trace);
-  const baseService = createService(state, log, {
+  const service = createService(state, log, {
     ...options,
     quarantine,
     verifyState: () => consistency.verifyState(),
@@ -271,6 +271,7 @@ function startService(
     leaseRecorder,
     trace,
   });
+  const baseService = context.versions.wrap(service);
   // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
   return {
     baseService,

@@ -66,6 +66,8 @@ export type Entry =
   | { readonly type: 'low-disk'; readonly isLowDisk: boolean }
   /** All members support WAL record version 3. From here on, commands that earlier versions reject are executed. */
   | { readonly type: 'upgrade' }
+  /** Announces a switch. Members hold their commands until it happens, for at most `pauseMs`. Version 0 cancels it. */
+  | { readonly type: 'prepare-switch'; readonly version: number; readonly pauseMs: number }
   /** All members support this version of the state machine. It is in force from here on. */
   | { readonly type: 'switch-version'; readonly version: number };
 
@@ -186,6 +188,13 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     },
   ],
   'switch-version': [23, 1, 1, ({ version }) => [version], ([version = 0]) => ({ version })],
+  'prepare-switch': [
+    26,
+    2,
+    2,
+    ({ version, pauseMs }) => [version, pauseMs],
+    ([version = 0, pauseMs = 0]) => ({ version, pauseMs }),
+  ],
   quarantine: [
     21,
     4,
@@ -241,6 +250,11 @@ export function encodeEntry(entry: Entry): Uint8Array {
  */
 export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
   return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
+}
+
+/** Whether applying an entry may call the application's `apply` or `ended`. */
+export function reachesApplication(bytes: Uint8Array): boolean {
+  return bytes[0] === runKind || bytes[0] === codecs.close[0] || bytes[0] === codecs.expire[0];
 }
 
 /** Decodes an entry only if it has this type, which costs one comparison for all others. */

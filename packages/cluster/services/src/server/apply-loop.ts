@@ -10,12 +10,14 @@ import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
 import type { Service } from './service.js';
 import type { TraceRecords } from './trace-records.js';
+import type { VersionSupport } from './version-support.js';
 
 export interface ApplyLoopOptions {
   readonly state: SessionStateMachine;
   readonly log: ReplicatedLog;
   readonly quarantine: Quarantine;
   readonly consistency: ConsistencySchedule;
+  readonly versions: VersionSupport;
   readonly send: Service['send'];
   readonly options: ReplicateOptions;
   readonly leaseRecorder?: LeaseRecorder | undefined;
@@ -113,6 +115,12 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
   for await (const entry of log.entries({ skipped: (count) => skip(context, count) })) {
     if (entry.type === 'command') {
       try {
+        const rehearsal = context.versions.beforeApply(
+          entry.index,
+          entry.command,
+          consistency.check.freshAfter,
+        );
+        if (rehearsal !== undefined) await rehearsal;
         apply(entry.index, entry.command);
       } catch (error) {
         state.abandon(error);

@@ -6,12 +6,14 @@ import type { SessionStateMachine } from '../state/machine.js';
 import { digestState, type StateDigests } from '../state/state-digest.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
+import type { VersionSupport } from './version-support.js';
 import { VersionSwitch } from './version-switch.js';
 
 export interface ConsistencyScheduleOptions {
   readonly state: SessionStateMachine;
   readonly log: Pick<ReplicatedLog, 'propose' | 'status' | 'barrier'>;
   readonly quarantine: Quarantine;
+  readonly versions: VersionSupport;
   readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace' | 'checkReplay'>;
   /** See `ConsistencyCheckOptions`. */
   readonly hasFixedWording: boolean;
@@ -54,21 +56,21 @@ export class ConsistencySchedule {
   #isStarting = true;
 
   constructor(context: ConsistencyScheduleOptions) {
-    const { state, log, quarantine, options, hasFixedWording } = context;
+    const { state, log, quarantine, options, hasFixedWording, versions } = context;
     this.#context = context;
     this.#checked = { digest: state.digest, index: log.status().applied };
     this.check = new ConsistencyCheck({
       id: options.id,
       self: quarantine.self,
       record: quarantine.record,
-      supported: state.supportedVersion,
+      supported: () => versions.supported,
       hasFixedWording,
       membership: () => quarantine.membership(),
       propose: (entry) => void this.#propose(entry).catch(() => {}),
       stateDigests: () => this.#computeStateDigests(),
       onChange: () => quarantine.onChange(),
     });
-    this.#versions = new VersionSwitch(state, log, this.check);
+    this.#versions = new VersionSwitch(state, log, this.check, versions);
     void this.#findEndOfReplay();
   }
 
@@ -93,7 +95,7 @@ export class ConsistencySchedule {
     if (index - applied < maxEntriesBetweenChecks && this.#needsStates(isStarting))
       return this.#start(applied, true);
     // The member may have come back with other code.
-    if (isStarting && (state.recentDigest !== 0 || this.#versions.isPending))
+    if (isStarting && (state.recentDigest !== 0 || this.#context.versions.isPending))
       return this.#start(applied, false);
     if (role !== 'leading' || !this.#areResultsDue(applied)) return;
     const stateIntervalMs = (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
@@ -128,7 +130,7 @@ export class ConsistencySchedule {
       return elapsedMs >= dueMs || applied - this.#checked.index >= maxEntriesBetweenChecks;
     }
     // A member that ran an earlier release hears of its quarantine only when it next reports, so keep asking.
-    const isPolling = this.#versions.isPending || quarantine.members().length > 0;
+    const isPolling = this.#context.versions.isPending || quarantine.members().length > 0;
     return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, intervalMs.usual);
   }
 

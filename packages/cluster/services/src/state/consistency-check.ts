@@ -31,8 +31,8 @@ export interface ConsistencyCheckOptions {
   readonly membership: () => Membership;
   /** Receives the findings. */
   readonly record: DivergenceRecord;
-  /** The highest version of the state machine that this member supports. */
-  readonly supported: number;
+  /** The highest version of the state machine that this member is ready to switch to. */
+  readonly supported: () => number;
   /** Whether every release of the state machine words its rejections alike, as the key-value store does. */
   readonly hasFixedWording: boolean;
   readonly propose: (entry: Entry) => void;
@@ -142,9 +142,11 @@ export class ConsistencyCheck {
   /** The highest version that all members supported at a checkpoint, or 0 if one has not reported. */
   commonVersionAt(checkpoint: number): number {
     const reports = this.#checkpoints.get(checkpoint)?.reports;
-    const { membership, supported } = this.#options;
-    const replicas = [...membership().replicas.values()];
-    return Math.min(supported, ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0));
+    const replicas = [...this.#options.membership().replicas.values()];
+    return Math.min(
+      this.#options.supported(),
+      ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0),
+    );
   }
 
   #onCheckpoint(index: number, wantsState: boolean, state: AppliedState): void {
@@ -168,7 +170,8 @@ export class ConsistencyCheck {
     wantsState: boolean,
     { version, recentDigest: results, digest: legacyResults }: AppliedState,
   ): Promise<void> {
-    const { id, record, supported, propose, stateDigests } = this.#options;
+    const { id, record, propose, stateDigests } = this.#options;
+    const supported = this.#options.supported();
     // Read the origins first: a snapshot may replace the state while its digest is computed.
     const { origins } = record;
     let digests: StateDigests | undefined;

@@ -227,6 +227,7 @@ function createApplier(
         return;
       // These entries do not change the state. They belong to lease expiry and to the consistency check.
       case 'lease-checkpoint':
+      case 'prepare-switch':
       case 'compare':
       case 'report':
       case 'digest':
