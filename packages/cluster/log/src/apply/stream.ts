@@ -177,7 +177,10 @@ export class ApplyStream {
     }
     const stored = await source.open();
     if (stored === undefined)
-      throw new RuntimeError('damaged-snapshot', 'the snapshot that the log refers to is missing.');
+      throw new RuntimeError(
+        'damaged-snapshot',
+        'the snapshot that the log refers to is missing. Replace the member.',
+      );
     try {
       yield { type: 'snapshot', index: stored.index, chunks: readChunks(stored) };
     } finally {

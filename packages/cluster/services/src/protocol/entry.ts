@@ -27,6 +27,12 @@ export type Entry =
   /** Starts a consistency check: each member reports a digest of its results, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
   | MemberReport
+  /** Precedes a member's report, whose format has no room for these digests. */
+  | ({
+      readonly type: 'unordered-digests';
+      readonly member: number;
+      readonly checkpoint: number;
+    } & UnorderedDigests)
   /** The report of releases up to 1.0.0, with the digests that `MemberReport` calls legacy. */
   | {
       readonly type: 'digest';
@@ -83,11 +89,22 @@ export interface MemberReport {
   /** See `ResultDigests`. */
   readonly results?: number | undefined;
   readonly legacyResults: number;
+  /** Stored in an entry of its own. Releases up to 1.1.0 write none. */
+  readonly unordered?: UnorderedDigests | undefined;
   /** See `StateDigests`. */
   readonly state?: number | undefined;
   readonly legacyState?: number | undefined;
   /** The members of which its state is an unverified copy (see `replicaNumber`). */
   readonly origins: readonly number[];
+}
+
+/**
+ * Digests of the results since the last check, and of all results, that ignore the order of keys. Equal ones overrule a
+ * difference in the other digests. Different ones prove nothing, because they start over after a snapshot that lacks them.
+ */
+export interface UnorderedDigests {
+  readonly recent: number;
+  readonly total: number;
 }
 
 /** A session, and the log index of its last activity as observed by the leader. */
@@ -194,6 +211,13 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     2,
     ({ version, pauseMs }) => [version, pauseMs],
     ([version = 0, pauseMs = 0]) => ({ version, pauseMs }),
+  ],
+  'unordered-digests': [
+    27,
+    4,
+    4,
+    ({ member, checkpoint, recent, total }) => [member, checkpoint, recent, total],
+    ([member = 0, checkpoint = 0, recent = 0, total = 0]) => ({ member, checkpoint, recent, total }),
   ],
   quarantine: [
     21,

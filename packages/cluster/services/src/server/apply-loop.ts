@@ -1,8 +1,10 @@
 import type { ReplicatedLog } from '@synod/log';
-import { decodeCheckEntry, type Entry, encodeEntry } from '../protocol/entry.js';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
 import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import { ReplayCheck } from '../state/replay-check.js';
+import { createCheckDecoder } from '../state/reports.js';
+import { startInterval } from '../state/result-digest.js';
 import type { ConsistencySchedule } from './consistency-schedule.js';
 import { deriveTimeouts } from './election-timing.js';
 import type { LeaseRecorder } from './lease-recorder.js';
@@ -144,6 +146,7 @@ function createEntryHandler(
   leases: LeaseExpiry,
 ): (index: number, bytes: Uint8Array) => void {
   const replay = new ReplayCheck(options.id, () => quarantine.record.quarantined.has(quarantine.self));
+  const decodeCheckEntry = createCheckDecoder();
   return (index, bytes) => {
     const { isUpgraded, version } = state;
     const recordExpiry = leaseRecorder?.beforeApply(index, bytes);
@@ -158,7 +161,7 @@ function createEntryHandler(
     if (entry?.type === 'lease-checkpoint') leases.onCheckpoint(entry);
     consistency.check.onApplied(index, entry, state);
     if (entry !== undefined && options.checkReplay !== false) replay.onApplied(index, entry, state);
-    if (entry?.type === 'compare') state.recentDigest = 0;
+    if (entry?.type === 'compare') startInterval(state);
     const error = replay.hasDoubt && index >= log.status().index ? replay.conclude() : undefined;
     quarantine.isWithheld = replay.hasDoubt;
     if (error !== undefined) throw error;

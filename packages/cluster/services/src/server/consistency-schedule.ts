@@ -148,6 +148,13 @@ export class ConsistencySchedule {
 
   async #propose(entry: Entry): Promise<void> {
     const { log, options } = this.#context;
+    if (entry.type === 'report' && entry.unordered !== undefined) {
+      const { member, checkpoint, unordered } = entry;
+      // Not awaited, so that both entries travel in one batch.
+      log
+        .propose(encodeEntry({ type: 'unordered-digests', member, checkpoint, ...unordered }))
+        .catch(() => {});
+    }
     await log.propose(encodeEntry(entry));
     // The disk shows that an entry was chosen only once another follows it. A replay needs the report even without a quorum.
     if (entry.type === 'report' && entry.results !== 0 && options.checkReplay !== false)

@@ -149,7 +149,7 @@ export class VersionSupport {
     const { version } = this.#state;
     if (this.#last?.type !== 'failed' || this.#last.version <= version) return undefined;
     return (
-      `on a copy of the state, ${this.#last.reason}. The cluster stays at version ${version}: ` +
+      `on a copy of the state, ${this.#last.reason.replace(/\.$/, '')}. The cluster stays at version ${version}: ` +
       'deploy corrected code, correct the data, or roll back'
     );
   }

@@ -1,6 +1,7 @@
 import type { Entry } from '../protocol/entry.js';
 import type { DivergenceRecord } from './divergence-record.js';
 import {
+  areEquivalent,
   comparableResults,
   comparableState,
   maxCheckpoints,
@@ -60,7 +61,7 @@ export interface Agreement {
  */
 export const maxEntriesBetweenChecks = 30_000;
 
-interface Checkpoint extends Interval {
+interface Checkpoint extends Interval, Pick<Report, 'unordered'> {
   /** The version in force, and this member's digest of results. */
   readonly version: number;
   readonly results: number | undefined;
@@ -112,7 +113,7 @@ export class ConsistencyCheck {
       const sender = this.#senderOf(entry.member, index);
       if (sender === undefined) return;
       if (entry.type === 'digests') this.#results.locate(sender, entry);
-      else this.#onReport(sender, reportIn(entry) as Report);
+      else if (entry.type !== 'unordered-digests') this.#onReport(sender, reportIn(entry) as Report);
     } else return;
     this.#options.onChange();
   }
@@ -156,6 +157,7 @@ export class ConsistencyCheck {
       previous: this.#lastCheckpoint,
       version,
       results,
+      unordered: state.unordered,
       reports: new Map(),
     });
     this.#lastCheckpoint = index;
@@ -168,7 +170,7 @@ export class ConsistencyCheck {
   async #report(
     checkpoint: number,
     wantsState: boolean,
-    { version, recentDigest: results, digest: legacyResults }: AppliedState,
+    { version, recentDigest: results, digest: legacyResults, unordered }: AppliedState,
   ): Promise<void> {
     const { id, record, propose, stateDigests } = this.#options;
     const supported = this.#options.supported();
@@ -190,6 +192,7 @@ export class ConsistencyCheck {
       supported,
       results,
       legacyResults,
+      unordered,
       ...digests,
       origins,
     });
@@ -250,7 +253,10 @@ export class ConsistencyCheck {
     }
     // This member's own report is missing if it was down at that time, or if the report was lost.
     const differsFromOwn =
-      report.version !== version || (results !== undefined && (report.results ?? results) !== results);
+      report.version !== version ||
+      (results !== undefined &&
+        (report.results ?? results) !== results &&
+        !areEquivalent(checkpoint, report));
     if (outcome !== 'equal' || (differsFromOwn && !record.quarantined.has(sender)))
       this.doubtfulIndex = Math.max(this.doubtfulIndex, index);
   }

@@ -1,4 +1,3 @@
-import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
 import { decodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
@@ -112,6 +111,7 @@ export function createStateMachine(
     chargedSessionBytes(state, quotaPolicyOf(application)?.usage().detachedLeases ?? 0);
   const state: SessionStateMachine = {
     ...initialSessionState(),
+    unordered: quotaPolicyOf(application) ? undefined : { recent: 0, total: 0 },
     supportedVersion: supportedVersion(application),
     index: 0,
     failed,
@@ -229,6 +229,7 @@ function createApplier(
       case 'lease-checkpoint':
       case 'prepare-switch':
       case 'compare':
+      case 'unordered-digests':
       case 'report':
       case 'digest':
       case 'digests':
@@ -274,8 +275,7 @@ function createRunner(
     record.resultBytes += result.length;
     state.cached.count += 1;
     state.cached.bytes += result.length;
-    state.digest = crc32(result, state.digest);
-    if (state.recentDigest !== undefined) state.recentDigest = addResult(state.recentDigest, result);
+    addResult(state, result);
   };
 }
 
@@ -374,6 +374,9 @@ export async function restoreMachine(
   } catch (error) {
     if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
     const detail = error instanceof Error ? error.message : String(error);
-    throw new ServiceError('not-restored', `the state machine failed to restore a snapshot: ${detail}`);
+    throw new ServiceError(
+      'not-restored',
+      `the state machine failed to restore a snapshot: ${detail}. Start the code that wrote it, or code with a corrected "restore".`,
+    );
   }
 }
