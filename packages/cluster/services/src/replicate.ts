@@ -1,5 +1,7 @@
 import { EventEmitter } from 'node:events';
+import { crc32 } from 'node:zlib';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
+import { RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -30,6 +32,8 @@ import { createTraceRecords, type TraceRecords } from './server/trace-records.js
 import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
 import { VersionSupport } from './server/version-support.js';
 import { withInitialSwitch } from './server/version-switch.js';
+import { renewable } from './startup/renewable.js';
+import { Startup } from './startup/startup.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from './state/machine.js';
@@ -82,7 +86,7 @@ const maxPendingReads = 16_384;
 
 /**
  * Starts one member of a replicated state machine, and joins the other members. It resolves once the member has
- * restored its own snapshot.
+ * the state of its own latest snapshot.
  *
  * @param create creates the application in its initial state. Instances must not share any state
  * @throws RuntimeError if the options, the data directory or the address cannot be used
@@ -104,13 +108,14 @@ export interface OpenedMember<Command, Result, Query, Reply> {
 /**
  * Implements `replicate`.
  *
- * @param extend starts the application's background work, and returns the service that is exposed to clients
+ * @param extend starts the application's background work, and returns the service that is exposed to clients. Only
+ * the key-value store passes it, which needs no recovery point because every release reads its snapshots alike
  * @param applicationTrace the member's trace, if the application writes its own classes of record
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   rawOptions: ReplicateOptions,
-  extend: (service: Service, stopped: Promise<void>) => Service = (base) => base,
+  extend?: (service: Service, stopped: Promise<void>) => Service,
   metrics?: AdditionalMetrics,
   applicationTrace?: TraceRecords,
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
@@ -120,7 +125,15 @@ export async function openMember<Command, Result, Query, Reply>(
   const events = new EventEmitter<ServiceEvents>();
   const started = createDeferred<void>();
   const reporter = createEventReporter(options, events, started.promise);
-  const { state, application, snapshot, onRestored } = await createMachine(create, options, reporter, trace);
+  const point = typeof options.data === 'string' && !extend ? new RecoveryPoint(options.data) : undefined;
+  const machine = await createMachine(create, {
+    options,
+    reporter,
+    trace,
+    point,
+    onReadable: started.resolve,
+  });
+  const { state, application, snapshot, onRestored, startup } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
   let wantsFinalSnapshot: (() => boolean) | undefined;
@@ -134,6 +147,7 @@ export async function openMember<Command, Result, Query, Reply>(
     ...logOptions,
     ...tracing.logOptions,
     ...versions.logOptions(() => service?.readBarrier()),
+    ...recoveryPointOption(point),
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
@@ -155,24 +169,26 @@ export async function openMember<Command, Result, Query, Reply>(
     clients.notifyLeaderChange();
   });
   // The initial state is not worth reading if a snapshot is about to replace it.
-  if (log.status().restoring === true) state.index = undefined;
+  if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
   const context = { state, log, options, trace, quarantine, reporter, versions };
   const { baseService, applyLoop } = startService({
     ...context,
     onStateDigest: tracing.onStateDigest,
     application,
+    startup,
     health: monitor.health,
     onRestored: () => onRestored().then(started.resolve),
   });
   wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
   const admitting = withAdmission(withInitialSwitch(baseService), quotaPolicyOf(application), options);
-  const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
+  const guarded = withFailStop(admitting);
+  const extended = extend?.(guarded, stoppedOrFailed(applyLoop.stopped, state.failed)) ?? guarded;
   service = healthServer?.instrument(extended) ?? extended;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   applyLoop.stopped.then(started.resolve, () => started.resolve());
   if (state.index === undefined) await started.promise;
-  const parts = { service, log, applyLoop, lifecycle, clients, events };
+  const parts = { service, log, applyLoop, lifecycle, clients, events, point };
   return { member: createMemberApi(parts, options), service, log };
 }
 
@@ -186,22 +202,47 @@ function createLeaderListener(
   };
 }
 
+interface MachineContext {
+  readonly options: ReplicateOptions;
+  readonly reporter: EventReporter;
+  readonly trace: TraceRecords | undefined;
+  readonly point: RecoveryPoint | undefined;
+  readonly onReadable: () => void;
+}
+
+interface Machine extends RestoreRecorder {
+  readonly state: SessionStateMachine;
+  readonly application: StateMachine;
+  readonly startup: Startup | undefined;
+}
+
 /** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
 async function createMachine(
   create: () => StateMachine,
-  options: ReplicateOptions,
-  reporter: EventReporter,
-  trace: TraceRecords | undefined,
-): Promise<RestoreRecorder & { readonly state: SessionStateMachine; readonly application: StateMachine }> {
+  { options, reporter, trace, point, onReadable }: MachineContext,
+): Promise<Machine> {
   const failure = new AbortController();
-  const application = await prepareApplication(create, options, reporter, failure.signal);
+  let applySource = '';
+  const createPlain = (): StateMachine => {
+    const created = createApplication(create);
+    applySource = created.apply.toString();
+    return created;
+  };
+  const instantiate = await prepareApplication(createPlain, options, reporter);
+  const instance = point && renewable(instantiate, failure.signal);
+  const application = instance?.application ?? instantiate(failure.signal);
   const commands = trace && recordCommands(trace);
   const observer = { ...reporter, stopOnError: options.stopOnError, failure };
   const state = createStateMachine(application, observer, commands?.onCommand);
+  if (point !== undefined) state.applyDigest = crc32(applySource);
   const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
   return {
     state,
     application,
+    startup:
+      point &&
+      instance &&
+      new Startup({ point, instance, state, options, report: reporter.report, onReadable }),
     snapshot: (divergence) => (restores ?? state).snapshot(divergence),
     async onRestored() {
       commands?.onRestored();
@@ -216,11 +257,12 @@ interface MemberParts {
   readonly applyLoop: ApplyLoop;
   readonly lifecycle: Lifecycle;
   readonly clients: ConnectedClients;
+  readonly point: RecoveryPoint | undefined;
   readonly events: EventEmitter<ServiceEvents>;
 }
 
 function createMemberApi<Command, Result, Query, Reply>(
-  { service, log, applyLoop, lifecycle, clients, events }: MemberParts,
+  { service, log, applyLoop, lifecycle, clients, events, point }: MemberParts,
   options: ReplicateOptions,
 ): ServiceMember<Command, Result, Query, Reply> {
   const session = createLocalSession(service, lifecycle, options);
@@ -239,7 +281,10 @@ function createMemberApi<Command, Result, Query, Reply>(
       return service.machine.timeToLive(id);
     },
     changeMembers: (change) => log.changeMembers(change),
-    takeSnapshot: () => log.takeSnapshot(),
+    takeSnapshot() {
+      point?.release();
+      log.takeSnapshot();
+    },
     async stop() {
       lifecycle.isStopped = true;
       await transferLeadership(log, clients);
@@ -333,27 +378,26 @@ async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients)
   if (role !== 'leading' && leader !== undefined) await clients.drained();
 }
 
-/** Creates the application, with the determinism check if that is enabled. */
+/** Returns a factory of the application, with the determinism check if that is enabled. */
 async function prepareApplication(
-  factory: () => StateMachine,
+  create: () => StateMachine,
   { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
   { onDivergence, report }: EventReporter,
-  failed: AbortSignal,
-): Promise<StateMachine> {
-  const create = (): StateMachine => createApplication(factory);
-  if (!check) return create();
+): Promise<(failed: AbortSignal) => StateMachine> {
+  if (!check) return create;
   const problem = await checkSnapshotRoundTrip(create);
   if (problem !== undefined) report('error', 'no-snapshot', problem);
-  return withShadowInstance({
-    create,
-    failed,
-    onDivergence: (index, afterRestore) =>
-      onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
-    onSnapshotError: (error) =>
-      report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
-    onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
-    onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
-  });
+  return (failed) =>
+    withShadowInstance({
+      create,
+      failed,
+      onDivergence: (index, afterRestore) =>
+        onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
+      onSnapshotError: (error) =>
+        report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
+      onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
+      onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
+    });
 }
 
 /** Loads and starts the health server, if `http` is set. */

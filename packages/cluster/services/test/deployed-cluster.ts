@@ -90,7 +90,10 @@ export async function deployedCluster(
       await until(async () => (await get(id, '/ready')).ok);
     }
   };
-  onTestFinished(() => stop(...ids));
+  onTestFinished(async () => {
+    const removed = (error: unknown) => expect(error).toMatchObject({ code: 'removed' });
+    await Promise.all(ids.map((id) => stop(id).catch(removed)));
+  });
   await deploy(initial);
   await expectServing(initial().query());
   return {

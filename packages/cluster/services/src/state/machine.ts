@@ -33,6 +33,8 @@ export interface SessionStateMachine extends SessionState {
   abandon(reason: unknown): void;
   /** The highest version that the application supports. */
   readonly supportedVersion: number;
+  /** A checksum of the source text of `apply`. It is only a hint, because it misses the functions that `apply` calls. */
+  applyDigest?: number;
   /**
    * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
    * have used them.
@@ -147,7 +149,12 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      return snapshotChunks(encodeSessions(state, divergence), application, state.version, failed);
+      return snapshotChunks(
+        encodeSessions(state, divergence, state.applyDigest),
+        application,
+        state.version,
+        failed,
+      );
     },
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
@@ -374,9 +381,11 @@ export async function restoreMachine(
   } catch (error) {
     if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
     const detail = error instanceof Error ? error.message : String(error);
-    throw new ServiceError(
+    const failure = new ServiceError(
       'not-restored',
       `the state machine failed to restore a snapshot: ${detail}. Start the code that wrote it, or code with a corrected "restore".`,
     );
+    failure.cause = error;
+    throw failure;
   }
 }
