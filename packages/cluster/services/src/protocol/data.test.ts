@@ -1,6 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import * as standard from '@msgpack/msgpack';
 import { expect, test } from 'vitest';
+import { toBytes } from '../store/client/arguments.js';
 import { copyData, decodeData, encodeData, encodeRequest } from './data.js';
 
 test('round-trips plain data and omits undefined properties', () => {
@@ -62,11 +63,17 @@ test.each(['x', '€', '\uFEFF'])('a leading U+FEFF survives before any number o
 test.each([
   ['an invalid Date', new Date(Number.NaN)],
   ['the key "__proto__"', JSON.parse('{"__proto__":1}')],
-  ['an unpaired surrogate', '\uD800'.padEnd(51)],
 ])('rejects a request with %s', (name, value) => {
   expect(() => encodeRequest({ value })).toThrow(
     expect.objectContaining({ code: 'bad-data', message: expect.stringContaining(name) }),
   );
+});
+
+test.each([40, 80, 400])('accepts text that is cut within an emoji, at length %d', (length) => {
+  const text = `!${'🎉'.repeat(200)}`.slice(0, length);
+  expect(decodeData(encodeRequest(text))).toBe(length > 50 ? `${text.slice(0, -1)}\uFFFD` : text);
+  // Two keys of the store must not become one.
+  expect(() => toBytes(text)).toThrow('unpaired surrogate');
 });
 
 test('a reply keeps an invalid Date, and fails with a code for the key __proto__', () => {

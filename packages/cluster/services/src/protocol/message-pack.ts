@@ -8,9 +8,6 @@ const byteOrderMark = '\uFEFF';
 /** The library passes longer strings to `TextDecoder`, which drops one leading U+FEFF. */
 const maxExactBytes = 200;
 
-/** The library passes longer strings to `TextEncoder`, which replaces unpaired surrogates. */
-const maxExactLength = 50;
-
 /** @param check called for every value other than null, a boolean, a number or a string. It throws to reject it */
 export function createEncoder(check: (value: unknown) => void): Encoder {
   const standard = new ExtensionCodec();
@@ -45,9 +42,8 @@ export function createRequestEncoder(check: (value: unknown) => void): Encoder {
   return encoder;
 }
 
+/** An unpaired surrogate may become U+FFFD, as in any UTF-8 text. Rejecting it would fail on text cut within an emoji. */
 function escapeString(text: string): string {
-  if (text.length <= maxExactLength) return text;
-  if (/\p{Cs}/u.test(text)) throw new Error('it has a string with an unpaired surrogate');
   const losesMark = text.startsWith(byteOrderMark) && Buffer.byteLength(text) > maxExactBytes;
   return losesMark ? byteOrderMark + text : text;
 }
