@@ -102,3 +102,41 @@ it('does not count the entries of a consistency check as failed requests', async
   expect(metrics).toContain('synod_command_seconds_count{node="a1"} 1\n');
   expect(metrics).not.toContain('synod_failed_requests_total{');
 });
+
+const fail = (): never => {
+  throw new Error('quarantined');
+};
+
+it.each<[string, () => object, readonly string[]]>([
+  ['a function that throws', fail, []],
+  ['a rejected promise', async () => fail(), []],
+  ['an undefined value', () => ({ a: undefined, b: 2n }), ['b 2']],
+  ['a getter that throws', () => Object.defineProperty({ a: 0, b: 2 }, 'a', { get: fail }), ['b 2']],
+  ['the name of a built-in metric', () => ({ different: 9, a: 2, b: 2 }), ['a 2', 'b 2']],
+])('serves the other metrics despite %s, and logs it once', async (_, faulty, remaining) => {
+  const http = await freeAddress();
+  const gauges = vi.fn<() => object>(() => ({ a: 1, b: 1 }));
+  const events: string[] = [];
+  const member = await replicate(listApplication, {
+    id: 'a1',
+    members: ['a1'],
+    transport: memoryNetwork(['a1']).transport('a1'),
+    data: memoryLogDisk(),
+    http,
+    gauges: gauges as () => Gauges,
+    log: ({ event }) => void events.push(event),
+  });
+  onTestFinished(() => member.stop());
+  const scrape = async (): Promise<readonly string[]> => {
+    const text = await (await fetch(`http://${http}/metrics`)).text();
+    expect(text).toContain('synod_state_different{node="a1"} 0');
+    return Array.from(
+      text.matchAll(/^synod_state_(\w)\{.* (.*)/gm),
+      ([, name, n]) => `${name} ${n}`,
+    ).toSorted();
+  };
+  expect(await scrape()).toEqual(['a 1', 'b 1']);
+  gauges.mockImplementationOnce(faulty).mockImplementationOnce(faulty);
+  expect([await scrape(), await scrape(), await scrape()]).toEqual([remaining, remaining, ['a 1', 'b 1']]);
+  expect(events.filter((event) => event === 'gauge-failed')).toHaveLength(1);
+});

@@ -18,7 +18,6 @@ import type { Service } from './service.js';
 export interface HealthServerOptions extends MetricsOptions {
   /** `HOST:PORT` */
   readonly http: string;
-  readonly log?: NodeLog | undefined;
   readonly additional?: AdditionalMetrics | undefined;
 }
 
@@ -37,7 +36,7 @@ export async function startHealthServer({
   log = () => {},
   ...options
 }: HealthServerOptions): Promise<HealthServer> {
-  const metrics = withAdditionalMetrics(createMetrics(options), options.additional);
+  const metrics = withAdditionalMetrics(createMetrics({ ...options, log }), options.additional);
   let service: Service | undefined;
   const server = createLimitedHttpServer(log, ({ url = '', method = '' }, response) => {
     const path = url.replace(/\?.*$/s, '');

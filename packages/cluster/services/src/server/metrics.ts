@@ -1,11 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { LogMetrics } from '@synod/log';
-import type { Statistics, TlsFiles } from '@synod/runtime';
+import type { NodeLog, Statistics, TlsFiles } from '@synod/runtime';
 import { connectionLimiter } from '@synod/runtime/internal';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { alarmTypes, isQuarantined } from '../protocol/status.js';
 import type { WatchLimit } from './client-limits.js';
+import { customGauges } from './custom-gauges.js';
 import type { Service } from './service.js';
 
 /** Application-defined gauges, by name. */
@@ -31,6 +32,7 @@ export interface MetricsOptions {
   readonly id: string;
   readonly tls?: TlsFiles | undefined;
   readonly gauges?: (() => Gauges) | undefined;
+  readonly log?: NodeLog | undefined;
 }
 
 const buckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5];
@@ -129,7 +131,7 @@ interface GaugeUpdaters {
   readonly refresh: () => void;
 }
 
-function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): GaugeUpdaters {
+function registerGauges(registry: Registry, { tls, gauges, log }: MetricsOptions): GaugeUpdaters {
   const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
     new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
   const isLeader = gauge('leading', 'Whether this member is the leader (1) or not (0).');
@@ -162,7 +164,7 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
       'certificate_ends_seconds',
       "Expiry time of this member's certificate, in seconds since the Unix epoch.",
     );
-  const updateCustomGauges = customGauges(gauge);
+  const updateCustomGauges = customGauges(registry, gauges, log);
   let statistics: Statistics | undefined;
   let service: Service | undefined;
   return {
@@ -194,27 +196,8 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
         for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);
       watches.set(machine.subscriberCount());
-      updateCustomGauges(gauges?.() ?? {});
+      updateCustomGauges();
     },
-  };
-}
-
-/** Returns a function that sets the state machine's gauges, and declares each on first use. */
-function customGauges(
-  gauge: (name: string, help: string) => Gauge,
-): (values: Readonly<Record<string, number>>) => void {
-  const applicationGauges = new Map<string, Gauge>();
-  return (values) => {
-    for (const [rawName, value] of values instanceof Map
-      ? (values as Map<string, number>)
-      : Object.entries(values)) {
-      // Prometheus restricts the characters in metric names, and one invalid name would break the whole scrape.
-      const name = rawName.replaceAll(/\W/g, '_');
-      const metric =
-        applicationGauges.get(name) ?? gauge(`state_${name}`, 'Custom gauge reported by the state machine.');
-      applicationGauges.set(name, metric);
-      metric.set(value);
-    }
   };
 }
 
