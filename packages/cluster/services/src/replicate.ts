@@ -34,7 +34,7 @@ import { VersionSupport } from './server/version-support.js';
 import { withInitialSwitch } from './server/version-switch.js';
 import { renewable } from './startup/renewable.js';
 import { Startup } from './startup/startup.js';
-import { createApplication, type StateMachine } from './state/application.js';
+import { type AcceptsVersion, createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
@@ -92,7 +92,7 @@ const maxPendingReads = 16_384;
  * @throws RuntimeError if the options, the data directory or the address cannot be used
  */
 export async function replicate<Command, Result, Query, Reply>(
-  create: () => StateMachine<Command, Result, Query, Reply>,
+  create: () => StateMachine<Command, Result, Query, Reply> & AcceptsVersion,
   options: ReplicateOptions,
 ): Promise<ServiceMember<Command, Result, Query, Reply>> {
   return (await openMember(create, options)).member;

@@ -54,15 +54,51 @@ export interface ExtendedQueryContext extends QueryContext {
  * must therefore be deterministic: no clocks, no random numbers and no I/O. `Result` is the result of a command, and
  * `Reply` that of a read-only `Query`.
  */
-export interface StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> {
+export type StateMachine<
+  Command = unknown,
+  Result = unknown,
+  Query = unknown,
+  Reply = unknown,
+> = StateMachineMembers<Command, Result, Query, Reply> & RenameYourPrivateMigrateMethod;
+
+/** TypeScript lets no private method share its name with an optional one. Its error quotes the name of this interface. */
+interface RenameYourPrivateMigrateMethod {
+  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
+  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
+}
+
+/** The methods as Synod calls them if `machineVersion` is set. */
+interface VersionedMethods {
+  migrate(version: number): void;
+  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
+  ended(session: number, index: number, version?: number): void;
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- only `any` both accepts a version and matches every parameter
+type Own = any;
+
+/**
+ * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Overloads with
+ * different type parameters give no contextual type, so an unannotated `version` is still a number. An alias, unlike
+ * an interface, can be inlined in a user's declaration files.
+ */
+type Unversioned<Arguments extends unknown[], Returned> = {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see Unversioned
+  <_>(...args: Arguments): Returned;
+  (...args: Arguments): Returned;
+};
+
+/** A state machine that sets `machineVersion` must accept the version. */
+export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
+
+interface StateMachineMembers<Command, Result, Query, Reply> {
   /**
    * The highest version of its rules and snapshot format that this code supports (default 1). It must support all lower
    * ones too. A cluster starts at version 1, and switches at one log index once every member supports a higher one.
    * If this is set, `snapshot`, `restore` and `ended` receive the version in force.
    */
   readonly machineVersion?: number;
-  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
-  migrate?(version: number): void;
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
@@ -71,9 +107,11 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
    */
-  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  snapshot: VersionedMethods['snapshot'] | Unversioned<[own?: Own], ReturnType<VersionedMethods['snapshot']>>;
   /** Replaces the state with a snapshot. The chunk boundaries may differ from those of `snapshot`. */
-  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
+  restore:
+    | VersionedMethods['restore']
+    | Unversioned<[chunks: AsyncIterable<Uint8Array>, own?: Own], Promise<void> | void>;
   /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
@@ -86,7 +124,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
-  ended?(session: number, index: number, version?: number): void;
+  ended?: VersionedMethods['ended'] | Unversioned<[session: number, index: number, own?: Own], void>;
   /**
    * Called when the state is carried over to a new cluster, after a restore from a backup or a forced recovery from one
    * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
