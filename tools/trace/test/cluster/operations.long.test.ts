@@ -40,6 +40,10 @@ describe('the files in deploy/', () => {
     expect([status, stderr]).toEqual([0, '']);
   });
 
+  it('include a unit that restarts a member killed by an early reload', () => {
+    expect(readFileSync(join(deploy, 'synod.service'), 'utf8')).toMatch(/^RestartForceExitStatus=SIGHUP$/m);
+  });
+
   it('include a unit that finds synod on the PATH, wherever npm has linked it', () => {
     const unit = readFileSync(join(deploy, 'synod.service'), 'utf8');
     const [, env = '', ...command] = /^ExecStart=(\S+) (\S+) (\S+)/m.exec(unit) ?? [];
