@@ -48,6 +48,8 @@ export interface ReconfigurationState extends ReconfigurableLogOptions {
   hasPurged: boolean;
   /** Settles when the removal of the earlier logs has finished. */
   pendingPurge: Promise<void>;
+  /** The peers that were found at their configured address instead of their stored one. */
+  readonly moved: Map<NodeId, { readonly from: string; readonly to: string }>;
   isStopped: boolean;
   /** Whether the next configuration excludes this node. */
   isRemoved: boolean;
