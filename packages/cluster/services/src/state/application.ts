@@ -54,45 +54,7 @@ export interface ExtendedQueryContext extends QueryContext {
  * must therefore be deterministic: no clocks, no random numbers and no I/O. `Result` is the result of a command, and
  * `Reply` that of a read-only `Query`.
  */
-export type StateMachine<
-  Command = unknown,
-  Result = unknown,
-  Query = unknown,
-  Reply = unknown,
-> = StateMachineMembers<Command, Result, Query, Reply> & RenameYourPrivateMigrateMethod;
-
-/** TypeScript lets no private method share its name with an optional one. Its error quotes the name of this interface. */
-interface RenameYourPrivateMigrateMethod {
-  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
-  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
-}
-
-/** The methods as Synod calls them if `machineVersion` is set. */
-interface VersionedMethods {
-  migrate(version: number): void;
-  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
-  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
-  ended(session: number, index: number, version?: number): void;
-}
-
-// oxlint-disable-next-line typescript/no-explicit-any -- only `any` both accepts a version and matches every parameter
-type Own = any;
-
-/**
- * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Overloads with
- * different type parameters give no contextual type, so an unannotated `version` is still a number. An alias, unlike
- * an interface, can be inlined in a user's declaration files.
- */
-type Unversioned<Arguments extends unknown[], Returned> = {
-  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see Unversioned
-  <_>(...args: Arguments): Returned;
-  (...args: Arguments): Returned;
-};
-
-/** A state machine that sets `machineVersion` must accept the version. */
-export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
-
-interface StateMachineMembers<Command, Result, Query, Reply> {
+export type StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> = {
   /**
    * The highest version of its rules and snapshot format that this code supports (default 1). It must support all lower
    * ones too. A cluster starts at version 1, and switches at one log index once every member supports a higher one.
@@ -145,7 +107,38 @@ interface StateMachineMembers<Command, Result, Query, Reply> {
   follow?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
   /** @deprecated Use `allowedWhenDiskFull`. If both are defined, this one is called. */
   needsNoRoom?(command: Command, context?: CommandContext): boolean;
+} & RenameYourPrivateMigrateMethod;
+
+/** TypeScript lets no private method share its name with an optional one. Its error quotes the name of this interface. */
+interface RenameYourPrivateMigrateMethod {
+  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
+  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
 }
+
+/** The methods as Synod calls them if `machineVersion` is set. */
+interface VersionedMethods {
+  migrate(version: number): void;
+  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
+  ended(session: number, index: number, version?: number): void;
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- only `any` both accepts a version and matches every parameter
+type Own = any;
+
+/**
+ * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Overloads with
+ * different type parameters give no contextual type, so an unannotated `version` is still a number. An alias, unlike
+ * an interface, can be inlined in a user's declaration files.
+ */
+type Unversioned<Arguments extends unknown[], Returned> = {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see Unversioned
+  <_>(...args: Arguments): Returned;
+  (...args: Arguments): Returned;
+};
+
+/** A state machine that sets `machineVersion` must accept the version. */
+export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
 
 /** Calls the factory and checks its result, for JavaScript callers. @throws RuntimeError `bad-option` */
 export function createApplication(create: () => StateMachine): StateMachine {
