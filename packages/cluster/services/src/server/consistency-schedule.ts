@@ -21,7 +21,7 @@ export interface ConsistencyScheduleOptions {
 }
 
 /** The defaults of `compareEvery`. A replay is checked only up to the last comparison, so that needs frequent ones. */
-const intervalMs = { usual: 10_000, forReplays: 1000 };
+const intervalMs = { usual: 10_000, forReplays: 1000, whilePaused: 1000 };
 
 /**
  * States are compared after 60 usual intervals, or after each one while a trace is recorded. State digests
@@ -131,7 +131,8 @@ export class ConsistencySchedule {
     }
     // A member that ran an earlier release hears of its quarantine only when it next reports, so keep asking.
     const isPolling = this.#context.versions.isPending || quarantine.members().length > 0;
-    return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, intervalMs.usual);
+    const pollMs = this.#context.versions.isPaused ? intervalMs.whilePaused : intervalMs.usual;
+    return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, pollMs);
   }
 
   async #findEndOfReplay(): Promise<void> {

@@ -7,13 +7,22 @@ const [prepare, poll, cancel, done] = ['prepare-switch 2', 'compare', 'prepare-s
 
 test.each([
   ['all members support more', {}, [prepare, poll, done]],
+  ['an earlier attempt was abandoned', { prepared: { index: 4, version: 2 } }, [prepare, poll, done]],
+  ['another member has begun since', { prepared: { index: 6, version: 2 } }, []],
   ['one member does not', { first: 1 }, []],
   ['a member may have been rolled back since it answered', { ageMs: 61_000 }, []],
   ['the final rehearsal fails', { final: 1 }, [prepare, poll, cancel]],
   ['a command overtakes the final rehearsal', { changedAt: 25 }, [prepare, poll, poll, done]],
   ['a member never pauses', { changedAt: Infinity }, [prepare, poll, poll, poll, poll, done]],
 ])('a poll in which %s', async (_, overrides, expected) => {
-  const { first, final, ageMs, changedAt } = { first: 2, final: 2, ageMs: 0, changedAt: 0, ...overrides };
+  const { first, final, ageMs, changedAt, prepared } = {
+    prepared: { index: 0, version: 0 },
+    first: 2,
+    final: 2,
+    ageMs: 0,
+    changedAt: 0,
+    ...overrides,
+  };
   const clock = vi.spyOn(performance, 'now').mockReturnValue(100_000);
   onTestFinished(() => clock.mockRestore());
   const sent: string[] = [];
@@ -25,7 +34,7 @@ test.each([
     { version: 1 },
     { propose },
     { commonVersionAt: (checkpoint) => (checkpoint === 5 ? first : final) },
-    { isPending: true, isPaused: false, prepared: { index: 0, version: 0 }, changedAt, rehearsalMs: 0 },
+    { isPending: true, prepared, changedAt, rehearsalMs: 0 },
   );
   versions.onPoll(5, performance.now() - ageMs);
   for (let tick = 0; tick < 2; tick += 1) versions.tick({ electionTimeoutMs: 60_000 } as LogStatus);

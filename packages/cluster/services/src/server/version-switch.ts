@@ -18,7 +18,7 @@ const drainMs = 50;
 /** Members of release 1.1.0 do not pause. Their commands may overtake this many polls before the switch goes ahead anyway. */
 const maxOvertakenPolls = 3;
 
-type Support = Pick<VersionSupport, 'isPending' | 'isPaused' | 'prepared' | 'changedAt' | 'rehearsalMs'>;
+type Support = Pick<VersionSupport, 'isPending' | 'prepared' | 'changedAt' | 'rehearsalMs'>;
 
 /**
  * Proposes the switch to a new version of the state machine, as in MachineVersions.tla. Every consistency check is a
@@ -53,12 +53,13 @@ export class VersionSwitch {
   }
 
   tick({ electionTimeoutMs = 0 }: LogStatus): void {
-    const { isPaused, prepared, rehearsalMs } = this.#support;
+    const { prepared, rehearsalMs } = this.#support;
     const maxAgeMs = Math.max(maxPollAgeMs, electionTimeoutMs);
     const oldest = performance.now() - maxAgeMs - rehearsalMs;
     this.#polls = this.#polls.filter((poll) => poll.startedAt >= oldest && poll.checkpoint > prepared.index);
     const version = Math.max(...this.#polls.map(({ checkpoint }) => this.#check.commonVersionAt(checkpoint)));
-    if (version <= this.#state.version || isPaused || this.#isSwitching) return;
+    // This may supersede an attempt whose proposer has crashed, or has lost an entry in an election.
+    if (version <= this.#state.version || this.#isSwitching) return;
     this.#polls = [];
     this.#isSwitching = true;
     void this.#switchTo(version, maxAgeMs)
