@@ -2,6 +2,7 @@ import { existsSync, readdirSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
+import { forceNewCluster, inspectLogs } from '@synod/log';
 import { type ReplicateOptions, replicate } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, test } from 'vitest';
@@ -247,6 +248,30 @@ test('a state outside the factory is not applied twice', async () => {
   await expectServing('20+30=50');
 });
 
+test('a factory that works only once can change its rules', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  const unused = [shop({ factor: 10 })()];
+  await deploy(() => unused.pop() ?? JSON.parse(''));
+  await expectServing('20+30=50');
+});
+
+test('a member that misreads the snapshot of a peer stops', async () => {
+  const { member, deploy, stop, expectServing } = await production(shop(), three, crashing);
+  await stop('a3');
+  await member('a1').execute(20);
+  await expectServing('20=20', ['a1', 'a2']);
+  for (const id of ['a1', 'a2']) {
+    member(id).takeSnapshot();
+    await until(() => member(id).status().snapshot > 0);
+  }
+  await deploy(shop(), ['a1', 'a2']);
+  await deploy(shop(renamed), ['a3']);
+  await expect(member('a3').stopped).rejects.toMatchObject({ code: 'snapshot-misread' });
+  await deploy(shop(), ['a3']);
+  await expectServing('20=20');
+});
+
 test('the recovery point outlasts the snapshots of a version switch and a membership change', async () => {
   const { member, deploy, fill, expectServing, dir } = await production(shop(), three);
   await fill(true);
@@ -264,6 +289,20 @@ test('the recovery point outlasts the snapshots of a version switch and a member
     await deploy(shop({ machineVersion: 2 }), rest, options);
     await expectServing('20+30+1=51', rest);
   }
+});
+
+test('a replay crosses the gap of a forced new cluster', async () => {
+  const { member, deploy, stop, fill, expectServing, dir, alarms } = await production(shop(lossy));
+  await fill();
+  const address = member('a1').status().addresses['a1'] ?? '';
+  await stop('a1');
+  await forceNewCluster({ folder: join(dir, 'a1'), node: 'a1', cluster: 'log', address });
+  for (const expected of ['20+30+1=51', '20+30+1+1=52']) {
+    await deploy(shop(lossy));
+    await member('a1').execute(1);
+    await expectServing(expected);
+  }
+  expect([...alarms]).toEqual([]);
 });
 
 test('restarts do not postpone compaction, which ends even a held recovery point', async () => {
@@ -288,6 +327,7 @@ test('a corrupt recovery point can be deleted', async () => {
   await fill();
   await stop('a1');
   truncateSync(join(recovery, 'journal'), 200);
+  expect((await inspectLogs(join(recovery, '..'))).damage).toHaveLength(1);
   await deploy(shop());
   await expect(member('a1').stopped).rejects.toThrow(`Delete ${recovery}`);
   rmSync(recovery, { recursive: true });

@@ -1,6 +1,6 @@
 import { copyFile, link, open, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { nodeDisk, RuntimeError } from '@synod/runtime';
+import { dirname, join } from 'node:path';
+import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 import { bytesOf } from '../bytes.js';
 import type { Chunks } from '../snapshots/chunks.js';
@@ -15,6 +15,41 @@ export interface SnapshotRef extends SnapshotHeader {
 }
 
 const chunkBytes = 262_144;
+
+export const recoveryDirectoryName = 'recovery';
+
+/** Replaces the remedy for a corrupt snapshot, because the log does not need the files of a recovery point. */
+export function corruptionError(path: string, cause: unknown): unknown {
+  if (!(cause instanceof RuntimeError && cause.code === 'damaged-snapshot')) return cause;
+  const remedy = `Delete ${dirname(path)}, and start the code that last ran: the member then replays its log.`;
+  return new RuntimeError('damaged-snapshot', `${path} is missing or corrupt. ${remedy}`, { cause });
+}
+
+/** Verifies the checksums of a recovery point. A running member may remove its files meanwhile. */
+export async function verifyRecoveryPoint(dataDir: string, disk: LogDisk): Promise<void> {
+  const folder = join(dataDir, recoveryDirectoryName);
+  const verify = async (path: string): Promise<void> => {
+    const file = await openSnapshotFile(disk, path);
+    if (file === undefined) return;
+    try {
+      for (let from = 0; from < file.size; from += chunkBytes) await file.read(from, chunkBytes);
+    } finally {
+      await file.close();
+    }
+  };
+  for (const name of await withDiskErrors(folder, 'read', () => disk.list(folder))) {
+    const path = join(folder, name);
+    if (!isRecoveryFile(name) || name.endsWith('.new')) continue;
+    await verify(path).catch((cause: unknown) => {
+      throw corruptionError(path, cause);
+    });
+  }
+}
+
+/** A program may have files of its own in a directory of this name. */
+export function isRecoveryFile(name: string): boolean {
+  return /^(?:journal|state\.\d+)(?:\.new)?$/.test(name);
+}
 
 export async function findSnapshot(path: string): Promise<SnapshotRef | undefined> {
   const file = await openSnapshotFile(nodeDisk, path);

@@ -1,13 +1,16 @@
-import { rm } from 'node:fs/promises';
+import { rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
 import type { Chunks } from '../snapshots/chunks.js';
 import { type SnapshotHeader, snapshotVersion } from '../storage/snapshot-file.js';
 import type { SnapshotMeta } from '../store.js';
 import {
+  corruptionError,
   findLogSnapshot,
   findSnapshot,
+  isRecoveryFile,
   readChunks,
+  recoveryDirectoryName,
   retainFile,
   type SnapshotRef,
   writeSnapshot,
@@ -42,6 +45,8 @@ export class RecoveryPoint {
   /** While it is true, the member takes no part in the protocol, so that nothing replaces the files under examination. */
   isPaused = true;
   host: RecoveryHost | undefined;
+  /** Called when the snapshot at this index ends a recovery point that was held. */
+  onEnded: ((index: number) => void) | undefined;
   notes: RecoveryNotes = {};
   /** Replaces `notes` with the next snapshot, which is the first to hold the state of this process. */
   nextNotes: RecoveryNotes | undefined;
@@ -61,7 +66,7 @@ export class RecoveryPoint {
 
   constructor(dataDir: string) {
     this.#dataDir = dataDir;
-    this.folder = join(dataDir, 'recovery');
+    this.folder = join(dataDir, recoveryDirectoryName);
   }
 
   /** The index of the oldest snapshot, or 0 if the commands start at the initial state. */
@@ -122,8 +127,13 @@ export class RecoveryPoint {
     const name = stateName(this.#stop);
     const { slot, index, configuration } = (await findSnapshot(join(this.folder, name))) as SnapshotRef;
     // A later configuration starts with a snapshot in any case.
-    if (configuration === this.host?.configuration)
-      await this.host.install({ slot, index }, this.#readOwn(name));
+    if (configuration !== this.host?.configuration) return;
+    await this.host.install({ slot, index }, this.#readOwn(name));
+    await this.#exclusively(async () => {
+      // The two copies can now be one file.
+      const own = await findLogSnapshot(this.#dataDir);
+      if (own?.index === index) await retainFile(own.path, this.folder, name);
+    });
   }
 
   /** Lets the next snapshot count as an ordinary one. */
@@ -186,13 +196,15 @@ export class RecoveryPoint {
   }
 
   async #restartAt(index: number): Promise<void> {
+    if (this.notes.isHeld === true) this.onEnded?.(index);
     [this.#base, this.#compacted, this.#stop] = [index, index, 0];
     this.#lastIndex = Math.max(this.#lastIndex, index);
     this.#runs = this.#runs.filter((run) => run.index > index);
     [this.notes, this.nextNotes, this.#isReleased] = [{}, undefined, false];
     // The journal goes first, so that it never names a missing file.
     await rm(join(this.folder, journalName), { force: true });
-    await rm(this.folder, { recursive: true, force: true });
+    await this.#removeAllBut([]);
+    await rmdir(this.folder).catch(() => {});
   }
 
   async #save(through: number): Promise<void> {
@@ -206,8 +218,12 @@ export class RecoveryPoint {
     const manifest = { disk: this.#owner.disk, base: this.#base, through, stop: this.#stop, notes };
     const header = this.#header({ slot: 0, index: through });
     await writeSnapshot(folder, journalName, header, encodeJournal(manifest, this.#runs));
-    for (const name of present)
-      if (name !== journalName && !needed.includes(name)) await rm(join(folder, name), { force: true });
+    await this.#removeAllBut([journalName, ...needed]);
+  }
+
+  async #removeAllBut(needed: readonly string[]): Promise<void> {
+    for (const name of await nodeDisk.list(this.folder))
+      if (isRecoveryFile(name) && !needed.includes(name)) await rm(join(this.folder, name), { force: true });
   }
 
   async *#readOwn(name: string): AsyncGenerator<Uint8Array, void, undefined> {
@@ -215,9 +231,7 @@ export class RecoveryPoint {
     try {
       yield* readChunks(path);
     } catch (cause) {
-      if (!(cause instanceof RuntimeError && cause.code === 'damaged-snapshot')) throw cause;
-      const remedy = `Delete ${this.folder}, and start the code that last ran: the member then replays its log.`;
-      throw new RuntimeError('damaged-snapshot', `${path} is missing or corrupt. ${remedy}`, { cause });
+      throw corruptionError(path, cause);
     }
   }
 

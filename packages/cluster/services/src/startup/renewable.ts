@@ -45,7 +45,11 @@ export function renewable(create: (discarded: AbortSignal) => StateMachine, fail
     renew() {
       discard.abort();
       discard = new AbortController();
-      current = create(discard.signal);
+      try {
+        current = create(discard.signal);
+      } catch {
+        // The first instance may hold a lock or a port. The caller then resets it through `restore`.
+      }
     },
   };
 }

@@ -45,6 +45,12 @@ export class Startup {
 
   constructor(context: StartupOptions) {
     this.#context = context;
+    context.point.onEnded = (index) =>
+      context.report(
+        'info',
+        'recovery-point-ended',
+        `the state from before index ${index} can no longer be rebuilt`,
+      );
     this.#rebuilder = new Rebuilder(context.instance, context.point, context.options.stopOnError);
   }
 
