@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
-import { crc32 } from 'node:zlib';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import { RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
+import { type RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -11,6 +10,7 @@ import { withAdmission } from './server/admission.js';
 import { type ApplyLoop, type ApplyLoopOptions, startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { ConsistencySchedule, type ConsistencyScheduleOptions } from './server/consistency-schedule.js';
+import { createMachine } from './server/create-machine.js';
 import { createEventReporter, type EventReporter, warnOperator } from './server/event-reporter.js';
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
@@ -26,21 +26,11 @@ import {
 import { Quarantine } from './server/quarantine.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service, type ServiceOptions } from './server/service.js';
-import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
-import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
-import { VersionSupport } from './server/version-support.js';
 import { withInitialSwitch } from './server/version-switch.js';
-import { renewable } from './startup/renewable.js';
-import { Startup } from './startup/startup.js';
-import { type AcceptsVersion, createApplication, type StateMachine } from './state/application.js';
-import { withShadowInstance } from './state/determinism-check.js';
-import { createStateMachine, type SessionStateMachine } from './state/machine.js';
+import type { AcceptsVersion, StateMachine } from './state/application.js';
 import { quotaPolicyOf } from './state/quota.js';
-import { prepareRehearsal } from './state/rehearsal.js';
-import { snapshotDefects } from './state/snapshot-audit.js';
-import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 import { deepCopy } from './util/deep-copy.js';
 
 /** One member of a replicated application. */
@@ -125,19 +115,12 @@ export async function openMember<Command, Result, Query, Reply>(
   const events = new EventEmitter<ServiceEvents>();
   const started = createDeferred<void>();
   const reporter = createEventReporter(options, events, started.promise);
-  const point = typeof options.data === 'string' && !extend ? new RecoveryPoint(options.data) : undefined;
-  const machine = await createMachine(create, {
-    options,
-    reporter,
-    trace,
-    point,
-    onReadable: started.resolve,
-  });
-  const { state, application, snapshot, onRestored, startup } = machine;
+  const setup = { options, reporter, trace, hasRecoveryPoint: !extend, onReadable: started.resolve };
+  const machine = await createMachine(create, setup);
+  const { state, application, snapshot, onRestored, startup, point, versions } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
   let wantsFinalSnapshot: (() => boolean) | undefined;
-  const versions = new VersionSupport(state, await prepareRehearsal(create, application), reporter.report);
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
@@ -171,12 +154,10 @@ export async function openMember<Command, Result, Query, Reply>(
   // The initial state is not worth reading if a snapshot is about to replace it.
   if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
-  const context = { state, log, options, trace, quarantine, reporter, versions };
+  const context = { state, log, options, trace, quarantine, reporter, versions, application, startup };
   const { baseService, applyLoop } = startService({
     ...context,
     onStateDigest: tracing.onStateDigest,
-    application,
-    startup,
     health: monitor.health,
     onRestored: () => onRestored().then(started.resolve),
   });
@@ -199,55 +180,6 @@ function createLeaderListener(
   return (leader) => {
     for (const observer of observers) observer?.onLeaderChange(leader);
     if (leader !== undefined) clients.notifyLeaderChange();
-  };
-}
-
-interface MachineContext {
-  readonly options: ReplicateOptions;
-  readonly reporter: EventReporter;
-  readonly trace: TraceRecords | undefined;
-  readonly point: RecoveryPoint | undefined;
-  readonly onReadable: () => void;
-}
-
-interface Machine extends RestoreRecorder {
-  readonly state: SessionStateMachine;
-  readonly application: StateMachine;
-  readonly startup: Startup | undefined;
-}
-
-/** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
-async function createMachine(
-  create: () => StateMachine,
-  { options, reporter, trace, point, onReadable }: MachineContext,
-): Promise<Machine> {
-  const failure = new AbortController();
-  let applySource = '';
-  const createPlain = (): StateMachine => {
-    const created = createApplication(create);
-    applySource = created.apply.toString();
-    return created;
-  };
-  const instantiate = await prepareApplication(createPlain, options, reporter);
-  const instance = point && renewable(instantiate, failure.signal);
-  const application = instance?.application ?? instantiate(failure.signal);
-  const commands = trace && recordCommands(trace);
-  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
-  const state = createStateMachine(application, observer, commands?.onCommand);
-  if (point !== undefined) state.applyDigest = crc32(applySource);
-  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
-  return {
-    state,
-    application,
-    startup:
-      point &&
-      instance &&
-      new Startup({ point, instance, state, options, report: reporter.report, onReadable }),
-    snapshot: (divergence) => (restores ?? state).snapshot(divergence),
-    async onRestored() {
-      commands?.onRestored();
-      await restores?.onRestored();
-    },
   };
 }
 
@@ -376,28 +308,6 @@ async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients)
   await log.transferLeadership();
   const { role, leader } = log.status();
   if (role !== 'leading' && leader !== undefined) await clients.drained();
-}
-
-/** Returns a factory of the application, with the determinism check if that is enabled. */
-async function prepareApplication(
-  create: () => StateMachine,
-  { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
-  { onDivergence, report }: EventReporter,
-): Promise<(failed: AbortSignal) => StateMachine> {
-  if (!check) return create;
-  const problem = await checkSnapshotRoundTrip(create);
-  if (problem !== undefined) report('error', 'no-snapshot', problem);
-  return (failed) =>
-    withShadowInstance({
-      create,
-      failed,
-      onDivergence: (index, afterRestore) =>
-        onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
-      onSnapshotError: (error) =>
-        report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
-      onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
-      onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
-    });
 }
 
 /** Loads and starts the health server, if `http` is set. */

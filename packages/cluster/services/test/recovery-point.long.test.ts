@@ -115,8 +115,8 @@ describe.each([
         await deploy(shop({ ...fault, ...counting }), ids, options);
         await member('a1').execute(1);
       }
-      if ((await eventually(() => member('a1').read())) !== '20+30+1+1+1=53')
-        expect(alarms).toContain('state-unconfirmed');
+      const isComplete = (await eventually(() => member('a1').read())) === '20+30+1+1+1=53';
+      expect(isComplete || alarms.has('state-unconfirmed')).toBe(true);
       for (let start = 0; start < 2; start += 1) {
         await deploy(shop(counting));
         await expectServing('20+30+1+1+1=53');

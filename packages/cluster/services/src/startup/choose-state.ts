@@ -105,8 +105,7 @@ async function replayFrom(from: number, { rebuilder, notes, latest, sessions }: 
   const restored = from === 0 ? undefined : await rebuilder.image();
   const stored = restored && (await rebuilder.stored(from)).image;
   const isBaseChanged = restored?.unordered !== stored?.unordered;
-  if (isBaseChanged && stored && restored && isEmptied(stored, restored, rebuilder.initial))
-    throw misreadError(from);
+  if (isBaseChanged && stored && isEmptied(stored, restored, rebuilder.initial)) throw misreadError(from);
   let resolved: Doubt | undefined;
   for (const doubt of notes.doubts?.filter(({ index }) => index >= from) ?? []) {
     await rebuilder.replayTo(doubt.index);

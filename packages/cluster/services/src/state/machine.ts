@@ -149,12 +149,8 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      return snapshotChunks(
-        encodeSessions(state, divergence, state.applyDigest),
-        application,
-        state.version,
-        failed,
-      );
+      const sessionTable = encodeSessions(state, divergence, state.applyDigest);
+      return snapshotChunks(sessionTable, application, state.version, failed);
     },
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
