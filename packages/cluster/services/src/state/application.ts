@@ -54,13 +54,18 @@ export interface ExtendedQueryContext extends QueryContext {
  * must therefore be deterministic: no clocks, no random numbers and no I/O. `Result` is the result of a command, and
  * `Reply` that of a read-only `Query`.
  */
-export type StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> = {
+export interface StateMachine<Command = unknown, Result = unknown, Query = unknown, Reply = unknown> {
   /**
    * The highest version of its rules and snapshot format that this code supports (default 1). It must support all lower
    * ones too. A cluster starts at version 1, and switches at one log index once every member supports a higher one.
    * If this is set, `snapshot`, `restore` and `ended` receive the version in force.
    */
   readonly machineVersion?: number;
+  /**
+   * Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous.
+   * TypeScript lets no private method have this name, so rename one that does, for example to `#migrate`.
+   */
+  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
@@ -107,12 +112,6 @@ export type StateMachine<Command = unknown, Result = unknown, Query = unknown, R
   follow?(query: Query, send: (event: Reply) => boolean, end?: () => void): () => void;
   /** @deprecated Use `allowedWhenDiskFull`. If both are defined, this one is called. */
   needsNoRoom?(command: Command, context?: CommandContext): boolean;
-} & RenameYourPrivateMigrateMethod;
-
-/** TypeScript lets no private method share its name with an optional one. Its error quotes the name of this interface. */
-interface RenameYourPrivateMigrateMethod {
-  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
-  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
 }
 
 /** The methods as Synod calls them if `machineVersion` is set. */
