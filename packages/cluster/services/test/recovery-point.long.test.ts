@@ -206,6 +206,78 @@ test('new rules with equal results leave earlier commands alone, also on a laggi
   await expectServing('20+30+1+2=71');
 });
 
+/** Its state is whatever its snapshot holds. It converts dollars only if it `converts`. */
+function till(unit: 'dollars' | 'cents', converts = false): Code {
+  return () => {
+    let state: { dollars?: number; cents?: number } = { [unit]: 0 };
+    return {
+      apply: (amount) => (state[unit] = (state[unit] ?? 0) + amount),
+      query: () => state[unit],
+      snapshot: () => [JSON.stringify(state)],
+      async restore(chunks) {
+        state = JSON.parse(await text(chunks));
+        if (converts) state = { cents: state.cents ?? 100 * (state.dollars ?? 0) };
+      },
+    };
+  };
+}
+
+test.each([false, true])('a conversion in restore outlasts its code; compacted: %s', async (isCompacted) => {
+  const { member, deploy, compact, expectServing } = await production(till('dollars'));
+  await member('a1').execute(50);
+  if (isCompacted) await compact();
+  await deploy(till('cents', true));
+  expect(await member('a1').execute(1)).toBe(5001);
+  await compact();
+  await deploy(till('cents'));
+  await expectServing(5001);
+});
+
+test('a rename that drops a field outlasts its code', async () => {
+  const { member, deploy, fill, compact, expectServing } = await production(shop());
+  await fill(true);
+  await deploy(shop({ write: ({ total }) => ({ cents: total }) }));
+  await member('a1').execute(0);
+  await compact();
+  const readOnly: Code = () => ({ ...till('cents')(), apply: () => 'saved' });
+  await deploy(readOnly);
+  await expectServing(50);
+});
+
+test('an earlier crash does not put acknowledged commands under new rules', async () => {
+  const { deploy, fill, expectServing } = await production(shop(), one, crashing);
+  await fill();
+  for (const code of [shop(), shop({ ...converted, factor: 10 })]) {
+    await deploy(code, one, { snapshotOnStop: true });
+    await expectServing('20+30=50');
+  }
+});
+
+test('a state that outlasts the process is not applied twice', async () => {
+  let table: Record<number, number> = {};
+  const code: Code = () => ({
+    apply: (amount) => void (table[Object.keys(table).length] = amount),
+    query: () => Object.values(table),
+    snapshot: () => [JSON.stringify(table)],
+    restore: async (chunks) => void (table = JSON.parse(await text(chunks))),
+  });
+  const { member, deploy, expectServing } = await production(code);
+  await member('a1').execute(20);
+  await deploy(code);
+  await expectServing([20]);
+});
+
+test('a declared version holds the recovery point', async () => {
+  const { member, deploy, fill, compact, expectServing } = await production(shop());
+  await fill();
+  await deploy(shop({ machineVersion: 2, migrate: ({ orders }) => orders.pop() }));
+  await until(() => member('a1').status().machineVersion === 2 && member('a1').status().snapshot > 0);
+  await member('a1').execute(1);
+  await compact();
+  await deploy(shop({ machineVersion: 2 }), one, { startFrom: 'log' });
+  await expectServing('20+30+1=51');
+});
+
 test('an empty state in an older format is not a misread', async () => {
   const { member, deploy, compact, expectServing } = await production(
     shop({ write: (state) => ({ version: 1, ...state }) }),

@@ -2,11 +2,14 @@ import type { RecoveryNotes } from '@synod/log/internal';
 import { ServiceError } from '../protocol/errors.js';
 import type { SessionState } from '../state/sessions.js';
 import {
+  convertsValues,
   dropsValues,
   fillsGaps,
+  hasValues,
   type Image,
   isEmptied,
   isSame,
+  lacksCommonKey,
   mayLoseData,
   preservesMore,
 } from './image.js';
@@ -19,6 +22,8 @@ interface Doubt {
   readonly digest: number;
   /** Whether the new code may have lost part of it, as opposed to only adding to it. */
   readonly isLossy: boolean;
+  /** Whether the new code has put other values in the place of the lost ones. */
+  readonly isConverted?: boolean;
 }
 
 /** Its property names are part of the stored format. The anchor is the snapshot at which the current rules took over. */
@@ -74,7 +79,7 @@ const changedReplay =
  * @throws ServiceError `snapshot-misread` or `not-restored`
  */
 export async function chooseState(evidence: Evidence): Promise<Choice> {
-  const { rebuilder, notes, base, latest, stored, startFrom } = evidence;
+  const { notes, base, latest, stored, startFrom } = evidence;
   if (startFrom === 'log') {
     const { image, hasSameResults, isBaseChanged } = await replayFrom(base, evidence);
     if (isBaseChanged) return { source: 'rollback', notes: { isHeld: true }, warning: changedSnapshot };
@@ -88,16 +93,35 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
       ? undefined
       : await replayFrom(from, evidence).catch(() => undefined);
   const choice = replay && judgeReplay(replay, evidence);
-  if (choice !== undefined) return choice;
-  await rebuilder.restore(latest);
-  const restored = await rebuilder.image();
+  // Code that no longer converts an old snapshot may pass it through unchanged, just as the old code would.
+  const mayBeCleanup = choice?.source === 'rollback' && undoesConversion(replay, evidence);
+  if (choice !== undefined && !mayBeCleanup) return choice;
+  return compareWithRestore(replay, choice, evidence);
+}
+
+/** @param rollback applies unless this code reproduces the latest snapshot */
+async function compareWithRestore(
+  replay: Replay | undefined,
+  rollback: Choice | undefined,
+  evidence: Evidence,
+): Promise<Choice> {
+  const { rebuilder, notes, base, latest, stored } = evidence;
+  const restoring = rebuilder.restore(latest).then(() => rebuilder.image());
+  const restored = await (rollback === undefined ? restoring : restoring.catch(() => undefined));
+  const replayAgain = (): Promise<void> =>
+    rebuilder.restore(notes.anchor ?? base).then(() => rebuilder.replayTo(latest));
+  if (rollback !== undefined && restored?.unordered !== stored.unordered)
+    return replayAgain().then(() => rollback);
   if (restored === undefined) return { source: 'snapshot', notes };
   const judged = judgeRestore(restored, replay, evidence);
-  if (judged.source === 'replay') {
-    await rebuilder.restore(from);
-    await rebuilder.replayTo(latest);
-  }
+  if (judged.source === 'replay') await replayAgain();
   return { ...judged, hasSameResults: replay?.hasSameResults === true };
+}
+
+function undoesConversion(replay: Replay | undefined, { stored, rebuilder }: Evidence): boolean {
+  if (replay?.resolved === undefined || isSame(replay.image, stored)) return false;
+  const { isLossy, isConverted = false } = replay.resolved;
+  return !isLossy || isConverted || lacksCommonKey(replay.image, rebuilder.initial, stored);
 }
 
 async function replayFrom(from: number, { rebuilder, notes, latest, sessions }: Evidence): Promise<Replay> {
@@ -122,12 +146,15 @@ async function replayFrom(from: number, { rebuilder, notes, latest, sessions }: 
 /** Decides without restoring the latest snapshot, if the replay allows that. */
 function judgeReplay(
   { image, hasSameResults, resolved, isBaseChanged }: Replay,
-  { notes, stored, hasSameApply, latest }: Evidence,
+  { rebuilder, notes, stored, hasSameApply, base, latest }: Evidence,
 ): Choice | undefined {
   if (resolved !== undefined && (resolved.isLossy || hasSameResults))
     return { ...rollBack(resolved, notes), hasSameResults };
   const warning = isBaseChanged ? changedSnapshot : undefined;
   if (isSame(image, stored)) return { source: 'replay', notes, warning, hasSameResults };
+  // A state in a file outlasts the process, so a replay from the initial state has applied each command again.
+  if (isSame(rebuilder.initial, stored) && (notes.anchor ?? base) === 0 && hasValues(stored))
+    return undefined;
   // The same commands have had the same effect, and this code's `snapshot` shows more of it.
   if (image && hasSameResults && hasSameApply && fillsGaps(stored, image)) {
     const doubt = { index: latest, digest: stored.unordered, isLossy: false };
@@ -139,7 +166,7 @@ function judgeReplay(
 function judgeRestore(restored: Image, replay: Replay | undefined, evidence: Evidence): Choice {
   const { notes, base, latest, stored } = evidence;
   const isFaithful = restored.unordered === stored.unordered;
-  const doubt = { index: latest, digest: stored.unordered, isLossy: mayLoseData(stored, restored) };
+  const doubt = doubtAbout(latest, stored, restored);
   if (isFaithful && notes.doubts?.at(-1)?.index === latest) return rollBack(doubt, notes);
   const isReordered = replay?.image?.unordered === stored.unordered;
   const noted = isFaithful || isReordered ? notes : withDoubt(notes, doubt);
@@ -147,11 +174,19 @@ function judgeRestore(restored: Image, replay: Replay | undefined, evidence: Evi
   const confirmed = replay?.hasSameResults === true && !replay.isBaseChanged ? replay.image : undefined;
   const isWrong =
     !isFaithful && evidence.startFrom !== 'snapshot' && isMisread(restored, confirmed, evidence);
+  // Equal results do not prove equal rules, and a replay skips a conversion in `restore`.
+  const isReplaySafe =
+    confirmed !== undefined && doubt.isConverted !== true && !preservesMore(stored, restored, confirmed);
   // This may be the code that wrote the log, back after a deployment that wrote the first snapshot.
-  if (!isFaithful && confirmed && notes.isInherited === true && (isWrong || evidence.hasSameApply))
+  if (
+    !isFaithful &&
+    confirmed &&
+    notes.isInherited === true &&
+    (isWrong || (isReplaySafe && evidence.hasSameApply))
+  )
     return { source: 'replay', notes: noted, warning };
   if (isWrong) throw misreadError(latest);
-  const isReplayCloser = confirmed !== undefined && preservesMore(stored, confirmed, restored);
+  const isReplayCloser = isReplaySafe && preservesMore(stored, confirmed, restored);
   if (isSame(replay?.image, restored) || (!isFaithful && isReplayCloser))
     return { source: 'replay', notes: noted, warning };
   if (latest === (notes.anchor ?? base)) return { source: 'snapshot', notes: noted, warning };
@@ -179,6 +214,11 @@ function rollBack({ index }: Doubt, notes: Notes): Choice {
     source: 'rollback',
     notes: { ...notes, doubts: notes.doubts?.filter((doubt) => doubt.index < index) },
   };
+}
+
+export function doubtAbout(index: number, stored: Image, restored: Image): Doubt {
+  const isLossy = mayLoseData(stored, restored);
+  return { index, digest: stored.unordered, isLossy, isConverted: convertsValues(stored, restored) };
 }
 
 /** Each doubt costs a snapshot at every start, so only the first and the last two are kept. */

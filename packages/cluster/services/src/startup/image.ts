@@ -142,6 +142,22 @@ export function dropsValues(stored: Image, restored: Image): boolean {
   return (missingValues(stored, restored) ?? 0) > 0 && missingValues(restored, stored) === 0;
 }
 
+/** Whether something of `stored` is gone from `restored`, and at least as much is new. */
+export function convertsValues(stored: Image, restored: Image): boolean {
+  const lost = missingValues(stored, restored) ?? missingBytes(stored, restored);
+  return lost > 0 && (missingValues(restored, stored) ?? missingBytes(restored, stored)) >= lost;
+}
+
+/** Whether `image` lacks a key that both of the others have. */
+export function lacksCommonKey(image: Image | undefined, a: Image | undefined, b: Image): boolean {
+  const [own, inA, inB] = [image, a, b].map((each) => each && contentOf(each)?.keys);
+  return [...(inA?.keys() ?? [])].some((key) => inB?.has(key) === true && own?.has(key) === false);
+}
+
+export function hasValues(image: Image): boolean {
+  return (contentOf(image)?.values.size ?? 0) > 0;
+}
+
 /** Two opaque formats may differ by this many bytes, plus a factor of two, in how they write an empty state. */
 const emptyFormatSlack = 64;
 

@@ -13,12 +13,13 @@ import {
   type Choice,
   changedSnapshot,
   chooseState,
+  doubtAbout,
   type Evidence,
   misreadError,
   type Notes,
   withDoubt,
 } from './choose-state.js';
-import { isEmptied, mayLoseData } from './image.js';
+import { isEmptied } from './image.js';
 import { imageOfState, Rebuilder } from './rebuilder.js';
 import type { Renewable } from './renewable.js';
 
@@ -80,6 +81,8 @@ export class Startup {
       const notes: Notes = { ...point.notes, override: { startFrom, index: latest } };
       await point.annotate(notes);
     }
+    // A declared version behaves like the old code until its switch, so no comparison has found it changed.
+    if (index > 0 && state.supportedVersion > state.version) point.notes = { ...point.notes, isHeld: true };
     if (startFrom === 'log' && index > latest) this.isRollback = true;
     point.isPaused = false;
     onReadable();
@@ -104,8 +107,7 @@ export class Startup {
     if (stored && restored && point.latest === index && stored.unordered !== restored.unordered) {
       if (options.startFrom !== 'snapshot' && isEmptied(stored, restored, this.#rebuilder.initial))
         throw misreadError(index);
-      const isLossy = mayLoseData(stored, restored);
-      await point.annotate(withDoubt({}, { index, digest: stored.unordered, isLossy }));
+      await point.annotate(withDoubt({}, doubtAbout(index, stored, restored)));
       this.#warn(changedSnapshot);
     }
     state.index = index;
