@@ -233,6 +233,13 @@ test.each([false, true])('a conversion in restore outlasts its code; compacted: 
   await expectServing(5001);
 });
 
+test('a conversion that also drops values is not skipped', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  await deploy(shop({ ...renamed, read: ({ total = 0 }) => ({ total: 100 * total }) }));
+  await expectServing('=5000');
+});
+
 test('a rename that drops a field outlasts its code', async () => {
   const { member, deploy, fill, compact, expectServing } = await production(shop());
   await fill(true);

@@ -186,7 +186,8 @@ function judgeRestore(restored: Image, replay: Replay | undefined, evidence: Evi
   )
     return { source: 'replay', notes: noted, warning };
   if (isWrong) throw misreadError(latest);
-  const isReplayCloser = isReplaySafe && preservesMore(stored, confirmed, restored);
+  const isReplayCloser =
+    isReplaySafe && dropsValues(stored, restored) && preservesMore(stored, confirmed, restored);
   if (isSame(replay?.image, restored) || (!isFaithful && isReplayCloser))
     return { source: 'replay', notes: noted, warning };
   if (latest === (notes.anchor ?? base)) return { source: 'snapshot', notes: noted, warning };
