@@ -4,7 +4,6 @@ import type { BallotPosition, LogStatus } from '../status.js';
 import { timingOf } from '../timing.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration, MemberChange } from './configuration.js';
-import { warnOfDifferentAddresses } from './moved-members.js';
 import {
   type MemberInstance,
   type ReconfigurableLogOptions,
@@ -53,7 +52,6 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     leaderlessChecks: 0,
     hasPurged: false,
     pendingPurge: Promise.resolve(),
-    moved: new Map(),
     isStopped: false,
     isRemoved: false,
     isWaitingToJoin: false,
@@ -62,8 +60,16 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
   state.current = await (logStart === undefined
     ? startFirstConfiguration(state)
     : startLaterConfiguration(state, logStart, false));
-  warnOfDifferentAddresses(state);
-  const timer = startChecks(state);
+  let isChecking = false;
+  const timer = setInterval(() => {
+    if (isChecking) return;
+    isChecking = true;
+    void reconfigurationTick(state)
+      .catch(context.fail)
+      .finally(() => {
+        isChecking = false;
+      });
+  }, checkIntervalMs).unref();
   return {
     submit: (command, settle) => submit(state, state.current, command, settle),
     changeMembers: (change) => changeMembers(state, change),
@@ -104,19 +110,6 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       for (const result of stopped) if (result.status === 'rejected') throw result.reason;
     },
   };
-}
-
-function startChecks(state: ReconfigurationState): NodeJS.Timeout {
-  let isChecking = false;
-  return setInterval(() => {
-    if (isChecking) return;
-    isChecking = true;
-    void reconfigurationTick(state)
-      .catch(state.fail)
-      .finally(() => {
-        isChecking = false;
-      });
-  }, checkIntervalMs).unref();
 }
 
 async function waitUntil(condition: () => boolean, timeoutMs: number): Promise<void> {

@@ -174,10 +174,7 @@ async function openLatest(
     removeReader();
     // The file is missing. Retry if a newer snapshot has just replaced it.
     if (target === latest()) {
-      throw new RuntimeError(
-        'damaged-snapshot',
-        `${path} is missing: it was deleted externally. Replace the member.`,
-      );
+      throw new RuntimeError('damaged-snapshot', `${path} is missing: it was deleted externally.`);
     }
   }
 }

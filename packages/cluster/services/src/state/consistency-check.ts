@@ -1,7 +1,6 @@
 import type { Entry } from '../protocol/entry.js';
 import type { DivergenceRecord } from './divergence-record.js';
 import {
-  areEquivalent,
   comparableResults,
   comparableState,
   maxCheckpoints,
@@ -32,8 +31,8 @@ export interface ConsistencyCheckOptions {
   readonly membership: () => Membership;
   /** Receives the findings. */
   readonly record: DivergenceRecord;
-  /** The highest version of the state machine that this member is ready to switch to. */
-  readonly supported: () => number;
+  /** The highest version of the state machine that this member supports. */
+  readonly supported: number;
   /** Whether every release of the state machine words its rejections alike, as the key-value store does. */
   readonly hasFixedWording: boolean;
   readonly propose: (entry: Entry) => void;
@@ -61,7 +60,7 @@ export interface Agreement {
  */
 export const maxEntriesBetweenChecks = 30_000;
 
-interface Checkpoint extends Interval, Pick<Report, 'unordered'> {
+interface Checkpoint extends Interval {
   /** The version in force, and this member's digest of results. */
   readonly version: number;
   readonly results: number | undefined;
@@ -113,7 +112,7 @@ export class ConsistencyCheck {
       const sender = this.#senderOf(entry.member, index);
       if (sender === undefined) return;
       if (entry.type === 'digests') this.#results.locate(sender, entry);
-      else if (entry.type !== 'unordered-digests') this.#onReport(sender, reportIn(entry) as Report);
+      else this.#onReport(sender, reportIn(entry) as Report);
     } else return;
     this.#options.onChange();
   }
@@ -143,11 +142,9 @@ export class ConsistencyCheck {
   /** The highest version that all members supported at a checkpoint, or 0 if one has not reported. */
   commonVersionAt(checkpoint: number): number {
     const reports = this.#checkpoints.get(checkpoint)?.reports;
-    const replicas = [...this.#options.membership().replicas.values()];
-    return Math.min(
-      this.#options.supported(),
-      ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0),
-    );
+    const { membership, supported } = this.#options;
+    const replicas = [...membership().replicas.values()];
+    return Math.min(supported, ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0));
   }
 
   #onCheckpoint(index: number, wantsState: boolean, state: AppliedState): void {
@@ -157,7 +154,6 @@ export class ConsistencyCheck {
       previous: this.#lastCheckpoint,
       version,
       results,
-      unordered: state.unordered,
       reports: new Map(),
     });
     this.#lastCheckpoint = index;
@@ -170,10 +166,9 @@ export class ConsistencyCheck {
   async #report(
     checkpoint: number,
     wantsState: boolean,
-    { version, recentDigest: results, digest: legacyResults, unordered }: AppliedState,
+    { version, recentDigest: results, digest: legacyResults }: AppliedState,
   ): Promise<void> {
-    const { id, record, propose, stateDigests } = this.#options;
-    const supported = this.#options.supported();
+    const { id, record, supported, propose, stateDigests } = this.#options;
     // Read the origins first: a snapshot may replace the state while its digest is computed.
     const { origins } = record;
     let digests: StateDigests | undefined;
@@ -192,7 +187,6 @@ export class ConsistencyCheck {
       supported,
       results,
       legacyResults,
-      unordered,
       ...digests,
       origins,
     });
@@ -253,10 +247,7 @@ export class ConsistencyCheck {
     }
     // This member's own report is missing if it was down at that time, or if the report was lost.
     const differsFromOwn =
-      report.version !== version ||
-      (results !== undefined &&
-        (report.results ?? results) !== results &&
-        !areEquivalent(checkpoint, report));
+      report.version !== version || (results !== undefined && (report.results ?? results) !== results);
     if (outcome !== 'equal' || (differsFromOwn && !record.quarantined.has(sender)))
       this.doubtfulIndex = Math.max(this.doubtfulIndex, index);
   }

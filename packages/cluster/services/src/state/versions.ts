@@ -1,6 +1,5 @@
 import { ServiceError } from '../protocol/errors.js';
 import { firstVersion, type StateMachine } from './application.js';
-import { MigrationError } from './apply-failure.js';
 
 export function supportedVersion({ machineVersion = firstVersion }: StateMachine): number {
   return machineVersion;
@@ -32,13 +31,9 @@ export function switchVersion(state: { version: number }, application: StateMach
   requireVersion(application, version);
   while (state.version < version) {
     state.version += 1;
-    try {
-      const result: unknown = application.migrate?.(state.version);
-      if (!(result instanceof Promise)) continue;
-      result.catch(() => {});
-      throw new TypeError('"migrate" returned a promise, but must be synchronous');
-    } catch (cause) {
-      throw new MigrationError(`"migrate" failed for version ${state.version} (${String(cause)})`, { cause });
-    }
+    const result: unknown = application.migrate?.(state.version);
+    if (!(result instanceof Promise)) continue;
+    result.catch(() => {});
+    throw new TypeError('"migrate" returned a promise, but must be synchronous');
   }
 }
