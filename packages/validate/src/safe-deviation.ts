@@ -26,7 +26,7 @@ export async function withSafeDeviation(
   const header = { ...trace.header, constants: new Map([...defaults, ...trace.header.constants]) };
   try {
     const { stepChecker } = await import('./paxos/from-steps.js');
-    const check = await stepChecker(await host.openProject());
+    const check = await stepChecker(await host.openProject(), host.cacheFor?.('ObservedPaxos'));
     const isAccepted = check({ ...trace, header }, files, withGrace(search))?.verdict === 'conforms';
     return isAccepted ? { ...report, divergence: { ...divergence, deviation } } : report;
   } catch (error) {

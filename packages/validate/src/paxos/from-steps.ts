@@ -1,7 +1,7 @@
 // Rewrites a trace of Paxos.tla or MultiPaxos.tla as one of ObservedPaxos.
 
 import type { Project } from '@synod/models/internal';
-import { isArray } from '@synod/state-space/internal';
+import { isArray, type ResultCache } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
 import {
   payloadJson,
@@ -24,8 +24,8 @@ export type StepChecker = (
 ) => TraceReport | undefined;
 
 /** Checks the promises, proposals, votes and decisions of such traces, and nothing else that they record. */
-export async function stepChecker(project: Project): Promise<StepChecker> {
-  const createMatcher = await loadObservedPaxos(project);
+export async function stepChecker(project: Project, cache?: ResultCache): Promise<StepChecker> {
+  const createMatcher = await loadObservedPaxos(project, cache);
   return (trace, files, search = {}) => {
     const observed = asObserved(trace);
     return observed && checkRun({ trace: observed, logs: [files] }, { createMatcher, search });

@@ -9,6 +9,7 @@ import {
   namedValues,
   type OpenedEngine,
   openedModule,
+  type ResultCache,
   specSpace,
   type TraceHeader,
   withRelativePath,
@@ -53,9 +54,9 @@ interface MatcherSettings {
 export type CreateMatcher = (settings: MatcherSettings) => LineMatcher;
 
 /** Loads the module. Runs share a compiled model if their constants differ only in names. */
-export async function loadObservedPaxos({ specs }: Project): Promise<CreateMatcher> {
+export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache): Promise<CreateMatcher> {
   const [file, cfg] = [join(specs, `${root}.tla`), join(specs, `${root}.cfg`)];
-  const { modules } = await openModule(file, undefined);
+  const { modules } = await openModule(file, undefined, undefined, cache);
   const config = parseConfig(await readText(cfg), cfg);
   const models = new Map<string, OpenedEngine>();
   return (settings) => {

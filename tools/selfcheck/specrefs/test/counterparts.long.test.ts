@@ -21,7 +21,7 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
       'the function has a different name',
       [
         { file: phase2b, from: 'function* Phase2b', to: 'function* Phase2B' },
-        { file: index, from: '{ Phase2b }', to: '{ Phase2B }' },
+        { file: index, from: 'Phase2b }', to: 'Phase2B }' },
       ],
       [`${phase2b}:8: Phase2B transcribes Paxos!Phase2b, so it must have the same name`],
     ],
@@ -32,7 +32,7 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
     ],
     [
       'the package does not export it',
-      [{ file: index, from: "export { Phase2b } from './Phase2b.js';\n", to: '' }],
+      [{ file: index, from: ', Phase2b }', to: ' }' }],
       [`${phase2b}:8: Phase2b transcribes Paxos!Phase2b, but packages/paxos/src/index.ts does not export it`],
     ],
     [
