@@ -30,5 +30,5 @@ it('the manual lists the metrics that a member serves, and no others (update it 
   await expect(page).toMatchFileSnapshot(reference);
 
   const manual = [page, ...guides.map((guide) => readFileSync(join(root, guide), 'utf8'))].join('\n');
-  expect(manual.match(/\bsynod_[a-z_]+/g)?.filter((name) => !metrics.has(name))).toEqual([]);
+  expect(manual.match(/\bsynod_(?!state_NAME)[a-z_]+/g)?.filter((name) => !metrics.has(name))).toEqual([]);
 });
