@@ -1,10 +1,11 @@
 --------------------------- MODULE MachineVersions ---------------------------
 (***************************************************************************)
 (* A replicated state machine switches from version 1 to version 2 at one  *)
-(* index of its log.  One member polls all members, and proposes the       *)
-(* switch once all of them have answered the same poll with version 2.     *)
-(* Meanwhile members restart with either version of the code, take and     *)
-(* install snapshots, and join.  Consensus is abstracted to one log.       *)
+(* index of its log.  One member pauses commands, polls all members, and   *)
+(* proposes the switch once all of them have rehearsed the migration and   *)
+(* answered the same poll.  Meanwhile members restart with either version  *)
+(* of the code, take and install snapshots, and join.  The new code may    *)
+(* be faulty.  Consensus is abstracted to one log.                         *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -13,17 +14,26 @@ CONSTANTS Node, Founder, MaxEntries
 VARIABLES log,       \* the chosen entries: "command" or "switch"
           members,
           code,      \* the highest version that each node's code supports
+          fault,     \* the method that is wrong in the code of version 2
           state,     \* each node's state machine
           snapshot,  \* each node's latest snapshot
+          recovery,  \* each node's recovery point: a snapshot whose log it keeps
+          phase,     \* of the switch: "idle", "polling" or "proposed"
           answers,   \* the members that have answered the poll with version 2
-          proposed,  \* whether a switch is on its way to the log
-          capable    \* history: the nodes that have run version 2 during the poll
-vars == <<log, members, code, state, snapshot, answers, proposed, capable>>
+          capable    \* history: the nodes that ran version 2 in the poll, or joined with it
+disk == <<snapshot, recovery>>
+poll == <<phase, answers, capable>>
+vars == <<log, members, code, fault, state, disk, poll>>
 
 (* `under` has the version under which each entry was applied.             *)
-Empty == [version |-> 1, under |-> <<>>]
+Empty == [version |-> 1, under |-> <<>>, intact |-> TRUE]
 Applied(s) == Len(s.under)
 VersionAt(i) == IF \E j \in 1..i : log[j] = "switch" THEN 2 ELSE 1
+
+(* Both faults depend on the data: neither shows on an empty state.        *)
+HasData(i) == \E j \in 1..i : log[j] = "command"
+Migrates(i) == ~(fault = "migrate" /\ HasData(i))
+Misreads(n) == fault = "restore" /\ code[n] = 2 /\ HasData(Applied(snapshot[n]))
 
 (* The rules, which the seeded bugs below replace.                         *)
 Supports(n, version) == version <= code[n]
@@ -31,34 +41,45 @@ InForce(n) == state[n].version
 Saved(n) == state[n]
 KeptAnswers == {}
 Agreed == members \subseteq answers
+Rehearsed(n) == Applied(state[n]) = Len(log) /\ Migrates(Applied(state[n]))
+Paused == phase # "idle" /\ VersionAt(Len(log)) = 1
+Required == IF phase = "idle" THEN 1 ELSE 2
+KeptByStop(n) == recovery[n]
+RolledBackTo(n) == recovery[n]
 
 Init == /\ log = <<>>
         /\ members = Founder
         /\ code = [n \in Node |-> 1]
+        /\ fault \in {"none", "restore", "migrate"}
         /\ state = [n \in Node |-> Empty]
         /\ snapshot = [n \in Node |-> Empty]
+        /\ recovery = [n \in Node |-> Empty]
+        /\ phase = "idle"
         /\ answers = {}
-        /\ proposed = FALSE
         /\ capable = {}
 
 Choose(entry) ==
   /\ Len(log) < MaxEntries
-  /\ entry = "switch" => proposed
+  /\ IF entry = "switch" THEN phase = "proposed" ELSE ~Paused
   /\ log' = Append(log, entry)
-  /\ UNCHANGED <<members, code, state, snapshot, answers, proposed, capable>>
+  /\ UNCHANGED <<members, code, fault, state, disk, poll>>
 
-Poll == /\ ~proposed
+Poll == /\ phase # "proposed" /\ phase' = "polling"
         /\ answers' = KeptAnswers
-        /\ capable' = {n \in Node : code[n] = 2}
-        /\ UNCHANGED <<log, members, code, state, snapshot, proposed>>
+        /\ capable' = {n \in members : code[n] = 2}
+        /\ UNCHANGED <<log, members, code, fault, state, disk>>
 
-Answer(n) == /\ ~proposed /\ n \in members /\ code[n] = 2
+Answer(n) == /\ phase = "polling" /\ n \in members /\ code[n] = 2 /\ Rehearsed(n)
              /\ answers' = answers \cup {n}
-             /\ UNCHANGED <<log, members, code, state, snapshot, proposed, capable>>
+             /\ UNCHANGED <<log, members, code, fault, state, disk, phase, capable>>
 
-Propose == /\ ~proposed /\ Agreed
-           /\ proposed' = TRUE /\ answers' = {} /\ capable' = {}
-           /\ UNCHANGED <<log, members, code, state, snapshot>>
+Cancel == /\ phase = "polling" /\ phase' = "idle"
+          /\ answers' = {} /\ capable' = {}
+          /\ UNCHANGED <<log, members, code, fault, state, disk>>
+
+Propose == /\ phase = "polling" /\ Agreed
+           /\ phase' = "proposed" /\ answers' = {}
+           /\ UNCHANGED <<log, members, code, fault, state, disk, capable>>
 
 (* A member whose code is too old stops here, or in Restore.               *)
 Apply(n) ==
@@ -66,36 +87,57 @@ Apply(n) ==
   /\ Applied(snapshot[n]) <= Applied(state[n]) /\ Applied(state[n]) < Len(log)
   /\ LET version == IF log[Applied(state[n]) + 1] = "switch" THEN 2 ELSE InForce(n)
      IN /\ Supports(n, version)
-        /\ state' = [state EXCEPT ![n] = [version |-> version, under |-> Append(@.under, version)]]
-  /\ UNCHANGED <<log, members, code, snapshot, answers, proposed, capable>>
+        /\ state' = [state EXCEPT ![n].version = version, ![n].under = Append(@, version)]
+  /\ UNCHANGED <<log, members, code, fault, disk, poll>>
 
+(* The worst case: the member does not notice that it has misread.         *)
 Restore(n) == /\ Applied(state[n]) < Applied(snapshot[n])
               /\ Supports(n, snapshot[n].version)
-              /\ state' = [state EXCEPT ![n] = snapshot[n]]
-              /\ UNCHANGED <<log, members, code, snapshot, answers, proposed, capable>>
+              /\ state' = [state EXCEPT ![n] = [snapshot[n] EXCEPT !.intact = @ /\ ~Misreads(n)]]
+              /\ UNCHANGED <<log, members, code, fault, disk, poll>>
 
-TakeSnapshot(n) == /\ Applied(snapshot[n]) < Applied(state[n])
-                   /\ snapshot' = [snapshot EXCEPT ![n] = Saved(n)]
-                   /\ UNCHANGED <<log, members, code, state, answers, proposed, capable>>
+(* A graceful stop saves the state, whether or not it is intact.           *)
+Stop(n) == /\ Applied(snapshot[n]) <= Applied(state[n])
+           /\ snapshot' = [snapshot EXCEPT ![n] = Saved(n)]
+           /\ recovery' = [recovery EXCEPT ![n] = KeptByStop(n)]
+           /\ UNCHANGED <<log, members, code, fault, state, poll>>
 
-(* A lagging member, or a node that thereby joins, stores a snapshot.      *)
-Install(n, from) == /\ from \in members
-                    /\ n \in members => Applied(snapshot[n]) < Applied(snapshot[from])
-                    /\ members' = members \cup {n}
-                    /\ snapshot' = [snapshot EXCEPT ![n] = snapshot[from]]
-                    /\ UNCHANGED <<log, code, state, answers, proposed, capable>>
+(* Compaction ends the recovery point.  The guard is an assumption: the    *)
+(* operator rolls back before a damaged state is compacted or copied.      *)
+Store(n, s) == /\ s.intact
+               /\ snapshot' = [snapshot EXCEPT ![n] = s]
+               /\ recovery' = [recovery EXCEPT ![n] = s]
 
-(* A crash, a deployment or a rollback.                                    *)
-Restart(n, version) ==
+Compact(n) == /\ Applied(snapshot[n]) < Applied(state[n])
+              /\ Store(n, Saved(n))
+              /\ UNCHANGED <<log, members, code, fault, state, poll>>
+
+Install(n, from) == /\ {n, from} \subseteq members
+                    /\ Applied(snapshot[n]) < Applied(snapshot[from])
+                    /\ Store(n, snapshot[from])
+                    /\ UNCHANGED <<log, members, code, fault, state, poll>>
+
+Join(n) == /\ n \notin members /\ code[n] >= Required
+           /\ members' = members \cup {n}
+           /\ capable' = IF code[n] = 2 /\ phase # "idle" THEN capable \cup {n} ELSE capable
+           /\ UNCHANGED <<log, code, fault, state, disk, phase, answers>>
+
+Start(n, version) ==
   /\ code' = [code EXCEPT ![n] = version]
   /\ state' = [state EXCEPT ![n] = Empty]
-  /\ capable' = IF version = 2 /\ ~proposed THEN capable \cup {n} ELSE capable
-  /\ UNCHANGED <<log, members, snapshot, answers, proposed>>
+  /\ capable' = IF version = 2 /\ phase = "polling" /\ n \in members THEN capable \cup {n} ELSE capable
+  /\ UNCHANGED <<log, members, fault, recovery, phase, answers>>
+
+(* A crash or a deployment.                                                *)
+Restart(n, version) == version >= code[n] /\ Start(n, version) /\ UNCHANGED snapshot
+
+RollBack(n) == /\ code[n] = 2 /\ Start(n, 1)
+               /\ snapshot' = [snapshot EXCEPT ![n] = IF @.intact THEN @ ELSE RolledBackTo(n)]
 
 Next == \/ \E entry \in {"command", "switch"} : Choose(entry)
-        \/ Poll
-        \/ Propose
-        \/ \E n \in Node : \/ Answer(n) \/ Apply(n) \/ Restore(n) \/ TakeSnapshot(n)
+        \/ Poll \/ Cancel \/ Propose
+        \/ \E n \in Node : \/ Answer(n) \/ Apply(n) \/ Restore(n) \/ Stop(n) \/ Compact(n)
+                           \/ Join(n) \/ RollBack(n)
                            \/ \E from \in Node : Install(n, from)
                            \/ \E version \in 1..2 : Restart(n, version)
 
@@ -110,8 +152,15 @@ CodeSuffices == \A n \in Node : state[n].version <= code[n]
 (* Until the switch, the old code can read every snapshot.                 *)
 CanRollBack == VersionAt(Len(log)) = 1 => \A n \in Node : snapshot[n].version = 1
 
-(* A member that was rolled back before the poll prevents the switch.      *)
-AllSupport == Agreed => members \subseteq capable
+(* A member that was rolled back before the poll prevents the switch, and  *)
+(* old code does not join once the switch is on its way.                   *)
+AllSupport == Agreed \/ phase = "proposed" => members \subseteq capable
+
+(* The switch is chosen only for a state that can be migrated.             *)
+MigrationSucceeds == \A i \in 1..Len(log) : VersionAt(i) > VersionAt(i - 1) => Migrates(i)
+
+(* After any number of stops, the old code brings everything back.         *)
+Recoverable == \A n \in Node : recovery[n].intact /\ (code[n] = 1 => state[n].intact)
 -----------------------------------------------------------------------------
 (* Seeded bugs.                                                            *)
 OwnVersion(n) == code[n]
@@ -120,4 +169,10 @@ InNewestFormat(n) == [state[n] EXCEPT !.version = code[n]]
 Anything(n, version) == TRUE
 OldAnswers == answers
 FoundersAgreed == Founder \subseteq answers
+OnEmptyState(n) == Migrates(0)
+Never == FALSE
+FirstVersion == 1
+ChosenVersion == VersionAt(Len(log))
+CurrentState(n) == state[n]
+LatestSnapshot(n) == snapshot[n]
 =============================================================================

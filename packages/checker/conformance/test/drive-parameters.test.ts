@@ -168,3 +168,47 @@ it('requests the other forbidden steps after such an error', async () => {
   });
   await expect(assertConforms(model, adapter)).rejects.toThrow('accepted Delete(guest)');
 });
+
+const withoutPurge = await modelOfText(
+  text.replace(/Next ==.*/, "Purge(u) == n = 9 /\\ n' = 0\n$& \\/ Purge(u)"),
+  config,
+);
+
+describe('an action that the generated types omit', () => {
+  /** @param branchOf the branch that an action other than Create and Delete reaches */
+  function routing(branchOf: (action: string) => string | boolean, mayDelete = isAdmin): NativeAdapter {
+    const adapter = docs(mayDelete);
+    return {
+      ...adapter,
+      step(action, params, expected) {
+        const branch = action === 'Create' || action === 'Delete' ? action : branchOf(action);
+        if (branch === 'Purge') return adapter.step('Delete', { u: 'admin' }, expected);
+        return typeof branch === 'boolean' ? branch : adapter.step(branch, params, expected);
+      },
+    };
+  }
+
+  it.each(['Create', 'Delete', true])('is listed if it falls through to %s', async (branch) => {
+    const adapter = routing(() => branch);
+    expect(await untestedSteps(withoutPurge, adapter)).toEqual([
+      expect.stringContaining('no branch for Purge'),
+    ]);
+    await assertDriven(withoutPurge, adapter, { seed: 1, numRuns: 5 });
+    await expect(assertConforms(withoutPurge, adapter, { strict: true })).rejects.toThrow(
+      'must return false',
+    );
+    await expect(
+      assertConforms(
+        withoutPurge,
+        routing(() => branch, anyone),
+      ),
+    ).rejects.toThrow('accepted Delete(guest)');
+  });
+
+  it.each([
+    ['by name', (action: string) => action === 'Purge' && 'Delete'],
+    ['in its last branch', () => 'Purge'],
+  ])('fails a program that implements it %s', async (_, branchOf) => {
+    await expect(assertConforms(withoutPurge, routing(branchOf))).rejects.toThrow('accepted Purge');
+  });
+});

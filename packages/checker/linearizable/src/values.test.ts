@@ -4,6 +4,7 @@ import type { HistoryEvent } from './history.js';
 import type { Model } from './model.js';
 import { queue } from './models/collections.js';
 import { register } from './models/register.js';
+import { exactKey } from './values.js';
 
 function call(f: string, args: unknown, result: unknown, process = 0): readonly [HistoryEvent, HistoryEvent] {
   return [
@@ -71,3 +72,57 @@ it.each([Set, Hidden])(
     expect(verdicts).toEqual(['linearizable', 'linearizable', 'not-linearizable']);
   },
 );
+
+class Amount {
+  readonly n: number;
+  constructor(n: number) {
+    this.n = n;
+  }
+  get [Symbol.toStringTag](): string {
+    return 'Amount';
+  }
+  toJSON(): string {
+    return 'redacted';
+  }
+}
+
+/** Built like that of decimal.js, with inherited data and no constructor. */
+const decimal = { [Symbol.toStringTag]: 'Decimal', toStringTag: '[object Decimal]' };
+
+it.each([
+  (n: number) => new Amount(n),
+  (n: number) => Object.assign(Object.create(decimal) as object, { n, constructor: Amount }),
+])('merges equal states that have a tag and public fields: %#', (amount) => {
+  expect(exactKey(amount(1))).toBe(exactKey(amount(1)));
+  const model: Model<{ readonly n: number }> = {
+    name: 'account',
+    init: amount(0),
+    step(state, f, args, result) {
+      if (f === 'deposit') return amount(state.n + Number(args));
+      return result === undefined || result === state.n ? state : undefined;
+    },
+  };
+  const calls = [1, 2, 3].map((client) => call('deposit', client, null, client));
+  const round = [...calls.map(([invocation]) => invocation), ...calls.map(([, completion]) => completion)];
+  const deposits = Array.from({ length: 2 }, () => round).flat();
+  const verdicts = [12, 11].map(
+    (balance) => checkLinearizability([...deposits, ...call('balance', null, balance)], model).type,
+  );
+  expect(verdicts).toEqual(['linearizable', 'not-linearizable']);
+});
+
+it.each<[string, (n: number) => object]>([
+  ['a private field', (n) => Object.assign(new Hidden([n]), { toJSON: String })],
+  ['a built-in class', (n) => Object.assign(Promise.resolve(n), { toJSON: String })],
+  ['a symbol', (n) => Object.assign(new Amount(0), { [Symbol.for('n')]: n })],
+  ['a prototype', (n) => Object.assign(Object.create({ n }) as object, { a: 0 })],
+  [
+    'a cycle',
+    (n) => {
+      const state = new (class extends Amount {})(n);
+      return Object.assign(state, { state });
+    },
+  ],
+])('keeps states apart that differ within %s', (_, create) => {
+  expect(exactKey(create(1))).not.toBe(exactKey(create(2)));
+});

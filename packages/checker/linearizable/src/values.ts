@@ -1,4 +1,4 @@
-import { className, contentKey, type KeyRules } from '@synod/options/internal';
+import { className, contentKey, hidesState, type KeyRules } from '@synod/options/internal';
 import { HistoryError } from './history.js';
 
 /** Spares plain data a second serialization. */
@@ -80,11 +80,47 @@ const byClass: KeyRules = { ...byContents, byClass: true };
 const identities = new WeakMap<object, number>();
 let lastIdentity = 0;
 
+function identityOf(value: object): string {
+  if (!identities.has(value)) identities.set(value, ++lastIdentity);
+  return `#${identities.get(value)}`;
+}
+
+const publicPrototypes = new WeakMap<object, boolean>();
+
+/** Whether no class in a prototype chain is built in or has private fields. */
+function isPublic(prototype: object): boolean {
+  const parent = Object.getPrototypeOf(prototype) as object | null;
+  if (parent === null) return true;
+  if (!publicPrototypes.has(prototype)) {
+    const hides =
+      Object.hasOwn(prototype, 'constructor') &&
+      (hidesState(prototype) || String(prototype.constructor).includes('[native code]'));
+    publicPrototypes.set(prototype, !hides && isPublic(parent));
+  }
+  return publicPrototypes.get(prototype) === true;
+}
+
+/**
+ * The key of an object that only looks opaque, because of its `Symbol.toStringTag` or its inherited data, as a decimal
+ * does. `toJSON` alone would not do: it may omit something that the model reads.
+ */
+function publicKey(value: object): string | undefined {
+  if (typeof value === 'function') return undefined;
+  const prototype = Object.getPrototypeOf(value) as object;
+  const { length } = Object.keys(value);
+  if (!isPublic(prototype) || length === 0 || length < Reflect.ownKeys(value).length) return undefined;
+  try {
+    const { toJSON } = value as { readonly toJSON?: () => unknown };
+    return identityOf(prototype) + exactKey([{ ...value }, toJSON?.call(value)]);
+  } catch {
+    // Its fields form a cycle, or `toJSON` throws.
+    publicPrototypes.set(prototype, false);
+    return undefined;
+  }
+}
+
 const exactly: KeyRules = {
   byClass: true,
   byOrder: true,
-  opaque(value) {
-    if (!identities.has(value)) identities.set(value, ++lastIdentity);
-    return `${className(value)}#${identities.get(value)}`;
-  },
+  opaque: (value) => className(value) + (publicKey(value) ?? identityOf(value)),
 };

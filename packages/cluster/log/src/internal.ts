@@ -5,5 +5,13 @@
  */
 
 export { bytesOf } from './bytes.js';
+export { type JoinGuard, joinGuard } from './configuration/join-guard.js';
+export type { CommandRun, RecoveryNotes } from './recovery/journal.js';
+export {
+  type Compaction,
+  type RecoveryHost,
+  RecoveryPoint,
+  recoveryPointOption,
+} from './recovery/recovery-point.js';
 export { restoringDirectoryName } from './storage/member-disk.js';
 export { ApplicationRecords, withApplicationRecords } from './trace/application-records.js';

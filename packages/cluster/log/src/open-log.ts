@@ -9,6 +9,7 @@ import { openReconfigurableLog, type ReconfigurableLog } from './configuration/r
 import { barrierError, lengthError, outcomeError } from './errors.js';
 import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
+import { recoveryPointOf } from './recovery/recovery-point.js';
 import { type BallotPosition, type LogStatus, withAllCounters } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
 import { logTraceGap, warnOfTraceGap } from './trace/segment-writer.js';
@@ -101,13 +102,14 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   const transport =
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
   options.metrics?.connections(withAllCounters(transport.statistics));
-  const applyStream = new ApplyStream(maxUnreadBytes);
+  const applyStream = new ApplyStream(maxUnreadBytes, recoveryPointOf(options));
   const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({
     idle: async () => replicatedLog?.idle(),
     async close(isFailure) {
       const reason = isFailure ? { error: failure } : undefined;
       try {
+        await recoveryPointOf(options)?.close();
         await replicatedLog?.stop(reason);
       } finally {
         const error = await traceQueue?.close();

@@ -62,7 +62,7 @@ export interface LogOptions {
   readonly snapshotAside?: boolean;
   /**
    * While it returns true, `stop` waits until the application has applied all entries, and takes a snapshot, so that a
-   * restart replays nothing. It must return false if the loop over `entries` itself waits for `stop`.
+   * restart replays nothing. Like every snapshot, it replaces the log, so it must be complete. It must return false if the loop over `entries` itself waits for `stop`.
    */
   readonly snapshotOnStop?: () => boolean;
   /**

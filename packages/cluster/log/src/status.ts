@@ -60,6 +60,8 @@ export interface BallotPosition {
 export interface LogStatus extends MemberStatus {
   /** The unique ID of this member's data directory. */
   readonly disk?: string;
+  /** While a node of `replicate` waits to be added: the highest version of the state machine that its code supports. */
+  readonly supportedMachineVersion?: number;
   /** The identity of the cluster, once all members have completed the handshake. */
   readonly identity?: string;
   /** The number of commands before this configuration's log. It is 0 on a member that joined from a snapshot. */

@@ -25,7 +25,11 @@ export function compact(core: Core, slot: number): void {
 export function installSnapshot(core: Core, slot: number, index: number): void {
   const { state } = core;
   state.fetching = undefined;
-  if (slot <= state.executed) return compact(core, slot);
+  if (slot <= state.executed) {
+    compact(core, slot);
+    // The snapshot may come from code with other rules, so lagging members need it instead of the batches.
+    return compactBatches(core, slot);
+  }
   traceSnapshot(core, slot);
   core.immediate.push({ type: 'restore', slot, index });
   // A snapshot does not reveal which commands it contains, or in which ballots they were chosen.

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
+import { type RecoveryPoint, recoveryPointOption } from '@synod/log/internal';
 import { createDeferred } from '@synod/runtime/internal';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
@@ -9,6 +10,7 @@ import { withAdmission } from './server/admission.js';
 import { type ApplyLoop, type ApplyLoopOptions, startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { ConsistencySchedule, type ConsistencyScheduleOptions } from './server/consistency-schedule.js';
+import { createMachine } from './server/create-machine.js';
 import { createEventReporter, type EventReporter, warnOperator } from './server/event-reporter.js';
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
@@ -24,17 +26,11 @@ import {
 import { Quarantine } from './server/quarantine.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service, type ServiceOptions } from './server/service.js';
-import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
-import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
 import { withInitialSwitch } from './server/version-switch.js';
-import { createApplication, type StateMachine } from './state/application.js';
-import { withShadowInstance } from './state/determinism-check.js';
-import { createStateMachine, type SessionStateMachine } from './state/machine.js';
+import type { AcceptsVersion, StateMachine } from './state/application.js';
 import { quotaPolicyOf } from './state/quota.js';
-import { snapshotDefects } from './state/snapshot-audit.js';
-import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 import { deepCopy } from './util/deep-copy.js';
 
 /** One member of a replicated application. */
@@ -80,13 +76,13 @@ const maxPendingReads = 16_384;
 
 /**
  * Starts one member of a replicated state machine, and joins the other members. It resolves once the member has
- * restored its own snapshot.
+ * the state of its own latest snapshot.
  *
  * @param create creates the application in its initial state. Instances must not share any state
  * @throws RuntimeError if the options, the data directory or the address cannot be used
  */
 export async function replicate<Command, Result, Query, Reply>(
-  create: () => StateMachine<Command, Result, Query, Reply>,
+  create: () => StateMachine<Command, Result, Query, Reply> & AcceptsVersion,
   options: ReplicateOptions,
 ): Promise<ServiceMember<Command, Result, Query, Reply>> {
   return (await openMember(create, options)).member;
@@ -102,13 +98,14 @@ export interface OpenedMember<Command, Result, Query, Reply> {
 /**
  * Implements `replicate`.
  *
- * @param extend starts the application's background work, and returns the service that is exposed to clients
+ * @param extend starts the application's background work, and returns the service that is exposed to clients. Only
+ * the key-value store passes it, which needs no recovery point because every release reads its snapshots alike
  * @param applicationTrace the member's trace, if the application writes its own classes of record
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   rawOptions: ReplicateOptions,
-  extend: (service: Service, stopped: Promise<void>) => Service = (base) => base,
+  extend?: (service: Service, stopped: Promise<void>) => Service,
   metrics?: AdditionalMetrics,
   applicationTrace?: TraceRecords,
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
@@ -118,7 +115,9 @@ export async function openMember<Command, Result, Query, Reply>(
   const events = new EventEmitter<ServiceEvents>();
   const started = createDeferred<void>();
   const reporter = createEventReporter(options, events, started.promise);
-  const { state, application, snapshot, onRestored } = await createMachine(create, options, reporter, trace);
+  const setup = { options, reporter, trace, hasRecoveryPoint: !extend, onReadable: started.resolve };
+  const machine = await createMachine(create, setup);
+  const { state, application, snapshot, onRestored, startup, point, versions } = machine;
   let service: Service | undefined;
   let quarantine: Quarantine | undefined;
   let wantsFinalSnapshot: (() => boolean) | undefined;
@@ -130,6 +129,8 @@ export async function openMember<Command, Result, Query, Reply>(
     log: warnOperator,
     ...logOptions,
     ...tracing.logOptions,
+    ...versions.logOptions(() => service?.readBarrier()),
+    ...recoveryPointOption(point),
     metrics: monitor.wrapMetrics(healthServer?.log),
     snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
     quarantined: () => quarantine?.members() ?? [],
@@ -151,28 +152,24 @@ export async function openMember<Command, Result, Query, Reply>(
     clients.notifyLeaderChange();
   });
   // The initial state is not worth reading if a snapshot is about to replace it.
-  if (log.status().restoring === true) state.index = undefined;
+  if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
+  const context = { state, log, options, trace, quarantine, reporter, versions, application, startup };
   const { baseService, applyLoop } = startService({
-    state,
-    log,
-    options,
-    trace,
-    quarantine,
-    reporter,
+    ...context,
     onStateDigest: tracing.onStateDigest,
-    application,
     health: monitor.health,
     onRestored: () => onRestored().then(started.resolve),
   });
   wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
   const admitting = withAdmission(withInitialSwitch(baseService), quotaPolicyOf(application), options);
-  const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
+  const guarded = withFailStop(admitting);
+  const extended = extend?.(guarded, stoppedOrFailed(applyLoop.stopped, state.failed)) ?? guarded;
   service = healthServer?.instrument(extended) ?? extended;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   applyLoop.stopped.then(started.resolve, () => started.resolve());
   if (state.index === undefined) await started.promise;
-  const parts = { service, log, applyLoop, lifecycle, clients, events };
+  const parts = { service, log, applyLoop, lifecycle, clients, events, point };
   return { member: createMemberApi(parts, options), service, log };
 }
 
@@ -186,41 +183,18 @@ function createLeaderListener(
   };
 }
 
-/** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
-async function createMachine(
-  create: () => StateMachine,
-  options: ReplicateOptions,
-  reporter: EventReporter,
-  trace: TraceRecords | undefined,
-): Promise<RestoreRecorder & { readonly state: SessionStateMachine; readonly application: StateMachine }> {
-  const failure = new AbortController();
-  const application = await prepareApplication(create, options, reporter, failure.signal);
-  const commands = trace && recordCommands(trace);
-  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
-  const state = createStateMachine(application, observer, commands?.onCommand);
-  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
-  return {
-    state,
-    application,
-    snapshot: (divergence) => (restores ?? state).snapshot(divergence),
-    async onRestored() {
-      commands?.onRestored();
-      await restores?.onRestored();
-    },
-  };
-}
-
 interface MemberParts {
   readonly service: Service;
   readonly log: ReplicatedLog;
   readonly applyLoop: ApplyLoop;
   readonly lifecycle: Lifecycle;
   readonly clients: ConnectedClients;
+  readonly point: RecoveryPoint | undefined;
   readonly events: EventEmitter<ServiceEvents>;
 }
 
 function createMemberApi<Command, Result, Query, Reply>(
-  { service, log, applyLoop, lifecycle, clients, events }: MemberParts,
+  { service, log, applyLoop, lifecycle, clients, events, point }: MemberParts,
   options: ReplicateOptions,
 ): ServiceMember<Command, Result, Query, Reply> {
   const session = createLocalSession(service, lifecycle, options);
@@ -239,7 +213,10 @@ function createMemberApi<Command, Result, Query, Reply>(
       return service.machine.timeToLive(id);
     },
     changeMembers: (change) => log.changeMembers(change),
-    takeSnapshot: () => log.takeSnapshot(),
+    takeSnapshot() {
+      point?.release();
+      log.takeSnapshot();
+    },
     async stop() {
       lifecycle.isStopped = true;
       await transferLeadership(log, clients);
@@ -261,7 +238,7 @@ function startService(
   const hasFixedWording = quotaPolicyOf(context.application) !== undefined;
   const consistency = new ConsistencySchedule({ ...context, hasFixedWording });
   const leaseRecorder = trace && createLeaseRecorder(state, trace);
-  const baseService = createService(state, log, {
+  const service = createService(state, log, {
     ...options,
     quarantine,
     verifyState: () => consistency.verifyState(),
@@ -271,6 +248,7 @@ function startService(
     leaseRecorder,
     trace,
   });
+  const baseService = context.versions.wrap(service);
   // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
   return {
     baseService,
@@ -330,29 +308,6 @@ async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients)
   await log.transferLeadership();
   const { role, leader } = log.status();
   if (role !== 'leading' && leader !== undefined) await clients.drained();
-}
-
-/** Creates the application, with the determinism check if that is enabled. */
-async function prepareApplication(
-  factory: () => StateMachine,
-  { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
-  { onDivergence, report }: EventReporter,
-  failed: AbortSignal,
-): Promise<StateMachine> {
-  const create = (): StateMachine => createApplication(factory);
-  if (!check) return create();
-  const problem = await checkSnapshotRoundTrip(create);
-  if (problem !== undefined) report('error', 'no-snapshot', problem);
-  return withShadowInstance({
-    create,
-    failed,
-    onDivergence: (index, afterRestore) =>
-      onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
-    onSnapshotError: (error) =>
-      report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
-    onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
-    onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
-  });
 }
 
 /** Loads and starts the health server, if `http` is set. */

@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import {
@@ -38,6 +39,20 @@ export function until(condition: () => unknown): Promise<void> {
   return eventually(async () => expect(await condition()).toBeTruthy());
 }
 
+/**
+ * Starts a node with version 1 that waits to be added. It needs its own process, because such a node cannot be stopped.
+ *
+ * @returns its address
+ */
+export async function oldNode(id: string, peers: Readonly<Record<string, string>>): Promise<string> {
+  const address = await freeAddress();
+  const options = JSON.stringify({ id, members: { ...peers, [id]: address }, data: temporaryDir() });
+  const program = `import('@synod/services').then(({ replicate }) => replicate(() => ({ apply() {} }), ${options}))`;
+  const child = spawn(process.execPath, ['-e', program], { cwd: import.meta.dirname, stdio: 'ignore' });
+  onTestFinished(() => void child.kill());
+  return address;
+}
+
 /** Members in this process, with real disks and sockets, whose code can be exchanged. */
 export async function deployedCluster(
   initial: Code,
@@ -75,7 +90,10 @@ export async function deployedCluster(
       await until(async () => (await get(id, '/ready')).ok);
     }
   };
-  onTestFinished(() => stop(...ids));
+  onTestFinished(async () => {
+    const removed = (error: unknown) => expect(error).toMatchObject({ code: 'removed' });
+    await Promise.all(ids.map((id) => stop(id).catch(removed)));
+  });
   await deploy(initial);
   await expectServing(initial().query());
   return {

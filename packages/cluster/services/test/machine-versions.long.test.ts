@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { CommandRejectedError, restoreBackup } from '@synod/services';
 import { expect, test } from 'vitest';
-import { account, type Code, deployedCluster, until } from './deployed-cluster.js';
+import { account, type Code, deployedCluster, oldNode, until } from './deployed-cluster.js';
 import { eventually } from './etcd/served-members.js';
 
 /** Version 2 of `account` has a lower limit, counts in cents, and writes JSON. */
@@ -64,13 +64,13 @@ test('a joining member and a restored backup need the version of the state', asy
   await until(() => member('a1').status().machineVersion === 2);
   await stop('a3');
   rmSync(join(dir, 'a3'), { recursive: true });
-  const joined = deploy(account(), ['a3']);
-  await eventually(() =>
-    member(member('a1').status().leader ?? '').changeMembers({ type: 'replace', id: 'a3' }),
-  );
+  const replace = (address = '') =>
+    member(member('a1').status().leader ?? '').changeMembers({ type: 'replace', id: 'a3', address });
+  const old = await oldNode('a3', member('a1').status().addresses);
+  await eventually(() => expect(replace(old)).rejects.toThrow('a3 supports only version 1'));
+  const joined = deploy(second, ['a3']);
+  await eventually(replace);
   await joined;
-  await expect(member('a3').stopped).rejects.toMatchObject({ code: 'unsupported-version' });
-  await deploy(second, ['a3']);
   await expectServing(3);
 
   const { file } = await eventually(backUp);

@@ -23,10 +23,23 @@ interface Comparison {
   readonly problems: string[];
   /** Inputs that have a new required member. */
   readonly extendedInputs: { readonly type: ObjectShape; readonly problem: string }[];
+  readonly additions: Set<string>;
 }
 
 /** Returns one line for each breaking change. Additions, and new names for parameters and unexported types, are not breaking. */
 export function breakingChanges(before: Api, after: Api): readonly string[] {
+  return compareApis(before, after).breaking;
+}
+
+/**
+ * Returns the new members and parameters of the interfaces and callbacks that users implement. Even an optional one may
+ * collide with something that an implementation already has under that name or in that position.
+ */
+export function possibleBreaks(before: Api, after: Api): readonly string[] {
+  return compareApis(before, after).possible;
+}
+
+function compareApis(before: Api, after: Api): Record<'breaking' | 'possible', readonly string[]> {
   const comparison: Comparison = {
     before,
     after,
@@ -35,6 +48,7 @@ export function breakingChanges(before: Api, after: Api): readonly string[] {
     features: new Map(),
     problems: [],
     extendedInputs: [],
+    additions: new Set(),
   };
   const { queue, problems, visited, extendedInputs } = comparison;
   for (const [entry, exports] of Object.entries(before.exports)) {
@@ -57,12 +71,13 @@ export function breakingChanges(before: Api, after: Api): readonly string[] {
   // A type that Synod also returns may gain members: programs forward such values rather than construct them.
   const isOutput = (type: ObjectShape): boolean =>
     [...(visited.get(type)?.values() ?? [])].some((directions) => directions.has('output'));
-  return [
+  const breaking = [
     ...new Set([
       ...problems,
       ...extendedInputs.filter(({ type }) => !isOutput(type)).map(({ problem }) => problem),
     ]),
   ];
+  return { breaking, possible: [...comparison.additions] };
 }
 
 function compare(comparison: Comparison, pair: Pair): void {
@@ -150,6 +165,21 @@ function isFirstVisit(
 
 const nameOf = (key: string): string => key.replace(/\?$/, '');
 
+/** Tells an interface from a bag of options: it requires a method, or has nothing but methods. */
+function isImplemented(api: Api, { members = {} }: ObjectShape): boolean {
+  const methods = Object.entries(members).filter(([, shape]) =>
+    alternatives(api, shape).some((type) => typeof type !== 'string' && type.calls !== undefined),
+  );
+  return methods.some(([key]) => !key.endsWith('?') || methods.length === Object.keys(members).length);
+}
+
+/** The name of a type, without the number that distinguishes its instantiations. */
+function labelOf({ types }: Api, type: ObjectShape): string | undefined {
+  return Object.keys(types)
+    .find((label) => types[label] === type)
+    ?.match(/^.*\D/)?.[0];
+}
+
 function compareObjects(comparison: Comparison, pair: Pair, before: ObjectShape, after: ObjectShape): void {
   const { queue, problems, extendedInputs } = comparison;
   const { path, direction } = pair;
@@ -164,6 +194,8 @@ function compareObjects(comparison: Comparison, pair: Pair, before: ObjectShape,
     if (direction === 'output' && newKey === `${key}?`) problems.push(`${member} may now be absent`);
   }
   for (const [key] of direction === 'input' ? added.values() : []) {
+    if (isImplemented(comparison.before, before))
+      comparison.additions.add(`${labelOf(comparison.before, before) ?? path}.${nameOf(key)}`);
     if (!key.endsWith('?') && key !== '[]')
       extendedInputs.push({ type: before, problem: `${path}.${key} is a new required input` });
   }
@@ -184,6 +216,8 @@ function compareSignatures(comparison: Comparison, pair: Pair, before: Signature
   const { path, direction } = pair;
   if (direction === 'output' && after.required > before.required)
     problems.push(`${path}() now requires ${after.required} arguments`);
+  if (direction === 'input' && after.parameters.length > before.parameters.length)
+    comparison.additions.add(`${path}(argument ${after.parameters.length})`);
   for (const [index, shape] of before.parameters.entries()) {
     const parameter = `${path}(argument ${index + 1})`;
     const newShape = after.parameters[index];

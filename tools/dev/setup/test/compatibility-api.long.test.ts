@@ -1,16 +1,39 @@
 import { describe, expect, it } from 'vitest';
 import type { Api, Shape } from '../compatibility/api.js';
 import { thisClone } from '../compatibility/clone.js';
-import { breakingChanges } from '../compatibility/compare-api.js';
+import { breakingChanges, possibleBreaks } from '../compatibility/compare-api.js';
 import { readApi } from '../compatibility/read-api.js';
 import { recorded } from '../compatibility/releases.js';
 
-it.each(recorded<Api>('api.json'))(
-  'the API of %s keeps its exports and the members of their types',
+const current = readApi(thisClone);
+const baselines = recorded<Api>('api.json');
+
+it.each(baselines)('the API of %s keeps its exports and the members of their types', (_, api) => {
+  expect(breakingChanges(api, current)).toEqual([]);
+});
+
+/** The baselines before 1.1.0. What was added up to that release can no longer be taken back. */
+const superseded: ReadonlySet<string> = new Set(['4f5dd073', '817fec1b', '16bca250']);
+
+/** Additions to what users implement, each with the reason why existing implementations still compile and run. */
+const acceptedAdditions: Readonly<Record<string, string>> = {};
+
+it.each(baselines.filter(([release]) => !superseded.has(release)))(
+  'the interfaces that users of %s implement gain only accepted members and parameters',
   (_, api) => {
-    expect(breakingChanges(api, readApi(thisClone))).toEqual([]);
+    expect(possibleBreaks(api, current).filter((path) => !Object.hasOwn(acceptedAdditions, path))).toEqual(
+      [],
+    );
   },
 );
+
+it('finds the additions that broke state machines written for 1.0.0', () => {
+  expect(possibleBreaks(new Map(baselines).get('16bca250') as Api, current)).toEqual(
+    expect.arrayContaining(['StateMachine.migrate', expect.stringContaining('.snapshot(argument 1)')]),
+  );
+});
+
+const method = (...parameters: Shape[]): Shape => ({ calls: [{ parameters, required: 0, returns: [] }] });
 
 describe('breakingChanges', () => {
   /** An API with the function `run(input): output`. */
@@ -48,6 +71,19 @@ describe('breakingChanges', () => {
     ["().type no longer includes 'failed'", [done, object({ type: "'error'" })]],
   ])('reports that run%s', (problem, output) => {
     expect(breakingChanges(before, api(options, output))).toEqual([`lib: run${problem}`]);
+  });
+
+  it.each([
+    [['.name'], { step: method() }, { 'name?': 'string' }],
+    [['.step(argument 1)'], { step: method() }, { step: method('number') }],
+    [['.onEnd'], { 'onStart?': method() }, { 'onEnd?': method() }],
+    [[], { 'limit?': 'number', 'log?': method() }, { 'seed?': 'number' }],
+  ])('finds the possible breaks %j in an input, and none in an output', (paths, members, added) => {
+    const [old, extended] = [object(members), object({ ...members, ...added })];
+    expect(possibleBreaks(api(old, []), api(extended, []))).toEqual(
+      paths.map((path) => `lib: run(argument 1)${path}`),
+    );
+    expect(possibleBreaks(api([], old), api([], extended))).toEqual([]);
   });
 
   it('tells apart the functions of a union by their number of overloads', () => {

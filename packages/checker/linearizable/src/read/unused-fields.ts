@@ -1,5 +1,5 @@
 import { HistoryError } from '../history.js';
-import { isSame } from '../values.js';
+import { isRecord, isSame } from '../values.js';
 import type { ParsedEvent } from './events.js';
 
 /** A field that the check ignores, and the first line that has it. */
@@ -48,6 +48,42 @@ export function findUnusedFields(events: readonly ParsedEvent[]): readonly Unuse
 
 const returnsValue = /^(?:read|get|dequeue|drain|holds)$/;
 const namesResult = /^(?:out|output|results?|responses?|ret|return|returned)$/i;
+const namesValue = /^(?:v|val|values|res|resp|reply|data|body|payload)$/i;
+const namesTiming = /^(?:latency|duration|elapsed|took|timestamp)|(?:[a-z][MUN]|_[mun])s$/;
+
+function leaves(value: unknown): readonly unknown[] {
+  return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(leaves) : [value];
+}
+
+/**
+ * Returns a test of whether a field of a read describes the call, as a latency or a server's name does. Writes have such
+ * a field too. But they may also echo or acknowledge their argument in the field where reads return it.
+ */
+function metadataTest(events: readonly ParsedEvent[]): (field: string, value: unknown) => boolean {
+  const written = new Set<unknown>();
+  const ofWrites = new Map<string, Set<unknown>>();
+  const argumentsOf = new Map<ParsedEvent['process'], readonly unknown[]>();
+  for (const event of events.filter(({ f }) => !returnsValue.test(f))) {
+    const { process, type, value, fields } = event;
+    if (type === 'invoke') {
+      const args = leaves(value ?? unknownFields(event).map((field) => fields[field]));
+      argumentsOf.set(process, args);
+      for (const leaf of args) written.add(leaf);
+    }
+    for (const field of type === 'ok' ? unknownFields(event) : [])
+      for (const leaf of leaves(fields[field]))
+        if (argumentsOf.get(process)?.includes(leaf) !== true)
+          ofWrites.set(field, (ofWrites.get(field) ?? new Set()).add(leaf));
+  }
+  return (field, value) => {
+    if (namesTiming.test(field)) return true;
+    const seen = ofWrites.get(field);
+    if (seen === undefined || namesResult.test(field) || namesValue.test(field)) return false;
+    const [sample] = seen;
+    const isAlike = typeof value === 'object' || typeof value === typeof sample;
+    return isAlike && leaves(value).every((leaf) => seen.has(leaf) || !written.has(leaf));
+  };
+}
 
 /**
  * A missing `value` is read as null, so results under another name would be checked as a history of nulls.
@@ -59,6 +95,11 @@ export function assertResultsAreRead(events: readonly ParsedEvent[]): void {
     events.filter(({ type, value }) => type === 'ok' && value !== undefined).map(({ f }) => f),
   );
   const invocations = new Map<ParsedEvent['process'], ParsedEvent>();
+  let isMetadata: ReturnType<typeof metadataTest> | undefined;
+  const mayBeResult = (field: string, { fields }: ParsedEvent): boolean => {
+    isMetadata ??= metadataTest(events);
+    return !isMetadata(field, fields[field]);
+  };
   for (const event of events) {
     const { process, type, f, line } = event;
     if (type === 'invoke') invocations.set(process, event);
@@ -68,11 +109,11 @@ export function assertResultsAreRead(events: readonly ParsedEvent[]): void {
       (field) => (invocations.get(process)?.fields[field] ?? null) === null,
     );
     const suspects = returnsValue.test(f)
-      ? added
+      ? added.filter((field) => mayBeResult(field, event))
       : added.filter((field) => withValues.size === 0 && namesResult.test(field));
     if (suspects.length === 0) continue;
     const names = suspects.map((field) => JSON.stringify(field)).join(', ');
-    const message = `no result of ${JSON.stringify(f)} has a "value", and ${names} would be ignored; put arguments and results in "value"`;
+    const message = `no result of ${JSON.stringify(f)} has a "value", and ${names} would be ignored; put arguments and results in "value", and write an empty result as "value": null`;
     throw new HistoryError('syntax', message, { line });
   }
 }

@@ -78,8 +78,7 @@ export function waiveUnrequested(checklist: Checklist, { unenumerated, unsupport
   const reasons = new Map(
     unenumerated?.map(({ action, reason }) => [action, `cannot enumerate its parameters: ${reason}`]),
   );
-  for (const { action, key } of unsupported)
-    if (!reasons.has(action)) reasons.set(action, `the implementation threw instead of rejecting ${key}`);
+  for (const [{ action }, reason] of unsupported) if (!reasons.has(action)) reasons.set(action, reason);
   for (const [action, reason] of reasons)
     waive(checklist, 'transitions', `the steps of ${action} that no state enables`, [
       'no-transition',

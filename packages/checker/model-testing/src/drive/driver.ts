@@ -14,6 +14,7 @@ import {
   waiveUntested,
 } from './checklist.js';
 import { failureReport } from './failure.js';
+import { fallsThrough } from './fall-through.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
@@ -140,8 +141,8 @@ export async function driveAll<V extends Vocabulary>(
 const maxUnsupportedPerAction = 10;
 
 /**
- * An adapter may have no code for a step that the model never takes. Unless the test is strict, an error there is
- * neither a failure nor a rejection: the behaviour starts again without that request.
+ * An adapter may have no code for a step that the model never takes. Unless the test is strict, an error or a fall-through
+ * there is neither a failure nor a rejection: the behaviour starts again without that request.
  */
 async function runBehaviour(
   context: DriveContext,
@@ -153,12 +154,17 @@ async function runBehaviour(
   for (;;) {
     const run = await runPlan(context, { behaviour }, probed);
     rejections += run.rejections;
-    const label = run.failed?.isUnsupported === true ? run.failed.label : undefined;
+    const label = run.failed?.label;
     if (strict || label === undefined) return { ...run, rejections };
-    unsupported.add(label);
+    const hasThrown = run.failed?.isUnsupported === true;
+    if (!hasThrown && !(await fallsThrough(context, run))) return { ...run, rejections };
+    const reason = hasThrown
+      ? `the implementation threw instead of rejecting ${label.key}`
+      : `the adapter has no branch for ${label.action}; return false for an action that it does not know`;
+    unsupported.set(label, reason);
     const siblings = [...neverEnabled].filter(({ action }) => action === label.action);
     if (siblings.filter((sibling) => unsupported.has(sibling)).length >= maxUnsupportedPerAction)
-      for (const sibling of siblings) unsupported.add(sibling);
+      for (const sibling of siblings) unsupported.set(sibling, unsupported.get(sibling) ?? reason);
   }
 }
 
@@ -176,7 +182,7 @@ function createContext(
     adapter,
     ...requests,
     strict,
-    unsupported: new Set(),
+    unsupported: new Map(),
     stepsOf: stepLookup(space),
     observer: createObserver(space),
     constraints,

@@ -17,8 +17,8 @@ export interface DriveContext extends Requests {
   readonly model: Model;
   readonly adapter: NativeAdapter;
   readonly strict: boolean;
-  /** The never-enabled steps that are no longer requested, because the implementation threw. */
-  readonly unsupported: Set<Label>;
+  /** The never-enabled steps that are no longer requested, each with the reason. */
+  readonly unsupported: Map<Label, string>;
   readonly stepsOf: StepLookup;
   readonly observer: Observer;
   /** The constraints that bound the model, for messages. Empty if it has none. */
@@ -265,7 +265,10 @@ async function attemptDisabledStep(run: RunState, label: Label): Promise<StopRea
   const observation = await observe(run);
   if (response.value !== false) {
     run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
-    const message = `the implementation accepted ${label.key}, which the specification does not allow here`;
+    const advice = run.context.neverEnabled.has(label)
+      ? '. The adapter must return false for it, even if the generated types omit it'
+      : '';
+    const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
     return { kind: 'not-allowed', ...failureFields, message };
   }
   const operation = `rejecting ${label.key}`;

@@ -1,5 +1,6 @@
 import type { LogEffect } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
+import type { RecoveryPoint } from '../recovery/recovery-point.js';
 import type { SnapshotMeta, StoredSnapshot } from '../store.js';
 import { type ApplyItem, type ApplyQueue, createApplyQueue, type LogSource } from './queue.js';
 
@@ -36,6 +37,7 @@ interface Waiter {
 /** Delivers committed commands and snapshots to the application, in log order. */
 export class ApplyStream {
   readonly #queue: ApplyQueue;
+  readonly #recoveryPoint: RecoveryPoint | undefined;
   #hasReader = false;
   #source: LogSource | undefined;
   /** The index of the last applied command. */
@@ -52,7 +54,8 @@ export class ApplyStream {
   #termination: Termination | undefined;
 
   /** @param maxUnreadBytes the maximum total size of the commands waiting to be applied */
-  constructor(maxUnreadBytes: number) {
+  constructor(maxUnreadBytes: number, recoveryPoint?: RecoveryPoint) {
+    this.#recoveryPoint = recoveryPoint;
     this.#queue = createApplyQueue(maxUnreadBytes);
   }
 
@@ -177,7 +180,10 @@ export class ApplyStream {
     }
     const stored = await source.open();
     if (stored === undefined)
-      throw new RuntimeError('damaged-snapshot', 'the snapshot that the log refers to is missing.');
+      throw new RuntimeError(
+        'damaged-snapshot',
+        'the snapshot that the log refers to is missing. Replace the member.',
+      );
     try {
       yield { type: 'snapshot', index: stored.index, chunks: readChunks(stored) };
     } finally {
@@ -192,6 +198,7 @@ export class ApplyStream {
   *#commandsOf(item: ApplyItem & { readonly type: 'execute' }): Generator<LogEntry> {
     if (item.slot <= this.#appliedSlot.slot) return;
     let { index } = item;
+    this.#recoveryPoint?.onApplied({ index, commands: item.batch.commands, size: item.size });
     for (const command of item.batch.commands) {
       if (index > this.#appliedIndex) {
         try {

@@ -6,6 +6,7 @@ import { rejectUnknownOptions } from '@synod/runtime/internal';
 import { LogError } from '../errors.js';
 import { timingOf } from '../timing.js';
 import { type Configuration, encodeConfiguration, type MemberChange } from './configuration.js';
+import { joinGuardOf } from './join-guard.js';
 import { fetchStatus } from './probe-peers.js';
 import { currentConfiguration, type ReconfigurationState } from './state.js';
 import { nextConfiguration } from './validate-change.js';
@@ -58,11 +59,16 @@ export async function changeMembers(
     },
     change,
   );
-  // Another change may have completed in the meantime. This one would then reuse a configuration number.
-  if (state.current !== current)
-    throw new LogError('not-executed', `The membership has just changed. Retry the request on ${id}.`);
-  const eligible = [id, ...reachable].filter((member) => !quarantined.includes(member));
-  return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, eligible) });
+  const propose = async (): Promise<Configuration> => {
+    // Another change may have completed in the meantime. This one would then reuse a configuration number.
+    if (state.current !== current)
+      throw new LogError('not-executed', `The membership has just changed. Retry the request on ${id}.`);
+    const eligible = [id, ...reachable].filter((member) => !quarantined.includes(member));
+    return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, eligible) });
+  };
+  const guard = joinGuardOf(options);
+  const isNewVoter = joiner !== undefined && joiner.disk !== members[change.id]?.disk;
+  return guard && isNewVoter ? guard.admit(change.id, joiner.supportedMachineVersion, propose) : propose();
 }
 
 /** The first WAL format version (`ledger` in a member's version report) that supports membership changes. */

@@ -62,7 +62,7 @@ export async function waitToJoin(
     if (type !== 'status') respond(encodeResponse({ id: requestId, type: 'not-executed' }));
     else {
       poll.speedUp();
-      const status = JSON.stringify(waitingStatus(id, cluster, identity));
+      const status = JSON.stringify(waitingStatus(options, cluster, identity));
       respond(encodeResponse({ id: requestId, type: 'status', status }));
     }
   };

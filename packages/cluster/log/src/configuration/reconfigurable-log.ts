@@ -4,6 +4,7 @@ import type { BallotPosition, LogStatus } from '../status.js';
 import { timingOf } from '../timing.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration, MemberChange } from './configuration.js';
+import { warnOfDifferentAddresses } from './moved-members.js';
 import {
   type MemberInstance,
   type ReconfigurableLogOptions,
@@ -52,6 +53,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     leaderlessChecks: 0,
     hasPurged: false,
     pendingPurge: Promise.resolve(),
+    moved: new Map(),
     isStopped: false,
     isRemoved: false,
     isWaitingToJoin: false,
@@ -60,16 +62,8 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
   state.current = await (logStart === undefined
     ? startFirstConfiguration(state)
     : startLaterConfiguration(state, logStart, false));
-  let isChecking = false;
-  const timer = setInterval(() => {
-    if (isChecking) return;
-    isChecking = true;
-    void reconfigurationTick(state)
-      .catch(context.fail)
-      .finally(() => {
-        isChecking = false;
-      });
-  }, checkIntervalMs).unref();
+  warnOfDifferentAddresses(state);
+  const timer = startChecks(state);
   return {
     submit: (command, settle) => submit(state, state.current, command, settle),
     changeMembers: (change) => changeMembers(state, change),
@@ -110,6 +104,19 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       for (const result of stopped) if (result.status === 'rejected') throw result.reason;
     },
   };
+}
+
+function startChecks(state: ReconfigurationState): NodeJS.Timeout {
+  let isChecking = false;
+  return setInterval(() => {
+    if (isChecking) return;
+    isChecking = true;
+    void reconfigurationTick(state)
+      .catch(state.fail)
+      .finally(() => {
+        isChecking = false;
+      });
+  }, checkIntervalMs).unref();
 }
 
 async function waitUntil(condition: () => boolean, timeoutMs: number): Promise<void> {

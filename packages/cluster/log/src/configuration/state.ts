@@ -6,6 +6,7 @@ import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import type { TraceQueue } from '../trace/trace-queue.js';
 import type { Configuration, ConfigurationStart } from './configuration.js';
+import { joinGuardOf } from './join-guard.js';
 import { clusterIdentity } from './probe-peers.js';
 import type { SealedLog } from './replay.js';
 import type { RunningMember } from './run.js';
@@ -47,6 +48,8 @@ export interface ReconfigurationState extends ReconfigurableLogOptions {
   hasPurged: boolean;
   /** Settles when the removal of the earlier logs has finished. */
   pendingPurge: Promise<void>;
+  /** The peers that were found at their configured address instead of their stored one. */
+  readonly moved: Map<NodeId, { readonly from: string; readonly to: string }>;
   isStopped: boolean;
   /** Whether the next configuration excludes this node. */
   isRemoved: boolean;
@@ -79,16 +82,18 @@ export function currentConfiguration({
 export function statusOf(state: ReconfigurationState): LogStatus {
   const { member, store } = state.current;
   const disk = store.origin.identity;
-  if (state.isWaitingToJoin) return waitingStatus(state.options.id, state.members.cluster.name, disk);
+  if (state.isWaitingToJoin) return waitingStatus(state.options, state.members.cluster.name, disk);
   const { identity, members } = currentConfiguration(state);
   const startIndex = store.beginning?.index ?? 0;
   return { ...member.status, disk, startIndex, ...(identity !== '' && { identity }), members };
 }
 
-export function waitingStatus(member: string, cluster: string, disk: string): LogStatus {
+export function waitingStatus(options: LogOptions, cluster: string, disk: string): LogStatus {
   const progress = { ballot: -1, index: 0, applied: 0, slot: 0, snapshot: 0 };
   const role = { role: 'follower', leader: undefined, joining: {} } as const;
-  return { member, cluster, configuration: 0, disk, ...progress, ...role };
+  const guard = joinGuardOf(options);
+  const version = guard && { supportedMachineVersion: guard.version };
+  return { member: options.id, cluster, configuration: 0, disk, ...progress, ...role, ...version };
 }
 
 /** Logs the command that adds this waiting node to the cluster. */

@@ -10,6 +10,7 @@ import {
   parseConfiguration,
   toCluster,
 } from './configuration.js';
+import { reachableAddress } from './moved-members.js';
 import { probeLatestConfiguration } from './probe-peers.js';
 import { replaySealedLog } from './replay.js';
 import { runConfiguration } from './run.js';
@@ -128,7 +129,7 @@ export async function startLaterConfiguration(
     throw new RuntimeError('transport', "This log's transport does not support membership changes.");
   const nextTransport = transport.next({
     cluster,
-    addresses: addressesOf(members),
+    addresses: addressesOf(state, members),
     logConfiguration: `${number} ${configuration.identity}`,
   });
   const ownIdentity = identity ?? members[options.id]?.disk ?? '';
@@ -151,9 +152,17 @@ export async function startLaterConfiguration(
   return startInstance(state, { cluster, number, transport: nextTransport, store, isNew });
 }
 
-function addressesOf(members: Configuration['members']): Readonly<Record<NodeId, Address>> {
-  const withAddress = Object.entries(members).filter(([, { address }]) => address !== '');
-  return Object.fromEntries(withAddress.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
+/** The transport reads an address for every connection attempt, so getters let it follow a peer that has moved. */
+function addressesOf(
+  state: ReconfigurationState,
+  members: Configuration['members'],
+): Readonly<Record<NodeId, Address>> {
+  const addresses = {};
+  for (const [id, { address }] of Object.entries(members)) {
+    const get = (): Address => parseMemberAddress(reachableAddress(state, id, address), id);
+    if (address !== '') Object.defineProperty(addresses, id, { get, enumerable: true });
+  }
+  return addresses;
 }
 
 /** Handles the execution of a stop command, which seals a configuration's log and contains the next configuration. */

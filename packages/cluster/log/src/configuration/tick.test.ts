@@ -10,7 +10,8 @@ const all = { a1: entry('a1'), a2: entry('a2'), a3: entry('a3') };
 function leaderless(): ReconfigurationState {
   const configuration = { number: 2, identity: 'cluster', members: all };
   return {
-    options: { id: 'a3' },
+    options: { id: 'a3', members: {} },
+    moved: new Map(),
     members: { cluster: { name: 'log' } },
     retiring: [],
     checks: 0,

@@ -1,3 +1,4 @@
+import { findMovedPeers, reachableAddress } from './moved-members.js';
 import { isInitialMemberBeforeHandshake, probeLatestConfiguration } from './probe-peers.js';
 import { currentConfiguration, logWaitingToJoin, type ReconfigurationState, removedError } from './state.js';
 import { switchConfiguration } from './switch.js';
@@ -10,6 +11,9 @@ const retireGraceChecks = 20;
 
 /** After this many checks without a leader, a member probes its peers for a newer configuration. */
 const leaderlessProbeChecks = 8;
+
+/** The number of checks between searches for peers whose configured address is not the stored one. */
+const movedProbeChecks = 8;
 
 /**
  * The periodic check: retires earlier configurations, and detects a membership change that this node has missed.
@@ -36,6 +40,7 @@ export async function reconfigurationTick(
     (state.leaderlessChecks > 0 && state.leaderlessChecks % leaderlessProbeChecks === 0)
   )
     await checkForNewerConfiguration(state, probe);
+  if (state.checks % movedProbeChecks === 1) await findMovedPeers(state);
 }
 
 /**
@@ -63,7 +68,7 @@ async function checkForNewerConfiguration(
   // A node with a new disk derives a different cluster identity, so it must accept any identity.
   const identity = isEmpty(state) ? '' : localIdentity;
   const peerAddresses = Object.entries(members).flatMap(([id, { address }]) =>
-    id === options.id ? [] : [address],
+    id === options.id ? [] : [reachableAddress(state, id, address)],
   );
   const latest = await probe(peerAddresses, options, identity);
   if (latest === undefined || state.isStopped || state.current !== current) return;

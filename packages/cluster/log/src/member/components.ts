@@ -4,6 +4,7 @@ import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
 import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
+import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
 import { isSyncSource } from '../storage/sync-report.js';
@@ -164,6 +165,7 @@ export function createComponents(
   const snapshots = new SnapshotManager({
     store,
     host,
+    recovery: { point: recoveryPointOf(options), configuration: context.configuration },
     serialize: snapshot,
     isConcurrent: options.snapshotAside === true,
     thresholdBytes: snapshotEvery,

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { recoveryPointOf } from '../recovery/recovery-point.js';
 import { timingOf } from '../timing.js';
 import { type Components, hasState } from './components.js';
 import type { MemberOptions } from './options.js';
@@ -10,9 +11,9 @@ const catchUpMs = 2000;
 const pollMs = 2;
 
 /**
- * Ends a graceful stop with a snapshot that leaves nothing to replay. The member first stops voting, and learns the
+ * Ends a graceful stop with a snapshot of everything that was executed. The member first stops voting, and learns the
  * outcome of its votes. After a stop of all members, a majority therefore has each acknowledged command in a snapshot,
- * and no quorum executes it again.
+ * and no quorum executes it again under other rules.
  */
 export class FinalSnapshot {
   readonly #context: MemberOptions;
@@ -25,14 +26,15 @@ export class FinalSnapshot {
     this.#components = components;
   }
 
-  /** Whether the replica must get no more messages or ticks. */
+  /** Whether the replica must get no messages or ticks: from this snapshot on, until the next start has examined it. */
   get isDetached(): boolean {
-    return this.#phase === 'detached';
+    return this.#phase === 'detached' || recoveryPointOf(this.#context.options)?.isPaused === true;
   }
 
   /** Call it for each message from a peer. @returns false if the message must be dropped */
   admit(received: PeerMessage): boolean {
-    if (received.type !== 'log' || received.message.type !== '2a') return !this.isDetached;
+    if (this.isDetached) return received.type === 'versions';
+    if (received.type !== 'log' || received.message.type !== '2a') return true;
     if (this.#phase !== 'voting') return false;
     this.#lastVotedSlot = Math.max(this.#lastVotedSlot, received.message.slot);
     return true;

@@ -229,7 +229,7 @@ function runEffect(
     case 'send':
       return peers.send(effect.to, { type: 'log', message: effect.message });
     case 'execute':
-      snapshots.onExecute(effect.batch);
+      snapshots.onExecute(effect.batch, effect.slot);
       return applyStream.execute(effect, source);
     case 'restore':
       return applyStream.restore(effect, source);

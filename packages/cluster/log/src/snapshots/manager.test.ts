@@ -98,10 +98,10 @@ test('the next snapshot starts when the log has reached a third of the size of t
 test('the size estimate for the next snapshot is the last snapshot plus the commands executed since', async () => {
   const { manager } = setup(() => ['x'.repeat(3000)], { isConcurrent: false });
   const batch = { bal: 1, slot: 1, commands: [new Uint8Array(500)] };
-  manager.onExecute(batch);
+  manager.onExecute(batch, 2);
   await manager.maybeSnapshot({ slot: 1, index: 1 }, 500);
   expect(manager.nextSize).toBe(3000);
-  manager.onExecute(batch);
+  manager.onExecute(batch, 3);
   expect(manager.nextSize).toBe(3500);
 });
 

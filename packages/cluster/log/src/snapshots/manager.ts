@@ -2,6 +2,7 @@ import type { Batch } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { Host } from '../member/host.js';
 import type { PeerMessage } from '../member/wire.js';
+import type { Compaction, RecoveryPoint } from '../recovery/recovery-point.js';
 import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../store.js';
 import { SnapshotBackpressure } from './backpressure.js';
 import { type Chunks, throttleChunks, writeChunks } from './chunks.js';
@@ -10,6 +11,7 @@ import { createTransfers, type Transfers } from './transfers.js';
 export interface SnapshotOptions {
   readonly store: LogStore;
   readonly host: Pick<Host, 'step' | 'stepInOrder' | 'checkpoint'>;
+  readonly recovery?: { readonly point: RecoveryPoint | undefined; readonly configuration: number };
   /** Serializes the application's state. Without it, this member takes no snapshots. */
   readonly serialize: (() => Chunks) | undefined;
   /** Whether the application keeps executing commands while a snapshot is written. */
@@ -56,11 +58,14 @@ export class SnapshotManager {
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
   #backpressure: SnapshotBackpressure | undefined;
+  /** Why the snapshot in progress is taken. */
+  #compaction: Compaction | undefined;
+  #lastExecuted: { readonly slot: number; readonly batch: Batch } | undefined;
   #isFinishing = false;
   #isStopped = false;
 
   constructor(options: SnapshotOptions) {
-    const { store } = options;
+    const { store, recovery } = options;
     this.#options = options;
     // After a reconfiguration, the log can have a snapshot at slot 0, so -1 means that there is none yet.
     this.#latestSlot = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
@@ -75,6 +80,21 @@ export class SnapshotManager {
       },
       install: async (meta, writer) => void (await this.#commit('install', meta, writer)),
     });
+    if (recovery?.point === undefined) return;
+    recovery.point.host = {
+      configuration: recovery.configuration,
+      onSize: (bytes) => {
+        this.#lastSize = bytes;
+      },
+      install: async (meta, chunks) => {
+        const writer = await store.writeSnapshot(meta);
+        this.#lastSize = await writeChunks(
+          { ...writer, write: (chunk) => writer.write(chunk, true) },
+          chunks,
+        );
+        await this.#commit('install', meta, writer);
+      },
+    };
   }
 
   /** Offers the latest snapshot to a peer. If there is none yet, offers the first one when it is complete. */
@@ -111,15 +131,16 @@ export class SnapshotManager {
     if (serialize === undefined || this.#inProgress !== undefined || this.#isFinishing || this.#isStopped)
       return false;
     // Snapshots of a large state are staggered less, because a delayed snapshot keeps more of the log in memory.
-    if (
-      bytes <
-      Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logToSnapshotRatio * this.#lastSize)
-    )
-      return false;
+    const dueBytes = Math.max(
+      staggerFactor * thresholdBytes,
+      Math.sqrt(staggerFactor) * logToSnapshotRatio * this.#lastSize,
+    );
+    if (bytes < dueBytes) return false;
     // A snapshot was requested, but the latest one is up to date.
     if (meta.slot <= this.#latestSlot) return true;
     const chunks = serialize();
     this.#logBytes = 0;
+    this.#compaction = { isDue: bytes < Infinity, thresholdBytes: dueBytes };
     this.#inProgress = (
       isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks)
     ).finally(() => {
@@ -132,15 +153,22 @@ export class SnapshotManager {
 
   /** Takes a snapshot at full speed, unless the latest one is up to date. No command may be applied meanwhile. */
   async takeLast(meta: SnapshotMeta): Promise<void> {
-    const { serialize } = this.#options;
+    const { serialize, store, recovery, flushTrace } = this.#options;
     this.#isFinishing = true;
     await this.#inProgress;
-    if (serialize !== undefined && meta.slot > this.#latestSlot) await this.#take(meta, serialize());
+    if (serialize === undefined || meta.slot <= this.#latestSlot) return;
+    if (recovery?.point === undefined) return void (await this.#take(meta, serialize()));
+    flushTrace();
+    // The log stays, and must show that everything in the snapshot was chosen.
+    if (this.#lastExecuted !== undefined) store.append([{ type: 'learned', ...this.#lastExecuted }]);
+    await store.sync();
+    await recovery.point.saveStop(meta, serialize);
   }
 
   /** Must be called for each executed batch, so that a snapshot in progress keeps pace with the log. */
-  onExecute({ commands }: Batch): void {
-    const bytes = commands.reduce((sum, { length }) => sum + length, 0);
+  onExecute(batch: Batch, slot: number): void {
+    this.#lastExecuted = { slot, batch };
+    const bytes = batch.commands.reduce((sum, { length }) => sum + length, 0);
     this.#logBytes += bytes;
     this.#backpressure?.recordLogGrowth(bytes);
   }
@@ -189,7 +217,7 @@ export class SnapshotManager {
 
   /** Commits a snapshot and reports it to the replica, unless a later one has been committed. */
   #commit(type: 'snapshot' | 'install', meta: SnapshotMeta, writer: SnapshotWriter): Promise<boolean> {
-    const { host, flushTrace } = this.#options;
+    const { host, flushTrace, recovery } = this.#options;
     const committed = this.#lastCommit.then(async () => {
       if (meta.slot <= this.#latestSlot) {
         await writer.discard();
@@ -197,7 +225,8 @@ export class SnapshotManager {
       }
       // The trace must contain the actions that led to this snapshot.
       flushTrace();
-      await writer.commit();
+      const compaction = type === 'snapshot' ? this.#compaction : undefined;
+      await (recovery?.point?.commit(meta.index, compaction, () => writer.commit()) ?? writer.commit());
       this.#latestSlot = meta.slot;
       host.stepInOrder({ type, ...meta }, () => {
         this.#offeredSlot = meta.slot;

@@ -4,6 +4,7 @@ import { clusterOf } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 import { type ConfigurationStart, skippedIndexCount } from '../configuration/configuration.js';
+import { verifyRecoveryPoint } from '../recovery/files.js';
 import type { SnapshotMeta } from '../store.js';
 import { listConfigurations, logDirectoryOf, readSegmentHeader } from './member-disk.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
@@ -112,6 +113,7 @@ async function readOnce(dataDir: string, disk: LogDisk): Promise<StoredLogs> {
       corruptionErrors.length = 0;
   }
   if (corruptionErrors.length === 0) await collectCorruption(async () => checkPredecessors(dataDir, logs));
+  await collectCorruption(() => verifyRecoveryPoint(dataDir, disk));
   return { logs, damage: corruptionErrors };
 }
 

@@ -174,7 +174,10 @@ async function openLatest(
     removeReader();
     // The file is missing. Retry if a newer snapshot has just replaced it.
     if (target === latest()) {
-      throw new RuntimeError('damaged-snapshot', `${path} is missing: it was deleted externally.`);
+      throw new RuntimeError(
+        'damaged-snapshot',
+        `${path} is missing: it was deleted externally. Replace the member.`,
+      );
     }
   }
 }

@@ -27,6 +27,12 @@ export type Entry =
   /** Starts a consistency check: each member reports a digest of its results, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
   | MemberReport
+  /** Precedes a member's report, whose format has no room for these digests. */
+  | ({
+      readonly type: 'unordered-digests';
+      readonly member: number;
+      readonly checkpoint: number;
+    } & UnorderedDigests)
   /** The report of releases up to 1.0.0, with the digests that `MemberReport` calls legacy. */
   | {
       readonly type: 'digest';
@@ -66,6 +72,8 @@ export type Entry =
   | { readonly type: 'low-disk'; readonly isLowDisk: boolean }
   /** All members support WAL record version 3. From here on, commands that earlier versions reject are executed. */
   | { readonly type: 'upgrade' }
+  /** Announces a switch. Members hold their commands until it happens, for at most `pauseMs`. Version 0 cancels it. */
+  | { readonly type: 'prepare-switch'; readonly version: number; readonly pauseMs: number }
   /** All members support this version of the state machine. It is in force from here on. */
   | { readonly type: 'switch-version'; readonly version: number };
 
@@ -81,11 +89,22 @@ export interface MemberReport {
   /** See `ResultDigests`. */
   readonly results?: number | undefined;
   readonly legacyResults: number;
+  /** Stored in an entry of its own. Releases up to 1.1.0 write none. */
+  readonly unordered?: UnorderedDigests | undefined;
   /** See `StateDigests`. */
   readonly state?: number | undefined;
   readonly legacyState?: number | undefined;
   /** The members of which its state is an unverified copy (see `replicaNumber`). */
   readonly origins: readonly number[];
+}
+
+/**
+ * Digests of the results since the last check, and of all results, that ignore the order of keys. Equal ones overrule a
+ * difference in the other digests. Different ones prove nothing, because they start over after a snapshot that lacks them.
+ */
+export interface UnorderedDigests {
+  readonly recent: number;
+  readonly total: number;
 }
 
 /** A session, and the log index of its last activity as observed by the leader. */
@@ -186,6 +205,20 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     },
   ],
   'switch-version': [23, 1, 1, ({ version }) => [version], ([version = 0]) => ({ version })],
+  'prepare-switch': [
+    26,
+    2,
+    2,
+    ({ version, pauseMs }) => [version, pauseMs],
+    ([version = 0, pauseMs = 0]) => ({ version, pauseMs }),
+  ],
+  'unordered-digests': [
+    27,
+    4,
+    4,
+    ({ member, checkpoint, recent, total }) => [member, checkpoint, recent, total],
+    ([member = 0, checkpoint = 0, recent = 0, total = 0]) => ({ member, checkpoint, recent, total }),
+  ],
   quarantine: [
     21,
     4,
@@ -241,6 +274,11 @@ export function encodeEntry(entry: Entry): Uint8Array {
  */
 export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
   return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
+}
+
+/** Whether applying an entry may call the application's `apply` or `ended`. */
+export function reachesApplication(bytes: Uint8Array): boolean {
+  return bytes[0] === runKind || bytes[0] === codecs.close[0] || bytes[0] === codecs.expire[0];
 }
 
 /** Decodes an entry only if it has this type, which costs one comparison for all others. */

@@ -11,6 +11,8 @@ export interface ServiceStatus extends LogStatus, MemberHealth {
   readonly machineVersion?: number;
   /** The highest version of the state machine that this member's code supports. */
   readonly supportedMachineVersion?: number;
+  /** Why this member's rehearsal of the switch to a new version has failed. The version in force stays while it is set. */
+  readonly migrationFailure?: string;
   /** The members whose state differs from a clear majority, if any. They only vote, until it agrees or they are replaced. */
   readonly quarantined?: readonly string[];
   readonly addresses: Readonly<Record<string, string>>;

@@ -1,8 +1,12 @@
 import type { ReplicatedLog } from '@synod/log';
-import { decodeCheckEntry, type Entry, encodeEntry } from '../protocol/entry.js';
+import { RuntimeError } from '@synod/runtime';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
+import type { Startup } from '../startup/startup.js';
 import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import { ReplayCheck } from '../state/replay-check.js';
+import { createCheckDecoder } from '../state/reports.js';
+import { startInterval } from '../state/result-digest.js';
 import type { ConsistencySchedule } from './consistency-schedule.js';
 import { deriveTimeouts } from './election-timing.js';
 import type { LeaseRecorder } from './lease-recorder.js';
@@ -10,17 +14,21 @@ import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
 import type { Service } from './service.js';
 import type { TraceRecords } from './trace-records.js';
+import type { VersionSupport } from './version-support.js';
 
 export interface ApplyLoopOptions {
   readonly state: SessionStateMachine;
   readonly log: ReplicatedLog;
   readonly quarantine: Quarantine;
   readonly consistency: ConsistencySchedule;
+  readonly versions: VersionSupport;
   readonly send: Service['send'];
   readonly options: ReplicateOptions;
   readonly leaseRecorder?: LeaseRecorder | undefined;
   /** Undefined if tracing is off. */
   readonly trace?: TraceRecords | undefined;
+  /** Undefined if the member keeps no recovery point. */
+  readonly startup?: Startup | undefined;
   /** Called after each restore, before the next entry is applied. */
   readonly onRestored?: () => Promise<void>;
 }
@@ -74,11 +82,13 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
     updateLowDiskMode();
     consistency.tick(status, tickMs);
     quarantine.tick(tickMs);
+    if (consistency.hasReplayed) context.startup?.onCaughtUp(log);
   }, tickMs).unref();
 
   let failure: { readonly error: unknown } | undefined;
   const applying = applyAll(context, leases).catch((error: unknown) => {
-    failure = { error };
+    // A stop may close the recovery point while a snapshot is being examined.
+    if (!(error instanceof RuntimeError && error.code === 'closed')) failure = { error };
     return log.stop().catch(() => {});
   });
   const end = async (): Promise<void> => {
@@ -108,11 +118,18 @@ function wantsFinalSnapshot({ options, consistency, quarantine }: ApplyLoopOptio
 }
 
 async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise<void> {
-  const { state, log, quarantine, onRestored, consistency } = context;
+  const { state, log, quarantine, onRestored, consistency, startup } = context;
   const apply = createEntryHandler(context, leases);
-  for await (const entry of log.entries({ skipped: (count) => skip(context, count) })) {
+  const after = await start(context);
+  for await (const entry of log.entries({ after, skipped: (count) => skip(context, count) })) {
     if (entry.type === 'command') {
       try {
+        const rehearsal = context.versions.beforeApply(
+          entry.index,
+          entry.command,
+          consistency.check.freshAfter,
+        );
+        if (rehearsal !== undefined) await rehearsal;
         apply(entry.index, entry.command);
       } catch (error) {
         state.abandon(error);
@@ -124,18 +141,37 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
       await restoreMachine(state, entry.chunks, entry.index, (stored) =>
         quarantine.onRestore(stored, entry.index),
       );
+      await startup?.checkReceived(entry.index);
       consistency.check.restart(entry.index, state);
       await onRestored?.();
     }
   }
 }
 
+/** @returns the number of entries that the state then includes */
+async function start({
+  startup,
+  state,
+  log,
+  quarantine,
+  consistency,
+  onRestored,
+}: ApplyLoopOptions): Promise<number> {
+  if (startup === undefined) return 0;
+  return startup.run(log, async (stored, index) => {
+    quarantine.onRestore(stored, index);
+    consistency.check.restart(index, state);
+    await onRestored?.();
+  });
+}
+
 /** Returns a function that applies an entry, and throws if the member must stop. */
 function createEntryHandler(
-  { state, log, quarantine, consistency, leaseRecorder, options }: ApplyLoopOptions,
+  { state, log, quarantine, consistency, leaseRecorder, options, startup }: ApplyLoopOptions,
   leases: LeaseExpiry,
 ): (index: number, bytes: Uint8Array) => void {
   const replay = new ReplayCheck(options.id, () => quarantine.record.quarantined.has(quarantine.self));
+  const decodeCheckEntry = createCheckDecoder();
   return (index, bytes) => {
     const { isUpgraded, version } = state;
     const recordExpiry = leaseRecorder?.beforeApply(index, bytes);
@@ -149,8 +185,9 @@ function createEntryHandler(
     const entry = decodeCheckEntry(bytes);
     if (entry?.type === 'lease-checkpoint') leases.onCheckpoint(entry);
     consistency.check.onApplied(index, entry, state);
-    if (entry !== undefined && options.checkReplay !== false) replay.onApplied(index, entry, state);
-    if (entry?.type === 'compare') state.recentDigest = 0;
+    if (entry !== undefined && options.checkReplay !== false && startup?.isRollback !== true)
+      replay.onApplied(index, entry, state);
+    if (entry?.type === 'compare') startInterval(state);
     const error = replay.hasDoubt && index >= log.status().index ? replay.conclude() : undefined;
     quarantine.isWithheld = replay.hasDoubt;
     if (error !== undefined) throw error;

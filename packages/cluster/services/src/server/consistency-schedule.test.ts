@@ -6,6 +6,7 @@ import { replicaNumber } from '../state/divergence-record.js';
 import { createStateMachine } from '../state/machine.js';
 import { ConsistencySchedule } from './consistency-schedule.js';
 import { Quarantine } from './quarantine.js';
+import { VersionSupport } from './version-support.js';
 
 const members = { a1: { disk: 'd' }, a2: { disk: 'd' }, a3: { disk: 'd' } };
 
@@ -34,6 +35,11 @@ function idleMember(role: string) {
     state,
     log,
     quarantine,
+    versions: new VersionSupport(
+      state,
+      async () => ({ type: 'passed' }),
+      () => {},
+    ),
     options: { id: 'a1' },
     hasFixedWording: false,
   });

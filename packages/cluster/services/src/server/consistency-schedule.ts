@@ -6,12 +6,14 @@ import type { SessionStateMachine } from '../state/machine.js';
 import { digestState, type StateDigests } from '../state/state-digest.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
+import type { VersionSupport } from './version-support.js';
 import { VersionSwitch } from './version-switch.js';
 
 export interface ConsistencyScheduleOptions {
   readonly state: SessionStateMachine;
   readonly log: Pick<ReplicatedLog, 'propose' | 'status' | 'barrier'>;
   readonly quarantine: Quarantine;
+  readonly versions: VersionSupport;
   readonly options: Pick<ReplicateOptions, 'id' | 'compareEvery' | 'rotatingTrace' | 'checkReplay'>;
   /** See `ConsistencyCheckOptions`. */
   readonly hasFixedWording: boolean;
@@ -19,7 +21,7 @@ export interface ConsistencyScheduleOptions {
 }
 
 /** The defaults of `compareEvery`. A replay is checked only up to the last comparison, so that needs frequent ones. */
-const intervalMs = { usual: 10_000, forReplays: 1000 };
+const intervalMs = { usual: 10_000, forReplays: 1000, whilePaused: 1000 };
 
 /**
  * States are compared after 60 usual intervals, or after each one while a trace is recorded. State digests
@@ -54,21 +56,21 @@ export class ConsistencySchedule {
   #isStarting = true;
 
   constructor(context: ConsistencyScheduleOptions) {
-    const { state, log, quarantine, options, hasFixedWording } = context;
+    const { state, log, quarantine, options, hasFixedWording, versions } = context;
     this.#context = context;
     this.#checked = { digest: state.digest, index: log.status().applied };
     this.check = new ConsistencyCheck({
       id: options.id,
       self: quarantine.self,
       record: quarantine.record,
-      supported: state.supportedVersion,
+      supported: () => versions.supported,
       hasFixedWording,
       membership: () => quarantine.membership(),
       propose: (entry) => void this.#propose(entry).catch(() => {}),
       stateDigests: () => this.#computeStateDigests(),
       onChange: () => quarantine.onChange(),
     });
-    this.#versions = new VersionSwitch(state, log, this.check);
+    this.#versions = new VersionSwitch(state, log, this.check, versions);
     void this.#findEndOfReplay();
   }
 
@@ -93,7 +95,7 @@ export class ConsistencySchedule {
     if (index - applied < maxEntriesBetweenChecks && this.#needsStates(isStarting))
       return this.#start(applied, true);
     // The member may have come back with other code.
-    if (isStarting && (state.recentDigest !== 0 || this.#versions.isPending))
+    if (isStarting && (state.recentDigest !== 0 || this.#context.versions.isPending))
       return this.#start(applied, false);
     if (role !== 'leading' || !this.#areResultsDue(applied)) return;
     const stateIntervalMs = (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
@@ -128,8 +130,9 @@ export class ConsistencySchedule {
       return elapsedMs >= dueMs || applied - this.#checked.index >= maxEntriesBetweenChecks;
     }
     // A member that ran an earlier release hears of its quarantine only when it next reports, so keep asking.
-    const isPolling = this.#versions.isPending || quarantine.members().length > 0;
-    return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, intervalMs.usual);
+    const isPolling = this.#context.versions.isPending || quarantine.members().length > 0;
+    const pollMs = this.#context.versions.isPaused ? intervalMs.whilePaused : intervalMs.usual;
+    return isPolling && elapsedMs >= Math.min(compareEvery ?? Infinity, pollMs);
   }
 
   async #findEndOfReplay(): Promise<void> {
@@ -146,6 +149,13 @@ export class ConsistencySchedule {
 
   async #propose(entry: Entry): Promise<void> {
     const { log, options } = this.#context;
+    if (entry.type === 'report' && entry.unordered !== undefined) {
+      const { member, checkpoint, unordered } = entry;
+      // Not awaited, so that both entries travel in one batch.
+      log
+        .propose(encodeEntry({ type: 'unordered-digests', member, checkpoint, ...unordered }))
+        .catch(() => {});
+    }
     await log.propose(encodeEntry(entry));
     // The disk shows that an entry was chosen only once another follows it. A replay needs the report even without a quorum.
     if (entry.type === 'report' && entry.results !== 0 && options.checkReplay !== false)

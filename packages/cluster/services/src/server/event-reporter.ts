@@ -7,7 +7,7 @@ import type { ServiceEvents } from './options.js';
 
 /** Reports a member's events to its logger and its event listeners. */
 export interface EventReporter extends Required<Observer> {
-  readonly report: (level: 'info' | 'error', event: string, detail: string) => void;
+  readonly report: (level: 'info' | 'warn' | 'error', event: string, detail: string) => void;
   readonly onLeaderChange: (leader: string | undefined) => void;
   /** Reports that the member has failed. @returns the error with which all later requests are rejected */
   readonly onFailure: (error: unknown) => ServiceError;
@@ -46,7 +46,11 @@ function adviceFor({ in: kind, isDisputed }: Divergence): string {
 
 /** Whether a deployment has brought code that must not run on this state. That is logged in any case. */
 function isWrongCode(error: unknown): error is ServiceError {
-  return hasCode(error, 'replay-mismatch') || hasCode(error, 'unsupported-version');
+  return (
+    hasCode(error, 'replay-mismatch') ||
+    hasCode(error, 'snapshot-misread') ||
+    hasCode(error, 'unsupported-version')
+  );
 }
 
 /** Removal from the cluster is not a failure. */
@@ -54,11 +58,11 @@ function isRemoval(error: unknown): boolean {
   return error instanceof RuntimeError && error.code === 'removed';
 }
 
-/** The default logger emits a process warning for the first error of each kind, which would otherwise go unnoticed. */
+/** The default logger emits a process warning for the first problem of each kind, which would otherwise go unnoticed. */
 function createWarningLogger(): NodeLog {
   const warned = new Set<string>();
   return ({ level, event, fields }) => {
-    if (level !== 'error' || warned.has(event)) return;
+    if ((level !== 'error' && level !== 'warn') || warned.has(event)) return;
     warned.add(event);
     process.emitWarning(String(fields['detail']), { type: 'SynodWarning', code: event });
   };

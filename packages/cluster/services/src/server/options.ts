@@ -1,5 +1,12 @@
 import type { LogOptions } from '@synod/log';
-import { checkOptions, namesOf, rejectUnknownOptions, requireOptions } from '@synod/runtime/internal';
+import { RuntimeError } from '@synod/runtime';
+import {
+  checkOptions,
+  formatValue,
+  namesOf,
+  rejectUnknownOptions,
+  requireOptions,
+} from '@synod/runtime/internal';
 import type { Divergence } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
 import type { Gauges } from './metrics.js';
@@ -39,8 +46,13 @@ export interface ReplicateOptions
    * of their entire state at 60 times this interval (default: ten minutes).
    */
   readonly compareEvery?: number;
-  /** Whether `stop` takes a snapshot, so that the next start, perhaps of other code, replays no commands (default true). */
+  /** Whether `stop` takes a snapshot, so that code with other rules leaves the earlier commands alone (default true). */
   readonly snapshotOnStop?: boolean;
+  /**
+   * Overrides, for one start, how the member gets its state. `log` replays all commands since the recovery point, and
+   * ignores later snapshots and recorded results. `snapshot` accepts the latest snapshot, even if `restore` drops its data.
+   */
+  readonly startFrom?: 'log' | 'snapshot' | undefined;
   /**
    * Whether the member stops with `replay-mismatch` if replayed commands give other results than it recorded before its
    * restart (default true). With false, it accepts the new results and the state that comes with them.
@@ -64,7 +76,7 @@ const logOptionNames = namesOf<Pick<ReplicateOptions, SharedName>>()(
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, SharedName>>()(
-  'program timeout http gauges check stopOnError compareEvery snapshotOnStop checkReplay sessionRetentionMs maxWatches figures remember',
+  'program timeout http gauges check stopOnError compareEvery snapshotOnStop startFrom checkReplay sessionRetentionMs maxWatches figures remember',
 );
 
 /** Validates the options and extracts the log options. @throws RuntimeError `unknown-option` or `bad-option` */
@@ -77,6 +89,11 @@ export function toLogOptions(options: ReplicateOptions): LogOptions {
     { snapshotOnStop: 'boolean', checkReplay: 'boolean' },
     'replicate',
   );
+  if (![undefined, 'log', 'snapshot'].includes(options.startFrom))
+    throw new RuntimeError(
+      'bad-option',
+      `"startFrom" must be "log" or "snapshot", got ${formatValue(options.startFrom)}.`,
+    );
   if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
   return Object.fromEntries(
     Object.entries(options).filter(([name]) => !Object.hasOwn(serviceOptionNames, name)),

@@ -1,50 +1,107 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogStatus, ReplicatedLog } from '@synod/log';
-import { encodeEntry } from '../protocol/entry.js';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
 import type { ConsistencyCheck } from '../state/consistency-check.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { Service } from './service.js';
+import type { VersionSupport } from './version-support.js';
 
 /** A member that answered longer ago may have been rolled back since. */
 const maxPollAgeMs = 2000;
 
+/** Commands pause for at most this long, plus a multiple of the time that a rehearsal takes. */
+const maxPause = { ms: 5000, factor: 5 };
+
+/** Lets commands that are already on their way arrive first, which saves a rehearsal. */
+const drainMs = 50;
+
+/** Members of release 1.1.0 do not pause. Their commands may overtake this many polls before the switch goes ahead anyway. */
+const maxOvertakenPolls = 3;
+
+type Support = Pick<VersionSupport, 'isPending' | 'prepared' | 'changedAt' | 'rehearsalMs'>;
+
 /**
  * Proposes the switch to a new version of the state machine, as in MachineVersions.tla. Every consistency check is a
- * poll, because each report names the version that its member supports.
+ * poll, because each report names the version that its member has rehearsed. Once all members have, commands are paused
+ * for a final poll, because any command may write data on which the migration fails.
  */
 export class VersionSwitch {
-  readonly #state: Pick<SessionStateMachine, 'version' | 'supportedVersion'>;
+  readonly #state: Pick<SessionStateMachine, 'version'>;
   readonly #log: Pick<ReplicatedLog, 'propose'>;
   readonly #check: Pick<ConsistencyCheck, 'commonVersionAt'>;
+  readonly #support: Support;
   #polls: { readonly checkpoint: number; readonly startedAt: number }[] = [];
+  #isSwitching = false;
+  /** Each one extends the next pause, because another member may need much longer for its rehearsal. */
+  #timeouts = 0;
 
   constructor(
-    state: Pick<SessionStateMachine, 'version' | 'supportedVersion'>,
+    state: Pick<SessionStateMachine, 'version'>,
     log: Pick<ReplicatedLog, 'propose'>,
     check: Pick<ConsistencyCheck, 'commonVersionAt'>,
+    support: Support,
   ) {
     this.#state = state;
     this.#log = log;
     this.#check = check;
-  }
-
-  /** Whether this member supports a later version than the one in force. */
-  get isPending(): boolean {
-    return this.#state.supportedVersion > this.#state.version;
+    this.#support = support;
   }
 
   /** Call it for a check that this member has started. Only then does it know how old the answers can be. */
   onPoll(checkpoint: number, startedAt: number): void {
-    if (this.isPending) this.#polls.push({ checkpoint, startedAt });
+    if (this.#support.isPending) this.#polls.push({ checkpoint, startedAt });
   }
 
   tick({ electionTimeoutMs = 0 }: LogStatus): void {
-    const oldest = performance.now() - Math.max(maxPollAgeMs, electionTimeoutMs);
-    this.#polls = this.#polls.filter(({ startedAt }) => startedAt >= oldest);
+    const { prepared, rehearsalMs } = this.#support;
+    const maxAgeMs = Math.max(maxPollAgeMs, electionTimeoutMs);
+    const oldest = performance.now() - maxAgeMs - rehearsalMs;
+    this.#polls = this.#polls.filter((poll) => poll.startedAt >= oldest && poll.checkpoint > prepared.index);
     const version = Math.max(...this.#polls.map(({ checkpoint }) => this.#check.commonVersionAt(checkpoint)));
-    if (version <= this.#state.version) return;
+    // This may supersede an attempt whose proposer has crashed, or has lost an entry in an election.
+    if (version <= this.#state.version || this.#isSwitching) return;
     this.#polls = [];
-    this.#log.propose(encodeEntry({ type: 'switch-version', version })).catch(() => {});
+    this.#isSwitching = true;
+    void this.#switchTo(version, maxAgeMs)
+      .catch(() => {})
+      .finally(() => {
+        this.#isSwitching = false;
+      });
+  }
+
+  async #switchTo(version: number, maxAgeMs: number): Promise<void> {
+    const support = this.#support;
+    const pauseMs = Math.ceil((1 + this.#timeouts) * maxPause.ms + maxPause.factor * support.rehearsalMs);
+    // Leave the switch time to reach the log before any member resumes.
+    const deadline = performance.now() + pauseMs - maxPollAgeMs;
+    const index = await this.#propose({ type: 'prepare-switch', version, pauseMs });
+    const isSuperseded = (): boolean => support.prepared.index > index || this.#state.version >= version;
+    await sleep(drainMs);
+    for (let overtaken = 0; performance.now() < deadline; ) {
+      const startedAt = performance.now();
+      const { checkpoint, common } = await this.#poll(startedAt + maxAgeMs);
+      if (isSuperseded()) return;
+      if (common > 0 && common < version) break;
+      if (common === 0 || performance.now() > Math.min(deadline, startedAt + maxAgeMs)) continue;
+      // A member's answer follows the commands that it sent before the pause, so no further ones are on their way.
+      if (support.changedAt < checkpoint || overtaken === maxOvertakenPolls)
+        return void (await this.#propose({ type: 'switch-version', version }));
+      overtaken += 1;
+    }
+    if (performance.now() >= deadline) this.#timeouts += 1;
+    await this.#propose({ type: 'prepare-switch', version: 0, pauseMs: 0 });
+  }
+
+  /** `common` is 0 unless all members answer in time. A long rehearsal can cause an election, which may lose the poll. */
+  async #poll(deadline: number): Promise<{ readonly checkpoint: number; readonly common: number }> {
+    const checkpoint = await this.#propose({ type: 'compare', state: false }).catch(() => 0);
+    while (this.#check.commonVersionAt(checkpoint) === 0 && performance.now() < deadline)
+      await sleep(10, undefined, { ref: false });
+    return { checkpoint, common: this.#check.commonVersionAt(checkpoint) };
+  }
+
+  #propose(entry: Entry): Promise<number> {
+    return this.#log.propose(encodeEntry(entry));
   }
 }
 

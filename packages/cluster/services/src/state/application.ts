@@ -61,8 +61,11 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * If this is set, `snapshot`, `restore` and `ended` receive the version in force.
    */
   readonly machineVersion?: number;
-  /** Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous. */
-  migrate?(version: number): void;
+  /**
+   * Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous.
+   * TypeScript lets no private method have this name, so rename one that does, for example to `#migrate`.
+   */
+  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
@@ -71,9 +74,11 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
    */
-  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  snapshot: VersionedMethods['snapshot'] | Unversioned<[own?: Own], ReturnType<VersionedMethods['snapshot']>>;
   /** Replaces the state with a snapshot. The chunk boundaries may differ from those of `snapshot`. */
-  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
+  restore:
+    | VersionedMethods['restore']
+    | Unversioned<[chunks: AsyncIterable<Uint8Array>, own?: Own], Promise<void> | void>;
   /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
@@ -86,7 +91,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
-  ended?(session: number, index: number, version?: number): void;
+  ended?: VersionedMethods['ended'] | Unversioned<[session: number, index: number, own?: Own], void>;
   /**
    * Called when the state is carried over to a new cluster, after a restore from a backup or a forced recovery from one
    * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
@@ -108,6 +113,31 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   /** @deprecated Use `allowedWhenDiskFull`. If both are defined, this one is called. */
   needsNoRoom?(command: Command, context?: CommandContext): boolean;
 }
+
+/** The methods as Synod calls them if `machineVersion` is set. */
+interface VersionedMethods {
+  migrate(version: number): void;
+  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
+  ended(session: number, index: number, version?: number): void;
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- only `any` both accepts a version and matches every parameter
+type Own = any;
+
+/**
+ * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Overloads with
+ * different type parameters give no contextual type, so an unannotated `version` is still a number. An alias, unlike
+ * an interface, can be inlined in a user's declaration files.
+ */
+type Unversioned<Arguments extends unknown[], Returned> = {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see Unversioned
+  <_>(...args: Arguments): Returned;
+  (...args: Arguments): Returned;
+};
+
+/** A state machine that sets `machineVersion` must accept the version. */
+export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
 
 /** Calls the factory and checks its result, for JavaScript callers. @throws RuntimeError `bad-option` */
 export function createApplication(create: () => StateMachine): StateMachine {

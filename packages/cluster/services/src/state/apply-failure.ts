@@ -1,6 +1,9 @@
 import { EncodingError } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 
+/** An exception in `migrate`, which is its cause. */
+export class MigrationError extends Error {}
+
 /**
  * A committed log entry could not be applied, so the state may hold part of its changes. Nothing may read that state
  * again. The member stops, and applies the entry from its log after a restart.
@@ -10,12 +13,15 @@ export class ApplyFailedError extends ServiceError {
   constructor(cause: unknown, index?: number) {
     const original = cause instanceof ApplyFailedError ? cause.cause : cause;
     const entry = index === undefined ? 'a log entry' : `log entry ${index}`;
+    const isMigration = original instanceof MigrationError;
+    const remedy = isMigration
+      ? 'The switch is in the log, so the previous code cannot continue. Nothing is lost: deploy code with a corrected "migrate".'
+      : 'Restart the member: it applies the entry again from its log. If that fails too, deploy code that handles the entry.';
     super(
       'apply-failed',
-      `${entry} could not be applied (${describe(original)}), so this member's state may be incomplete. ` +
-        'Restart the member: it applies the entry again from its log.',
+      `${entry} could not be applied (${describe(original)}), so this member's state may be incomplete. ${remedy}`,
     );
-    this.cause = original;
+    this.cause = isMigration ? original.cause : original;
   }
 }
 

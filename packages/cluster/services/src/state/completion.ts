@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { toRejection } from '../protocol/results.js';
+import { unorderedDigest } from './unordered-digest.js';
 
 /** How a call of the application ended. */
 type Completion<T = unknown> = { readonly answer: T } | { readonly thrown: unknown };
@@ -20,7 +21,7 @@ export function capture(completion: Completion): unknown {
     return [toRejection(thrown), thrown instanceof Error ? undefined : contentsOf(thrown)];
   }
   try {
-    return encodeData(completion);
+    return unorderedDigest(encodeData(completion));
   } catch (error) {
     // The client gets this rejection, which names the type. The contents can still reveal that the states differ.
     return [toRejection(error), contentsOf(completion.answer)];

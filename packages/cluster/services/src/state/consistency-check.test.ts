@@ -36,7 +36,7 @@ function createCluster(running: readonly string[], digests: Digests, ids = ['a1'
       record: quarantine.record,
       membership: () => quarantine.membership(),
       propose: (entry) => proposed.push(encodeEntry(entry)),
-      supported: 1,
+      supported: () => 1,
       hasFixedWording: false,
       async stateDigests() {
         const { results, state = results } = digests(id, log.length);

@@ -1,6 +1,7 @@
 import type { Entry } from '../protocol/entry.js';
 import type { DivergenceRecord } from './divergence-record.js';
 import {
+  areEquivalent,
   comparableResults,
   comparableState,
   maxCheckpoints,
@@ -31,8 +32,8 @@ export interface ConsistencyCheckOptions {
   readonly membership: () => Membership;
   /** Receives the findings. */
   readonly record: DivergenceRecord;
-  /** The highest version of the state machine that this member supports. */
-  readonly supported: number;
+  /** The highest version of the state machine that this member is ready to switch to. */
+  readonly supported: () => number;
   /** Whether every release of the state machine words its rejections alike, as the key-value store does. */
   readonly hasFixedWording: boolean;
   readonly propose: (entry: Entry) => void;
@@ -60,7 +61,7 @@ export interface Agreement {
  */
 export const maxEntriesBetweenChecks = 30_000;
 
-interface Checkpoint extends Interval {
+interface Checkpoint extends Interval, Pick<Report, 'unordered'> {
   /** The version in force, and this member's digest of results. */
   readonly version: number;
   readonly results: number | undefined;
@@ -112,7 +113,7 @@ export class ConsistencyCheck {
       const sender = this.#senderOf(entry.member, index);
       if (sender === undefined) return;
       if (entry.type === 'digests') this.#results.locate(sender, entry);
-      else this.#onReport(sender, reportIn(entry) as Report);
+      else if (entry.type !== 'unordered-digests') this.#onReport(sender, reportIn(entry) as Report);
     } else return;
     this.#options.onChange();
   }
@@ -142,9 +143,11 @@ export class ConsistencyCheck {
   /** The highest version that all members supported at a checkpoint, or 0 if one has not reported. */
   commonVersionAt(checkpoint: number): number {
     const reports = this.#checkpoints.get(checkpoint)?.reports;
-    const { membership, supported } = this.#options;
-    const replicas = [...membership().replicas.values()];
-    return Math.min(supported, ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0));
+    const replicas = [...this.#options.membership().replicas.values()];
+    return Math.min(
+      this.#options.supported(),
+      ...replicas.map((replica) => reports?.get(replica)?.supported ?? 0),
+    );
   }
 
   #onCheckpoint(index: number, wantsState: boolean, state: AppliedState): void {
@@ -154,6 +157,7 @@ export class ConsistencyCheck {
       previous: this.#lastCheckpoint,
       version,
       results,
+      unordered: state.unordered,
       reports: new Map(),
     });
     this.#lastCheckpoint = index;
@@ -166,9 +170,10 @@ export class ConsistencyCheck {
   async #report(
     checkpoint: number,
     wantsState: boolean,
-    { version, recentDigest: results, digest: legacyResults }: AppliedState,
+    { version, recentDigest: results, digest: legacyResults, unordered }: AppliedState,
   ): Promise<void> {
-    const { id, record, supported, propose, stateDigests } = this.#options;
+    const { id, record, propose, stateDigests } = this.#options;
+    const supported = this.#options.supported();
     // Read the origins first: a snapshot may replace the state while its digest is computed.
     const { origins } = record;
     let digests: StateDigests | undefined;
@@ -187,6 +192,7 @@ export class ConsistencyCheck {
       supported,
       results,
       legacyResults,
+      unordered,
       ...digests,
       origins,
     });
@@ -247,7 +253,10 @@ export class ConsistencyCheck {
     }
     // This member's own report is missing if it was down at that time, or if the report was lost.
     const differsFromOwn =
-      report.version !== version || (results !== undefined && (report.results ?? results) !== results);
+      report.version !== version ||
+      (results !== undefined &&
+        (report.results ?? results) !== results &&
+        !areEquivalent(checkpoint, report));
     if (outcome !== 'equal' || (differsFromOwn && !record.quarantined.has(sender)))
       this.doubtfulIndex = Math.max(this.doubtfulIndex, index);
   }

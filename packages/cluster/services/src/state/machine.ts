@@ -1,4 +1,3 @@
-import { crc32 } from 'node:zlib';
 import { RuntimeError } from '@synod/runtime';
 import { decodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
@@ -34,6 +33,8 @@ export interface SessionStateMachine extends SessionState {
   abandon(reason: unknown): void;
   /** The highest version that the application supports. */
   readonly supportedVersion: number;
+  /** A checksum of the source text of `apply`. It is only a hint, because it misses the functions that `apply` calls. */
+  applyDigest?: number;
   /**
    * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
    * have used them.
@@ -112,6 +113,7 @@ export function createStateMachine(
     chargedSessionBytes(state, quotaPolicyOf(application)?.usage().detachedLeases ?? 0);
   const state: SessionStateMachine = {
     ...initialSessionState(),
+    unordered: quotaPolicyOf(application) ? undefined : { recent: 0, total: 0 },
     supportedVersion: supportedVersion(application),
     index: 0,
     failed,
@@ -147,7 +149,8 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      return snapshotChunks(encodeSessions(state, divergence), application, state.version, failed);
+      const sessionTable = encodeSessions(state, divergence, state.applyDigest);
+      return snapshotChunks(sessionTable, application, state.version, failed);
     },
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
@@ -227,7 +230,9 @@ function createApplier(
         return;
       // These entries do not change the state. They belong to lease expiry and to the consistency check.
       case 'lease-checkpoint':
+      case 'prepare-switch':
       case 'compare':
+      case 'unordered-digests':
       case 'report':
       case 'digest':
       case 'digests':
@@ -273,8 +278,7 @@ function createRunner(
     record.resultBytes += result.length;
     state.cached.count += 1;
     state.cached.bytes += result.length;
-    state.digest = crc32(result, state.digest);
-    if (state.recentDigest !== undefined) state.recentDigest = addResult(state.recentDigest, result);
+    addResult(state, result);
   };
 }
 
@@ -373,6 +377,11 @@ export async function restoreMachine(
   } catch (error) {
     if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
     const detail = error instanceof Error ? error.message : String(error);
-    throw new ServiceError('not-restored', `the state machine failed to restore a snapshot: ${detail}`);
+    const failure = new ServiceError(
+      'not-restored',
+      `the state machine failed to restore a snapshot: ${detail}. Start the code that wrote it, or code with a corrected "restore".`,
+    );
+    failure.cause = error;
+    throw failure;
   }
 }

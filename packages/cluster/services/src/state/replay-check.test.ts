@@ -65,3 +65,16 @@ test.each([
   check.onApplied(4, late, computed);
   expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
 });
+
+test.each([
+  [{ recent: 3, total: 4 }, false],
+  [{ recent: 3, total: 5 }, true],
+  [{ recent: 5, total: 5 }, true],
+  [undefined, true],
+])('whether a1 stops after a gap and other bytes, if its unordered digests were %j', (unordered, stops) => {
+  const check = new ReplayCheck('a1', () => false);
+  const replayed = { ...computed, unordered: { recent: 3, total: 4 } };
+  for (const index of [1, 2]) check.onApplied(index, { type: 'compare', state: false }, replayed);
+  check.onApplied(3, { ...report('a1', 8, 2), unordered } as Entry, replayed);
+  expect(check.conclude()?.code).toBe(stops ? 'replay-mismatch' : undefined);
+});

@@ -1,6 +1,6 @@
 import type { Entry } from '../protocol/entry.js';
 import { ServiceError } from '../protocol/errors.js';
-import { maxCheckpoints, memberNumber, type Report, reportIn } from './reports.js';
+import { areEquivalent, maxCheckpoints, memberNumber, type Report, reportIn } from './reports.js';
 import type { ResultDigests } from './sessions.js';
 
 interface Checkpoint {
@@ -32,9 +32,13 @@ export class ReplayCheck {
     return this.#suspects.size > 0;
   }
 
-  onApplied(index: number, entry: Entry, { digest, recentDigest }: ResultDigests): void {
+  onApplied(index: number, entry: Entry, { digest, recentDigest, unordered }: ResultDigests): void {
     if (entry.type === 'compare') {
-      this.#checkpoints.set(index, { index, computed: { digest, recentDigest }, reports: new Map() });
+      this.#checkpoints.set(index, {
+        index,
+        computed: { digest, recentDigest, unordered },
+        reports: new Map(),
+      });
       const [oldest = 0] = this.#checkpoints.size > maxCheckpoints ? this.#checkpoints.keys() : [];
       this.#checkpoints.delete(oldest);
     }
@@ -47,7 +51,11 @@ export class ReplayCheck {
     // A legacy digest covers all earlier results, so the latest one says what this member last served.
     if (report.isLegacy) this.#suspects.clear();
     if (contradicts(checkpoint.computed, report)) this.#suspects.set(checkpoint, () => true);
-    else if (report.legacyResults !== checkpoint.computed.digest) this.#suspectIfAfterGap(checkpoint);
+    else if (
+      report.legacyResults !== checkpoint.computed.digest &&
+      !areEquivalent(checkpoint.computed, report, 'total')
+    )
+      this.#suspectIfAfterGap(checkpoint);
   }
 
   /** A gap may still close, because a report with a digest of the state can be overtaken by those of later checkpoints. */
@@ -79,14 +87,16 @@ export class ReplayCheck {
       'replay-mismatch',
       `this code gives other results than the log has recorded for the commands before index ${contradicted.index}, ` +
         'so it would change what clients were told. Nothing is lost: start the previous code, let it serve a read, ' +
-        'stop it with stop(), and deploy again. To change the rules of "apply", declare a "machineVersion".',
+        'stop it with stop(), and deploy again. To change the rules of "apply", declare a "machineVersion". ' +
+        'If the code is unchanged, "apply" is not deterministic, or "restore" changes the state, for example the order of its items. ' +
+        'To accept the new results, start once with "checkReplay: false", let it serve a read, and stop it with stop().',
     );
   }
 
   /** If the members never agreed on the recorded results, the replay may be the one that is right. */
   #wasAgreed({ reports }: Checkpoint): boolean {
     const own = reports.get(this.#member) as Report;
-    const recorded = { digest: own.legacyResults, recentDigest: own.results };
+    const recorded = { digest: own.legacyResults, recentDigest: own.results, unordered: own.unordered };
     const dissenters = [...reports.values()].filter((other) => contradicts(recorded, other));
     return 2 * dissenters.length < reports.size;
   }
@@ -99,7 +109,9 @@ function isGap({ computed, reports }: Checkpoint): boolean {
   );
 }
 
-function contradicts({ digest, recentDigest }: ResultDigests, { results, legacyResults }: Report): boolean {
+function contradicts(computed: ResultDigests, report: Report): boolean {
+  if (areEquivalent(computed, report)) return false;
+  const [{ digest, recentDigest }, { results, legacyResults }] = [computed, report];
   return results === undefined || recentDigest === undefined
     ? legacyResults !== digest
     : results !== recentDigest;

@@ -1,10 +1,31 @@
 import { createHash } from 'node:crypto';
-import type { Entry, MemberReport } from '../protocol/entry.js';
+import { decodeCheckEntry, type Entry, type MemberReport, type UnorderedDigests } from '../protocol/entry.js';
 import { firstVersion } from './application.js';
 
 /** A member's digests at a checkpoint. Releases up to 1.0.0 report only the legacy ones. */
 export interface Report extends Omit<MemberReport, 'type'> {
   readonly isLegacy: boolean;
+}
+
+/** Returns a `decodeCheckEntry` that completes each report with the unordered digests before it. */
+export function createCheckDecoder(): typeof decodeCheckEntry {
+  const latest = new Map<number, UnorderedDigests & { readonly checkpoint: number }>();
+  return (bytes) => {
+    const entry = decodeCheckEntry(bytes);
+    if (entry?.type === 'unordered-digests') latest.set(entry.member, entry);
+    if (entry?.type !== 'report') return entry;
+    const unordered = latest.get(entry.member);
+    return unordered?.checkpoint === entry.checkpoint ? { ...entry, unordered } : entry;
+  };
+}
+
+/** Whether results are known to differ at most in the order of their keys. */
+export function areEquivalent(
+  a: Pick<Report, 'unordered'>,
+  b: Pick<Report, 'unordered'>,
+  span: keyof UnorderedDigests = 'recent',
+): boolean {
+  return a.unordered !== undefined && a.unordered[span] === b.unordered?.[span];
 }
 
 export function reportIn(entry: Entry): Report | undefined {
@@ -30,7 +51,8 @@ export function toLegacyEntry({ member, checkpoint, legacyResults, legacyState, 
 
 /** A report's digest of results, of the kind that all reports at its checkpoint have. */
 export function comparableResults(report: Report, all: readonly Report[]): number | undefined {
-  return all.every(({ results }) => results !== undefined) ? report.results : report.legacyResults;
+  const first = all.find((other) => areEquivalent(report, other)) ?? report;
+  return all.every(({ results }) => results !== undefined) ? first.results : first.legacyResults;
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { UnorderedDigests } from '../protocol/entry.js';
 import { type DetachedSessions, firstVersion } from './application.js';
 
 /** The replicated state of a session. */
@@ -21,6 +22,8 @@ export interface ResultDigests {
    * that lacks it and the next check.
    */
   recentDigest: number | undefined;
+  /** Undefined for the key-value store, whose results have a fixed order. */
+  unordered?: UnorderedDigests | undefined;
 }
 
 export interface SessionState extends ResultDigests {

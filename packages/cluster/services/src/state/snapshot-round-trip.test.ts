@@ -4,7 +4,8 @@ import type { StateMachine } from './application.js';
 import { checkSnapshotRoundTrip } from './snapshot-round-trip.js';
 
 const snapshotFailed = 'the state machine failed to create a snapshot: ';
-const badChunks = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
+const badChunks =
+  '"snapshot" must return an array or a generator of strings or Uint8Arrays. Deploy code with a corrected "snapshot".';
 
 it.each<[string, Record<string, unknown>, string | undefined]>([
   ['no error in a correct application', {}, undefined],

@@ -26,8 +26,10 @@ interface StoredSessions {
   readonly version?: number;
   readonly isUpgraded?: boolean;
   /** Only in the snapshots of a data directory. Earlier versions ignore them. */
+  readonly unordered?: SessionState['unordered'];
   readonly divergence?: StoredDivergenceRecord;
   readonly recentDigest?: number | undefined;
+  readonly applyDigest?: number;
 }
 
 /**
@@ -37,8 +39,9 @@ interface StoredSessions {
 const formats = { first: 1, upgraded: 2, versioned: 3 };
 
 export function encodeSessions(
-  { sessions, ended, digest, recentDigest, isLowDisk, isUpgraded, version }: SessionState,
+  { sessions, ended, digest, recentDigest, unordered, isLowDisk, isUpgraded, version }: SessionState,
   divergence?: StoredDivergenceRecord,
+  applyDigest?: number,
 ): Uint8Array {
   const stored: StoredSessions = {
     format: isUpgraded ? formats.upgraded : formats.first,
@@ -53,9 +56,15 @@ export function encodeSessions(
     digest,
     ...(isLowDisk && { isShort: true }),
     ...(version > firstVersion && { format: formats.versioned, version, isUpgraded }),
-    ...(divergence && { divergence, recentDigest }),
+    ...(divergence && { divergence, recentDigest, unordered }),
+    ...(divergence && applyDigest !== undefined && { applyDigest }),
   };
   return encodeData(stored);
+}
+
+/** The `applyDigest` of the code that wrote a session table, if it is recorded. */
+export function applyDigestIn(sessionTable: Uint8Array): number | undefined {
+  return (decodeData(sessionTable) as StoredSessions).applyDigest;
 }
 
 /**
@@ -80,6 +89,7 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): StoredDiver
   to.digest = digest;
   to.isLowDisk = isLowDisk;
   to.recentDigest = stored.recentDigest;
+  to.unordered &&= stored.unordered ?? { recent: 0, total: 0 };
   to.version = stored.version ?? firstVersion;
   to.isUpgraded = stored.isUpgraded ?? stored.format === formats.upgraded;
   for (const [id, ttl, activity, lastSequence, storedResults] of sessions) {
@@ -168,7 +178,10 @@ function isIterable(chunks: unknown): boolean {
 
 function snapshotError(error: unknown): ServiceError {
   const detail = error instanceof Error ? error.message : String(error);
-  return new ServiceError('no-snapshot', `the state machine failed to create a snapshot: ${detail}`);
+  return new ServiceError(
+    'no-snapshot',
+    `the state machine failed to create a snapshot: ${detail.replace(/\.$/, '')}. Deploy code with a corrected "snapshot".`,
+  );
 }
 
 /** Separates the session table from the application's chunks. */

@@ -1,5 +1,6 @@
 import { ServiceError } from '../protocol/errors.js';
 import { firstVersion, type StateMachine } from './application.js';
+import { MigrationError } from './apply-failure.js';
 
 export function supportedVersion({ machineVersion = firstVersion }: StateMachine): number {
   return machineVersion;
@@ -31,9 +32,13 @@ export function switchVersion(state: { version: number }, application: StateMach
   requireVersion(application, version);
   while (state.version < version) {
     state.version += 1;
-    const result: unknown = application.migrate?.(state.version);
-    if (!(result instanceof Promise)) continue;
-    result.catch(() => {});
-    throw new TypeError('"migrate" returned a promise, but must be synchronous');
+    try {
+      const result: unknown = application.migrate?.(state.version);
+      if (!(result instanceof Promise)) continue;
+      result.catch(() => {});
+      throw new TypeError('"migrate" returned a promise, but must be synchronous');
+    } catch (cause) {
+      throw new MigrationError(`"migrate" failed for version ${state.version} (${String(cause)})`, { cause });
+    }
   }
 }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Processes } from '../processes.js';
 import type { Random } from '../random.js';
+import type { DeploymentReport } from '../suites/deployment-member.js';
 import type { Release } from '../workload/journal.js';
 
 export interface DeploymentContext {
@@ -11,6 +12,12 @@ export interface DeploymentContext {
   readonly timeoutMs: number;
   /** Waits for more commands, and checks that every member serves all acknowledged ones under this release's version. */
   readonly verify: (release: Release) => Promise<void>;
+  /** Waits until a member's report meets a condition. @param failure what is wrong with the member otherwise */
+  readonly until: (
+    id: string,
+    failure: string,
+    isMet: (report: DeploymentReport) => boolean,
+  ) => Promise<void>;
 }
 
 /** @returns the release that all members run afterwards */
@@ -59,6 +66,55 @@ export const deployments: Readonly<Record<string, Deployment>> = {
     return current;
   },
 };
+
+/** Deploys a faulty release on some members, and recovers as docs/store/deploy-a-new-version.md says. */
+type FaultyDeployment = (
+  context: DeploymentContext,
+  targets: readonly string[],
+  current: Release,
+) => Promise<void>;
+
+export const faultyDeployments: Readonly<Record<NonNullable<Release['fault']>, FaultyDeployment>> = {
+  async 'renamed field'(context, targets, current) {
+    for (const id of targets) {
+      await context.members.end(id, 'SIGTERM');
+      await expectRefusal(context, id, { ...current, fault: 'renamed field' }, 'snapshot-misread');
+    }
+    await restart(context, targets, current);
+  },
+  async 'forgotten field'(context, targets, current) {
+    for (const id of targets) {
+      await restart(context, [id], { ...current, fault: 'forgotten field' });
+      // The member answers after its read, which fails if it has been quarantined meanwhile.
+      await context.until(id, 'does not answer', () => true);
+    }
+    await restart(context, context.ids, { ...current, startFrom: 'log' });
+    for (const id of context.ids)
+      await context.until(id, 'serves no reads', ({ journal }) => journal !== undefined);
+    await restart(context, context.ids, current);
+  },
+  async 'failing migration'(context, targets, current) {
+    for (const id of targets)
+      await restart(context, [id], { ...nextVersion(current), fault: 'failing migration' });
+    for (const id of targets)
+      await context.until(
+        id,
+        'does not serve and report its failed migration',
+        ({ journal, migrationFailure }) => journal !== undefined && migrationFailure !== undefined,
+      );
+    await restart(context, targets, current);
+  },
+};
+
+/** Stops members gracefully, which gives faulty code its chance to write a snapshot, and starts them with a release. */
+async function restart(
+  { members }: DeploymentContext,
+  ids: readonly string[],
+  release: Release,
+): Promise<void> {
+  await Promise.all(ids.map((id) => members.end(id, 'SIGTERM')));
+  await Promise.all(ids.map((id) => members.start(id, release)));
+}
 
 function nextVersion(release: Release): Release {
   return { ...release, machineVersion: release.machineVersion + 1 };

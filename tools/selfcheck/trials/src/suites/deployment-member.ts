@@ -1,5 +1,5 @@
 // Runs one member of a deployment test. The only argument is a `DeploymentTask` as JSON. The process answers each line on
-// standard input with a `DeploymentReport`, and exits when that input ends.
+// standard input with a `DeploymentReport`, except that "snapshot" starts one. It exits when that input ends.
 import { createInterface } from 'node:readline';
 import { pinoLog } from '@synod/runtime';
 import { replicate } from '@synod/services';
@@ -10,12 +10,16 @@ export interface DeploymentTask {
   readonly members: Readonly<Record<string, string>>;
   readonly data: string;
   readonly release: Release;
+  /** Whether faulty releases run in this cluster, so that members may differ for a while. */
+  readonly mayDiffer: boolean;
 }
 
 export interface DeploymentReport {
   /** The result of a linearizable read, unless that failed. */
   readonly journal: Journal | undefined;
   readonly machineVersion: number | undefined;
+  readonly migrationFailure: string | undefined;
+  readonly snapshot: number;
 }
 
 // Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
@@ -32,21 +36,29 @@ function exitWith(message: string): never {
   process.exit(2);
 }
 
-async function run({ id, members, data, release }: DeploymentTask): Promise<void> {
-  const options = { id, members, data, log: await pinoLog(id, 'warn'), check: false, compareEvery: 100 };
-  const member = await replicate(() => journalMachine(release), options);
-  member.events.on('different', (divergence) =>
-    exitWith(`the members differ: ${JSON.stringify(divergence)}`),
-  );
+async function run({ id, members, data, release, mayDiffer }: DeploymentTask): Promise<void> {
+  const compareEvery = mayDiffer ? 500 : 100;
+  const options = { id, members, data, log: await pinoLog(id, 'warn'), check: false, compareEvery };
+  const { startFrom } = release;
+  const member = await replicate(() => journalMachine(release), {
+    ...options,
+    ...(startFrom && { startFrom }),
+  });
+  if (!mayDiffer)
+    member.events.on('different', (divergence) =>
+      exitWith(`the members differ: ${JSON.stringify(divergence)}`),
+    );
   const answer = async (): Promise<void> => {
     const journal = await member.read().catch(() => undefined);
-    const { machineVersion } = member.status();
-    console.log(JSON.stringify({ journal, machineVersion } satisfies DeploymentReport));
+    const { machineVersion, migrationFailure, snapshot } = member.status();
+    console.log(
+      JSON.stringify({ journal, machineVersion, migrationFailure, snapshot } satisfies DeploymentReport),
+    );
   };
   const stop = (): void => void member.stop().catch(() => {});
   process.on('SIGTERM', stop);
   createInterface(process.stdin)
-    .on('line', () => void answer())
+    .on('line', (line) => (line === '"snapshot"' ? member.takeSnapshot() : void answer()))
     .on('close', stop);
   console.log(`${id} is ready at ${members[id]}`);
   await member.stopped;

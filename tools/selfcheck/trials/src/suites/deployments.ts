@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { backUp } from '@synod/services';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
-import { deployments } from '../faults/deployments.js';
+import { type DeploymentContext, deployments, faultyDeployments } from '../faults/deployments.js';
 import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
 import {
   countFault,
@@ -15,76 +15,143 @@ import {
 import { journalProblem, type Payments, type Release, startPayments } from '../workload/journal.js';
 import type { DeploymentReport, DeploymentTask } from './deployment-member.js';
 
-const ids = ['a1', 'a2', 'a3'];
 const timeoutMs = 60_000;
 const firstRelease: Release = { machineVersion: 1, wording: 'declined', bonus: 0 };
 
 /** The number of further commands that must be acknowledged before each check. */
 const commandsPerCheck = 100;
 
+/** A faulty release reaches `count` members of a cluster. Short runs leave out the partial deployment, to save time. */
+const faultScopes = [
+  { count: 1, size: 1 },
+  { count: 1, size: 3 },
+  { count: 3, size: 3 },
+];
+
+interface Run extends FaultTestOptions {
+  readonly findings: ReturnType<typeof createFindings>;
+  acknowledged: number;
+}
+
+interface ClusterSetup extends Pick<DeploymentTask, 'mayDiffer'> {
+  readonly folder: string;
+  readonly size: number;
+}
+
+interface Cluster extends DeploymentContext {
+  readonly payments: Payments;
+  readonly begin: (step: string, deployment: string) => void;
+}
+
 interface Members extends Processes<Release> {
+  readonly ids: readonly string[];
   readonly addresses: readonly string[];
   readonly ask: (id: string) => Promise<DeploymentReport | undefined>;
 }
 
 /**
  * Runs `synod cluster --deployments`: each round deploys another release of an application under load. No acknowledged
- * command may change or be lost, and no member may report a divergence.
+ * command may change or be lost, and no member may report a divergence. Faulty releases follow, in clusters of their own.
  */
 export async function runDeploymentTest(
   options: FaultTestOptions & { readonly rounds: number },
 ): Promise<FaultTestResult> {
-  const { folder, rounds, seed, signal, progress } = options;
+  const { folder, rounds, seed, signal } = options;
   ensureEmptyDirectory(folder);
   const findings = createFindings();
-  const random = randomNumbers(seed);
-  const members = await createMembers(options);
+  const run: Run = { ...options, findings, acknowledged: 0 };
   const kinds = Object.entries(deployments);
-  let payments: Payments | undefined;
-  let release = firstRelease;
   let completed = 0;
-  try {
-    await Promise.all(ids.map((id) => members.start(id)));
-    payments = await startPayments(members.addresses, timeoutMs);
-    const verify = createVerifier(members, payments, join(folder, 'backup'));
-    await verify(release);
-    for (; completed < rounds && !signal.aborted; completed += 1) {
+  await withCluster(run, { folder, size: 3, mayDiffer: false }, async (context) => {
+    const { ids, random, verify, begin } = context;
+    for (let release = firstRelease; completed < rounds && !signal.aborted; completed += 1) {
       const [name, deploy] = kinds[completed % kinds.length] as (typeof kinds)[number];
-      progress(`round ${completed + 1}: ${name}`);
-      countFault(findings, name);
+      begin(`round ${completed + 1}`, name);
       const first = Math.floor(random() * ids.length);
-      const order = [...ids.slice(first), ...ids.slice(0, first)];
-      release = await deploy({ members, ids: order, random, timeoutMs, verify }, release);
+      release = await deploy({ ...context, ids: [...ids.slice(first), ...ids.slice(0, first)] }, release);
       await verify(release);
     }
-  } catch (error) {
-    findings.failures.push(
-      `round ${completed + 1}: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  } finally {
-    await payments?.stop();
-    await members.stop();
-  }
-  findings.failures.push(...members.failures);
+  });
+  const scopes = faultScopes.filter(({ count, size }) => count === size || rounds > kinds.length);
+  // These clusters spend much of their time waiting for elections, so they run together.
+  if (completed === rounds) await Promise.all(scopes.map((scope) => deployFaults(run, scope)));
   return formatReport({
     title: `${counted(completed, 'round')}, seed ${seed}`,
     lines: [
       ['deployments', Array.from(findings.faults, ([name, count]) => `${name} ${count}`).join(', ')],
-      ['commands', `${thousands(payments?.acknowledged.size ?? 0)} acknowledged`],
+      ['commands', `${thousands(run.acknowledged)} acknowledged`],
     ],
-    interrupted: completed < rounds ? `${completed} of ${counted(rounds, 'round')} completed` : undefined,
+    interrupted:
+      completed < rounds || signal.aborted
+        ? `${completed} of ${counted(rounds, 'round')} completed`
+        : undefined,
     isIncomplete: completed === 0,
     folder,
     ...findings,
   });
 }
 
-async function createMembers({ host, folder }: FaultTestOptions): Promise<Members> {
+function deployFaults(run: Run, { count, size }: (typeof faultScopes)[number]): Promise<void> {
+  const folder = join(run.folder, `faulty-${count}-of-${size}`);
+  return withCluster(run, { folder, size, mayDiffer: true }, async (context) => {
+    const { members, ids, payments, until, verify, begin } = context;
+    // Without an ordinary snapshot, a member would replay its whole log and never depend on `restore`.
+    for (const id of ids) members.tell(id, 'snapshot');
+    for (const id of ids) await until(id, 'takes no snapshot', ({ snapshot }) => snapshot > 0);
+    for (const load of ['idle', 'under load'])
+      for (const [name, deploy] of Object.entries(faultyDeployments)) {
+        if (run.signal.aborted) return;
+        begin(`${count} of ${counted(size, 'member')}, ${load}`, name);
+        const work = (): Promise<void> => deploy(context, ids.slice(0, count), firstRelease);
+        await (load === 'idle' ? payments.whileIdle(work) : work());
+        await verify(firstRelease);
+      }
+  });
+}
+
+/** Runs deployments on a new cluster under load, and records what fails. */
+async function withCluster(
+  run: Run,
+  setup: ClusterSetup,
+  work: (cluster: Cluster) => Promise<void>,
+): Promise<void> {
+  const { findings, seed, progress } = run;
+  const members = await createMembers(run, setup);
+  const { ids } = members;
+  let payments: Payments | undefined;
+  let current = 'the first start';
+  const begin: Cluster['begin'] = (step, deployment) => {
+    current = `${step}: ${deployment}`;
+    progress(current);
+    countFault(findings, deployment);
+  };
+  try {
+    await Promise.all(ids.map((id) => members.start(id)));
+    // The clusters for faulty releases share the CPU, so each gets a lighter load.
+    payments = await startPayments(members.addresses, timeoutMs, setup.mayDiffer ? 40 : 1);
+    const checks = createChecks(members, payments, join(setup.folder, 'backup'));
+    await checks.verify(firstRelease);
+    await work({ members, ids, random: randomNumbers(seed), timeoutMs, payments, begin, ...checks });
+  } catch (error) {
+    findings.failures.push(`${current}: ${error instanceof Error ? error.message : String(error)}`);
+  } finally {
+    await payments?.stop();
+    await members.stop();
+  }
+  findings.failures.push(...members.failures);
+  run.acknowledged += payments?.acknowledged.size ?? 0;
+}
+
+async function createMembers(
+  { host }: FaultTestOptions,
+  { folder, size, mayDiffer }: ClusterSetup,
+): Promise<Members> {
+  const ids = Array.from({ length: size }, (_, i) => `a${i + 1}`);
   const ports = await host.freePorts(ids.length);
   const members = Object.fromEntries(ids.map((id, i) => [id, `127.0.0.1:${ports[i]}`]));
   const waiting = new Map<string, (report: DeploymentReport | undefined) => void>();
   const processes = superviseProcesses<Release>(host, (id, release = firstRelease) => {
-    const task: DeploymentTask = { id, members, data: join(folder, id), release };
+    const task: DeploymentTask = { id, members, data: join(folder, id), release, mayDiffer };
     const child = host.startProcess(new URL('./deployment-member.js', import.meta.url), task);
     child.onSaid = (line) => {
       if (line.startsWith('{')) waiting.get(id)?.(JSON.parse(line) as DeploymentReport);
@@ -94,6 +161,7 @@ async function createMembers({ host, folder }: FaultTestOptions): Promise<Member
   });
   return {
     ...processes,
+    ids,
     addresses: Object.values(members),
     ask(id) {
       const answer = new Promise<DeploymentReport | undefined>((resolve) => {
@@ -105,11 +173,11 @@ async function createMembers({ host, folder }: FaultTestOptions): Promise<Member
   };
 }
 
-function createVerifier(
+function createChecks(
   members: Members,
   payments: Payments,
   backupFile: string,
-): (release: Release) => Promise<void> {
+): Pick<DeploymentContext, 'verify' | 'until'> {
   const expectSoon = async <T>(failure: string, poll: () => Promise<T | undefined>): Promise<T> => {
     const value = await eventually(() => {
       if (members.failures.length > 0) throw new Error('a member has exited.');
@@ -118,7 +186,13 @@ function createVerifier(
     if (value === undefined) throw new Error(failure);
     return value;
   };
-  return async ({ machineVersion }) => {
+  const until: DeploymentContext['until'] = async (id, failure, isMet) => {
+    await expectSoon(`${id} ${failure}.`, async () => {
+      const report = await members.ask(id);
+      return report && isMet(report) ? report : undefined;
+    });
+  };
+  const verify: DeploymentContext['verify'] = async ({ machineVersion }) => {
     const target = payments.acknowledged.size + commandsPerCheck;
     await expectSoon(
       'no commands are acknowledged.',
@@ -127,7 +201,7 @@ function createVerifier(
     // A backup makes the members compare their states.
     await expectSoon('backups fail.', () => backUp(members.addresses, backupFile).catch(() => undefined));
     const acknowledged = new Map(payments.acknowledged);
-    for (const id of ids) {
+    for (const id of members.ids) {
       const journal = await expectSoon(`${id} serves no reads under version ${machineVersion}.`, async () => {
         const report = await members.ask(id);
         return report?.machineVersion === machineVersion ? report.journal : undefined;
@@ -136,4 +210,5 @@ function createVerifier(
       if (problem !== undefined) throw new Error(`on ${id}, ${problem}.`);
     }
   };
+  return { verify, until };
 }

@@ -9,6 +9,9 @@ export interface Release {
   readonly wording: string;
   /** A change of the rule that no version declares. */
   readonly bonus: number;
+  readonly fault?: 'renamed field' | 'forgotten field' | 'failing migration';
+  /** The option of `replicate`. */
+  readonly startFrom?: 'log';
 }
 
 /** The accepted payments, each with the balance after it. */
@@ -19,20 +22,31 @@ export function journalMachine({
   machineVersion,
   wording,
   bonus,
+  fault,
 }: Release): StateMachine<number, number, void, Journal> {
   let entries: Journal[number][] = [];
+  let balance = 0;
+  const prefix = fault === 'renamed field' ? 'journal' : 'v';
+  const isForgetful = fault === 'forgotten field';
   return {
     ...(machineVersion > 1 && { machineVersion }),
+    migrate() {
+      if (fault === 'failing migration' && entries.length > 0) throw new Error('a payment has no currency');
+    },
     apply(payment, { version = 1 }) {
       if (payment % 5 === 0) throw new CommandRejectedError('declined', wording);
-      const balance = (entries.at(-1)?.[1] ?? 0) + version + bonus;
+      balance += version + bonus;
       entries.push([payment, balance]);
       return balance;
     },
     query: () => entries,
-    snapshot: (version = 1) => [JSON.stringify({ [`v${version}`]: entries })],
+    snapshot: (version = 1) => [
+      JSON.stringify({ [prefix + version]: isForgetful ? { balance } : { balance, entries } }),
+    ],
     async restore(chunks, version = 1) {
-      entries = [...JSON.parse(await text(chunks))[`v${version}`]];
+      const stored = JSON.parse(await text(chunks))[prefix + version];
+      balance = stored?.balance ?? 0;
+      entries = isForgetful ? [] : (stored?.entries ?? []);
     },
   };
 }
@@ -40,16 +54,22 @@ export function journalMachine({
 export interface Payments {
   /** The balance with which each payment was acknowledged, or undefined if it was declined. */
   readonly acknowledged: ReadonlyMap<number, number | undefined>;
+  /** Runs `work` while no payment is on its way. */
+  whileIdle(work: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
 const concurrency = 4;
 
 /** Sends payments until it is stopped. */
-export async function startPayments(addresses: readonly string[], timeout: number): Promise<Payments> {
+export async function startPayments(
+  addresses: readonly string[],
+  timeout: number,
+  intervalMs: number,
+): Promise<Payments> {
   const client = await connectService<number, number, void, Journal>(addresses, { timeout });
   const acknowledged = new Map<number, number | undefined>();
-  const stopping = new AbortController();
+  let stopping = new AbortController();
   let count = 0;
   const pay = async (): Promise<void> => {
     while (!stopping.signal.aborted) {
@@ -60,12 +80,19 @@ export async function startPayments(addresses: readonly string[], timeout: numbe
       } catch (error) {
         if (error instanceof ServiceError && error.code === 'declined') acknowledged.set(payment, undefined);
       }
-      await delay(1);
+      await delay(intervalMs);
     }
   };
-  const paying = Array.from({ length: concurrency }, pay);
+  let paying = Array.from({ length: concurrency }, pay);
   return {
     acknowledged,
+    async whileIdle(work) {
+      stopping.abort();
+      await Promise.all(paying);
+      await work();
+      stopping = new AbortController();
+      paying = Array.from({ length: concurrency }, pay);
+    },
     async stop() {
       stopping.abort();
       await client.close();

@@ -29,6 +29,8 @@ export interface HistoryResult {
     | { readonly type: 'order'; readonly linearizableBy: 'lines' | 'timestamps' };
   readonly falsyStates: readonly unknown[];
   readonly hasMutatedState: boolean;
+  /** Whether a custom model leaves the comparison of its states to the checker. */
+  readonly lacksKey: boolean;
 }
 
 /**
@@ -55,6 +57,7 @@ export async function checkHistoryFile(
       verdict,
       falsyStates: [...(observed?.falsyStates ?? [])],
       hasMutatedState: observed?.hasMutatedState() === true,
+      lacksKey: customModel !== undefined && customModel.key === undefined,
     };
   } catch (error) {
     if (error instanceof RangeError && error.message.includes('call stack')) {

@@ -145,6 +145,26 @@ it.each([
   expect(await check(events)).toMatch(expected);
 });
 
+it.each([
+  ['latencyMs', [2, 2, 3], /^0 .*unused-fields/],
+  ['server', ['a', 'b', 'c'], /^0 .*unused-fields/],
+  ['term', [3, 3, 3], /^0 .*unused-fields/],
+  ['meta', [{ tries: 1 }, { tries: 1 }, { tries: 2 }], /^0 .*unused-fields/],
+  ['output', [1, 1, 9], /^2 .*"output"/],
+  ['got', [undefined, undefined, 9], /^2 .*"got"/],
+  ['got', [3, undefined, 9], /^2 .*"got"/],
+  ['got', ['OK', 'OK', 9], /^2 .*"got"/],
+  ['got', [1, 1, 3], /^2 .*"got"/],
+])('tells whether %s with the values %j holds the result of a read', async (field, contents, expected) => {
+  const events = [op('write', 3), op('delete'), op('read')].flatMap(([invocation, completion], i) => [
+    { ...invocation },
+    { ...completion, [field]: contents[i] },
+  ]);
+  expect(await check(events)).toMatch(expected);
+  // Without the deletion, an empty read has lost the write.
+  expect(await check(events.toSpliced(2, 2))).toMatch(/^[12]/);
+});
+
 it('denies a history that compares nothing', async () => {
   const options = { deny: ['vacuous'] } as const;
   expect([await check(op('write', 3), options), await check(writes(7), options)]).toEqual(['2', '0']);

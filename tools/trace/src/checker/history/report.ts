@@ -31,7 +31,7 @@ export function verdictName({ verdict }: Conclusion): string {
 }
 
 /** Explains an inconclusive result and what to do about it. */
-export function inconclusiveReason({ verdict, model }: HistoryResult): string | undefined {
+export function inconclusiveReason({ verdict, model, lacksKey }: HistoryResult): string | undefined {
   if (verdict.type === 'initial') {
     return `the history is linearizable only if each ${model === 'store' ? 'key' : 'register'} is initially 0; specify --initial 0 if so, or else --initial nil`;
   }
@@ -40,9 +40,10 @@ export function inconclusiveReason({ verdict, model }: HistoryResult): string | 
   }
   if (verdict.type !== 'unknown') return undefined;
   const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
+  const advice = lacksKey ? ', or give the model a key(state) method if its states have private fields' : '';
   return verdict.reason === 'time'
-    ? `checking ${subject} timed out; increase --timeout`
-    : `checking ${subject} exceeded the limit on search states; increase --max-configurations`;
+    ? `checking ${subject} timed out; increase --timeout${advice}`
+    : `checking ${subject} exceeded the limit on search states; increase --max-configurations${advice}`;
 }
 
 /** Formats a result for the terminal. */

@@ -58,10 +58,9 @@ export async function changeMembers(
 /** @returns `retry` if the request had no effect, `unknown` if its outcome is unknown */
 async function requestChange(
   target: Target,
-  { leader = '', members }: Membership,
+  { leaderAddress: address }: Membership,
   change: MemberChange,
 ): Promise<ChangeResult | 'retry' | 'unknown'> {
-  const address = members[leader]?.address;
   if (address === undefined) return 'retry';
   try {
     const request = (client: LogClient): Promise<Configuration> => client.changeMembers(change);
@@ -146,6 +145,8 @@ export interface Target {
 /** The current membership of a cluster. */
 export interface Membership extends Configuration {
   readonly leader: string | undefined;
+  /** Where the leader responded, which is not its stored address if it has moved. */
+  readonly leaderAddress: string | undefined;
   /** The status of each member that responded. */
   readonly statuses: ReadonlyMap<string, LogStatus>;
 }
@@ -195,15 +196,19 @@ export async function fetchMembership({ addresses, ...target }: Target): Promise
   if (latest?.members === undefined) throw noMemberError([...responses.values()]) ?? firstError;
   const { configuration: number, identity = '', members } = latest;
   await Promise.all(Object.values(members).map(({ address }) => request(address)));
-  const statuses = new Map(
-    Object.entries(members).flatMap(([id, { address }]) => {
-      const status = responses.get(address);
-      const isExpectedMember = status?.member === id && (status.identity ?? identity) === identity;
-      return isExpectedMember ? [[id, status] as const] : [];
-    }),
-  );
-  const leader = [...statuses].find(([, { role }]) => role === 'leading')?.[0];
-  return { number, identity, members, leader, statuses };
+  const found = Object.entries(members).flatMap(([id, { address: stored, disk }]) => {
+    const moved = addresses.filter((address) => responses.get(address)?.disk === disk);
+    return [stored, ...moved]
+      .flatMap((address) => {
+        const status = responses.get(address);
+        const isExpectedMember = status?.member === id && (status.identity ?? identity) === identity;
+        return isExpectedMember ? [{ id, address, status }] : [];
+      })
+      .slice(0, 1);
+  });
+  const statuses = new Map(found.map(({ id, status }) => [id, status]));
+  const leader = found.find(({ status }) => status.role === 'leading');
+  return { number, identity, members, leader: leader?.id, leaderAddress: leader?.address, statuses };
 }
 
 /** Picks the status with the newest configuration. A node that is waiting to be added has none. */

@@ -122,6 +122,9 @@ it('is healthy only if every member can serve linearizable reads and there is no
     'a1 has a slow disk, which is delaying commands',
     'a1 is far behind the leader',
   ]);
+  expect(problemTexts([member('a1', { migrationFailure: 'why' }), member('a2')])).toEqual([
+    'a1 cannot switch versions: why',
+  ]);
   expect(problemTexts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
     'the members belong to different clusters: shop and bank',
   ]);

@@ -135,6 +135,15 @@ function memberProblems(
     ...(status.full === true && status.paused !== true
       ? [createProblem('disk-full', 'is low on disk space', 'has enough disk space again')]
       : []),
+    ...(status.migrationFailure === undefined
+      ? []
+      : [
+          createProblem(
+            'migration',
+            `cannot switch versions: ${status.migrationFailure}`,
+            'no longer reports a failed migration',
+          ),
+        ]),
     ...(status.troubles ?? []).map((warning) => createProblem(warning, ...warningTexts[warning])),
   ];
 }

@@ -1,0 +1,93 @@
+import { crc32 } from 'node:zlib';
+import { RecoveryPoint } from '@synod/log/internal';
+import { renewable } from '../startup/renewable.js';
+import { Startup } from '../startup/startup.js';
+import { createApplication, type StateMachine } from '../state/application.js';
+import { withShadowInstance } from '../state/determinism-check.js';
+import { createStateMachine, type SessionStateMachine } from '../state/machine.js';
+import { prepareRehearsal } from '../state/rehearsal.js';
+import { snapshotDefects } from '../state/snapshot-audit.js';
+import { checkSnapshotRoundTrip } from '../state/snapshot-round-trip.js';
+import type { EventReporter } from './event-reporter.js';
+import type { ReplicateOptions } from './options.js';
+import { recordCommands } from './trace-commands.js';
+import type { TraceRecords } from './trace-records.js';
+import { type RestoreRecorder, recordRestores } from './trace-restores.js';
+import { VersionSupport } from './version-support.js';
+
+interface MachineContext {
+  readonly options: ReplicateOptions;
+  readonly reporter: EventReporter;
+  readonly trace: TraceRecords | undefined;
+  readonly hasRecoveryPoint: boolean;
+  readonly onReadable: () => void;
+}
+
+interface Machine extends RestoreRecorder {
+  readonly state: SessionStateMachine;
+  readonly application: StateMachine;
+  readonly point: RecoveryPoint | undefined;
+  readonly versions: VersionSupport;
+  readonly startup: Startup | undefined;
+}
+
+/** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
+export async function createMachine(
+  create: () => StateMachine,
+  { options, reporter, trace, hasRecoveryPoint, onReadable }: MachineContext,
+): Promise<Machine> {
+  const point =
+    hasRecoveryPoint && typeof options.data === 'string' ? new RecoveryPoint(options.data) : undefined;
+  const failure = new AbortController();
+  let applySource = '';
+  const createPlain = (): StateMachine => {
+    const created = createApplication(create);
+    applySource = created.apply.toString();
+    return created;
+  };
+  const instantiate = await prepareApplication(createPlain, options, reporter);
+  const instance = point && renewable(instantiate, failure.signal);
+  const application = instance?.application ?? instantiate(failure.signal);
+  const commands = trace && recordCommands(trace);
+  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
+  const state = createStateMachine(application, observer, commands?.onCommand);
+  if (point !== undefined) state.applyDigest = crc32(applySource);
+  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
+  return {
+    state,
+    application,
+    point,
+    versions: new VersionSupport(state, await prepareRehearsal(create, application), reporter.report),
+    startup:
+      point &&
+      instance &&
+      new Startup({ point, instance, state, options, report: reporter.report, onReadable }),
+    snapshot: (divergence) => (restores ?? state).snapshot(divergence),
+    async onRestored() {
+      commands?.onRestored();
+      await restores?.onRestored();
+    },
+  };
+}
+
+/** Returns a factory of the application, with the determinism check if that is enabled. */
+async function prepareApplication(
+  create: () => StateMachine,
+  { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
+  { onDivergence, report }: EventReporter,
+): Promise<(failed: AbortSignal) => StateMachine> {
+  if (!check) return create;
+  const problem = await checkSnapshotRoundTrip(create);
+  if (problem !== undefined) report('error', 'no-snapshot', problem);
+  return (failed) =>
+    withShadowInstance({
+      create,
+      failed,
+      onDivergence: (index, afterRestore) =>
+        onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
+      onSnapshotError: (error) =>
+        report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
+      onSnapshotDefect: (defect) => report('error', defect, snapshotDefects[defect]),
+      onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
+    });
+}

@@ -1,0 +1,110 @@
+import { Readable } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { RecoveryPoint } from '@synod/log/internal';
+import { decodeCheckEntry } from '../protocol/entry.js';
+import { firstVersion } from '../state/application.js';
+import { createStateMachine, restoreMachine, type SessionStateMachine } from '../state/machine.js';
+import { startInterval } from '../state/result-digest.js';
+import { splitSnapshot } from '../state/snapshot.js';
+import { versionArgument } from '../state/versions.js';
+import { type Image, imageOf, isSame } from './image.js';
+import type { Renewable } from './renewable.js';
+
+/** A replay yields to the event loop this often, so that health checks are answered. */
+const sliceMs = 20;
+
+/** The image of a machine's current state, or undefined if its `snapshot` fails. */
+export function imageOfState(machine: SessionStateMachine): Promise<Image | undefined> {
+  async function* applicationChunks(): AsyncGenerator<Uint8Array | string, void, undefined> {
+    let count = 0;
+    // The first two chunks are the length of the session table, and that table.
+    for await (const chunk of machine.snapshot()) if ((count += 1) > 2) yield chunk;
+  }
+  return imageOf(applicationChunks()).catch(() => undefined);
+}
+
+/** Builds states from a recovery point, one at a time, in a machine that has no clients and reports no events. */
+export class Rebuilder {
+  machine: SessionStateMachine;
+  /** The image of the application's initial state. */
+  initial: Image | undefined;
+  /** Whether `apply` has thrown an error that an uninitialized variable can cause. */
+  hasThrown = false;
+  readonly #instance: Renewable;
+  readonly #point: RecoveryPoint;
+  readonly #stopOnError: boolean | undefined;
+  #isUsed = false;
+
+  constructor(instance: Renewable, point: RecoveryPoint, stopOnError: boolean | undefined) {
+    this.#instance = instance;
+    this.#point = point;
+    this.#stopOnError = stopOnError;
+    this.machine = this.#createMachine();
+  }
+
+  async stored(index: number): Promise<{ readonly sessionTable: Uint8Array; readonly image: Image }> {
+    const { sessionTable, rest } = await splitSnapshot(this.#point.read(index));
+    return { sessionTable, image: await imageOf(rest) };
+  }
+
+  image(): Promise<Image | undefined> {
+    return imageOfState(this.machine);
+  }
+
+  /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
+  async restore(index: number): Promise<void> {
+    if (this.#isUsed) await this.#renew();
+    this.initial ??= await this.image();
+    if (index === 0) return;
+    this.#isUsed = true;
+    const chunks = this.#point.read(index);
+    // The application may not read to the end, which would leave the file open.
+    await restoreMachine(this.machine, chunks, index).finally(() => chunks.return());
+  }
+
+  /** Applies the commands up to this index. */
+  async replayTo(last: number): Promise<void> {
+    const { machine } = this;
+    const skipTo = (index: number): void => {
+      const count = index - (machine.index ?? 0);
+      if (count > 0) machine.skip(count, 'force');
+    };
+    this.#isUsed = true;
+    let sliceStart = performance.now();
+    for (const { index, commands } of this.#point.runs) {
+      if (index <= (machine.index ?? 0) || index > last) continue;
+      skipTo(index - 1);
+      for (const [offset, command] of commands.entries()) {
+        machine.apply(index + offset, command);
+        if (decodeCheckEntry(command)?.type === 'compare') startInterval(machine);
+      }
+      if (performance.now() - sliceStart < sliceMs) continue;
+      await nextTurn();
+      sliceStart = performance.now();
+    }
+    skipTo(last);
+  }
+
+  async #renew(): Promise<void> {
+    const { application } = this.#instance;
+    this.#instance.renew();
+    this.machine = this.#createMachine();
+    const bytes = this.initial?.bytes;
+    // A program that keeps its state outside the factory gets no fresh state from it.
+    if (bytes !== undefined && !isSame(await this.image(), this.initial))
+      await application.restore(
+        Readable.from([Buffer.from(bytes)]),
+        ...versionArgument(application, firstVersion),
+      );
+    this.#isUsed = false;
+  }
+
+  #createMachine(): SessionStateMachine {
+    return createStateMachine(this.#instance.application, {
+      stopOnError: this.#stopOnError,
+      onError: (_, error) => {
+        this.hasThrown ||= error instanceof ReferenceError || error instanceof TypeError;
+      },
+    });
+  }
+}

@@ -1,0 +1,56 @@
+import { json } from 'node:stream/consumers';
+import { expect, test } from 'vitest';
+import type { CommandContext, StateMachine } from './application.js';
+import { prepareRehearsal } from './rehearsal.js';
+
+function account(data = { balance: 1 }): StateMachine {
+  return {
+    machineVersion: 2,
+    migrate: () => void (data.balance *= 100),
+    apply: () => (data.balance += 1),
+    query: () => data.balance,
+    snapshot: () => [JSON.stringify(data)],
+    restore: async (chunks) => void Object.assign(data, await json(chunks)),
+  };
+}
+
+async function rehearse(create: () => StateMachine, commands = 1) {
+  const live = create();
+  const rehearsal = await prepareRehearsal(create, live);
+  for (let i = 0; i < commands; i += 1) live.apply('', {} as CommandContext);
+  const outcome = await rehearsal(1, 2);
+  expect(live.query('')).toBe(1 + commands);
+  return outcome.type === 'failed' ? outcome.reason : outcome.type;
+}
+
+const fail = () => JSON.parse('');
+
+test.each<[string, (base: StateMachine) => Partial<StateMachine>]>([
+  ['passed', () => ({})],
+  ['"migrate" failed', () => ({ migrate: fail })],
+  ['must be synchronous', () => ({ migrate: (): unknown => Promise.resolve() })],
+  ['failed to create a snapshot', (base) => ({ snapshot: (v) => (v === 2 ? fail() : base.snapshot()) })],
+  ['"restore" failed at version 2', (base) => ({ restore: (c, v) => (v === 2 ? fail() : base.restore(c)) })],
+  ['different bytes', (base) => ({ restore: (c, v) => (v === 2 ? undefined : base.restore(c)) })],
+])('a rehearsal leaves the live state alone: %s', async (expected, change) => {
+  const create = () => {
+    const base = account();
+    return { ...base, ...change(base) };
+  };
+  expect(await rehearse(create)).toContain(expected);
+});
+
+test.each([
+  [0, 'passed'],
+  [1, 'impossible'],
+])('instances that share their state keep it, after %i commands', async (commands, expected) => {
+  const data = { balance: 1 };
+  expect(await rehearse(() => account(data), commands)).toBe(expected);
+  expect(await rehearse(() => account(Object.assign(data, { balance: 1 })), commands)).toBe(expected);
+});
+
+test('a factory with only one instance is not rehearsed', async () => {
+  const [only, once] = [account(), [account()]];
+  expect(await rehearse(() => only)).toBe('impossible');
+  expect(await rehearse(() => once.pop() ?? fail())).toBe('impossible');
+});

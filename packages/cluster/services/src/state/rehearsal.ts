@@ -1,0 +1,118 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
+import { ServiceError } from '../protocol/errors.js';
+import { withTimeout } from '../util/async.js';
+import { createApplication, firstVersion, type StateMachine } from './application.js';
+import { snapshotChunks } from './snapshot.js';
+import { addSerializedValue } from './v8-digest.js';
+import { supportedVersion, switchVersion, versionArgument } from './versions.js';
+
+export type RehearsalOutcome =
+  | { readonly type: 'passed' }
+  | { readonly type: 'failed'; readonly reason: string }
+  /** The factory cannot create an independent copy. */
+  | { readonly type: 'impossible' };
+
+/** Tries a switch on a copy of the state. No entry may be applied meanwhile. @throws if the live state is damaged */
+export type Rehearsal = (from: number, to: number) => Promise<RehearsalOutcome>;
+
+type Chunks = readonly Uint8Array[];
+
+/** A `snapshot` or `restore` that never ends must not block the member for good. */
+const timeout = { ms: 10_000, bytesPerMs: 1000 };
+
+/** Heartbeats must continue while a large state is copied. */
+const bytesPerTurn = 1_048_576;
+
+/**
+ * Call it before the live instance changes. An instance that is never used serves as a witness: if its snapshot
+ * changes, the factory's instances share their state, and migrating a copy would migrate the live state too.
+ */
+export async function prepareRehearsal(factory: () => StateMachine, live: StateMachine): Promise<Rehearsal> {
+  const create = (): StateMachine => createApplication(factory);
+  let witness = live;
+  try {
+    if (supportedVersion(live) > firstVersion) witness = create();
+  } catch {
+    // The live instance may hold a lock or a port.
+  }
+  if (witness === live) return async () => ({ type: 'impossible' });
+  const observe = (version: number): Promise<number | undefined> =>
+    withTimeout(timeout.ms, save(witness, version), () => undefined).then(digestOf, () => undefined);
+  const initial = await observe(firstVersion);
+  return async (from, to) => {
+    if ((await observe(firstVersion)) !== initial) return { type: 'impossible' };
+    const before = await observe(to);
+    let chunks: Chunks | undefined;
+    let outcome: RehearsalOutcome = { type: 'passed' };
+    try {
+      chunks = await save(live, from);
+      const ms = timeout.ms + chunks.reduce((sum, { length }) => sum + length, 0) / timeout.bytesPerMs;
+      await withTimeout(ms, switchCopy(create, chunks, from, to), () => '"snapshot" or "restore" timed out');
+    } catch (error) {
+      outcome = { type: 'failed', reason: error instanceof Error ? error.message : String(error) };
+    }
+    // Shared state shows only now if no command has changed it yet.
+    if (chunks !== undefined && ((await observe(firstVersion)) !== initial || (await observe(to)) !== before))
+      await load(live, chunks, from).catch((error: unknown) => {
+        throw new ServiceError(
+          'not-restored',
+          `a rehearsal has changed state that the instances share: ${String(error)}. Create all state inside the factory, and restart the member.`,
+        );
+      });
+    return outcome;
+  };
+}
+
+async function switchCopy(
+  create: () => StateMachine,
+  chunks: Chunks,
+  from: number,
+  to: number,
+): Promise<void> {
+  const migrate = async (): Promise<Chunks> => {
+    const copy = await load(create(), chunks, from);
+    switchVersion({ version: from }, copy, to);
+    return save(copy, to);
+  };
+  const survivesRestore = async (saved: Chunks, version: number): Promise<boolean> =>
+    digestOf(await save(await load(create(), saved, version), version)) === digestOf(saved);
+  // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
+  if (!(await survivesRestore(await migrate(), to)) && (await survivesRestore(chunks, from)))
+    throw new Error(`"snapshot" gives different bytes after "restore" at version ${to}`);
+}
+
+/** @returns the application's own chunks */
+async function save(instance: StateMachine, version: number): Promise<Chunks> {
+  const chunks: Uint8Array[] = [];
+  const { signal } = new AbortController();
+  for await (const chunk of copies(snapshotChunks(new Uint8Array(), instance, version, signal)))
+    chunks.push(chunk);
+  // The first two are the length of the session table, and that table.
+  return chunks.slice(2).filter(({ length }) => length > 0);
+}
+
+async function load(instance: StateMachine, chunks: Chunks, version: number): Promise<StateMachine> {
+  try {
+    await instance.restore(copies(chunks), ...versionArgument(instance, version));
+    return instance;
+  } catch (cause) {
+    throw new Error(`"restore" failed at version ${version} (${String(cause)})`, { cause });
+  }
+}
+
+/** Copies each chunk, as a disk would, because an instance may reuse its memory. */
+async function* copies(chunks: AsyncIterable<Uint8Array | string> | Chunks): AsyncGenerator<Uint8Array> {
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    yield Buffer.from(chunk);
+    bytes += chunk.length;
+    if (bytes < bytesPerTurn) continue;
+    bytes = 0;
+    await nextTurn();
+  }
+}
+
+function digestOf(chunks: Chunks): number {
+  return chunks.reduce((digest, chunk) => addSerializedValue(digest, chunk) ?? crc32(chunk, digest), 0);
+}

@@ -1,0 +1,451 @@
+import { existsSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer, text } from 'node:stream/consumers';
+import { deserialize, serialize } from 'node:v8';
+import { forceNewCluster, inspectLogs } from '@synod/log';
+import { type ReplicateOptions, replicate } from '@synod/services';
+import { freeAddress, temporaryDir } from '@synod/testing';
+import { describe, expect, test } from 'vitest';
+import { account, type Code, deployedCluster, until } from './deployed-cluster.js';
+import { eventually } from './etcd/served-members.js';
+
+interface Shop {
+  orders: number[];
+  total: number;
+}
+
+interface Variant {
+  readonly write?: (state: Shop) => unknown;
+  readonly read?: (stored: Partial<Shop> & { items?: number[]; sum?: number }) => Partial<Shop>;
+  readonly result?: (state: Shop) => unknown;
+  readonly factor?: number;
+  readonly machineVersion?: number;
+  readonly migrate?: (state: Shop) => unknown;
+}
+
+/** By default its results say nothing about its state, so that no check of results can help. */
+function shop({ write, read, result, factor = 1, machineVersion, migrate }: Variant = {}): Code {
+  return () => {
+    let state: Shop = { orders: [], total: 0 };
+    return {
+      ...(machineVersion !== undefined && { machineVersion, migrate: () => void migrate?.(state) }),
+      apply(amount) {
+        if (amount !== 0) state.orders.push(amount);
+        state.total += factor * amount;
+        return result?.(state) ?? 'saved';
+      },
+      query: () => `${state.orders.join('+')}=${state.total}`,
+      snapshot: () => [JSON.stringify(write?.(state) ?? state)],
+      async restore(chunks) {
+        const stored = JSON.parse(await text(chunks));
+        state = { ...(read?.(stored) ?? stored) };
+        state.orders ??= [];
+        state.total ??= 0;
+      },
+    };
+  };
+}
+
+const renamed: Variant = {
+  write: ({ orders, total }) => ({ items: orders, sum: total }),
+  read: ({ items = [], sum = 0 }) => ({ orders: items, total: sum }),
+};
+const converted: Variant = {
+  ...renamed,
+  read: ({ orders = [], total = 0, items = orders, sum = total }) => ({ orders: items, total: sum }),
+};
+const halfRenamed: Variant = {
+  write: ({ orders, total }) => ({ items: orders, total }),
+  read: ({ items = [], total = 0 }) => ({ orders: items, total }),
+};
+const forgetful: Variant = { read: ({ total = 0 }) => ({ orders: [], total }) };
+const lossy: Variant = { write: ({ total }) => ({ total }) };
+const counting: Variant = { result: ({ orders }) => orders.length };
+
+const [one, three] = [['a1'], ['a1', 'a2', 'a3']];
+const crashing = { snapshotOnStop: false };
+
+async function production(code: Code, ids = one, options: Partial<ReplicateOptions> = {}) {
+  const alarms = new Set<string>();
+  const log: ReplicateOptions['log'] = ({ level, event }) =>
+    void ((level === 'error' || event.startsWith('state-')) && alarms.add(event));
+  const cluster = await deployedCluster(code, { check: false, log, ...options }, ids);
+  const { member, expectServing, dir } = cluster;
+  const compact = async (): Promise<void> => {
+    for (const id of ids) {
+      const { snapshot } = member(id).status();
+      member(id).takeSnapshot();
+      await until(() => member(id).status().snapshot > snapshot);
+    }
+  };
+  /** Acknowledges two orders, and optionally takes an ordinary snapshot. */
+  const fill = async (isCompacted = false): Promise<void> => {
+    for (const amount of [20, 30]) await member('a1').execute(amount);
+    await expectServing('20+30=50');
+    if (isCompacted) await compact();
+  };
+  return { ...cluster, alarms, fill, compact, recovery: join(dir, 'a1', 'recovery') };
+}
+
+describe.each([
+  { ids: one, isCompacted: false },
+  { ids: one, isCompacted: true },
+  { ids: three, isCompacted: false },
+  { ids: three, isCompacted: true },
+])('$ids.length members, ordinary snapshot: $isCompacted', ({ ids, isCompacted }) => {
+  test('a misread snapshot stops the member, and the old code brings everything back', async () => {
+    const { member, deploy, fill, expectServing } = await production(shop(), ids);
+    await fill(isCompacted);
+    for (const fault of [renamed, { ...renamed, machineVersion: 2 }, { ...halfRenamed, machineVersion: 2 }]) {
+      await deploy(shop(fault));
+      for (const id of ids)
+        await expect(member(id).stopped).rejects.toMatchObject({ code: 'snapshot-misread' });
+      expect(() => member('a1').readStale()).toThrow('start the previous code');
+    }
+    await deploy(shop());
+    await expectServing('20+30=50');
+  });
+
+  test.each(Object.entries({ halfRenamed, forgetful, lossy }))(
+    'the old code brings everything back after restarts of %s code',
+    async (_, fault) => {
+      const { member, deploy, fill, expectServing, alarms } = await production(shop(counting), ids);
+      await fill(isCompacted);
+      for (const options of [{}, {}, crashing]) {
+        await deploy(shop({ ...fault, ...counting }), ids, options);
+        await member('a1').execute(1);
+      }
+      const isComplete = (await eventually(() => member('a1').read())) === '20+30+1+1+1=53';
+      expect(isComplete || alarms.has('state-unconfirmed')).toBe(true);
+      for (let start = 0; start < 2; start += 1) {
+        await deploy(shop(counting));
+        await expectServing('20+30+1+1+1=53');
+      }
+    },
+  );
+
+  test('a correct change of format deploys, and so does code that drops the old format later', async () => {
+    const { member, deploy, fill, expectServing, alarms } = await production(shop(), ids);
+    await fill(isCompacted);
+    await deploy(shop(converted));
+    await member('a1').execute(1);
+    await expectServing('20+30+1=51');
+    await deploy(shop(renamed));
+    await expectServing('20+30+1=51');
+    expect([...alarms]).toEqual(['state-unconfirmed']);
+  });
+});
+
+test.each([[one], [three]])('restarts of %j lose nothing that a snapshot leaves out', async (ids) => {
+  const code = shop({ write: () => new Map() });
+  const { member, deploy, stop, fill, expectServing, recovery } = await production(code, ids);
+  await fill();
+  for (let start = 0; start < 3; start += 1) {
+    // This member then lags, and must get the log.
+    await stop(...ids.slice(2));
+    await member('a1').execute(1);
+    await deploy(code);
+    expect(member('a1').readStale()).toContain('20+30+1');
+    await expectServing(`20+30${'+1'.repeat(start + 1)}=${51 + start}`);
+  }
+  expect(readdirSync(recovery)).toHaveLength(2);
+  await deploy(shop());
+  await expectServing('20+30+1+1+1=53');
+});
+
+test('startFrom "log" recovers what cannot be told from a change of rules', async () => {
+  const { deploy, fill, expectServing, alarms } = await production(
+    shop({ write: (state) => ({ ...state, total: 0 }) }),
+  );
+  await fill();
+  await deploy(shop());
+  await expectServing('20+30=0');
+  expect([...alarms]).toEqual(['state-unconfirmed']);
+  for (const options of [{ startFrom: 'log' } as const, {}]) {
+    await deploy(shop(), one, options);
+    await expectServing('20+30=50');
+  }
+});
+
+test('startFrom "snapshot" accepts a restore that drops the data on purpose', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  for (const options of [{ startFrom: 'snapshot' } as const, {}]) {
+    await deploy(shop(renamed), one, options);
+    await expectServing('=0');
+  }
+  await expect(deploy(shop(), one, { startFrom: 'logs' as never })).rejects.toMatchObject({
+    code: 'bad-option',
+  });
+});
+
+test.each(Object.entries({ renamed, lossy }))(
+  '%s code that took the first snapshot can be rolled back',
+  async (_, fault) => {
+    const { deploy, fill, expectServing } = await production(shop(), one, crashing);
+    await fill();
+    for (const code of [shop(fault), shop(fault), shop(), shop()]) {
+      await deploy(code, one, { snapshotOnStop: true });
+      await expectServing('20+30=50');
+    }
+  },
+);
+
+test('new rules with equal results leave earlier commands alone, also on a lagging member and after a rollback', async () => {
+  const { member, deploy, stop, fill, expectServing } = await production(shop(), three);
+  await fill();
+  await stop('a3');
+  await member('a1').execute(1);
+  await expectServing('20+30+1=51', ['a1', 'a2']);
+  await deploy(shop({ factor: 10 }));
+  await member('a1').execute(2);
+  for (const code of [shop({ factor: 10 }), shop()]) {
+    await expectServing('20+30+1+2=71');
+    await deploy(code);
+  }
+  await expectServing('20+30+1+2=71');
+});
+
+/** Its state is whatever its snapshot holds. It converts dollars only if it `converts`. */
+function till(unit: 'dollars' | 'cents', converts = false): Code {
+  return () => {
+    let state: { dollars?: number; cents?: number } = { [unit]: 0 };
+    return {
+      apply: (amount) => (state[unit] = (state[unit] ?? 0) + amount),
+      query: () => state[unit],
+      snapshot: () => [JSON.stringify(state)],
+      async restore(chunks) {
+        state = JSON.parse(await text(chunks));
+        if (converts) state = { cents: state.cents ?? 100 * (state.dollars ?? 0) };
+      },
+    };
+  };
+}
+
+test.each([false, true])('a conversion in restore outlasts its code; compacted: %s', async (isCompacted) => {
+  const { member, deploy, compact, expectServing } = await production(till('dollars'));
+  await member('a1').execute(50);
+  if (isCompacted) await compact();
+  await deploy(till('cents', true));
+  expect(await member('a1').execute(1)).toBe(5001);
+  await compact();
+  await deploy(till('cents'));
+  await expectServing(5001);
+});
+
+test('a conversion that also drops values is not skipped', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  await deploy(shop({ ...renamed, read: ({ total = 0 }) => ({ total: 100 * total }) }));
+  await expectServing('=5000');
+});
+
+test('a rename that drops a field outlasts its code', async () => {
+  const { member, deploy, fill, compact, expectServing } = await production(shop());
+  await fill(true);
+  await deploy(shop({ write: ({ total }) => ({ cents: total }) }));
+  await member('a1').execute(0);
+  await compact();
+  const readOnly: Code = () => ({ ...till('cents')(), apply: () => 'saved' });
+  await deploy(readOnly);
+  await expectServing(50);
+});
+
+test('an earlier crash does not put acknowledged commands under new rules', async () => {
+  const { deploy, fill, expectServing } = await production(shop(), one, crashing);
+  await fill();
+  for (const code of [shop(), shop({ ...converted, factor: 10 })]) {
+    await deploy(code, one, { snapshotOnStop: true });
+    await expectServing('20+30=50');
+  }
+});
+
+test('a state that outlasts the process is not applied twice', async () => {
+  let table: Record<number, number> = {};
+  const code: Code = () => ({
+    apply: (amount) => void (table[Object.keys(table).length] = amount),
+    query: () => Object.values(table),
+    snapshot: () => [JSON.stringify(table)],
+    restore: async (chunks) => void (table = JSON.parse(await text(chunks))),
+  });
+  const { member, deploy, expectServing } = await production(code);
+  await member('a1').execute(20);
+  await deploy(code);
+  await expectServing([20]);
+});
+
+test('a declared version holds the recovery point', async () => {
+  const { member, deploy, fill, compact, expectServing } = await production(shop());
+  await fill();
+  await deploy(shop({ machineVersion: 2, migrate: ({ orders }) => orders.pop() }));
+  await until(() => member('a1').status().machineVersion === 2 && member('a1').status().snapshot > 0);
+  await member('a1').execute(1);
+  await compact();
+  await deploy(shop({ machineVersion: 2 }), one, { startFrom: 'log' });
+  await expectServing('20+30+1=51');
+});
+
+test('an empty state in an older format is not a misread', async () => {
+  const { member, deploy, compact, expectServing } = await production(
+    shop({ write: (state) => ({ version: 1, ...state }) }),
+  );
+  await member('a1').execute(0);
+  await compact();
+  await deploy(shop(converted));
+  await expectServing('=0');
+});
+
+const serialized: Code = () => {
+  let orders = new Map<number, number[]>();
+  return {
+    apply: (amount) => orders.set(amount, [amount].map(Math.abs)).size,
+    query: () => `${[...orders.keys()].join('+')}=50`,
+    snapshot: () => [serialize(orders)],
+    async restore(chunks) {
+      orders = deserialize(await buffer(chunks));
+    },
+  };
+};
+const reordering = shop({ read: ({ orders = [], total = 0 }) => ({ total, orders }) });
+
+test.each(Object.entries({ serialized, reordering }))('%s snapshots raise no alarm', async (_, code) => {
+  const { member, deploy, fill, expectServing, alarms } = await production(code);
+  await fill(true);
+  for (let start = 0; start < 2; start += 1) {
+    await deploy(code);
+    await expectServing('20+30=50');
+    if (code === reordering) await member('a1').execute(0);
+  }
+  expect([...alarms]).toEqual([]);
+});
+
+test('a state outside the factory is not applied twice', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  const shared = shop(converted)();
+  await deploy(() => shared);
+  await expectServing('20+30=50');
+});
+
+test('a factory that works only once can change its rules', async () => {
+  const { deploy, fill, expectServing } = await production(shop());
+  await fill();
+  const unused = [shop({ factor: 10 })()];
+  await deploy(() => unused.pop() ?? JSON.parse(''));
+  await expectServing('20+30=50');
+});
+
+test('a member that misreads the snapshot of a peer stops', async () => {
+  const { member, deploy, stop, expectServing } = await production(shop(), three, crashing);
+  await stop('a3');
+  await member('a1').execute(20);
+  await expectServing('20=20', ['a1', 'a2']);
+  for (const id of ['a1', 'a2']) {
+    member(id).takeSnapshot();
+    await until(() => member(id).status().snapshot > 0);
+  }
+  await deploy(shop(), ['a1', 'a2']);
+  await deploy(shop(renamed), ['a3']);
+  await expect(member('a3').stopped).rejects.toMatchObject({ code: 'snapshot-misread' });
+  await deploy(shop(), ['a3']);
+  await expectServing('20=20');
+});
+
+test('the recovery point outlasts the snapshots of a version switch and a membership change', async () => {
+  const { member, deploy, fill, expectServing, dir } = await production(shop(), three);
+  await fill(true);
+  await deploy(shop({ machineVersion: 2, migrate: ({ orders }) => orders.pop() }));
+  for (const id of three) await until(() => member(id).status().machineVersion === 2);
+  await eventually(() =>
+    member(member('a1').status().leader ?? '').changeMembers({ type: 'remove', id: 'a3' }),
+  );
+  const rest = ['a1', 'a2'];
+  await member('a1').execute(1);
+  await expectServing('20+1=51', rest);
+  for (const id of rest)
+    await until(() => !readdirSync(join(dir, id)).some((name) => name.startsWith('snapshot')));
+  for (const options of [{ startFrom: 'log' } as const, {}]) {
+    await deploy(shop({ machineVersion: 2 }), rest, options);
+    await expectServing('20+30+1=51', rest);
+  }
+});
+
+test('a replay crosses the gap of a forced new cluster', async () => {
+  const { member, deploy, stop, fill, expectServing, dir, alarms } = await production(shop(lossy));
+  await fill();
+  const address = member('a1').status().addresses['a1'] ?? '';
+  await stop('a1');
+  await forceNewCluster({ folder: join(dir, 'a1'), node: 'a1', cluster: 'log', address });
+  for (const expected of ['20+30+1=51', '20+30+1+1=52']) {
+    await deploy(shop(lossy));
+    await member('a1').execute(1);
+    await expectServing(expected);
+  }
+  expect([...alarms]).toEqual([]);
+});
+
+test('restarts do not postpone compaction, which ends even a held recovery point', async () => {
+  const { member, deploy, recovery, expectServing } = await production(account(), one, {
+    snapshotEvery: 2000,
+  });
+  await member('a1').execute(1);
+  let balance = 1;
+  do {
+    await deploy(account({ padding: '.0' }));
+    for (let i = 0; i < 3; i += 1, balance += 1) await member('a1').execute(1);
+    await member('a1').stop();
+    expect(balance).toBeLessThan(100);
+    // Once the recovery point has moved, it is gone or starts at a snapshot.
+  } while (existsSync(recovery) && readdirSync(recovery).length < 3);
+  await deploy(account());
+  await expectServing(balance);
+});
+
+test('a corrupt recovery point can be deleted', async () => {
+  const { member, deploy, stop, fill, expectServing, recovery } = await production(shop());
+  await fill();
+  await stop('a1');
+  truncateSync(join(recovery, 'journal'), 200);
+  expect((await inspectLogs(join(recovery, '..'))).damage).toHaveLength(1);
+  await deploy(shop());
+  await expect(member('a1').stopped).rejects.toThrow(`Delete ${recovery}`);
+  rmSync(recovery, { recursive: true });
+  await deploy(shop());
+  await expectServing('20+30=50');
+});
+
+test.each([false, true])(
+  'restore and apply may use what is created after replicate; compacted: %s',
+  async (isCompacted) => {
+    const options = {
+      id: 'a1',
+      members: { a1: await freeAddress() },
+      data: temporaryDir(),
+      check: false,
+      tick: 10,
+    };
+    for (const expected of [1, 2, 3]) {
+      const counter: Code = () => {
+        let count = 0;
+        const set = (value: number): number => {
+          count = value;
+          pages.clear();
+          return count;
+        };
+        return {
+          apply: (amount) => set(count + amount),
+          query: () => count,
+          snapshot: () => [String(count)],
+          restore: async (chunks) => void set(Number(await text(chunks))),
+        };
+      };
+      const member = await replicate(counter, options);
+      const pages = new Map();
+      expect(await member.execute(1)).toBe(expected);
+      const { snapshot } = member.status();
+      if (isCompacted) member.takeSnapshot();
+      await until(() => !isCompacted || member.status().snapshot > snapshot);
+      await member.stop();
+    }
+  },
+);
