@@ -48,41 +48,39 @@ export function findUnusedFields(events: readonly ParsedEvent[]): readonly Unuse
 
 const returnsValue = /^(?:read|get|dequeue|drain|holds)$/;
 const namesResult = /^(?:out|output|results?|responses?|ret|return|returned)$/i;
-const namesValue = /^(?:v|val|values|res|resp|reply|data|body|payload)$/i;
-const namesTiming = /^(?:latency|duration|elapsed|took|timestamp)|(?:[a-z][MUN]|_[mun])s$/;
+const namesLatency = /^(?:latency|elapsed|took|rtt)(?:time)?(?:[mun]?s|millis|micros|nanos|seconds)?$/;
+const namesMetadata: readonly RegExp[] = [
+  /^(?:duration|time|timestamp|ts|(?:start|started|end|ended|finished|completed)(?:at|time))(?:[mun]s)?$/,
+  /^(?:node|server|host|replica|client|worker|thread)(?:id|name)?$/,
+  /^(?:(?:trace|span|request|correlation)id|attempts?|retries|ms)$/,
+];
 
 function leaves(value: unknown): readonly unknown[] {
   return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(leaves) : [value];
 }
 
 /**
- * Returns a test of whether a field of a read describes the call, as a latency or a server's name does. Writes have such
- * a field too. But they may also echo or acknowledge their argument in the field where reads return it.
+ * The fields that describe a call, as a latency or a server's name does. Their values cannot prove it, because a faulty
+ * read may return anything. So the name must be a known one, and an operation that is not a read must have it too.
  */
-function metadataTest(events: readonly ParsedEvent[]): (field: string, value: unknown) => boolean {
-  const written = new Set<unknown>();
-  const ofWrites = new Map<string, Set<unknown>>();
-  const argumentsOf = new Map<ParsedEvent['process'], readonly unknown[]>();
-  for (const event of events.filter(({ f }) => !returnsValue.test(f))) {
-    const { process, type, value, fields } = event;
-    if (type === 'invoke') {
-      const args = leaves(value ?? unknownFields(event).map((field) => fields[field]));
-      argumentsOf.set(process, args);
-      for (const leaf of args) written.add(leaf);
-    }
-    for (const field of type === 'ok' ? unknownFields(event) : [])
-      for (const leaf of leaves(fields[field]))
-        if (argumentsOf.get(process)?.includes(leaf) !== true)
-          ofWrites.set(field, (ofWrites.get(field) ?? new Set()).add(leaf));
-  }
-  return (field, value) => {
-    if (namesTiming.test(field)) return true;
-    const seen = ofWrites.get(field);
-    if (seen === undefined || namesResult.test(field) || namesValue.test(field)) return false;
-    const [sample] = seen;
-    const isAlike = typeof value === 'object' || typeof value === typeof sample;
-    return isAlike && leaves(value).every((leaf) => seen.has(leaf) || !written.has(leaf));
+function metadataFields(events: readonly ParsedEvent[]): ReadonlySet<string> {
+  const writes = events.filter(({ f }) => !returnsValue.test(f));
+  const written = new Set(
+    writes
+      .filter(({ type }) => type === 'invoke')
+      .flatMap((event) => leaves(event.value ?? unknownFields(event).map((field) => event.fields[field])))
+      .map(String),
+  );
+  const isMetadata = (field: string): boolean => {
+    const name = field.replace(/[-_]/g, '').toLowerCase();
+    if (namesLatency.test(name)) return true;
+    if (!namesMetadata.some((pattern) => pattern.test(name))) return false;
+    // The object under test may itself store servers or timestamps.
+    const values = events.flatMap(({ fields }) => leaves(fields[field] ?? []));
+    return !values.some((value) => written.has(String(value)));
   };
+  const candidates = new Set(writes.filter(({ type }) => type === 'ok').flatMap(unknownFields));
+  return new Set([...candidates].filter(isMetadata));
 }
 
 /**
@@ -95,10 +93,10 @@ export function assertResultsAreRead(events: readonly ParsedEvent[]): void {
     events.filter(({ type, value }) => type === 'ok' && value !== undefined).map(({ f }) => f),
   );
   const invocations = new Map<ParsedEvent['process'], ParsedEvent>();
-  let isMetadata: ReturnType<typeof metadataTest> | undefined;
-  const mayBeResult = (field: string, { fields }: ParsedEvent): boolean => {
-    isMetadata ??= metadataTest(events);
-    return !isMetadata(field, fields[field]);
+  let metadata: ReadonlySet<string> | undefined;
+  const mayBeResult = (field: string): boolean => {
+    metadata ??= metadataFields(events);
+    return !metadata.has(field);
   };
   for (const event of events) {
     const { process, type, f, line } = event;
@@ -109,7 +107,7 @@ export function assertResultsAreRead(events: readonly ParsedEvent[]): void {
       (field) => (invocations.get(process)?.fields[field] ?? null) === null,
     );
     const suspects = returnsValue.test(f)
-      ? added.filter((field) => mayBeResult(field, event))
+      ? added.filter(mayBeResult)
       : added.filter((field) => withValues.size === 0 && namesResult.test(field));
     if (suspects.length === 0) continue;
     const names = suspects.map((field) => JSON.stringify(field)).join(', ');

@@ -148,8 +148,15 @@ it.each([
 it.each([
   ['latencyMs', [2, 2, 3], /^0 .*unused-fields/],
   ['server', ['a', 'b', 'c'], /^0 .*unused-fields/],
-  ['term', [3, 3, 3], /^0 .*unused-fields/],
-  ['meta', [{ tries: 1 }, { tries: 1 }, { tries: 2 }], /^0 .*unused-fields/],
+  ['trace_id', ['x', 'y', 'z'], /^0 .*unused-fields/],
+  ['durationMs', [2, 2, 1], /^0 .*unused-fields/],
+  ['server', [0, 0, '3'], /^2 .*"server"/],
+  ['timestamp', [3, undefined, 9], /^2 .*"timestamp"/],
+  ['timestamp', [undefined, undefined, 9], /^2 .*"timestamp"/],
+  ['ttlMs', [1, 1, 9], /^2 .*"ttlMs"/],
+  ['answer', ['OK', 'OK', 'ghost'], /^2 .*"answer".*"value": null/],
+  ['answer', ['OK', 'OK', '3'], /^2 .*"answer"/],
+  ['got', [0, 3, 3], /^2 .*"got"/],
   ['output', [1, 1, 9], /^2 .*"output"/],
   ['got', [undefined, undefined, 9], /^2 .*"got"/],
   ['got', [3, undefined, 9], /^2 .*"got"/],
@@ -161,6 +168,10 @@ it.each([
     { ...completion, [field]: contents[i] },
   ]);
   expect(await check(events)).toMatch(expected);
+  // The step that the error names gives a verdict on either result.
+  const returning = (value: unknown) => check([...events.slice(0, -1), { ...events.at(-1), value }]);
+  expect(await returning(null)).toMatch(/^0/);
+  expect(await returning(3)).toMatch(/^1/);
   // Without the deletion, an empty read has lost the write.
   expect(await check(events.toSpliced(2, 2))).toMatch(/^[12]/);
 });
