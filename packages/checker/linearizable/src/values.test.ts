@@ -89,17 +89,16 @@ class Amount {
 /** Built like that of decimal.js, with inherited data and no constructor. */
 const decimal = { [Symbol.toStringTag]: 'Decimal', toStringTag: '[object Decimal]' };
 
-it.each([
-  (n: number) => new Amount(n),
-  (n: number) => Object.assign(Object.create(decimal) as object, { n, constructor: Amount }),
-])('merges equal states that have a tag and public fields: %#', (amount) => {
+it('merges equal decimals', () => {
+  const amount = (d: number) =>
+    Object.assign(Object.create(decimal) as object, { constructor: Amount, s: 1, e: 0, d });
   expect(exactKey(amount(1))).toBe(exactKey(amount(1)));
-  const model: Model<{ readonly n: number }> = {
+  const model: Model<{ readonly d: number }> = {
     name: 'account',
     init: amount(0),
     step(state, f, args, result) {
-      if (f === 'deposit') return amount(state.n + Number(args));
-      return result === undefined || result === state.n ? state : undefined;
+      if (f === 'deposit') return amount(state.d + Number(args));
+      return result === undefined || result === state.d ? state : undefined;
     },
   };
   const calls = [1, 2, 3].map((client) => call('deposit', client, null, client));
@@ -125,4 +124,47 @@ it.each<[string, (n: number) => object]>([
   ],
 ])('keeps states apart that differ within %s', (_, create) => {
   expect(exactKey(create(1))).not.toBe(exactKey(create(2)));
+});
+
+const balances = new WeakMap<object, number>();
+
+class Account {
+  get balance(): number | undefined {
+    return balances.get(this);
+  }
+}
+
+class Ledger extends Map<string, number> {
+  readonly #balance: number;
+  constructor(balance: number) {
+    super();
+    this.#balance = balance;
+  }
+  get balance(): number {
+    return this.#balance;
+  }
+}
+
+function withBalance(state: object, balance: number): object {
+  balances.set(state, balance);
+  return state;
+}
+
+it.each<[string, (n: number) => object]>([
+  ['a WeakMap, beside a tag and toJSON', (n) => withBalance(new Amount(0), n)],
+  ['a WeakMap that a factory fills', (n) => withBalance(new Account(), n)],
+  ['a private field of a Map', (n) => new Ledger(n)],
+])('finds a lost write if the state is in %s', (_, create) => {
+  const model: Model<Partial<Account>> = {
+    name: 'account',
+    init: create(0),
+    step(state, f, args, result) {
+      if (f === 'write') return create(Number(args));
+      return result === undefined || result === (state.balance ?? balances.get(state)) ? state : undefined;
+    },
+  };
+  const verdicts = [1, 0].map(
+    (result) => checkLinearizability([...call('write', 1, null), ...call('read', null, result)], model).type,
+  );
+  expect(verdicts).toEqual(['linearizable', 'not-linearizable']);
 });

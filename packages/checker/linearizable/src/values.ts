@@ -85,42 +85,44 @@ function identityOf(value: object): string {
   return `#${identities.get(value)}`;
 }
 
-const publicPrototypes = new WeakMap<object, boolean>();
-
-/** Whether no class in a prototype chain is built in or has private fields. */
-function isPublic(prototype: object): boolean {
-  const parent = Object.getPrototypeOf(prototype) as object | null;
-  if (parent === null) return true;
-  if (!publicPrototypes.has(prototype)) {
-    const hides =
-      Object.hasOwn(prototype, 'constructor') &&
-      (hidesState(prototype) || String(prototype.constructor).includes('[native code]'));
-    publicPrototypes.set(prototype, !hides && isPublic(parent));
-  }
-  return publicPrototypes.get(prototype) === true;
-}
+/** The sorted fields of a number of decimal.js, bignumber.js or big.js: its digits, exponent and sign. */
+const decimalFields = /^(?:constructor,d|c|c,constructor),e,s$/;
 
 /**
- * The key of an object that only looks opaque, because of its `Symbol.toStringTag` or its inherited data, as a decimal
- * does. `toJSON` alone would not do: it may omit something that the model reads.
+ * The key of a decimal, which is known to hold nothing beyond its fields. Public fields and `toJSON` do not prove that
+ * of any other object, because reflection cannot see a WeakMap.
  */
-function publicKey(value: object): string | undefined {
-  if (typeof value === 'function') return undefined;
+function decimalKey(value: object): string | undefined {
   const prototype = Object.getPrototypeOf(value) as object;
-  const { length } = Object.keys(value);
-  if (!isPublic(prototype) || length === 0 || length < Reflect.ownKeys(value).length) return undefined;
-  try {
-    const { toJSON } = value as { readonly toJSON?: () => unknown };
-    return identityOf(prototype) + exactKey([{ ...value }, toJSON?.call(value)]);
-  } catch {
-    // Its fields form a cycle, or `toJSON` throws.
-    publicPrototypes.set(prototype, false);
-    return undefined;
+  const tag: unknown = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
+  const isDecimal =
+    (tag === 'Decimal' || tag === 'BigNumber' || tag === 'Big') &&
+    decimalFields.test(Reflect.ownKeys(value).map(String).sort().join());
+  return isDecimal ? identityOf(prototype) + exactKey({ ...value }) : undefined;
+}
+
+const lookups = new WeakMap<object, boolean>();
+
+/** Whether a class looks its instances up in a WeakMap, which code outside the class may fill. */
+function looksUpInstances(prototype: object | null): boolean {
+  if (prototype === null) return false;
+  let looksUp = lookups.get(prototype);
+  if (looksUp === undefined) {
+    looksUp =
+      /\.(?:get|has)\(this\)/.test(String(prototype.constructor)) ||
+      looksUpInstances(Object.getPrototypeOf(prototype) as object | null);
+    lookups.set(prototype, looksUp);
   }
+  return looksUp;
 }
 
 const exactly: KeyRules = {
   byClass: true,
   byOrder: true,
-  opaque: (value) => className(value) + (publicKey(value) ?? identityOf(value)),
+  isOpaque(value) {
+    const prototype = Object.getPrototypeOf(value) as object;
+    // The entries of a Map or Set omit the private fields of a subclass.
+    return looksUpInstances(prototype) || (Symbol.iterator in value && hidesState(prototype));
+  },
+  opaque: (value) => className(value) + (decimalKey(value) ?? identityOf(value)),
 };

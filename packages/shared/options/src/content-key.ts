@@ -6,6 +6,8 @@ export interface KeyRules {
   readonly byClass: boolean;
   /** Whether the insertion order of a Map or Set matters. */
   readonly byOrder: boolean;
+  /** Selects further instances for `opaque`, although their contents seem readable. */
+  readonly isOpaque?: (value: object) => boolean;
   /** The key of a function, or of an object whose contents cannot be read. It may throw. */
   readonly opaque: (value: object) => string;
 }
@@ -21,6 +23,7 @@ export function contentKey(value: unknown, rules: KeyRules): string {
   if (typeof value !== 'object') return (value as number | bigint | boolean | symbol).toString();
   if (Array.isArray(value)) return `[${value.map((element) => contentKey(element, rules)).join(',')}]`;
   if (isPlainObject(value)) return fieldsKey(value, rules);
+  if (rules.isOpaque?.(value) === true) return rules.opaque(value);
   const tag = tagOf(value);
   const name = rules.byClass ? className(value) : tag;
   // A Buffer and a Uint8Array with the same bytes are equal.

@@ -40,7 +40,7 @@ export function inconclusiveReason({ verdict, model, lacksKey }: HistoryResult):
   }
   if (verdict.type !== 'unknown') return undefined;
   const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
-  const advice = lacksKey ? ', or give the model a key(state) method if its states have private fields' : '';
+  const advice = lacksKey ? ', or give the model a key(state) method if its states are not plain data' : '';
   return verdict.reason === 'time'
     ? `checking ${subject} timed out; increase --timeout${advice}`
     : `checking ${subject} exceeded the limit on search states; increase --max-configurations${advice}`;
