@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import {
   assertConforms,
   driveBehaviours,
@@ -175,21 +176,35 @@ const withoutPurge = await modelOfText(
 );
 
 describe('an action that the generated types omit', () => {
-  /** @param branchOf the branch that an action other than Create and Delete reaches */
-  function routing(branchOf: (action: string) => string | boolean, mayDelete = isAdmin): NativeAdapter {
+  /** The driver reads the source of `step`, so it is given as text, which no compiler rewrites. */
+  function adapterOf(body: string, mayDelete = isAdmin): NativeAdapter {
     const adapter = docs(mayDelete);
+    const branch = (action: string) => (u: string) => adapter.step(action, { u }, undefined);
+    const scope = {
+      create: branch('Create'),
+      remove: branch('Delete'),
+      purge: branch('Delete'),
+      forbidden: 'Purge',
+    };
     return {
       ...adapter,
-      step(action, params, expected) {
-        const branch = action === 'Create' || action === 'Delete' ? action : branchOf(action);
-        if (branch === 'Purge') return adapter.step('Delete', { u: 'admin' }, expected);
-        return typeof branch === 'boolean' ? branch : adapter.step(branch, params, expected);
-      },
+      step: runInNewContext(`(action, { u }) => { ${body} }`, scope) as NativeAdapter['step'],
     };
   }
+  const first = "if (action === 'Create') return create(u);";
+  const both = `${first} if (action === 'Delete') return remove(u);`;
+  const cases = "case 'Create': return create(u); case 'Delete': { return remove(u); }";
 
-  it.each(['Create', 'Delete', true])('is listed if it falls through to %s', async (branch) => {
-    const adapter = routing(() => branch);
+  it.each([
+    `${first} action; /* The last action. */ return remove(u);`,
+    "return action === 'Delete' ? remove(u) : create(u);",
+    "switch (action) { case 'Create': return create(u); default: return remove(u); }",
+    `switch (action) { ${cases} }`,
+    `switch (action) { ${cases} default: action; }`,
+    both,
+    `${both} return true;`,
+  ])('is listed if it has no branch: %s', async (body) => {
+    const adapter = adapterOf(body);
     expect(await untestedSteps(withoutPurge, adapter)).toEqual([
       expect.stringContaining('no branch for Purge'),
     ]);
@@ -197,18 +212,27 @@ describe('an action that the generated types omit', () => {
     await expect(assertConforms(withoutPurge, adapter, { strict: true })).rejects.toThrow(
       'must return false',
     );
-    await expect(
-      assertConforms(
-        withoutPurge,
-        routing(() => branch, anyone),
-      ),
-    ).rejects.toThrow('accepted Delete(guest)');
+    await expect(assertConforms(withoutPurge, adapterOf(body, anyone))).rejects.toThrow(
+      'accepted Delete(guest)',
+    );
   });
 
   it.each([
-    ['by name', (action: string) => action === 'Purge' && 'Delete'],
-    ['in its last branch', () => 'Purge'],
-  ])('fails a program that implements it %s', async (_, branchOf) => {
-    await expect(assertConforms(withoutPurge, routing(branchOf))).rejects.toThrow('accepted Purge');
+    `${both} return purge(u);`,
+    `${both} else { return purge(u); }`,
+    `${both} if (purge(u) === false && u === 'guest') return false;`,
+    `${first} return action === 'Purge' ? purge(u) : remove(u);`,
+    `${first} return action === forbidden ? purge(u) : remove(u);`,
+    `${first} return action !== 'Delete' ? purge(u) : remove(u);`,
+    `${first} return ({ Purge: purge }[action] ?? remove)(u);`,
+    `${first} switch (action) { case forbidden: return purge(u); default: return remove(u); }`,
+    `switch (action) { ${cases} default: return purge(u); }`,
+    `switch (action) { ${cases} } return purge(u);`,
+  ])('fails if it is implemented, unless it is guarded: %s', async (body) => {
+    await expect(assertConforms(withoutPurge, adapterOf(body))).rejects.toThrow(
+      /accepted Purge.*must return false/,
+    );
+    const guarded = body.replace('purge', '(() => false)').replace(" && u === 'guest'", '');
+    expect(await untestedSteps(withoutPurge, adapterOf(guarded))).toEqual([]);
   });
 });

@@ -157,7 +157,7 @@ async function runBehaviour(
     const label = run.failed?.label;
     if (strict || label === undefined) return { ...run, rejections };
     const hasThrown = run.failed?.isUnsupported === true;
-    if (!hasThrown && !(await fallsThrough(context, run))) return { ...run, rejections };
+    if (!hasThrown && !fallsThrough(context, run)) return { ...run, rejections };
     const reason = hasThrown
       ? `the implementation threw instead of rejecting ${label.key}`
       : `the adapter has no branch for ${label.action}; return false for an action that it does not know`;

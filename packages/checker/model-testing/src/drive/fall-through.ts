@@ -1,38 +1,54 @@
-import type { NativeAdapter } from './adapter.js';
-import { type DriveContext, type RunOutcome, runPlan } from './run.js';
-
-const unknownAction = 'SynodUnknownAction';
+import type { DriveContext, RunOutcome } from './run.js';
 
 /**
  * Whether a failure shows only that the adapter has no branch for an action. The generated types omit an action that no
- * state enables, so a correct adapter may ignore it, or take it for the action of its last branch. The run is repeated
- * under other names to tell that from a program that implements the forbidden action.
+ * state enables, so a correct adapter may ignore it, or take it for the action of its last branch.
+ *
+ * No request can tell that from a last branch that implements the forbidden action, so the evidence is the source of
+ * `step`. If it is not understood, the failure stands.
  */
-export async function fallsThrough(context: DriveContext, { failed }: RunOutcome): Promise<boolean> {
-  const { adapter, labels, neverEnabled } = context;
-  if (failed?.kind !== 'not-allowed' || failed.label === undefined || !neverEnabled.has(failed.label))
-    return false;
+export function fallsThrough(
+  { adapter, labels, neverEnabled }: DriveContext,
+  { failed }: RunOutcome,
+): boolean {
+  if (failed?.kind !== 'not-allowed' || failed.label === undefined) return false;
   const { action } = failed.label;
-  const known = new Set(labels.filter((label) => !neverEnabled.has(label)).map((label) => label.action));
-  if (known.has(action)) return false;
-  /** @param name replaces the action. Without it, the request is accepted and nothing is done */
-  const outcomeAs = async (name?: string): Promise<string | undefined> => {
-    const renaming: NativeAdapter = {
-      reset: (initial) => adapter.reset(initial),
-      observe: () => adapter.observe(),
-      step(requested, params, expected) {
-        if (requested !== action) return adapter.step(requested, params, expected);
-        return name === undefined || adapter.step(name, params, expected);
-      },
-    };
-    const control = { ...context, adapter: renaming, onStep: () => {} };
-    // A program may answer a made-up request with anything.
-    const run = await runPlan(control, failed.plan, undefined).catch(() => undefined);
-    return run?.failed && `${run.failed.message} ${run.trace.at(-1)}`;
-  };
-  const outcome = await outcomeAs(action);
-  if (outcome === undefined) return false;
-  for (const name of [undefined, ...known])
-    if ((await outcomeAs(name)) === outcome) return (await outcomeAs(unknownAction)) === outcome;
-  return false;
+  const known = labels.filter((label) => !neverEnabled.has(label)).map((label) => label.action);
+  if (known.includes(action)) return false;
+  const branches = readBranches(String(adapter.step));
+  if (branches === undefined || branches.names.has(action)) return false;
+  // If every known action has its own branch, any further code is there for a forbidden one.
+  return known.some((name) => !branches.names.has(name)) || endsWithBranches(branches.outline);
+}
+
+const stringOrComment = /((["'`])(?:\\.|(?!\2)[^\\])*\2)|\/\/[^\n]*|\/\*.*?\*\//gs;
+const firstParameter = /^[\w\s]*\(\s*(\w+)\s*[,)]/;
+
+/**
+ * The names that a function compares its first parameter with, and its source with each comparison replaced by `@`.
+ * Undefined if it uses the parameter in any other way, such as passing it on.
+ */
+function readBranches(source: string): { names: ReadonlySet<string>; outline: string } | undefined {
+  const code = source.replace(stringOrComment, '$1');
+  const [head, parameter] = firstParameter.exec(code) ?? [];
+  if (head === undefined) return undefined;
+  const comparison = new RegExp(String.raw`\b(?:${parameter}\s*===?|case)\s*["'](\w+)["'](?=\s*[):?|])`, 'g');
+  const outline = code
+    .slice(head.length)
+    .replace(comparison, '@')
+    .replace(new RegExp(String.raw`\bswitch\s*\(${parameter}\)`, 'g'), 'if (@)')
+    // What remains of `action satisfies 'Name'`.
+    .replace(new RegExp(String.raw`(?<=[;{}]|default:)\s*${parameter}\s*;`, 'g'), '');
+  if (new RegExp(String.raw`\b(?:${parameter}|arguments|case)\b`).test(outline)) return undefined;
+  return { names: new Set(Array.from(code.matchAll(comparison), ([, name]) => name as string)), outline };
+}
+
+/** Whether nothing runs once every comparison has failed. */
+function endsWithBranches(outline: string): boolean {
+  if (/\bdefault\s*:(?!\s*\})/.test(outline)) return false;
+  let rest = outline.replace(stringOrComment, '""').replace(/^[^@]*(?=if\s*\(@)/, '');
+  const innermostBlock = /\{[^{}]*\}/;
+  while (innermostBlock.test(rest)) rest = rest.replace(innermostBlock, '§');
+  const branch = /(?:else\s+)?if\s*\([@|\s]+\)\s*(?:§|[^;\n}]+;?)/g;
+  return /^\s*(?:return true;?\s*)?\}$/.test(rest.replace(branch, ''));
 }
