@@ -59,10 +59,12 @@ const halfRenamed: Variant = {
   read: ({ items = [], total = 0 }) => ({ orders: items, total }),
 };
 const forgetful: Variant = { read: ({ total = 0 }) => ({ orders: [], total }) };
+const truncating: Variant = { read: (stored) => ({ ...stored, orders: stored.orders?.slice(1) ?? [] }) };
 const lossy: Variant = { write: ({ total }) => ({ total }) };
 const counting: Variant = { result: ({ orders }) => orders.length };
 
 const [one, three] = [['a1'], ['a1', 'a2', 'a3']];
+const fromLog = { startFrom: 'log' } as const;
 const crashing = { snapshotOnStop: false };
 
 async function production(code: Code, ids = one, options: Partial<ReplicateOptions> = {}) {
@@ -96,7 +98,8 @@ describe.each([
   test('a misread snapshot stops the member, and the old code brings everything back', async () => {
     const { member, deploy, fill, expectServing } = await production(shop(), ids);
     await fill(isCompacted);
-    for (const fault of [renamed, { ...renamed, machineVersion: 2 }, { ...halfRenamed, machineVersion: 2 }]) {
+    const declared = [renamed, halfRenamed].map((fault) => ({ ...fault, machineVersion: 2 }));
+    for (const fault of [renamed, ...declared, ...(isCompacted ? [] : [halfRenamed, forgetful])]) {
       await deploy(shop(fault));
       for (const id of ids)
         await expect(member(id).stopped).rejects.toMatchObject({ code: 'snapshot-misread' });
@@ -106,19 +109,18 @@ describe.each([
     await expectServing('20+30=50');
   });
 
-  test.each(Object.entries({ halfRenamed, forgetful, lossy }))(
+  test.each(Object.entries({ truncating, lossy, ...(isCompacted && { halfRenamed, forgetful }) }))(
     'the old code brings everything back after restarts of %s code',
     async (_, fault) => {
       const { member, deploy, fill, expectServing, alarms } = await production(shop(counting), ids);
       await fill(isCompacted);
       for (const options of [{}, {}, crashing]) {
         await deploy(shop({ ...fault, ...counting }), ids, options);
+        expect(alarms).toContain('state-unconfirmed');
         await member('a1').execute(1);
       }
-      const isComplete = (await eventually(() => member('a1').read())) === '20+30+1+1+1=53';
-      expect(isComplete || alarms.has('state-unconfirmed')).toBe(true);
-      for (let start = 0; start < 2; start += 1) {
-        await deploy(shop(counting));
+      for (const options of [fault === lossy ? {} : fromLog, {}]) {
+        await deploy(shop(counting), ids, options);
         await expectServing('20+30+1+1+1=53');
       }
     },
@@ -149,7 +151,7 @@ test.each([[one], [three]])('restarts of %j lose nothing that a snapshot leaves 
     await expectServing(`20+30${'+1'.repeat(start + 1)}=${51 + start}`);
   }
   expect(readdirSync(recovery)).toHaveLength(2);
-  await deploy(shop());
+  await deploy(shop(), ids, fromLog);
   await expectServing('20+30+1+1+1=53');
 });
 
@@ -161,7 +163,7 @@ test('startFrom "log" recovers what cannot be told from a change of rules', asyn
   await deploy(shop());
   await expectServing('20+30=0');
   expect([...alarms]).toEqual(['state-unconfirmed']);
-  for (const options of [{ startFrom: 'log' } as const, {}]) {
+  for (const options of [fromLog, {}]) {
     await deploy(shop(), one, options);
     await expectServing('20+30=50');
   }
@@ -184,8 +186,8 @@ test.each(Object.entries({ renamed, lossy }))(
   async (_, fault) => {
     const { deploy, fill, expectServing } = await production(shop(), one, crashing);
     await fill();
-    for (const code of [shop(fault), shop(fault), shop(), shop()]) {
-      await deploy(code, one, { snapshotOnStop: true });
+    for (const [variant, options] of [[fault], [fault], [{}, fromLog], [{}]] as const) {
+      await deploy(shop(variant), one, { snapshotOnStop: true, ...options });
       await expectServing('20+30=50');
     }
   },
@@ -204,6 +206,93 @@ test('new rules with equal results leave earlier commands alone, also on a laggi
     await deploy(code);
   }
   await expectServing('20+30+1+2=71');
+});
+
+test.each(Object.entries({ forgetful, throwing: { read: () => JSON.parse('') } }))(
+  'a restore that was always %s loses nothing, and is reported',
+  async (_, fault) => {
+    const { deploy, fill, expectServing, alarms } = await production(shop(fault));
+    await fill();
+    for (const code of [shop(fault), shop(fault), shop()]) {
+      await deploy(code);
+      await expectServing('20+30=50');
+    }
+    expect([...alarms]).toEqual(['state-unconfirmed']);
+  },
+);
+
+test.each<[string, Variant, string]>([
+  ['a purge', truncating, '30=50'],
+  ['a repair', { read: (stored) => ({ ...stored, total: 51 }) }, '20+30=51'],
+])('%s in restore applies on every member, and outlasts its code', async (_, variant, expected) => {
+  const { member, deploy, fill, expectServing } = await production(shop(), three);
+  await fill();
+  member('a1').takeSnapshot();
+  await until(() => member('a1').status().snapshot > 0);
+  for (const code of [shop(variant), shop()]) {
+    await deploy(code);
+    await member('a1').execute(0);
+    await expectServing(expected);
+  }
+});
+
+test('a new counter starts at the deployment, however much of the log a member has', async () => {
+  const { member, deploy, expectServing } = await production(
+    shop({ factor: 0, write: ({ orders }) => ({ orders }) }),
+    three,
+  );
+  await member('a1').execute(20);
+  member('a1').takeSnapshot();
+  await until(() => member('a1').status().snapshot > 0);
+  await member('a1').execute(30);
+  await deploy(shop());
+  await expectServing('20+30=0');
+});
+
+test('a recovery leaves earlier deployments alone, and can itself be undone', async () => {
+  const { member, deploy, fill, expectServing, recovery } = await production(shop());
+  const current = shop({ factor: 10 });
+  await fill();
+  await deploy(current);
+  await member('a1').execute(1);
+  for (let start = 0; start < 5; start += 1) {
+    await deploy(shop({ ...truncating, factor: 10 }));
+    await member('a1').execute(0);
+  }
+  await deploy(current, one, fromLog);
+  await member('a1').execute(0);
+  await expectServing('20+30+1=60');
+  const startFrom = member('a1').status().index + 1000;
+  await deploy(current, one, { startFrom: 0 });
+  await expectServing('20+30+1=510');
+  await deploy(current, one, { startFrom });
+  await expectServing('20+30+1=60');
+  expect(readdirSync(recovery).length).toBeLessThanOrEqual(7);
+});
+
+test('the last instance from the factory is the live one, after a switch too', async () => {
+  let last = shop()();
+  const { member, deploy, fill } = await production(shop());
+  await fill();
+  await deploy(() => (last = shop({ machineVersion: 2 })()));
+  await until(() => member('a1').status().machineVersion === 2);
+  await member('a1').execute(1);
+  expect(last.query()).toBe('20+30+1=51');
+});
+
+test('a restore that adds to shared state runs once', async () => {
+  const code =
+    (orders: number[] = []): Code =>
+    () => ({
+      apply: (amount) => orders.push(amount),
+      query: () => orders,
+      snapshot: () => [JSON.stringify(orders)],
+      restore: async (chunks) => void orders.push(...JSON.parse(await text(chunks))),
+    });
+  const { member, deploy, expectServing } = await production(code());
+  await member('a1').execute(20);
+  await deploy(code());
+  await expectServing([20]);
 });
 
 /** Its state is whatever its snapshot holds. It converts dollars only if it `converts`. */
@@ -281,7 +370,7 @@ test('a declared version holds the recovery point', async () => {
   await until(() => member('a1').status().machineVersion === 2 && member('a1').status().snapshot > 0);
   await member('a1').execute(1);
   await compact();
-  await deploy(shop({ machineVersion: 2 }), one, { startFrom: 'log' });
+  await deploy(shop({ machineVersion: 2 }), one, fromLog);
   await expectServing('20+30+1=51');
 });
 
@@ -364,7 +453,7 @@ test('the recovery point outlasts the snapshots of a version switch and a member
   await expectServing('20+1=51', rest);
   for (const id of rest)
     await until(() => !readdirSync(join(dir, id)).some((name) => name.startsWith('snapshot')));
-  for (const options of [{ startFrom: 'log' } as const, {}]) {
+  for (const options of [fromLog, {}]) {
     await deploy(shop({ machineVersion: 2 }), rest, options);
     await expectServing('20+30+1=51', rest);
   }

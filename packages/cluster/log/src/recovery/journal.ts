@@ -12,8 +12,10 @@ export interface CommandRun {
 
 /** What the application remembers between starts. It is stored as JSON. */
 export interface RecoveryNotes {
-  /** The index of one more snapshot to keep. */
+  /** The index of the snapshot from which the application has reached its state, if it is not the oldest. */
   readonly anchor?: number | undefined;
+  /** Further snapshots to keep. */
+  readonly deployments?: readonly { readonly index: number }[] | undefined;
   /** Whether the recovery point should outlast one ordinary snapshot. */
   readonly isHeld?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-import { rm, rmdir } from 'node:fs/promises';
+import { rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
 import type { Chunks } from '../snapshots/chunks.js';
@@ -32,6 +32,9 @@ export interface Compaction {
   readonly thresholdBytes: number;
 }
 
+/** A second copy of a larger state would prolong a stop, and might not fit in memory. */
+const maxExaminedBytes = 16_777_216;
+
 const journalName = 'journal';
 const stateName = (index: number): string => `state.${index}`;
 
@@ -48,8 +51,8 @@ export class RecoveryPoint {
   /** Called when the snapshot at this index ends a recovery point that was held. */
   onEnded: ((index: number) => void) | undefined;
   notes: RecoveryNotes = {};
-  /** Replaces `notes` with the next snapshot, which is the first to hold the state of this process. */
-  nextNotes: RecoveryNotes | undefined;
+  /** Examines the snapshot of a graceful stop, and returns the notes to store with it. */
+  onStop: (() => Promise<RecoveryNotes>) | undefined;
   readonly folder: string;
   readonly #dataDir: string;
   #owner = { cluster: '', node: '', disk: '' };
@@ -79,6 +82,14 @@ export class RecoveryPoint {
     return Math.max(this.#stop, this.#compacted);
   }
 
+  /** The indexes of the snapshots that stay until the recovery point ends, in ascending order. */
+  get kept(): readonly number[] {
+    const { anchor = this.#base, deployments = [] } = this.notes;
+    return [...new Set([this.#base, anchor, ...deployments.map(({ index }) => index)])].toSorted(
+      (a, b) => a - b,
+    );
+  }
+
   /** The commands after `base`. A gap in their indexes is that of a forced recovery. */
   get runs(): readonly CommandRun[] {
     return this.#runs;
@@ -106,7 +117,7 @@ export class RecoveryPoint {
     });
   }
 
-  /** Reads the snapshot at `base`, `latest` or the anchor. */
+  /** Reads the snapshot at `latest`, or one that is kept. */
   async *read(index: number): AsyncGenerator<Uint8Array, void, undefined> {
     const own = index === this.#compacted ? await findLogSnapshot(this.#dataDir) : undefined;
     yield* own === undefined ? this.#readOwn(stateName(index)) : readChunks(own.path);
@@ -152,7 +163,8 @@ export class RecoveryPoint {
       if (meta.index <= this.latest) return;
       await writeSnapshot(this.folder, stateName(meta.index), this.#header(meta), serialize());
       this.#stop = meta.index;
-      this.notes = this.nextNotes ?? this.notes;
+      const { size } = await stat(join(this.folder, stateName(meta.index)));
+      if (size <= maxExaminedBytes) this.notes = (await this.onStop?.()) ?? this.notes;
       await this.#save(meta.index);
     });
   }
@@ -175,7 +187,6 @@ export class RecoveryPoint {
       } else {
         await this.#save(index);
         await commit();
-        this.notes = this.nextNotes ?? this.notes;
         [this.#compacted, this.#stop] = [index, 0];
         await this.#save(index);
       }
@@ -200,7 +211,7 @@ export class RecoveryPoint {
     [this.#base, this.#compacted, this.#stop] = [index, index, 0];
     this.#lastIndex = Math.max(this.#lastIndex, index);
     this.#runs = this.#runs.filter((run) => run.index > index);
-    [this.notes, this.nextNotes, this.#isReleased] = [{}, undefined, false];
+    [this.notes, this.#isReleased] = [{}, false];
     // The journal goes first, so that it never names a missing file.
     await rm(join(this.folder, journalName), { force: true });
     await this.#removeAllBut([]);
@@ -209,7 +220,7 @@ export class RecoveryPoint {
 
   async #save(through: number): Promise<void> {
     const { folder, notes } = this;
-    const needed = [this.#base, this.#stop, notes.anchor ?? 0].filter((index) => index > 0).map(stateName);
+    const needed = [...this.kept, this.#stop].filter((index) => index > 0).map(stateName);
     const present = await nodeDisk.list(folder);
     const own = await findLogSnapshot(this.#dataDir);
     const ownName = stateName(own?.index ?? 0);

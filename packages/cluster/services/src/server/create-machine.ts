@@ -1,4 +1,3 @@
-import { crc32 } from 'node:zlib';
 import { RecoveryPoint } from '@synod/log/internal';
 import { renewable } from '../startup/renewable.js';
 import { Startup } from '../startup/startup.js';
@@ -8,6 +7,7 @@ import { createStateMachine, type SessionStateMachine } from '../state/machine.j
 import { prepareRehearsal } from '../state/rehearsal.js';
 import { snapshotDefects } from '../state/snapshot-audit.js';
 import { checkSnapshotRoundTrip } from '../state/snapshot-round-trip.js';
+import { reserveInstances } from '../state/spare-instances.js';
 import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
 import { recordCommands } from './trace-commands.js';
@@ -39,29 +39,36 @@ export async function createMachine(
   const point =
     hasRecoveryPoint && typeof options.data === 'string' ? new RecoveryPoint(options.data) : undefined;
   const failure = new AbortController();
-  let applySource = '';
-  const createPlain = (): StateMachine => {
-    const created = createApplication(create);
-    applySource = created.apply.toString();
-    return created;
-  };
-  const instantiate = await prepareApplication(createPlain, options, reporter);
+  const createPlain = (): StateMachine => createApplication(create);
+  const instances = reserveInstances(createPlain);
+  const instantiate = await prepareApplication(instances.createLive, options, reporter);
   const instance = point && renewable(instantiate, failure.signal);
   const application = instance?.application ?? instantiate(failure.signal);
   const commands = trace && recordCommands(trace);
   const observer = { ...reporter, stopOnError: options.stopOnError, failure };
   const state = createStateMachine(application, observer, commands?.onCommand);
-  if (point !== undefined) state.applyDigest = crc32(applySource);
   const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
   return {
     state,
     application,
     point,
-    versions: new VersionSupport(state, await prepareRehearsal(create, application), reporter.report),
+    versions: new VersionSupport(
+      state,
+      await prepareRehearsal(instances.createCopy, application, () => state.digest !== 0),
+      reporter.report,
+    ),
     startup:
       point &&
       instance &&
-      new Startup({ point, instance, state, options, report: reporter.report, onReadable }),
+      new Startup({
+        point,
+        instance,
+        create: createPlain,
+        state,
+        options,
+        report: reporter.report,
+        onReadable,
+      }),
     snapshot: (divergence) => (restores ?? state).snapshot(divergence),
     async onRestored() {
       commands?.onRestored();

@@ -49,10 +49,11 @@ export interface ReplicateOptions
   /** Whether `stop` takes a snapshot, so that code with other rules leaves the earlier commands alone (default true). */
   readonly snapshotOnStop?: boolean;
   /**
-   * Overrides, for one start, how the member gets its state. `log` replays all commands since the recovery point, and
-   * ignores later snapshots and recorded results. `snapshot` accepts the latest snapshot, even if `restore` drops its data.
+   * Overrides how the member gets its state. `log` rolls a deployment back: it replays the commands from before it, and
+   * ignores later snapshots and recorded results. An index does so from the last kept snapshot up to that index. Set
+   * these for one start. `snapshot` accepts the latest snapshot without a replay, even if `restore` drops its data.
    */
-  readonly startFrom?: 'log' | 'snapshot' | undefined;
+  readonly startFrom?: 'log' | 'snapshot' | number | undefined;
   /**
    * Whether the member stops with `replay-mismatch` if replayed commands give other results than it recorded before its
    * restart (default true). With false, it accepts the new results and the state that comes with them.
@@ -89,10 +90,11 @@ export function toLogOptions(options: ReplicateOptions): LogOptions {
     { snapshotOnStop: 'boolean', checkReplay: 'boolean' },
     'replicate',
   );
-  if (![undefined, 'log', 'snapshot'].includes(options.startFrom))
+  const { startFrom = 0 } = options;
+  if (startFrom !== 'log' && startFrom !== 'snapshot' && !(Number.isSafeInteger(startFrom) && startFrom >= 0))
     throw new RuntimeError(
       'bad-option',
-      `"startFrom" must be "log" or "snapshot", got ${formatValue(options.startFrom)}.`,
+      `"startFrom" must be "log", "snapshot" or an index, got ${formatValue(startFrom)}.`,
     );
   if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
   return Object.fromEntries(

@@ -1,13 +1,15 @@
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RecoveryPoint } from '@synod/log/internal';
+import { RuntimeError } from '@synod/runtime';
 import { decodeCheckEntry } from '../protocol/entry.js';
+import { ServiceError } from '../protocol/errors.js';
 import { firstVersion } from '../state/application.js';
+import { type Image, imageOf, isSame } from '../state/image.js';
 import { createStateMachine, restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import { startInterval } from '../state/result-digest.js';
 import { splitSnapshot } from '../state/snapshot.js';
 import { versionArgument } from '../state/versions.js';
-import { type Image, imageOf, isSame } from './image.js';
 import type { Renewable } from './renewable.js';
 
 /** A replay yields to the event loop this often, so that health checks are answered. */
@@ -30,10 +32,15 @@ export class Rebuilder {
   initial: Image | undefined;
   /** Whether `apply` has thrown an error that an uninitialized variable can cause. */
   hasThrown = false;
+  /** Whether a new instance has turned out not to be in the initial state. */
+  isShared = false;
   readonly #instance: Renewable;
   readonly #point: RecoveryPoint;
   readonly #stopOnError: boolean | undefined;
   #isUsed = false;
+  #lastImage: Image | undefined;
+  /** The index of the snapshot that the machine holds, until a replay changes it. */
+  #restoredAt: number | undefined;
 
   constructor(instance: Renewable, point: RecoveryPoint, stopOnError: boolean | undefined) {
     this.#instance = instance;
@@ -53,6 +60,7 @@ export class Rebuilder {
 
   /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
   async restore(index: number): Promise<void> {
+    if (index === this.#restoredAt) return;
     if (this.#isUsed) await this.#renew();
     this.initial ??= await this.image();
     if (index === 0) return;
@@ -60,6 +68,24 @@ export class Rebuilder {
     const chunks = this.#point.read(index);
     // The application may not read to the end, which would leave the file open.
     await restoreMachine(this.machine, chunks, index).finally(() => chunks.return());
+    this.#restoredAt = index;
+  }
+
+  async imageAt(index: number): Promise<Image | undefined> {
+    await this.restore(index);
+    return (this.#lastImage = await this.image());
+  }
+
+  /** Returns the image of a replay. It is undefined if this code does not understand that snapshot or those commands. */
+  async tryReplay(from: number, to: number): Promise<Image | undefined> {
+    try {
+      await this.restore(from);
+      await this.replayTo(to);
+      return await this.image();
+    } catch (error) {
+      if (error instanceof RuntimeError && error.code === 'damaged-snapshot') throw error;
+      return undefined;
+    }
   }
 
   /** Applies the commands up to this index. */
@@ -69,7 +95,7 @@ export class Rebuilder {
       const count = index - (machine.index ?? 0);
       if (count > 0) machine.skip(count, 'force');
     };
-    this.#isUsed = true;
+    [this.#isUsed, this.#restoredAt] = [true, undefined];
     let sliceStart = performance.now();
     for (const { index, commands } of this.#point.runs) {
       if (index <= (machine.index ?? 0) || index > last) continue;
@@ -86,17 +112,32 @@ export class Rebuilder {
   }
 
   async #renew(): Promise<void> {
-    const { application } = this.#instance;
     this.#instance.renew();
+    if (this.initial !== undefined && !isSame(await imageOfState(this.#createMachine()), this.initial))
+      await this.#resetSharedState();
     this.machine = this.#createMachine();
+    [this.#isUsed, this.#restoredAt] = [false, undefined];
+  }
+
+  /** A program that keeps its state outside the factory gets no fresh state from it. */
+  async #resetSharedState(): Promise<void> {
+    const { application } = this.#instance;
     const bytes = this.initial?.bytes;
-    // A program that keeps its state outside the factory gets no fresh state from it.
-    if (bytes !== undefined && !isSame(await this.image(), this.initial))
-      await application.restore(
-        Readable.from([Buffer.from(bytes)]),
-        ...versionArgument(application, firstVersion),
-      );
-    this.#isUsed = false;
+    this.isShared = true;
+    if (bytes === undefined) return;
+    const [before, restoredAt] = [await this.image(), this.#restoredAt];
+    this.#restoredAt = undefined;
+    await application.restore(
+      Readable.from([Buffer.from(bytes)]),
+      ...versionArgument(application, firstVersion),
+    );
+    if (restoredAt === undefined || !isSame(await this.image(), before) || !isSame(before, this.#lastImage))
+      return;
+    this.#restoredAt = restoredAt;
+    throw new ServiceError(
+      'not-restored',
+      'the instances share their state, and "restore" does not replace it. Create all state inside the factory.',
+    );
   }
 
   #createMachine(): SessionStateMachine {

@@ -5,6 +5,8 @@ import { type QuotaPolicy, quotaPolicy, quotaPolicyOf } from '../state/quota.js'
 export interface Renewable {
   readonly application: StateMachine;
   renew(): void;
+  /** Lets the current instance answer all queries until the work is done. */
+  whileServing<T>(work: () => Promise<T>): Promise<T>;
 }
 
 const methods = {
@@ -26,6 +28,7 @@ const methods = {
 export function renewable(create: (discarded: AbortSignal) => StateMachine, failed: AbortSignal): Renewable {
   let discard = new AbortController();
   let current = create(discard.signal);
+  let serving: StateMachine | undefined;
   failed.addEventListener('abort', () => discard.abort());
   const delegates = Object.keys(methods)
     .filter((name) => typeof Reflect.get(current, name) === 'function')
@@ -33,6 +36,7 @@ export function renewable(create: (discarded: AbortSignal) => StateMachine, fail
   const policy = (): QuotaPolicy => quotaPolicyOf(current) as QuotaPolicy;
   const application: StateMachine = {
     ...Object.fromEntries(delegates),
+    query: (...args) => (serving ?? current).query(...args),
     machineVersion: current.machineVersion,
     [quotaPolicy]: quotaPolicyOf(current) && {
       placeholder: policy().placeholder,
@@ -42,6 +46,10 @@ export function renewable(create: (discarded: AbortSignal) => StateMachine, fail
   };
   return {
     application,
+    whileServing(work) {
+      serving = current;
+      return work().finally(() => (serving = undefined));
+    },
     renew() {
       discard.abort();
       discard = new AbortController();

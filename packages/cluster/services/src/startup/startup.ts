@@ -4,28 +4,32 @@ import type { RecoveryPoint } from '@synod/log/internal';
 import { hasCode } from '../protocol/errors.js';
 import type { EventReporter } from '../server/event-reporter.js';
 import type { ReplicateOptions } from '../server/options.js';
+import type { StateMachine } from '../state/application.js';
 import type { StoredDivergenceRecord } from '../state/divergence-record.js';
+import { dropsValues, isEmptied } from '../state/image-content.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { initialSessionState } from '../state/sessions.js';
-import { applyDigestIn, decodeSessions, encodeSessions } from '../state/snapshot.js';
+import { decodeSessions, encodeSessions } from '../state/snapshot.js';
 import { requireVersion } from '../state/versions.js';
 import {
+  acceptSnapshot,
   type Choice,
-  changedSnapshot,
   chooseState,
-  doubtAbout,
   type Evidence,
   misreadError,
-  type Notes,
-  withDoubt,
+  warnings,
 } from './choose-state.js';
-import { isEmptied } from './image.js';
+import { type Notes, type StartFrom, withDeployment } from './notes.js';
 import { imageOfState, Rebuilder } from './rebuilder.js';
+import { recoverState } from './recover.js';
 import type { Renewable } from './renewable.js';
+import { recordRoundTrip } from './round-trip.js';
 
 export interface StartupOptions {
   readonly point: RecoveryPoint;
   readonly instance: Renewable;
+  /** Creates an instance without the determinism check. */
+  readonly create: () => StateMachine;
   readonly state: SessionStateMachine;
   readonly options: ReplicateOptions;
   readonly report: EventReporter['report'];
@@ -53,6 +57,8 @@ export class Startup {
         `the state from before index ${index} can no longer be rebuilt`,
       );
     this.#rebuilder = new Rebuilder(context.instance, context.point, context.options.stopOnError);
+    if (context.options.startFrom !== 'snapshot')
+      context.point.onStop = () => recordRoundTrip(context.point, context.create, this.#rebuilder.initial);
   }
 
   /**
@@ -73,17 +79,14 @@ export class Startup {
     if (latest > 0) await onRestored(await this.#rebuild(startFrom), latest);
     else {
       await this.#rebuilder.restore(0);
-      const notes: Notes = { isInherited: index > 0 };
-      point.notes = notes;
       state.index = 0;
     }
-    if (startFrom !== undefined) {
+    if (startFrom !== undefined && !this.isRollback) {
       const notes: Notes = { ...point.notes, override: { startFrom, index: latest } };
       await point.annotate(notes);
     }
-    // A declared version behaves like the old code until its switch, so no comparison has found it changed.
     if (index > 0 && state.supportedVersion > state.version) point.notes = { ...point.notes, isHeld: true };
-    if (startFrom === 'log' && index > latest) this.isRollback = true;
+    if (startFrom !== undefined && startFrom !== 'snapshot' && index > latest) this.isRollback = true;
     point.isPaused = false;
     onReadable();
     // The caller of `replicate` continues before the next command is applied.
@@ -107,13 +110,14 @@ export class Startup {
     if (stored && restored && point.latest === index && stored.unordered !== restored.unordered) {
       if (options.startFrom !== 'snapshot' && isEmptied(stored, restored, this.#rebuilder.initial))
         throw misreadError(index);
-      await point.annotate(withDoubt({}, doubtAbout(index, stored, restored)));
-      this.#warn(changedSnapshot);
+      const isLossy = dropsValues(stored, restored, this.#rebuilder.initial);
+      await point.annotate(withDeployment({}, { index, from: index, isLossy }));
+      this.#warn('changedSnapshot');
     }
     state.index = index;
   }
 
-  async #rebuild(startFrom: Evidence['startFrom']): Promise<StoredDivergenceRecord | undefined> {
+  async #rebuild(startFrom: StartFrom | undefined): Promise<StoredDivergenceRecord | undefined> {
     const { point, state, instance, report } = this.#context;
     const { base, latest, notes } = point;
     const rebuilder = this.#rebuilder;
@@ -121,26 +125,27 @@ export class Startup {
     const sessions = { ...initialSessionState(), unordered: state.unordered };
     const record = decodeSessions(sessionTable, sessions);
     requireVersion(instance.application, sessions.version);
-    const hasSameApply = applyDigestIn(sessionTable) === state.applyDigest;
-    const choice = await this.#choose({
-      rebuilder,
-      notes,
-      base,
-      latest,
-      stored,
-      sessions,
-      hasSameApply,
-      startFrom,
-    });
+    const evidence = { rebuilder, notes, from: notes.anchor ?? base, latest, stored };
+    const choice = await this.#attemptTwice(
+      () => this.#choose(startFrom, evidence),
+      sessions.digest,
+      evidence,
+    );
+    const from = choice.notes.anchor ?? base;
+    // A declared version behaves like the old code until its switch, so no comparison has found it changed.
+    const version = state.supportedVersion;
+    await point.annotate(
+      version > sessions.version
+        ? withDeployment(choice.notes, { index: latest, from, version })
+        : choice.notes,
+    );
     this.isRollback = choice.source === 'rollback';
-    if (this.isRollback) {
-      // Until a snapshot holds this state, the next start must reach the same conclusion.
-      point.nextNotes = choice.notes;
+    if (this.isRollback || (startFrom ?? 'snapshot') !== 'snapshot') {
       const detail =
-        'the state was rebuilt from the recovery point. Commands since the last deployment were executed again by ' +
-        'this code, so their results may differ from those that clients received';
+        `the state was rebuilt from index ${from}. This code has executed the later commands again, so their results ` +
+        `may differ from those that clients received. "startFrom" accepts these indexes: ${point.kept.join(', ')}`;
       report('warn', 'state-rebuilt', detail);
-    } else await point.annotate(choice.notes);
+    }
     if (choice.source === 'snapshot') await point.adoptStop();
     if (choice.warning !== undefined) this.#warn(choice.warning);
     // The stored table has the results as clients received them, even if this code words them differently.
@@ -150,16 +155,24 @@ export class Startup {
     return record;
   }
 
+  #choose(startFrom: StartFrom | undefined, evidence: Evidence): Promise<Choice> {
+    if (startFrom === undefined) return chooseState(evidence);
+    if (startFrom === 'snapshot') return acceptSnapshot(evidence);
+    return recoverState(startFrom, this.#context.point.kept, evidence);
+  }
+
   /**
    * `restore` and `apply` may use variables that the program initializes only after `replicate`. If they throw, the
    * program therefore continues, and they get a second attempt.
    */
-  async #choose(evidence: Evidence): Promise<Choice> {
-    const { state, onReadable } = this.#context;
+  async #attemptTwice(choose: () => Promise<Choice>, results: number, evidence: Evidence): Promise<Choice> {
+    const { state, instance, onReadable } = this.#context;
     const rebuilder = this.#rebuilder;
     try {
-      const choice = await chooseState(evidence);
-      if (!rebuilder.hasThrown || choice.hasSameResults === true) return choice;
+      const choice = await choose();
+      // The recorded results may include such errors.
+      if (!rebuilder.hasThrown || (choice.source === 'replay' && rebuilder.machine.digest === results))
+        return choice;
       decodeSessions(encodeSessions(rebuilder.machine), state);
       state.index = evidence.latest;
     } catch (error) {
@@ -173,13 +186,12 @@ export class Startup {
     }
     onReadable();
     await sleep(setupMs);
-    state.index = undefined;
-    return chooseState(evidence);
+    if (state.index === 0 || rebuilder.isShared) state.index = undefined;
+    return instance.whileServing(choose);
   }
 
-  #warn(reason: string): void {
+  #warn(warning: keyof typeof warnings): void {
     const { report, point } = this.#context;
-    const remedy = `Check the data. If any is missing, start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point in ${point.folder}`;
-    report('warn', 'state-unconfirmed', `${reason}. ${remedy}`);
+    report('warn', 'state-unconfirmed', `at index ${point.latest}, ${warnings[warning]}`);
   }
 }

@@ -33,8 +33,6 @@ export interface SessionStateMachine extends SessionState {
   abandon(reason: unknown): void;
   /** The highest version that the application supports. */
   readonly supportedVersion: number;
-  /** A checksum of the source text of `apply`. It is only a hint, because it misses the functions that `apply` calls. */
-  applyDigest?: number;
   /**
    * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
    * have used them.
@@ -149,7 +147,7 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      const sessionTable = encodeSessions(state, divergence, state.applyDigest);
+      const sessionTable = encodeSessions(state, divergence);
       return snapshotChunks(sessionTable, application, state.version, failed);
     },
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
@@ -379,7 +377,8 @@ export async function restoreMachine(
     const detail = error instanceof Error ? error.message : String(error);
     const failure = new ServiceError(
       'not-restored',
-      `the state machine failed to restore a snapshot: ${detail}. Start the code that wrote it, or code with a corrected "restore".`,
+      `the state machine failed to restore a snapshot: ${detail}. Start the code that wrote it, or code with a corrected "restore". ` +
+        'If the snapshot itself is wrong, start once with the option startFrom: "log".',
     );
     failure.cause = error;
     throw failure;

@@ -16,7 +16,7 @@ function account(data = { balance: 1 }): StateMachine {
 
 async function rehearse(create: () => StateMachine, commands = 1) {
   const live = create();
-  const rehearsal = await prepareRehearsal(create, live);
+  const rehearsal = await prepareRehearsal(create, live, () => commands > 0);
   for (let i = 0; i < commands; i += 1) live.apply('', {} as CommandContext);
   const outcome = await rehearsal(1, 2);
   expect(live.query('')).toBe(1 + commands);
@@ -47,6 +47,13 @@ test.each([
   const data = { balance: 1 };
   expect(await rehearse(() => account(data), commands)).toBe(expected);
   expect(await rehearse(() => account(Object.assign(data, { balance: 1 })), commands)).toBe(expected);
+});
+
+test('a state that has outlasted the process is not migrated', async () => {
+  const data = { balance: 7 };
+  const create = () => ({ ...account(data), migrate: fail });
+  const rehearsal = await prepareRehearsal(create, create(), () => true);
+  expect(await rehearsal(1, 2)).toEqual({ type: 'impossible' });
 });
 
 test('a factory with only one instance is not rehearsed', async () => {

@@ -2,7 +2,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
-import { createApplication, firstVersion, type StateMachine } from './application.js';
+import { firstVersion, type StateMachine } from './application.js';
+import { imageOf } from './image.js';
+import { hasValues } from './image-content.js';
 import { snapshotChunks } from './snapshot.js';
 import { addSerializedValue } from './v8-digest.js';
 import { supportedVersion, switchVersion, versionArgument } from './versions.js';
@@ -28,8 +30,11 @@ const bytesPerTurn = 1_048_576;
  * Call it before the live instance changes. An instance that is never used serves as a witness: if its snapshot
  * changes, the factory's instances share their state, and migrating a copy would migrate the live state too.
  */
-export async function prepareRehearsal(factory: () => StateMachine, live: StateMachine): Promise<Rehearsal> {
-  const create = (): StateMachine => createApplication(factory);
+export async function prepareRehearsal(
+  create: () => StateMachine,
+  live: StateMachine,
+  hasExecuted: () => boolean,
+): Promise<Rehearsal> {
   let witness = live;
   try {
     if (supportedVersion(live) > firstVersion) witness = create();
@@ -47,6 +52,9 @@ export async function prepareRehearsal(factory: () => StateMachine, live: StateM
     let outcome: RehearsalOutcome = { type: 'passed' };
     try {
       chunks = await save(live, from);
+      // A state in a file is already there when the witness is created, so the witness has not seen it change.
+      const isPersistent = hasExecuted() && digestOf(chunks) === (await observe(from));
+      if (isPersistent && hasValues(await imageOf(copies(chunks)))) return { type: 'impossible' };
       const ms = timeout.ms + chunks.reduce((sum, { length }) => sum + length, 0) / timeout.bytesPerMs;
       await withTimeout(ms, switchCopy(create, chunks, from, to), () => '"snapshot" or "restore" timed out');
     } catch (error) {

@@ -88,6 +88,7 @@ export class ReplayCheck {
       `this code gives other results than the log has recorded for the commands before index ${contradicted.index}, ` +
         'so it would change what clients were told. Nothing is lost: start the previous code, let it serve a read, ' +
         'stop it with stop(), and deploy again. To change the rules of "apply", declare a "machineVersion". ' +
+        'To roll back code that has lost data, start once with the option startFrom: "log". ' +
         'If the code is unchanged, "apply" is not deterministic, or "restore" changes the state, for example the order of its items. ' +
         'To accept the new results, start once with "checkReplay: false", let it serve a read, and stop it with stop().',
     );

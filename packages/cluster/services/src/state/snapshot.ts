@@ -29,7 +29,6 @@ interface StoredSessions {
   readonly unordered?: SessionState['unordered'];
   readonly divergence?: StoredDivergenceRecord;
   readonly recentDigest?: number | undefined;
-  readonly applyDigest?: number;
 }
 
 /**
@@ -41,7 +40,6 @@ const formats = { first: 1, upgraded: 2, versioned: 3 };
 export function encodeSessions(
   { sessions, ended, digest, recentDigest, unordered, isLowDisk, isUpgraded, version }: SessionState,
   divergence?: StoredDivergenceRecord,
-  applyDigest?: number,
 ): Uint8Array {
   const stored: StoredSessions = {
     format: isUpgraded ? formats.upgraded : formats.first,
@@ -57,14 +55,8 @@ export function encodeSessions(
     ...(isLowDisk && { isShort: true }),
     ...(version > firstVersion && { format: formats.versioned, version, isUpgraded }),
     ...(divergence && { divergence, recentDigest, unordered }),
-    ...(divergence && applyDigest !== undefined && { applyDigest }),
   };
   return encodeData(stored);
-}
-
-/** The `applyDigest` of the code that wrote a session table, if it is recorded. */
-export function applyDigestIn(sessionTable: Uint8Array): number | undefined {
-  return (decodeData(sessionTable) as StoredSessions).applyDigest;
 }
 
 /**
