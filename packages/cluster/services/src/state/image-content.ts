@@ -130,7 +130,6 @@ const maxFieldDepth = 4;
 
 function split(field: Field, depth: number): readonly Field[] {
   if (isDeepStrictEqual(field.restored, field.replayed)) return [];
-  const keysOf = (value: unknown): string[] => (typeof value === 'object' ? Object.keys(value ?? {}) : []);
   const keys = new Set(keysOf(field.initial));
   // Further keys make it a collection.
   if (depth === 0 || keys.size === 0 || keysOf(field.replayed).some((key) => !keys.has(key))) return [field];
@@ -138,6 +137,10 @@ function split(field: Field, depth: number): readonly Field[] {
     const parts = Object.entries(field).map(([name, value]) => [name, Reflect.get(Object(value), key)]);
     return split(Object.fromEntries(parts) as Field, depth - 1);
   });
+}
+
+function keysOf(value: unknown): readonly string[] {
+  return typeof value === 'object' ? Object.keys(value ?? {}) : [];
 }
 
 function isReset({ restored, initial }: Field): boolean {
