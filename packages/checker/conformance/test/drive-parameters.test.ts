@@ -201,6 +201,9 @@ describe('an action that the generated types omit', () => {
     "switch (action) { case 'Create': return create(u); default: return remove(u); }",
     `switch (action) { ${cases} }`,
     `switch (action) { ${cases} default: action; }`,
+    `switch (action) { ${cases} default: break; }`,
+    "if (action !== 'Create') return remove(u); return create(u);",
+    `if (!u) throw new Error('action without a user'); ${first} return remove(u);`,
     both,
     `${both} return true;`,
   ])('is listed if it has no branch: %s', async (body) => {
@@ -219,6 +222,7 @@ describe('an action that the generated types omit', () => {
 
   it.each([
     `${both} return purge(u);`,
+    `${both} if (action !== 'Delete') return purge(u);`,
     `${both} else { return purge(u); }`,
     `${both} if (purge(u) === false && u === 'guest') return false;`,
     `${first} return action === 'Purge' ? purge(u) : remove(u);`,

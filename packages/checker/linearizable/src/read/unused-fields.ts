@@ -48,7 +48,8 @@ export function findUnusedFields(events: readonly ParsedEvent[]): readonly Unuse
 
 const returnsValue = /^(?:read|get|dequeue|drain|holds)$/;
 const namesResult = /^(?:out|output|results?|responses?|ret|return|returned)$/i;
-const namesLatency = /^(?:latency|elapsed|took|rtt)(?:time)?(?:[mun]?s|millis|micros|nanos|seconds)?$/;
+const namesLatency =
+  /^(?:latency|elapsed|took|rtt|duration(?=.))(?:time)?(?:[mun]?s|millis|micros|nanos|seconds)?$/;
 const namesMetadata: readonly RegExp[] = [
   /^(?:duration|time|timestamp|ts|(?:start|started|end|ended|finished|completed)(?:at|time))(?:[mun]s)?$/,
   /^(?:node|server|host|replica|client|worker|thread)(?:id|name)?$/,

@@ -32,10 +32,15 @@ function readBranches(source: string): { names: ReadonlySet<string>; outline: st
   const code = source.replace(stringOrComment, '$1');
   const [head, parameter] = firstParameter.exec(code) ?? [];
   if (head === undefined) return undefined;
-  const comparison = new RegExp(String.raw`\b(?:${parameter}\s*===?|case)\s*["'](\w+)["'](?=\s*[):?|])`, 'g');
+  const comparison = new RegExp(
+    String.raw`\b(?:${parameter}\s*[=!]==?|case)\s*["'](\w+)["'](?=\s*[):?|])`,
+    'g',
+  );
   const outline = code
     .slice(head.length)
-    .replace(comparison, '@')
+    .replace(comparison, (match) => (match.includes('!') ? '!@' : '@'))
+    // A template may use the parameter.
+    .replace(stringOrComment, (text) => (text.startsWith('`') ? text : '""'))
     .replace(new RegExp(String.raw`\bswitch\s*\(${parameter}\)`, 'g'), 'if (@)')
     // What remains of `action satisfies 'Name'`.
     .replace(new RegExp(String.raw`(?<=[;{}]|default:)\s*${parameter}\s*;`, 'g'), '');
@@ -45,7 +50,7 @@ function readBranches(source: string): { names: ReadonlySet<string>; outline: st
 
 /** Whether nothing runs once every comparison has failed. */
 function endsWithBranches(outline: string): boolean {
-  if (/\bdefault\s*:(?!\s*\})/.test(outline)) return false;
+  if (/\bdefault\s*:(?!\s*(?:break;?\s*)?\})/.test(outline)) return false;
   let rest = outline.replace(stringOrComment, '""').replace(/^[^@]*(?=if\s*\(@)/, '');
   const innermostBlock = /\{[^{}]*\}/;
   while (innermostBlock.test(rest)) rest = rest.replace(innermostBlock, '§');
