@@ -280,6 +280,42 @@ test('the last instance from the factory is the live one, after a switch too', a
   expect(last.query()).toBe('20+30+1=51');
 });
 
+/** Its total lives outside the factory, and `restore` derives it. */
+function sharedTotal(total = 0): Code {
+  return () => {
+    let orders: number[] = [];
+    return {
+      apply: (amount) => [orders.push(amount), (total += amount)],
+      query: () => total,
+      snapshot: () => [JSON.stringify(orders)],
+      async restore(chunks) {
+        orders = JSON.parse(await text(chunks));
+        total = orders.reduce((a, b) => a + b, 0);
+      },
+    };
+  };
+}
+
+test('a replay does not add to a variable that restore has set', async () => {
+  const { member, deploy, expectServing } = await production(sharedTotal());
+  await member('a1').execute(20);
+  await deploy(sharedTotal());
+  await expectServing(20);
+});
+
+test('a member that was rolled back does not pass its incomplete snapshot on', async () => {
+  const { member, deploy, stop, fill, expectServing } = await production(shop(), three);
+  await fill();
+  await deploy(shop({ write: (state) => ({ ...state, orders: [] }) }), ['a1']);
+  await stop('a3');
+  await member('a1').execute(1);
+  await stop('a1', 'a2');
+  await deploy(shop(), ['a1', 'a3']);
+  await expectServing('20+30+1=51', ['a3']);
+  await deploy(shop(), three, fromLog);
+  await expectServing('20+30+1=51');
+});
+
 test('a restore that adds to shared state runs once', async () => {
   const code =
     (orders: number[] = []): Code =>

@@ -42,33 +42,26 @@ export async function createMachine(
   const createPlain = (): StateMachine => createApplication(create);
   const instances = reserveInstances(createPlain);
   const instantiate = await prepareApplication(instances.createLive, options, reporter);
-  const instance = point && renewable(instantiate, failure.signal);
+  const instance = point && renewable(instantiate, createPlain, failure.signal);
   const application = instance?.application ?? instantiate(failure.signal);
   const commands = trace && recordCommands(trace);
   const observer = { ...reporter, stopOnError: options.stopOnError, failure };
   const state = createStateMachine(application, observer, commands?.onCommand);
   const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
+  const startup =
+    point &&
+    instance &&
+    new Startup({ point, instance, state, options, report: reporter.report, onReadable });
   return {
     state,
     application,
     point,
     versions: new VersionSupport(
       state,
-      await prepareRehearsal(instances.createCopy, application, () => state.digest !== 0),
+      await prepareRehearsal(instances.createCopy, application, () => startup?.mayBePersistent === true),
       reporter.report,
     ),
-    startup:
-      point &&
-      instance &&
-      new Startup({
-        point,
-        instance,
-        create: createPlain,
-        state,
-        options,
-        report: reporter.report,
-        onReadable,
-      }),
+    startup,
     snapshot: (divergence) => (restores ?? state).snapshot(divergence),
     async onRestored() {
       commands?.onRestored();

@@ -1,6 +1,13 @@
 import { hasCode, ServiceError } from '../protocol/errors.js';
 import { type Image, isSame, isSameUnordered } from '../state/image.js';
-import { dropsValues, isEmptied, losesField, onlyFillsFields, resetsField } from '../state/image-content.js';
+import {
+  dropsValues,
+  isEmptied,
+  isLossy,
+  losesField,
+  onlyFillsFields,
+  resetsField,
+} from '../state/image-content.js';
 import { type Notes, withDeployment } from './notes.js';
 import type { Rebuilder } from './rebuilder.js';
 
@@ -18,6 +25,11 @@ export interface Choice {
   /** A `rollback` is a replay that overrules what other code has stored and reported since. */
   readonly source: 'replay' | 'snapshot' | 'rollback';
   readonly notes: Notes;
+  /**
+   * Whether lagging members need the snapshot, because this code may give the commands before it another effect. That
+   * ends their own recovery points.
+   */
+  readonly isForPeers?: boolean;
   /** Why the state cannot be confirmed. */
   readonly warning?: keyof typeof warnings | undefined;
 }
@@ -25,9 +37,15 @@ export interface Choice {
 const recovery =
   'Check the data. If any is missing, start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point';
 
-export const warnings: Readonly<Record<'changedSnapshot' | 'changedReplay' | 'unreadable', string>> = {
+export const warnings: Readonly<
+  Record<'changedSnapshot' | 'changedReplay' | 'unreadable' | 'rolledBack' | 'shared', string>
+> = {
   changedSnapshot: `this code restores a snapshot into a state whose own snapshot is different. Either the format has changed, or "restore" or "snapshot" loses data. ${recovery}`,
   changedReplay: `a replay of the log does not give the state in the latest snapshot, so the snapshot is used. Either the rules have changed, or that snapshot is incomplete. ${recovery}`,
+  rolledBack:
+    'the last deployment has dropped data that this code would have kept, and the state still lacks it. To bring it back, start all members once with the option startFrom: "log"',
+  shared:
+    'the snapshot was not compared with the log, because the factory does not create independent instances. Create all state inside the factory, or set the option startFrom: "snapshot". If data is missing, start once with startFrom: 0',
   unreadable:
     'this code does not restore its own snapshot as it was, so the log was replayed instead. Correct "restore" and "snapshot" before compaction ends the recovery point. If "restore" changes the state on purpose, set the option startFrom: "snapshot"',
 };
@@ -45,27 +63,36 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
     if (hasCode(error, 'not-restored') && restoresLikeWriter(undefined, evidence)) return undefined;
     throw error;
   });
-  const replayed = from === latest ? undefined : await rebuilder.tryReplay(from, latest);
+  const isShared = from < latest && (await sharesState(restored, evidence));
+  const replayed = from === latest || isShared ? undefined : await rebuilder.tryReplay(from, latest);
   if (isSame(replayed, stored) && restoresLikeWriter(restored, evidence)) {
     const warning = isSameUnordered(restored, stored) ? undefined : 'unreadable';
     return { source: 'replay', notes, warning };
   }
-  if (restored && replayed && (await isRollback(restored, replayed, evidence))) {
-    await rebuilder.replayTo(latest);
-    return rollBack(from, evidence);
-  }
+  if (restored && replayed && !isSame(replayed, restored) && (await precedesLoss(evidence)))
+    return undoLoss(restored, replayed, evidence);
   if (restored && isMisread(restored, replayed, evidence)) throw misreadError(latest);
+  if (isShared) return keepSnapshot(restored, evidence, 'shared');
   const source = isSame(replayed, restored) ? 'replay' : 'snapshot';
   if (source === 'snapshot') await rebuilder.restore(latest);
   return conclude(source, restored, from === latest ? restored : replayed, evidence);
 }
 
+async function sharesState(restored: Image | undefined, { rebuilder, notes }: Evidence): Promise<boolean> {
+  return (
+    (notes.isShared === true && isSame(restored, rebuilder.initial)) || rebuilder.detectSharing(restored)
+  );
+}
+
 /** Implements `startFrom: 'snapshot'`. */
 export async function acceptSnapshot(evidence: Evidence): Promise<Choice> {
-  const { rebuilder, notes, latest, stored } = evidence;
-  const isFaithful = isSameUnordered(await rebuilder.imageAt(latest), stored);
-  const noted = isFaithful ? notes : withDeployment(notes, { index: latest, from: evidence.from });
-  return { source: 'snapshot', notes: { ...noted, anchor: latest } };
+  return keepSnapshot(await evidence.rebuilder.imageAt(evidence.latest), evidence);
+}
+
+/** Concludes without a replay, and so without knowing whether the rules have changed. */
+function keepSnapshot(restored: Image | undefined, evidence: Evidence, reason?: 'shared'): Choice {
+  const { notes, warning = reason } = conclude('snapshot', restored, evidence.stored, evidence);
+  return { source: 'snapshot', notes, warning, isForPeers: true };
 }
 
 /** The overruled snapshot is kept, in case the rollback is a mistake too. */
@@ -84,16 +111,21 @@ function conclude(
   const { rebuilder, from, latest, stored } = evidence;
   const notes = source === 'snapshot' ? { ...evidence.notes, anchor: latest } : evidence.notes;
   const isFaithful = isSameUnordered(restored, stored);
-  if (isFaithful && isSameUnordered(replayed, stored)) return { source, notes };
+  if (isFaithful && isSameUnordered(replayed, stored))
+    return { source, notes, isForPeers: source === 'snapshot' && !isSame(replayed, stored) };
   const warning = isFaithful ? 'changedReplay' : 'changedSnapshot';
   // Restarts of code that does not reproduce its own snapshots must not displace the snapshots of real deployments.
   const isOwnDefect =
     notes.roundTrip?.index === latest
-      ? !restoresLikeWriter(stored, evidence)
+      ? !notes.roundTrip.isFaithful
       : notes.deployments !== undefined && !isFaithful && isSame(replayed, stored);
   if (isOwnDefect) return { source, notes: { ...notes, isHeld: true }, warning };
-  const isLossy = restored !== undefined && dropsValues(stored, restored, rebuilder.initial);
-  return { source, notes: withDeployment(notes, { index: latest, from, isLossy }), warning };
+  const deployment = {
+    index: latest,
+    from,
+    isLossy: restored !== undefined && isLossy(stored, restored, rebuilder.initial),
+  };
+  return { source, notes: withDeployment(notes, deployment), warning, isForPeers: source === 'snapshot' };
 }
 
 /** Whether the code that wrote the latest snapshot has restored it with this outcome. */
@@ -101,28 +133,36 @@ function restoresLikeWriter(image: Image | undefined, { notes, latest }: Evidenc
   return notes.roundTrip?.index === latest && notes.roundTrip.digest === image?.digest;
 }
 
-/**
- * Whether this is the code from before a deployment that dropped fields, and the replay does no more than fill them.
- * If so, the rebuilder is left at that deployment.
- */
-async function isRollback(restored: Image, replayed: Image, evidence: Evidence): Promise<boolean> {
-  const { rebuilder, notes, from, stored } = evidence;
+/** Whether this code reproduces the snapshot from which the last deployment dropped data. The replay stops there. */
+async function precedesLoss({ rebuilder, notes, from }: Evidence): Promise<boolean> {
   const last = notes.deployments?.at(-1);
   if (last?.isLossy !== true || last.index < from) return false;
-  if (!onlyFillsFields({ stored, restored, replayed, initial: rebuilder.initial })) return false;
-  return isSame(await rebuilder.tryReplay(from, last.index), (await rebuilder.stored(last.index)).image);
+  const { image } = await rebuilder.stored(last.index);
+  return isSameUnordered(await rebuilder.tryReplay(from, last.index), image);
+}
+
+/** The data may have been purged on purpose, so only fields that the snapshot lacks altogether come back unasked. */
+async function undoLoss(restored: Image, replayed: Image, evidence: Evidence): Promise<Choice> {
+  const { rebuilder, from, latest, stored } = evidence;
+  if (onlyFillsFields({ stored, restored, replayed, initial: rebuilder.initial })) {
+    await rebuilder.replayTo(latest);
+    return rollBack(from, evidence);
+  }
+  if (isMisread(restored, replayed, evidence)) throw misreadError(latest);
+  await rebuilder.restore(latest);
+  return { ...conclude('snapshot', restored, replayed, evidence), warning: 'rolledBack', isForPeers: false };
 }
 
 function isMisread(restored: Image, replayed: Image | undefined, evidence: Evidence): boolean {
-  const { rebuilder, from, stored } = evidence;
+  const { rebuilder, notes, from, latest, stored } = evidence;
   const { initial, machine } = rebuilder;
   // No `restore` has had a part in this replay.
   const isComplete = from === 0 && replayed !== undefined;
   if (isSameUnordered(restored, stored) || (isComplete && isSame(replayed, restored))) return false;
   if (isEmptied(stored, restored, initial)) return true;
   if (!dropsValues(stored, restored, initial)) return false;
-  if (replayed && restoresLikeWriter(stored, evidence) && losesField({ stored, restored, replayed, initial }))
-    return true;
+  const wasReadable = notes.roundTrip?.index === latest && notes.roundTrip.isFaithful;
+  if (replayed && wasReadable && losesField({ stored, restored, replayed, initial })) return true;
   // Until its switch, which cannot be undone, a declared version must keep the state as it is.
   return !isComplete && machine.supportedVersion > machine.version && resetsField(stored, restored, initial);
 }

@@ -18,7 +18,11 @@ export interface Deployment {
 export interface Notes extends RecoveryNotes {
   readonly deployments?: readonly Deployment[] | undefined;
   /** The digest of a stop's snapshot after the code that wrote it had restored it. It is absent if `restore` threw. */
-  readonly roundTrip?: { readonly index: number; readonly digest?: number | undefined } | undefined;
+  readonly roundTrip?:
+    | { readonly index: number; readonly digest?: number | undefined; readonly isFaithful: boolean }
+    | undefined;
+  /** Whether a new instance had the state of the live one at a stop. The state may then outlast the process. */
+  readonly isShared?: boolean | undefined;
   /** A choice that stays in force until a later snapshot than the one at `index` holds its outcome. */
   readonly override?: { readonly startFrom: StartFrom; readonly index: number } | undefined;
 }

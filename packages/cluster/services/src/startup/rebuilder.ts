@@ -3,7 +3,6 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RecoveryPoint } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { decodeCheckEntry } from '../protocol/entry.js';
-import { ServiceError } from '../protocol/errors.js';
 import { firstVersion } from '../state/application.js';
 import { type Image, imageOf, isSame } from '../state/image.js';
 import { createStateMachine, restoreMachine, type SessionStateMachine } from '../state/machine.js';
@@ -32,13 +31,12 @@ export class Rebuilder {
   initial: Image | undefined;
   /** Whether `apply` has thrown an error that an uninitialized variable can cause. */
   hasThrown = false;
-  /** Whether a new instance has turned out not to be in the initial state. */
+  /** Whether a new instance has turned out to have the state of another. */
   isShared = false;
   readonly #instance: Renewable;
   readonly #point: RecoveryPoint;
   readonly #stopOnError: boolean | undefined;
   #isUsed = false;
-  #lastImage: Image | undefined;
   /** The index of the snapshot that the machine holds, until a replay changes it. */
   #restoredAt: number | undefined;
 
@@ -61,7 +59,7 @@ export class Rebuilder {
   /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
   async restore(index: number): Promise<void> {
     if (index === this.#restoredAt) return;
-    if (this.#isUsed) await this.#renew();
+    if (this.#isUsed) await this.#renew(index);
     this.initial ??= await this.image();
     if (index === 0) return;
     this.#isUsed = true;
@@ -73,7 +71,16 @@ export class Rebuilder {
 
   async imageAt(index: number): Promise<Image | undefined> {
     await this.restore(index);
-    return (this.#lastImage = await this.image());
+    return this.image();
+  }
+
+  /** Finds out whether a new instance has the state that was just restored, or cannot be created. */
+  async detectSharing(restored: Image | undefined): Promise<boolean> {
+    if (restored === undefined || isSame(restored, this.initial)) return false;
+    const probe = async (): Promise<Image | undefined> =>
+      imageOfState(createStateMachine(this.#instance.createCopy()));
+    this.isShared = isSame(await probe().catch(() => restored), restored);
+    return this.isShared;
   }
 
   /** Returns the image of a replay. It is undefined if this code does not understand that snapshot or those commands. */
@@ -111,32 +118,21 @@ export class Rebuilder {
     skipTo(last);
   }
 
-  async #renew(): Promise<void> {
-    this.#instance.renew();
-    if (this.initial !== undefined && !isSame(await imageOfState(this.#createMachine()), this.initial))
-      await this.#resetSharedState();
-    this.machine = this.#createMachine();
+  async #renew(index: number): Promise<void> {
     [this.#isUsed, this.#restoredAt] = [false, undefined];
+    if (index === 0) await this.#reset().catch(() => {});
+    this.#instance.renew();
+    this.machine = this.#createMachine();
   }
 
-  /** A program that keeps its state outside the factory gets no fresh state from it. */
-  async #resetSharedState(): Promise<void> {
+  /** `restore` may have set variables outside the factory, which a new instance does not reset. */
+  async #reset(): Promise<void> {
     const { application } = this.#instance;
     const bytes = this.initial?.bytes;
-    this.isShared = true;
     if (bytes === undefined) return;
-    const [before, restoredAt] = [await this.image(), this.#restoredAt];
-    this.#restoredAt = undefined;
     await application.restore(
       Readable.from([Buffer.from(bytes)]),
       ...versionArgument(application, firstVersion),
-    );
-    if (restoredAt === undefined || !isSame(await this.image(), before) || !isSame(before, this.#lastImage))
-      return;
-    this.#restoredAt = restoredAt;
-    throw new ServiceError(
-      'not-restored',
-      'the instances share their state, and "restore" does not replace it. Create all state inside the factory.',
     );
   }
 

@@ -35,7 +35,7 @@ async function findOwnStart(kept: readonly number[], evidence: Evidence): Promis
   const { rebuilder, notes } = evidence;
   for (const { index, from } of notes.deployments?.toReversed() ?? []) {
     if (from === undefined) continue;
-    const start = kept.includes(from) ? from : index;
+    const start = kept.findLast((each) => each <= from) ?? kept[0] ?? 0;
     const restored = await rebuilder.tryReplay(index, index);
     const expected =
       start === index ? (await rebuilder.stored(index)).image : await rebuilder.tryReplay(start, index);

@@ -4,6 +4,8 @@ import { type QuotaPolicy, quotaPolicy, quotaPolicyOf } from '../state/quota.js'
 /** An application whose instance can be replaced, so that a start can try more than one way to its state. */
 export interface Renewable {
   readonly application: StateMachine;
+  /** Creates another instance, without the determinism check. */
+  readonly createCopy: () => StateMachine;
   renew(): void;
   /** Lets the current instance answer all queries until the work is done. */
   whileServing<T>(work: () => Promise<T>): Promise<T>;
@@ -25,7 +27,11 @@ const methods = {
 } satisfies Record<Exclude<keyof StateMachine, 'machineVersion'> | 'migrate', true>;
 
 /** @param create receives a signal that is aborted when its instance is replaced, or has failed */
-export function renewable(create: (discarded: AbortSignal) => StateMachine, failed: AbortSignal): Renewable {
+export function renewable(
+  create: (discarded: AbortSignal) => StateMachine,
+  createCopy: () => StateMachine,
+  failed: AbortSignal,
+): Renewable {
   let discard = new AbortController();
   let current = create(discard.signal);
   let serving: StateMachine | undefined;
@@ -46,6 +52,7 @@ export function renewable(create: (discarded: AbortSignal) => StateMachine, fail
   };
   return {
     application,
+    createCopy,
     whileServing(work) {
       serving = current;
       return work().finally(() => (serving = undefined));

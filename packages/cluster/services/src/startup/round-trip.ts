@@ -1,10 +1,10 @@
 import type { RecoveryPoint } from '@synod/log/internal';
 import type { StateMachine } from '../state/application.js';
-import { type Image, isSame } from '../state/image.js';
+import { isSame, isSameUnordered } from '../state/image.js';
 import { createStateMachine } from '../state/machine.js';
 import { withTimeout } from '../util/async.js';
 import type { Notes } from './notes.js';
-import { imageOfState } from './rebuilder.js';
+import { imageOfState, type Rebuilder } from './rebuilder.js';
 
 /** A supervisor allows a stop only so much time. */
 const timeoutMs = 5000;
@@ -16,20 +16,23 @@ const timeoutMs = 5000;
 export async function recordRoundTrip(
   point: RecoveryPoint,
   create: () => StateMachine,
-  initial: Image | undefined,
+  rebuilder: Rebuilder,
 ): Promise<Notes> {
-  const { latest: index, notes } = point;
+  const index = point.latest;
+  const notes: Notes = point.notes;
   const attempt = async (): Promise<Notes> => {
     const machine = createStateMachine(create());
-    // The instances share their state.
-    if (!isSame(await imageOfState(machine), initial)) return notes;
+    const [fresh, { image: stored }] = [await imageOfState(machine), await rebuilder.stored(index)];
+    if (isSame(fresh, stored) && (notes.isShared === true || !isSame(fresh, rebuilder.initial)))
+      return { ...notes, isShared: true };
     const chunks = point.read(index);
     const image = await machine.restore(chunks, index).then(
       () => imageOfState(machine),
       () => undefined,
     );
     await chunks.return();
-    return { ...notes, roundTrip: { index, digest: image?.digest } };
+    const roundTrip = { index, digest: image?.digest, isFaithful: isSameUnordered(image, stored) };
+    return { ...notes, isShared: undefined, roundTrip };
   };
   return withTimeout(timeoutMs, attempt(), () => undefined).catch(() => notes);
 }

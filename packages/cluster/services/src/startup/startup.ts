@@ -4,9 +4,8 @@ import type { RecoveryPoint } from '@synod/log/internal';
 import { hasCode } from '../protocol/errors.js';
 import type { EventReporter } from '../server/event-reporter.js';
 import type { ReplicateOptions } from '../server/options.js';
-import type { StateMachine } from '../state/application.js';
 import type { StoredDivergenceRecord } from '../state/divergence-record.js';
-import { dropsValues, isEmptied } from '../state/image-content.js';
+import { isEmptied, isLossy } from '../state/image-content.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { initialSessionState } from '../state/sessions.js';
 import { decodeSessions, encodeSessions } from '../state/snapshot.js';
@@ -28,8 +27,6 @@ import { recordRoundTrip } from './round-trip.js';
 export interface StartupOptions {
   readonly point: RecoveryPoint;
   readonly instance: Renewable;
-  /** Creates an instance without the determinism check. */
-  readonly create: () => StateMachine;
   readonly state: SessionStateMachine;
   readonly options: ReplicateOptions;
   readonly report: EventReporter['report'];
@@ -58,7 +55,14 @@ export class Startup {
       );
     this.#rebuilder = new Rebuilder(context.instance, context.point, context.options.stopOnError);
     if (context.options.startFrom !== 'snapshot')
-      context.point.onStop = () => recordRoundTrip(context.point, context.create, this.#rebuilder.initial);
+      context.point.onStop = () =>
+        recordRoundTrip(context.point, context.instance.createCopy, this.#rebuilder);
+  }
+
+  /** Whether there is reason to think that the state lives in a file. */
+  get mayBePersistent(): boolean {
+    const { isShared = false }: Notes = this.#context.point.notes;
+    return isShared || this.#context.options.startFrom === 'snapshot';
   }
 
   /**
@@ -110,8 +114,8 @@ export class Startup {
     if (stored && restored && point.latest === index && stored.unordered !== restored.unordered) {
       if (options.startFrom !== 'snapshot' && isEmptied(stored, restored, this.#rebuilder.initial))
         throw misreadError(index);
-      const isLossy = dropsValues(stored, restored, this.#rebuilder.initial);
-      await point.annotate(withDeployment({}, { index, from: index, isLossy }));
+      const deployment = { index, from: index, isLossy: isLossy(stored, restored, this.#rebuilder.initial) };
+      await point.annotate(withDeployment({}, deployment));
       this.#warn('changedSnapshot');
     }
     state.index = index;
@@ -146,7 +150,7 @@ export class Startup {
         `may differ from those that clients received. "startFrom" accepts these indexes: ${point.kept.join(', ')}`;
       report('warn', 'state-rebuilt', detail);
     }
-    if (choice.source === 'snapshot') await point.adoptStop();
+    if (choice.isForPeers === true) await point.adoptStop();
     if (choice.warning !== undefined) this.#warn(choice.warning);
     // The stored table has the results as clients received them, even if this code words them differently.
     decodeSessions(this.isRollback ? encodeSessions(rebuilder.machine, record) : sessionTable, state);

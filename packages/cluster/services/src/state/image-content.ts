@@ -85,8 +85,11 @@ export function dropsValues(stored: Image, restored: Image, initial: Image | und
   return missingValues(stored, restored).size > 0 && added.every((value) => defaults?.has(value) === true);
 }
 
-export function hasValues(image: Image): boolean {
-  return (contentOf(image)?.values.size ?? 0) > 0;
+/** Like `dropsValues`, but an opaque snapshot is judged by its size. */
+export function isLossy(stored: Image, restored: Image, initial: Image | undefined): boolean {
+  return contentOf(stored) === undefined
+    ? restored.size < stored.size
+    : dropsValues(stored, restored, initial);
 }
 
 /** Two opaque formats may differ by this many bytes, plus a factor of two, in how they write an empty state. */

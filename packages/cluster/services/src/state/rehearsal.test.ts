@@ -16,7 +16,7 @@ function account(data = { balance: 1 }): StateMachine {
 
 async function rehearse(create: () => StateMachine, commands = 1) {
   const live = create();
-  const rehearsal = await prepareRehearsal(create, live, () => commands > 0);
+  const rehearsal = await prepareRehearsal(create, live, () => false);
   for (let i = 0; i < commands; i += 1) live.apply('', {} as CommandContext);
   const outcome = await rehearsal(1, 2);
   expect(live.query('')).toBe(1 + commands);
@@ -54,6 +54,20 @@ test('a state that has outlasted the process is not migrated', async () => {
   const create = () => ({ ...account(data), migrate: fail });
   const rehearsal = await prepareRehearsal(create, create(), () => true);
   expect(await rehearsal(1, 2)).toEqual({ type: 'impossible' });
+});
+
+test('a restore that only reorders the new format passes', async () => {
+  const create = (): StateMachine => {
+    let keys = 'ab';
+    return { ...account(), snapshot: () => [keys], restore: (_, v) => void (keys = v === 2 ? 'ba' : 'ab') };
+  };
+  expect(await rehearse(create)).toBe('passed');
+});
+
+test.each([0, 1])('a snapshot with a timestamp is rehearsed after %i commands', async (commands) => {
+  let now = 0;
+  const create = () => ({ ...account(), snapshot: () => [`{"now":${(now += 1)}}`], migrate: fail });
+  expect(await rehearse(create, commands)).toContain('"migrate" failed');
 });
 
 test('a factory with only one instance is not rehearsed', async () => {

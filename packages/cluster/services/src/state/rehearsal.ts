@@ -1,10 +1,9 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
-import { imageOf } from './image.js';
-import { hasValues } from './image-content.js';
+import { imageOf, isSameUnordered } from './image.js';
 import { snapshotChunks } from './snapshot.js';
 import { addSerializedValue } from './v8-digest.js';
 import { supportedVersion, switchVersion, versionArgument } from './versions.js';
@@ -33,7 +32,7 @@ const bytesPerTurn = 1_048_576;
 export async function prepareRehearsal(
   create: () => StateMachine,
   live: StateMachine,
-  hasExecuted: () => boolean,
+  mayBePersistent: () => boolean,
 ): Promise<Rehearsal> {
   let witness = live;
   try {
@@ -46,22 +45,28 @@ export async function prepareRehearsal(
     withTimeout(timeout.ms, save(witness, version), () => undefined).then(digestOf, () => undefined);
   const initial = await observe(firstVersion);
   return async (from, to) => {
-    if ((await observe(firstVersion)) !== initial) return { type: 'impossible' };
+    const current = await observe(firstVersion);
+    // A snapshot with a timestamp changes by itself.
+    const isStable = current === (await sleep(2).then(() => observe(firstVersion)));
+    if (isStable && current !== initial) return { type: 'impossible' };
     const before = await observe(to);
     let chunks: Chunks | undefined;
     let outcome: RehearsalOutcome = { type: 'passed' };
     try {
       chunks = await save(live, from);
       // A state in a file is already there when the witness is created, so the witness has not seen it change.
-      const isPersistent = hasExecuted() && digestOf(chunks) === (await observe(from));
-      if (isPersistent && hasValues(await imageOf(copies(chunks)))) return { type: 'impossible' };
+      if (mayBePersistent() && digestOf(chunks) === (await observe(from))) return { type: 'impossible' };
       const ms = timeout.ms + chunks.reduce((sum, { length }) => sum + length, 0) / timeout.bytesPerMs;
       await withTimeout(ms, switchCopy(create, chunks, from, to), () => '"snapshot" or "restore" timed out');
     } catch (error) {
       outcome = { type: 'failed', reason: error instanceof Error ? error.message : String(error) };
     }
     // Shared state shows only now if no command has changed it yet.
-    if (chunks !== undefined && ((await observe(firstVersion)) !== initial || (await observe(to)) !== before))
+    if (
+      chunks !== undefined &&
+      isStable &&
+      ((await observe(firstVersion)) !== initial || (await observe(to)) !== before)
+    )
       await load(live, chunks, from).catch((error: unknown) => {
         throw new ServiceError(
           'not-restored',
@@ -78,16 +83,23 @@ async function switchCopy(
   from: number,
   to: number,
 ): Promise<void> {
-  const migrate = async (): Promise<Chunks> => {
-    const copy = await load(create(), chunks, from);
-    switchVersion({ version: from }, copy, to);
-    return save(copy, to);
+  const survivesRestore = async (saved: Chunks, version: number): Promise<boolean> => {
+    const again = await save(await load(create(), saved, version), version);
+    return (
+      digestOf(again) === digestOf(saved) ||
+      isSameUnordered(await imageOf(copies(again)), await imageOf(copies(saved)))
+    );
   };
-  const survivesRestore = async (saved: Chunks, version: number): Promise<boolean> =>
-    digestOf(await save(await load(create(), saved, version), version)) === digestOf(saved);
-  // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
-  if (!(await survivesRestore(await migrate(), to)) && (await survivesRestore(chunks, from)))
-    throw new Error(`"snapshot" gives different bytes after "restore" at version ${to}`);
+  const copy = await load(create(), chunks, from);
+  try {
+    switchVersion({ version: from }, copy, to);
+    // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
+    if (!(await survivesRestore(await save(copy, to), to)) && (await survivesRestore(chunks, from)))
+      throw new Error(`"snapshot" gives different bytes after "restore" at version ${to}`);
+  } finally {
+    // `migrate` may have set variables outside the factory, which `restore` derives from the version.
+    await load(copy, chunks, from).catch(() => {});
+  }
 }
 
 /** @returns the application's own chunks */
