@@ -49,8 +49,11 @@ export function createInputFilter(
     const isClient = input.type === 'propose' || input.type === 'barrier';
     if (isPaused) {
       if (isClient) clients.complete(input.id, { type: 'not-executed' });
-    } else if (isReady && (handshake.isParticipating || !requiresLogVoter(input))) host.step(input);
-    else if (isClient) held.push({ input, since: now });
+    } else if (isReady && (handshake.isParticipating || !requiresLogVoter(input))) {
+      // The leader drops a forwarded request that a later one has overtaken.
+      if (isClient) releaseHeld();
+      host.step(input);
+    } else if (isClient) held.push({ input, since: now });
   };
   const releaseHeld = (): void => {
     if (held.length === 0) return;
