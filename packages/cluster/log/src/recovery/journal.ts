@@ -18,6 +18,8 @@ export interface RecoveryNotes {
   readonly deployments?: readonly { readonly index: number }[] | undefined;
   /** Whether the recovery point should outlast one ordinary snapshot. */
   readonly isHeld?: boolean | undefined;
+  /** The choice of a state. Any but `'snapshot'` is a rollback. */
+  readonly override?: { readonly startFrom: 'log' | 'snapshot' | number; readonly index: number } | undefined;
 }
 
 /** Its property names are part of the stored format. */

@@ -1,5 +1,6 @@
 import { rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { nodeDisk, RuntimeError } from '@synod/runtime';
 import type { Chunks } from '../snapshots/chunks.js';
 import { type SnapshotHeader, snapshotVersion } from '../storage/snapshot-file.js';
@@ -8,20 +9,23 @@ import {
   corruptionError,
   findLogSnapshot,
   findSnapshot,
+  isDiskFull,
   isRecoveryFile,
   readChunks,
   recoveryDirectoryName,
   retainFile,
-  type SnapshotRef,
   writeSnapshot,
 } from './files.js';
 import { type CommandRun, decodeJournal, encodeJournal, type RecoveryNotes } from './journal.js';
+import { PostponedWrites } from './postponed-writes.js';
 
 /** What a recovery point needs from the log of the current configuration. */
 export interface RecoveryHost {
   readonly configuration: number;
   /** Tells the log the size of the snapshot that it has not opened itself. */
   readonly onSize: (bytes: number) => void;
+  readonly hasSpaceFor: (bytes: number) => Promise<boolean>;
+  readonly fail: (error: unknown) => void;
   readonly install: (meta: SnapshotMeta, chunks: Chunks) => Promise<void>;
 }
 
@@ -55,6 +59,7 @@ export class RecoveryPoint {
   onStop: (() => Promise<RecoveryNotes>) | undefined;
   readonly folder: string;
   readonly #dataDir: string;
+  readonly #postponed = new PostponedWrites((error) => this.host?.fail(error));
   #owner = { cluster: '', node: '', disk: '' };
   #base = 0;
   #stop = 0;
@@ -114,6 +119,8 @@ export class RecoveryPoint {
       [this.#base, this.#stop, this.#lastIndex, this.#compacted] = [base, stop, through, index];
       this.#runs = stored.runs;
       this.notes = notes;
+      // Each interrupted stop may have left a file of the size of the state.
+      await this.#removeAllBut([journalName, ...this.#neededStates()]);
     });
   }
 
@@ -123,28 +130,34 @@ export class RecoveryPoint {
     yield* own === undefined ? this.#readOwn(stateName(index)) : readChunks(own.path);
   }
 
-  /** Stores notes durably. */
+  /**
+   * Stores notes durably. A full disk only postpones that, because the next start would come to the same conclusions.
+   *
+   * @throws RuntimeError `disk-full` for a rollback, which a crash must not undo
+   */
   annotate(notes: RecoveryNotes): Promise<void> {
     return this.#exclusively(async () => {
       if (JSON.stringify(notes) === JSON.stringify(this.notes)) return;
+      const isRollback =
+        (notes.override?.startFrom ?? 'snapshot') !== 'snapshot' &&
+        !isDeepStrictEqual(notes.override, this.notes.override);
       this.notes = notes;
-      await this.#save(this.latest);
+      try {
+        await this.#save(this.latest);
+      } catch (error) {
+        if (isRollback || !isDiskFull(error)) throw error;
+        this.#postponed.add(() => this.#saveIfSpace());
+      }
     });
   }
 
-  /** Makes the stop snapshot the log's own, so that lagging members receive it instead of the commands before it. */
+  /**
+   * Makes the stop snapshot the log's own, so that lagging members receive it instead of the commands before it. A full
+   * disk postpones that.
+   */
   async adoptStop(): Promise<void> {
-    if (this.#isClosed || this.#stop <= this.#compacted) return;
-    const name = stateName(this.#stop);
-    const { slot, index, configuration } = (await findSnapshot(join(this.folder, name))) as SnapshotRef;
-    // A later configuration starts with a snapshot in any case.
-    if (configuration !== this.host?.configuration) return;
-    await this.host.install({ slot, index }, this.#readOwn(name));
-    await this.#exclusively(async () => {
-      // The two copies can now be one file.
-      const own = await findLogSnapshot(this.#dataDir);
-      if (own?.index === index) await retainFile(own.path, this.folder, name);
-    });
+    const index = this.#stop;
+    if (!(await this.#adoptIfSpace(index))) this.#postponed.add(() => this.#adoptIfSpace(index));
   }
 
   /** Lets the next snapshot count as an ordinary one. */
@@ -158,14 +171,23 @@ export class RecoveryPoint {
     this.#lastIndex = run.index + run.commands.length - 1;
   }
 
-  saveStop(meta: SnapshotMeta, serialize: () => Chunks): Promise<void> {
+  async saveStop(meta: SnapshotMeta, serialize: () => Chunks): Promise<void> {
+    await this.#postponed.cancel();
     return this.#exclusively(async () => {
       if (meta.index <= this.latest) return;
       await writeSnapshot(this.folder, stateName(meta.index), this.#header(meta), serialize());
+      const previous = this.#stop;
       this.#stop = meta.index;
       const { size } = await stat(join(this.folder, stateName(meta.index)));
       if (size <= maxExaminedBytes) this.notes = (await this.onStop?.()) ?? this.notes;
-      await this.#save(meta.index);
+      await this.#save(meta.index).catch(async (error: unknown) => {
+        // Unless the journal has come to name the snapshot, that only takes the space that the next start needs.
+        if ((await findSnapshot(join(this.folder, journalName)))?.index !== meta.index) {
+          this.#stop = previous;
+          await rm(join(this.folder, stateName(meta.index)), { force: true });
+        }
+        throw error;
+      });
     });
   }
 
@@ -196,11 +218,47 @@ export class RecoveryPoint {
   /** Waits for pending writes and prevents further ones, because another process may soon own the directory. */
   async close(): Promise<void> {
     this.#isClosed = true;
+    await this.#postponed.cancel();
     await this.#lastWrite;
   }
 
+  async #saveIfSpace(): Promise<boolean> {
+    if ((await this.host?.hasSpaceFor(this.#commandBytes())) === false) return false;
+    await this.#inOrder(() => this.#save(this.latest));
+    return true;
+  }
+
+  /** @returns false if the disk is too full. That must be known beforehand, because a failed write stops the log */
+  async #adoptIfSpace(index: number): Promise<boolean> {
+    const isObsolete = (): boolean => this.#isClosed || index <= this.#compacted;
+    if (isObsolete()) return true;
+    const { host, folder } = this;
+    const name = stateName(index);
+    const stop = await findSnapshot(join(folder, name));
+    // A later configuration starts with a snapshot in any case.
+    if (stop === undefined || stop.configuration !== host?.configuration) return true;
+    if (!(await host.hasSpaceFor(stop.size))) return false;
+    await host.install({ slot: stop.slot, index }, this.#readOwn(name)).catch((error: unknown) => {
+      if (!isObsolete() && host === this.host) throw error;
+    });
+    await this.#inOrder(async () => {
+      // The two copies can now be one file.
+      const own = this.#isClosed ? undefined : await findLogSnapshot(this.#dataDir);
+      if (own?.index === index) await retainFile(own.path, folder, name);
+    });
+    return true;
+  }
+
+  #commandBytes(): number {
+    return this.#runs.reduce((sum, { size }) => sum + size, 0);
+  }
+
+  #neededStates(): readonly string[] {
+    return [...this.kept, this.#stop].filter((index) => index > 0).map(stateName);
+  }
+
   #isSpent({ isDue, thresholdBytes }: Compaction): boolean {
-    const bytes = this.#runs.reduce((sum, { size }) => sum + size, 0);
+    const bytes = this.#commandBytes();
     // The log may have been nearly due when the code changed.
     if (this.notes.isHeld === true) return bytes >= 2 * thresholdBytes;
     return isDue || this.#isReleased || bytes >= thresholdBytes;
@@ -220,7 +278,7 @@ export class RecoveryPoint {
 
   async #save(through: number): Promise<void> {
     const { folder, notes } = this;
-    const needed = [...this.kept, this.#stop].filter((index) => index > 0).map(stateName);
+    const needed = this.#neededStates();
     const present = await nodeDisk.list(folder);
     const own = await findLogSnapshot(this.#dataDir);
     const ownName = stateName(own?.index ?? 0);

@@ -83,6 +83,8 @@ export class SnapshotManager {
     if (recovery?.point === undefined) return;
     recovery.point.host = {
       configuration: recovery.configuration,
+      hasSpaceFor: options.hasSpaceFor,
+      fail: options.fail,
       onSize: (bytes) => {
         this.#lastSize = bytes;
       },
