@@ -40,3 +40,36 @@ test.each([
   for (let tick = 0; tick < 2; tick += 1) versions.tick({ electionTimeoutMs: 60_000 } as LogStatus);
   await vi.waitFor(() => expect(sent).toEqual(expected), 60_000);
 });
+
+test.each([
+  ['is slow', 20_000, true, 50_000],
+  ['was cut off', 900_000, true, 250_000],
+  ['has crashed', 20_000, false, 10_000],
+])('the pause after a timeout, if a member %s', async (_, delayMs, answersLate, expected) => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  const [firstPoll, finalPoll] = [1, 2];
+  const answered = new Set([firstPoll]);
+  const pauses: number[] = [];
+  const propose = async (bytes: Uint8Array | string) => {
+    const entry = decodeEntry(bytes as Uint8Array) as Entry;
+    if (entry.type === 'compare') clock.mockReturnValue(delayMs);
+    if (entry.type === 'prepare-switch' && pauses.push(entry.pauseMs) > 2) throw new Error('stopped');
+    return finalPoll;
+  };
+  const versions = new VersionSwitch(
+    { version: 1 },
+    { propose },
+    { commonVersionAt: (checkpoint) => (answered.has(checkpoint) ? 2 : 0) },
+    { isPending: true, prepared: { index: 0, version: 0 }, changedAt: 0, rehearsalMs: 0 },
+  );
+  for (const proposed of [
+    [5000, 0],
+    [5000, 0, expected],
+  ]) {
+    versions.onPoll(firstPoll, performance.now());
+    versions.tick({} as LogStatus);
+    await vi.waitFor(() => expect(pauses).toEqual(proposed), 60_000);
+    if (answersLate) answered.add(finalPoll);
+  }
+});

@@ -12,6 +12,9 @@ const maxPollAgeMs = 2000;
 /** Commands pause for at most this long, plus a multiple of the time that a rehearsal takes. */
 const maxPause = { ms: 5000, factor: 5 };
 
+/** After a timeout, the pause allows for a multiple of the time that the answers took. A partition may have delayed them, hence the limit. */
+const lateAnswers = { factor: 2, maxMs: 120_000 };
+
 /** Lets commands that are already on their way arrive first, which saves a rehearsal. */
 const drainMs = 50;
 
@@ -32,8 +35,11 @@ export class VersionSwitch {
   readonly #support: Support;
   #polls: { readonly checkpoint: number; readonly startedAt: number }[] = [];
   #isSwitching = false;
-  /** Each one extends the next pause, because another member may need much longer for its rehearsal. */
+  /** Each one extends the next pause, because an election may lose the late answers. */
   #timeouts = 0;
+  /** The unanswered polls of an attempt that has timed out. A slow member still answers them, and one that has crashed does not. */
+  #overdue: { readonly checkpoints: readonly number[]; readonly since: number } | undefined;
+  #lateAnswersMs = 0;
 
   constructor(
     state: Pick<SessionStateMachine, 'version'>,
@@ -53,6 +59,7 @@ export class VersionSwitch {
   }
 
   tick({ electionTimeoutMs = 0 }: LogStatus): void {
+    this.#measureLateAnswers();
     const { prepared, rehearsalMs } = this.#support;
     const maxAgeMs = Math.max(maxPollAgeMs, electionTimeoutMs);
     const oldest = performance.now() - maxAgeMs - rehearsalMs;
@@ -69,9 +76,21 @@ export class VersionSwitch {
       });
   }
 
+  /** Another member may need much longer for its rehearsal, and has to repeat it in each attempt. */
+  #measureLateAnswers(): void {
+    if (!this.#overdue?.checkpoints.some((checkpoint) => this.#check.commonVersionAt(checkpoint) > 0)) return;
+    this.#lateAnswersMs = Math.min(performance.now() - this.#overdue.since, lateAnswers.maxMs);
+    this.#overdue = undefined;
+  }
+
   async #switchTo(version: number, maxAgeMs: number): Promise<void> {
     const support = this.#support;
-    const pauseMs = Math.ceil((1 + this.#timeouts) * maxPause.ms + maxPause.factor * support.rehearsalMs);
+    const allowanceMs = Math.max(
+      maxPause.factor * support.rehearsalMs,
+      lateAnswers.factor * this.#lateAnswersMs,
+    );
+    const pauseMs = Math.ceil((1 + this.#timeouts) * maxPause.ms + allowanceMs);
+    const unanswered = { checkpoints: [] as number[], since: performance.now() };
     // Leave the switch time to reach the log before any member resumes.
     const deadline = performance.now() + pauseMs - maxPollAgeMs;
     const index = await this.#propose({ type: 'prepare-switch', version, pauseMs });
@@ -81,6 +100,7 @@ export class VersionSwitch {
       const startedAt = performance.now();
       const { checkpoint, common } = await this.#poll(startedAt + maxAgeMs);
       if (isSuperseded()) return;
+      if (common === 0) unanswered.checkpoints.push(checkpoint);
       if (common > 0 && common < version) break;
       if (common === 0 || performance.now() > Math.min(deadline, startedAt + maxAgeMs)) continue;
       // A member's answer follows the commands that it sent before the pause, so no further ones are on their way.
@@ -88,7 +108,10 @@ export class VersionSwitch {
         return void (await this.#propose({ type: 'switch-version', version }));
       overtaken += 1;
     }
-    if (performance.now() >= deadline) this.#timeouts += 1;
+    if (performance.now() >= deadline) {
+      this.#timeouts += 1;
+      this.#overdue = unanswered;
+    }
     await this.#propose({ type: 'prepare-switch', version: 0, pauseMs: 0 });
   }
 
