@@ -228,6 +228,9 @@ it('accepts a request in arbitrary fragments, and rejects malformed ones with sp
   expect(await post('{"key": "a b"}')).toMatch(/^400 .*key must be base64/);
   expect(await post('{"key": ')).toMatch(/^400 .*failed to decode/);
   expect(await post(body, { origin: 'https://elsewhere.example' })).toMatch(/^403 .*web pages/);
+  // The reference lists these as differences from etcd.
+  expect(await post('{"key": "eHh4\\neHh4"}')).toMatch(/^400 .*key must be base64/);
+  expect((await fetch(`${etcd}//v3/kv/range`, { method: 'POST', body })).status).toBe(404);
 });
 
 it('reports an address or option that it cannot use', async () => {
