@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, rmSync, truncateSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
@@ -524,6 +524,42 @@ test('restarts do not postpone compaction, which ends even a held recovery point
   } while (existsSync(recovery) && readdirSync(recovery).length < 3);
   await deploy(account());
   await expectServing(balance);
+});
+
+test('starts that each compact the log do not let the journal grow', async () => {
+  const options = { snapshotEvery: 4000, startFrom: 'snapshot' } as const;
+  const { member, deploy, recovery } = await production(account(), one, options);
+  for (let start = 0; start < 12; start += 1) {
+    await member('a1').execute('0'.repeat(1000) as never);
+    await deploy(account());
+    expect(statSync(join(recovery, 'journal'), { throwIfNoEntry: false })?.size ?? 0).toBeLessThan(10_000);
+  }
+});
+
+test('the end of one deployment’s term leaves the next deployment recoverable', async () => {
+  const ignoringText =
+    (variant: Variant): Code =>
+    () => {
+      const machine = shop(variant)();
+      return { ...machine, apply: (amount, context) => machine.apply(Number(amount), context) };
+    };
+  const { member, deploy, fill, compact, expectServing } = await production(shop(), one, {
+    snapshotEvery: 300_000,
+  });
+  await fill();
+  for (const variant of [
+    converted,
+    { ...converted, machineVersion: 2, migrate: ({ orders }: Shop) => orders.pop() },
+  ]) {
+    await deploy(ignoringText(variant));
+    await until(() => member('a1').status().machineVersion === (variant.machineVersion ?? 1));
+    await member('a1').execute('0'.repeat(350_000) as never);
+    await member('a1').execute(0);
+    await compact();
+  }
+  await expectServing('20=50');
+  await deploy(ignoringText({ ...converted, machineVersion: 2 }), one, fromLog);
+  await expectServing('20+30=50');
 });
 
 test('a corrupt recovery point can be deleted', async () => {

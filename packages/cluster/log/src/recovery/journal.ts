@@ -18,7 +18,7 @@ export interface RecoveryNotes {
   readonly deployments?: readonly { readonly index: number }[] | undefined;
   /** Whether the recovery point should outlast one ordinary snapshot. */
   readonly isHeld?: boolean | undefined;
-  /** The choice of a state. Any but `'snapshot'` is a rollback. */
+  /** A choice that stays in force until a later snapshot holds its outcome. Any but `'snapshot'` is a rollback. */
   readonly override?: { readonly startFrom: 'log' | 'snapshot' | number; readonly index: number } | undefined;
 }
 

@@ -39,6 +39,9 @@ export interface Compaction {
 /** A second copy of a larger state would prolong a stop, and might not fit in memory. */
 const maxExaminedBytes = 16_777_216;
 
+/** After a deployment, a snapshot is kept for this many thresholds, because the log may have been nearly due. */
+const holdFactor = 2;
+
 const journalName = 'journal';
 const stateName = (index: number): string => `state.${index}`;
 
@@ -68,6 +71,7 @@ export class RecoveryPoint {
   #lastIndex = 0;
   /** The replica holds most of these commands too, so they take little extra memory. */
   #runs: CommandRun[] = [];
+  #commandBytes = 0;
   #isReleased = false;
   #isClosed = false;
   #lastWrite: Promise<unknown> = Promise.resolve();
@@ -100,6 +104,11 @@ export class RecoveryPoint {
     return this.#runs;
   }
 
+  /** What the commands count towards the snapshot threshold. The log's own count starts again at each forced snapshot. */
+  get weight(): number {
+    return this.#commandBytes / (this.notes.isHeld === true ? holdFactor : 1);
+  }
+
   /** Call it once the log is open, and so has locked the directory. */
   load(owner: { readonly cluster: string; readonly node: string; readonly disk: string }): Promise<void> {
     this.#owner = owner;
@@ -116,8 +125,9 @@ export class RecoveryPoint {
       )
         return this.#restartAt(index);
       const { base, stop, through, notes } = stored.manifest;
-      [this.#base, this.#stop, this.#lastIndex, this.#compacted] = [base, stop, through, index];
+      [this.#stop, this.#lastIndex, this.#compacted] = [stop, through, index];
       this.#runs = stored.runs;
+      this.#startAt(base);
       this.notes = notes;
       // Each interrupted stop may have left a file of the size of the state.
       await this.#removeAllBut([journalName, ...this.#neededStates()]);
@@ -168,6 +178,7 @@ export class RecoveryPoint {
   onApplied(run: CommandRun): void {
     if (run.index <= this.#lastIndex || run.commands.length === 0) return;
     this.#runs.push(run);
+    this.#commandBytes += run.size;
     this.#lastIndex = run.index + run.commands.length - 1;
   }
 
@@ -210,6 +221,7 @@ export class RecoveryPoint {
         await this.#save(index);
         await commit();
         [this.#compacted, this.#stop] = [index, 0];
+        if (compaction !== undefined) this.#dropExpired(compaction);
         await this.#save(index);
       }
     });
@@ -223,7 +235,7 @@ export class RecoveryPoint {
   }
 
   async #saveIfSpace(): Promise<boolean> {
-    if ((await this.host?.hasSpaceFor(this.#commandBytes())) === false) return false;
+    if ((await this.host?.hasSpaceFor(this.#commandBytes)) === false) return false;
     await this.#inOrder(() => this.#save(this.latest));
     return true;
   }
@@ -249,26 +261,49 @@ export class RecoveryPoint {
     return true;
   }
 
-  #commandBytes(): number {
-    return this.#runs.reduce((sum, { size }) => sum + size, 0);
+  #bytesAfter(index: number): number {
+    return this.#runs.reduce((sum, run) => sum + (run.index > index ? run.size : 0), 0);
+  }
+
+  #startAt(base: number): void {
+    this.#base = base;
+    this.#runs = this.#runs.filter((run) => run.index > base);
+    this.#commandBytes = this.#bytesAfter(base);
   }
 
   #neededStates(): readonly string[] {
     return [...this.kept, this.#stop].filter((index) => index > 0).map(stateName);
   }
 
-  #isSpent({ isDue, thresholdBytes }: Compaction): boolean {
-    const bytes = this.#commandBytes();
-    // The log may have been nearly due when the code changed.
-    if (this.notes.isHeld === true) return bytes >= 2 * thresholdBytes;
-    return isDue || this.#isReleased || bytes >= thresholdBytes;
+  #isSpent(compaction: Compaction): boolean {
+    if (this.notes.isHeld === true) return this.#oldestUnexpired(compaction) === undefined;
+    return compaction.isDue || this.#isReleased;
+  }
+
+  /** Each deployment has its own term, so that an earlier one does not shorten it. */
+  #oldestUnexpired({ thresholdBytes }: Compaction): number | undefined {
+    const indexes = [this.#base, ...(this.notes.deployments ?? []).map(({ index }) => index)];
+    return indexes.find((index) => this.#bytesAfter(index) < holdFactor * thresholdBytes);
+  }
+
+  #dropExpired(compaction: Compaction): void {
+    const base = this.#oldestUnexpired(compaction) ?? this.#base;
+    if (base === this.#base) return;
+    const { anchor = this.#base, deployments } = this.notes;
+    this.notes = {
+      ...this.notes,
+      anchor: anchor < base ? this.#compacted : anchor,
+      deployments: deployments?.filter(({ index }) => index >= base),
+    };
+    this.#startAt(base);
+    this.onEnded?.(base);
   }
 
   async #restartAt(index: number): Promise<void> {
     if (this.notes.isHeld === true) this.onEnded?.(index);
-    [this.#base, this.#compacted, this.#stop] = [index, index, 0];
+    [this.#compacted, this.#stop] = [index, 0];
     this.#lastIndex = Math.max(this.#lastIndex, index);
-    this.#runs = this.#runs.filter((run) => run.index > index);
+    this.#startAt(index);
     [this.notes, this.#isReleased] = [{}, false];
     // The journal goes first, so that it never names a missing file.
     await rm(join(this.folder, journalName), { force: true });

@@ -137,12 +137,13 @@ export class SnapshotManager {
       staggerFactor * thresholdBytes,
       Math.sqrt(staggerFactor) * logToSnapshotRatio * this.#lastSize,
     );
-    if (bytes < dueBytes) return false;
+    const keptBytes = this.#options.recovery?.point?.weight ?? 0;
+    if (bytes < dueBytes && keptBytes < dueBytes) return false;
     // A snapshot was requested, but the latest one is up to date.
     if (meta.slot <= this.#latestSlot) return true;
     const chunks = serialize();
     this.#logBytes = 0;
-    this.#compaction = { isDue: bytes < Infinity, thresholdBytes: dueBytes };
+    this.#compaction = { isDue: bytes < Infinity || keptBytes >= dueBytes, thresholdBytes: dueBytes };
     this.#inProgress = (
       isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks)
     ).finally(() => {

@@ -23,8 +23,6 @@ export interface Notes extends RecoveryNotes {
     | undefined;
   /** Whether a new instance had the state of the live one at a stop. The state may then outlast the process. */
   readonly isShared?: boolean | undefined;
-  /** A choice that stays in force until a later snapshot than the one at `index` holds its outcome. */
-  readonly override?: { readonly startFrom: StartFrom; readonly index: number } | undefined;
 }
 
 /** Each costs a snapshot on the disk. The oldest snapshot and all commands stay in any case. */
