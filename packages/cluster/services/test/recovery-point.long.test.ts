@@ -397,6 +397,11 @@ test('a state that outlasts the process is not applied twice', async () => {
   await member('a1').execute(20);
   await deploy(code);
   await expectServing([20]);
+  await deploy(code, one, fromLog);
+  await expect(member('a1').stopped).rejects.toThrow('Move away the files');
+  table = {};
+  await deploy(code, one, fromLog);
+  await expectServing([20]);
 });
 
 test('a declared version holds the recovery point', async () => {

@@ -1,3 +1,4 @@
+import { ServiceError } from '../protocol/errors.js';
 import { isSame, isSameUnordered } from '../state/image.js';
 import { isEmptied } from '../state/image-content.js';
 import { type Choice, type Evidence, misreadError, rollBack } from './choose-state.js';
@@ -13,6 +14,13 @@ export async function recoverState(
   evidence: Evidence,
 ): Promise<Choice> {
   const { rebuilder, notes, latest, stored } = evidence;
+  await rebuilder.restore(0);
+  const isPersistent = notes.isShared === true && isSame(rebuilder.initial, stored);
+  if (isPersistent && kept[0] === 0)
+    throw new ServiceError(
+      'not-restored',
+      'a new instance already has the data, so a replay would apply commands twice. Move away the files in which the state machine keeps its state, and start again.',
+    );
   const found =
     startFrom === 'log' ? await findOwnStart(kept, evidence) : kept.findLast((index) => index <= startFrom);
   const from = found ?? kept[0] ?? 0;

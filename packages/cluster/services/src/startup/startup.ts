@@ -5,7 +5,8 @@ import { hasCode } from '../protocol/errors.js';
 import type { EventReporter } from '../server/event-reporter.js';
 import type { ReplicateOptions } from '../server/options.js';
 import type { StoredDivergenceRecord } from '../state/divergence-record.js';
-import { isEmptied, isLossy } from '../state/image-content.js';
+import { isSame } from '../state/image.js';
+import { hasValues, isEmptied, isLossy } from '../state/image-content.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { initialSessionState } from '../state/sessions.js';
 import { decodeSessions, encodeSessions } from '../state/snapshot.js';
@@ -44,6 +45,8 @@ export class Startup {
   readonly #context: StartupOptions;
   readonly #rebuilder: Rebuilder;
   #hasCaughtUp = false;
+  /** Whether the first instance already had the data of the latest snapshot. So has a drained queue with default values. */
+  #wasPreloaded = false;
 
   constructor(context: StartupOptions) {
     this.#context = context;
@@ -61,8 +64,12 @@ export class Startup {
 
   /** Whether there is reason to think that the state lives in a file. */
   get mayBePersistent(): boolean {
-    const { isShared = false }: Notes = this.#context.point.notes;
-    return isShared || this.#context.options.startFrom === 'snapshot';
+    const { isShared = false, roundTrip }: Notes = this.#context.point.notes;
+    return (
+      isShared ||
+      (this.#wasPreloaded && roundTrip === undefined) ||
+      this.#context.options.startFrom === 'snapshot'
+    );
   }
 
   /**
@@ -135,6 +142,7 @@ export class Startup {
       sessions.digest,
       evidence,
     );
+    this.#wasPreloaded = sessions.digest !== 0 && isSame(rebuilder.initial, stored) && hasValues(stored);
     const from = choice.notes.anchor ?? base;
     // A declared version behaves like the old code until its switch, so no comparison has found it changed.
     const version = state.supportedVersion;

@@ -92,6 +92,10 @@ export function isLossy(stored: Image, restored: Image, initial: Image | undefin
     : dropsValues(stored, restored, initial);
 }
 
+export function hasValues(image: Image): boolean {
+  return (contentOf(image)?.values.size ?? 0) > 0;
+}
+
 /** Two opaque formats may differ by this many bytes, plus a factor of two, in how they write an empty state. */
 const emptyFormatSlack = 64;
 
