@@ -546,7 +546,7 @@ test('the end of one deployment’s term leaves the next deployment recoverable'
     (variant: Variant): Code =>
     () => {
       const machine = shop(variant)();
-      return { ...machine, apply: (amount, context) => machine.apply(Number(amount), context) };
+      return { ...machine, apply: (amount: unknown, context) => machine.apply(Number(amount), context) };
     };
   const { member, deploy, fill, compact, expectServing } = await production(shop(), one, {
     snapshotEvery: 300_000,
