@@ -3,6 +3,7 @@ import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { type Input, openInput } from '@synod/tla/node/internal';
 import {
+  type BatchedStream,
   isSilentLog,
   joinParts,
   type ParameterOptions,
@@ -11,7 +12,6 @@ import {
   silentLogWarning,
   type Trace,
   type TraceSource,
-  type TraceStream,
   unusedWarnings,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
@@ -170,9 +170,9 @@ function isNonTrace(result: ReadFailure, ambiguousFiles: ReadonlySet<string> | u
 export async function openTraceStream(
   mapping: Mapping | undefined,
   source: TraceSource & ParameterOptions,
-): Promise<TraceStream> {
-  const { streamMappedLog, streamTrace } = await import('@synod/trace-validation/internal');
-  return mapping === undefined ? streamTrace(source) : streamMappedLog(mapping, source);
+): Promise<BatchedStream> {
+  const { streamBatches, streamMappedBatches } = await import('@synod/trace-validation/internal');
+  return mapping === undefined ? streamBatches(source) : streamMappedBatches(mapping, source);
 }
 
 async function tryRead(files: readonly string[], read: () => Promise<Trace>): Promise<ReadResult> {

@@ -27,7 +27,7 @@ export {
   withoutViolations,
 } from './invariants.js';
 export { lineOrderReason } from './line-order.js';
-export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
+export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents, orderWarnings } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
@@ -40,13 +40,20 @@ export { counterexampleLines, type SavedViolation, savedViolationOf } from './re
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { joinParts } from './read/join.js';
+export { TraceLineReader } from './read/line-reader.js';
 export { readTrace } from './read/parser.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
 export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';
 export { createSequenceChecker } from './read/sequence-numbers.js';
 export { isSilentLog, SilentLogError, silentLogWarning } from './read/silent-log.js';
 export { type Line, splitLines } from './read/split-lines.js';
-export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
+export {
+  type BatchedStream,
+  streamBatches,
+  streamTrace,
+  type TraceSource,
+  type TraceStream,
+} from './read/stream.js';
 export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './record-counts.js';
 export type {
   BehaviourStep,

@@ -1,4 +1,5 @@
 import { type Chunks, formatError, InputError } from '@synod/tla';
+import { type Line, rotatingLines } from '../src/read/split-lines.js';
 import type { TraceEvent } from '../src/trace.js';
 
 /** Returns the one-line message of the InputError that a task throws, with its location, as the CLI prints it. */
@@ -30,4 +31,11 @@ export function inChunks(bytes: Uint8Array, size: number): Chunks {
 /** The values of variables or parameters, as JSON. */
 export function observedJson(values: TraceEvent['state']): unknown {
   return Object.fromEntries([...values].map(([name, { json }]) => [name, json]));
+}
+
+/** Yields the non-blank lines of a file as their newlines arrive. */
+export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<Line> {
+  const lines = rotatingLines(file);
+  for await (const chunk of chunks) yield* lines.push(chunk);
+  yield* lines.end();
 }

@@ -2,10 +2,11 @@ import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
+import { inBatches, maxBatchEvents, readyBatches } from '../read/batches.js';
 import { readEvent } from '../read/parse-line.js';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
 import { checkTraceSource } from '../read/source-options.js';
-import type { TraceStream } from '../read/stream.js';
+import type { BatchedStream, TraceStream } from '../read/stream.js';
 import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
@@ -35,9 +36,15 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
   checkTraceSource(source, 'streamMappedLog');
+  return streamMappedBatches(mapping, source);
+}
+
+/** Like {@link streamMappedLog}, with batches. */
+export function streamMappedBatches(mapping: Mapping, source: LogSource): BatchedStream {
   const { header, clocks } = headerOf(mapping);
   const log = mapLog(mapping, source, clocks);
   const { batches, warnings, skippedLines } = log;
+  // These are not taken from batches, so that the counts of a consumer that stops end at its last event.
   async function* events(): AsyncGenerator<TraceEvent> {
     if (mapping.timeOrder !== undefined) return yield* await readEvents(mapping, source, batches);
     const reader = createEventReader(mapping, source);
@@ -49,6 +56,7 @@ export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStrea
     warnings,
     leftOut: skippedLines,
     events: events(),
+    batches: readBatches(mapping, source, batches),
     get records() {
       return log.records();
     },
@@ -63,6 +71,24 @@ function headerOf({ header, rules }: Mapping): {
   if (header.order !== 'clock') return { header };
   const clocks = new ClockTally(rules);
   return { header: { ...header, loggedClocks: clocks.entries }, clocks };
+}
+
+async function* readBatches(
+  mapping: Mapping,
+  source: LogSource,
+  chunks: MappedLog['batches'],
+): AsyncGenerator<readonly TraceEvent[]> {
+  if (mapping.timeOrder !== undefined) return yield* inBatches(await readEvents(mapping, source, chunks));
+  const reader = createEventReader(mapping, source);
+  for await (const chunk of chunks) {
+    const lines = chunk[Symbol.iterator]();
+    yield* readyBatches((batch) => {
+      for (let line = lines.next(); line.done !== true; line = lines.next())
+        if (batch.push(reader.read(line.value)) >= maxBatchEvents) return true;
+      return false;
+    });
+  }
+  reader.finish();
 }
 
 async function readEvents(

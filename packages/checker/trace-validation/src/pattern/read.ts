@@ -8,7 +8,9 @@ import {
 import type { Observation } from '@synod/state-space/internal';
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
 import { isReadableAsRecord } from '@synod/tla/internal';
+import { BoundedCache, type CacheLimits, entryOverhead } from '../read/bounded-cache.js';
 import { abbreviate, appendToPath, printable } from '../read/field-errors.js';
+import type { EventParameters } from '../trace.js';
 
 /** The same nesting limit as in every other reader of values. */
 const maxDepth = 500;
@@ -21,10 +23,31 @@ const maxDepth = 500;
  * @throws InputError if the JSON is not a valid pattern
  */
 export function readPattern(json: Json, field: string, place: Place): Pattern {
-  if (typeof json !== 'object') return readPart(json, field, place);
+  const plain = readPlain(json);
+  if (plain !== undefined) return plain;
   if (nestsDeeper(json, maxDepth))
     throw invalidValue(`the value is nested more than ${maxDepth} levels deep`, field, place);
   return readPart(json, field, place);
+}
+
+/** Reads a scalar or a record of plain values, which cannot fail and so needs no path. Returns undefined for all else. */
+function readPlain(json: Json, levels = 8): Pattern | undefined {
+  if (typeof json === 'string' || typeof json === 'boolean')
+    return { type: 'whole', value: json, key: key(json), json };
+  // Adding 0 turns -0 into 0.
+  if (typeof json === 'number')
+    return Number.isSafeInteger(json) ? { type: 'whole', value: json + 0, key: key(json), json } : undefined;
+  if (levels === 0 || json?.constructor !== Object) return undefined;
+  const names = Object.keys(json);
+  // An array that is pushed to reserves room for 17 elements.
+  const entries = new Array<PatternEntry>(names.length);
+  for (let i = 0; i < names.length; i++) {
+    const name = names[i] as string;
+    const pattern = name[0] === '#' ? undefined : readPlain((json as Values)[name] as Json, levels - 1);
+    if (pattern === undefined) return undefined;
+    entries[i] = entry(name, pattern);
+  }
+  return { type: 'at', json, entries };
 }
 
 function readPart(json: Json, field: string, place: Place): Pattern {
@@ -126,20 +149,20 @@ function invalidValue(message: string, field: string, place: Place, cause?: unkn
 
 /** Parses the patterns in one file. */
 export interface PatternReader {
-  /** Parses one member of a field. `step` is its name or index, for messages. */
-  pattern(json: Json, field: string, step: PropertyKey, place: Place): Pattern;
+  parameters(params: Values | readonly unknown[], place: Place): EventParameters;
   /** Parses an object that maps names to values. */
-  observation(values: Values | undefined, field: string, place: Place): Observation;
+  observation(values: Values | undefined, field: 'init' | 'state' | 'derived', place: Place): Observation;
 }
 
 interface Values {
   readonly [name: string]: unknown;
 }
 
-/** Longer values are not cached, because they rarely repeat. */
-const maxCachedLength = 1000;
+/** Sets and other compound values are slow to read. */
+const valueLimits: CacheLimits = { capacity: 2_000_000, minReuse: 1.2 };
 
-const maxCacheSize = 50_000;
+/** Looking up a whole field is no faster than reading it. It pays only because the search recognizes the same objects. */
+const fieldLimits: CacheLimits = { capacity: 250_000, minReuse: 4 };
 
 const noObservation: Observation = new Map();
 
@@ -147,6 +170,8 @@ const noObservation: Observation = new Map();
 export interface ParameterOptions {
   /** Lets parameters be any JSON, such as `null`. The caller must convert them before they are matched. */
   readonly rawParameters?: boolean | undefined;
+  /** Lets files that are read at the same time share their caches. */
+  readonly patternReader?: PatternReader | undefined;
 }
 
 /** Carries JSON that need not be a TLA+ value. */
@@ -154,43 +179,64 @@ export function rawPattern(json: Json): Pattern {
   return { type: 'resembles', json };
 }
 
-/** Traces repeat the same values often, so each distinct one is parsed once and shared. */
+/** Many traces repeat the same values, parameters and observations. Each is then parsed once and shared. */
 export function createPatternReader(source: object = {}): PatternReader {
-  const { rawParameters = false }: ParameterOptions = source;
-  const cache = new Map<unknown, Pattern>();
-  const pattern: PatternReader['pattern'] = (json, field, step, place) => {
+  const { rawParameters = false, patternReader }: ParameterOptions = source;
+  if (patternReader !== undefined) return patternReader;
+  const valueCache = new BoundedCache(() => new Map<string, Pattern>(), valueLimits);
+  // The fields share their limits, because it is of little use if only one of them repeats.
+  const fieldCache = new BoundedCache(
+    () => ({ parameters: new Map<string, EventParameters>(), observations: new Map<string, Observation>() }),
+    fieldLimits,
+  );
+  const compound = memoized(readPattern, valueCache, (patterns) => patterns);
+  const member = (json: Json, field: string, step: PropertyKey, place: Place): Pattern => {
     if (rawParameters && field === 'params' && !nestsDeeper(json, maxDepth)) return rawPattern(json);
-    const text = memoKey(json);
-    const cached = text === undefined ? undefined : cache.get(text);
-    if (cached !== undefined) return cached;
-    const read = readPattern(json, appendToPath(field, step), place);
-    if (text === undefined) return read;
-    // Clear the whole cache when it is full: frequent values are soon cached again.
-    if (cache.size >= maxCacheSize) cache.clear();
-    cache.set(text, read);
-    return read;
+    return readPlain(json) ?? compound(json, appendToPath(field, step), place);
   };
+  const readObservation: Read<Values, Observation> = (values, field, place) => {
+    const patterns = new Map<string, Pattern>();
+    for (const name in values) patterns.set(name, member(values[name] as Json, field, name, place));
+    return patterns;
+  };
+  const readParameters: Read<Values | readonly unknown[], EventParameters> = (params, field, place) =>
+    Array.isArray(params)
+      ? { by: 'position', values: params.map((json: Json, index) => member(json, field, index, place)) }
+      : { by: 'name', values: readObservation(params as Values, field, place) };
+  const parameters = rawParameters
+    ? readParameters
+    : memoized(readParameters, fieldCache, (tables) => tables.parameters);
+  const observation = memoized(readObservation, fieldCache, (tables) => tables.observations);
   return {
-    pattern,
-    observation(values, field, place) {
-      if (values === undefined) return noObservation;
-      const observation = new Map<string, Pattern>();
-      for (const name of Object.keys(values)) {
-        observation.set(name, pattern(values[name] as Json, field, name, place));
-      }
-      return observation;
-    },
+    parameters: (params, place) => parameters(params, 'params', place),
+    observation: (values, field, place) =>
+      values === undefined ? noObservation : observation(values, field, place),
   };
 }
 
-/** A cache key that equal values share; undefined if a value should not be cached. */
-function memoKey(json: Json): unknown {
-  // A string that starts with a bracket is not cached: it could collide with the key of an array or object.
-  if (typeof json === 'string') return json.length > maxCachedLength || /^[[{]/.test(json) ? undefined : json;
-  if (typeof json !== 'object' || json === null) return json ?? undefined;
+type Read<Input, Result> = (json: Input, field: string, place: Place) => Result;
+
+function memoized<Input, Result, Tables extends object>(
+  read: Read<Input, Result>,
+  cache: BoundedCache<Tables>,
+  tableOf: (tables: Tables) => Map<string, Result>,
+): Read<Input, Result> {
+  return (json, field, place) => {
+    const tables = cache.use();
+    const text = tables && memoKey(json);
+    if (tables === undefined || text === undefined) return read(json, field, place);
+    const results = tableOf(tables);
+    const cached = results.get(text);
+    const result = cached ?? read(json, field, place);
+    if (cached === undefined) results.set(text, result);
+    cache.record(text.length, cached === undefined ? text.length + entryOverhead : 0);
+    return result;
+  };
+}
+
+function memoKey(json: unknown): string | undefined {
   try {
-    const text = JSON.stringify(json);
-    return text.length > maxCachedLength ? undefined : text;
+    return JSON.stringify(json);
   } catch {
     // The value is nested too deeply, and will be rejected.
     return undefined;

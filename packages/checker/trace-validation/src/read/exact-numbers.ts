@@ -16,13 +16,25 @@ const stringsAndNumbers =
  * @throws SyntaxError as JSON.parse does
  */
 export function parseExactly(text: string, resolveRepeat?: ResolveRepeat): Json {
-  const exact = longNumberPattern.test(text)
-    ? text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : longNumber(token)))
-    : text;
+  const exact =
+    mayHaveLongNumber(text) && longNumberPattern.test(text)
+      ? text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : longNumber(token)))
+      : text;
   const json = JSON.parse(exact) as Json;
   return resolveRepeat !== undefined && mayRepeatKeys(exact, json)
     ? parseWithRepeats(exact, resolveRepeat)
     : json;
+}
+
+/** Whether there are 16 digits and points in a row. Unlike a regular expression, this skips most characters. */
+function mayHaveLongNumber(text: string): boolean {
+  for (let last = 15; last < text.length; ) {
+    let offset = last;
+    for (let code = text.charCodeAt(offset); code >= 46 && code <= 57; code = text.charCodeAt(--offset))
+      if (last - offset === 15) return true;
+    last = offset + 16;
+  }
+  return false;
 }
 
 function longNumber(text: string): string {

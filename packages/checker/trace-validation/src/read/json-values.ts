@@ -112,8 +112,8 @@ export class JsonValueScanner {
 
   /** Flattens a possibly nested array of objects into its objects. Any other value is returned as a single item. */
   #expand(json: Json, place: Place): readonly LogItem[] {
-    const elements =
-      this.#flattenArrays && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
+    if (!this.#flattenArrays || !isArray(json)) return [{ json, place }];
+    const elements = (json as readonly unknown[]).flat(maxArrayDepth);
     const isList = elements.length > 0 && (elements as readonly Json[]).every(isObject);
     return isList
       ? (elements as readonly Json[]).map((element) => ({ json: element, place }))

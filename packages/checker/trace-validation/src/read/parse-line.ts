@@ -1,9 +1,9 @@
-import type { Pattern, TraceHeader } from '@synod/state-space/internal';
+import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { zod } from '#zod';
 import { isMidRun } from '../events.js';
 import { type PatternReader, readCompleteValue } from '../pattern/read.js';
-import type { EventParameters, TraceEvent } from '../trace.js';
+import type { TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
 import { extractExactTimes } from './exact-numbers.js';
 import { describeValue, formatFieldPath } from './field-errors.js';
@@ -20,31 +20,35 @@ const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isAnything: Check = () => true;
 
-const headerFields: { readonly [field: string]: Check } = {
-  trace: (value) => value === 1,
-  spec: isName,
-  constants: isObject,
-  model: isName,
-  init: isObject,
-  hidden: (value) => Array.isArray(value) && value.every(isName),
-  repeatable: (value) => Array.isArray(value) && value.every(isName),
-  order: (value) => value === 'total' || value === 'clock' || value === 'interval',
-  meta: isAnything,
-};
+const headerFields: ReadonlyMap<string, Check> = new Map(
+  Object.entries<Check>({
+    trace: (value) => value === 1,
+    spec: isName,
+    constants: isObject,
+    model: isName,
+    init: isObject,
+    hidden: (value) => Array.isArray(value) && value.every(isName),
+    repeatable: (value) => Array.isArray(value) && value.every(isName),
+    order: (value) => value === 'total' || value === 'clock' || value === 'interval',
+    meta: isAnything,
+  }),
+);
 
-const eventFields: { readonly [field: string]: Check } = {
-  action: isName,
-  params: (value) => typeof value === 'object' && value !== null,
-  step: (value) => value === false,
-  state: isObject,
-  derived: isObject,
-  process: isName,
-  seq: isCount,
-  clock: (value) => isObject(value) && Object.values(value).every(isCount),
-  start: Number.isFinite,
-  end: Number.isFinite,
-  meta: isAnything,
-};
+const eventFields: ReadonlyMap<string, Check> = new Map(
+  Object.entries<Check>({
+    action: isName,
+    params: (value) => typeof value === 'object' && value !== null,
+    step: (value) => value === false,
+    state: isObject,
+    derived: isObject,
+    process: isName,
+    seq: isCount,
+    clock: (value) => isObject(value) && Object.values(value).every(isCount),
+    start: Number.isFinite,
+    end: Number.isFinite,
+    meta: isAnything,
+  }),
+);
 
 /** Fast check for a valid header. If it returns true, the schema would accept the line too. */
 export function isValidHeaderFast(json: unknown): json is HeaderLine {
@@ -54,17 +58,17 @@ export function isValidHeaderFast(json: unknown): json is HeaderLine {
 /** Fast check for a valid event. If it returns true, the schema would accept the line too. */
 export function isValidEventFast(json: unknown): json is EventLine {
   if (!hasValidFields(json, eventFields)) return false;
-  const { action, params, step, state = {}, derived = {} } = json as EventLine;
+  const { action, params, step, state, derived } = json as EventLine;
   if (action !== undefined) return step === undefined;
-  return params === undefined && Object.keys(state).length + Object.keys(derived).length > 0;
+  return params === undefined && Object.keys(state ?? {}).length + Object.keys(derived ?? {}).length > 0;
 }
 
-function hasValidFields(json: unknown, fields: { readonly [field: string]: Check }): json is object {
+function hasValidFields(json: unknown, fields: ReadonlyMap<string, Check>): json is object {
   if (!isObject(json)) return false;
   // Unlike Object.entries, this loop allocates nothing, and it runs for every line.
   for (const field in json) {
     const value = (json as { readonly [field: string]: unknown })[field];
-    if (!Object.hasOwn(fields, field) || !(fields[field] as Check)(value)) return false;
+    if (fields.get(field)?.(value) !== true) return false;
   }
   return true;
 }
@@ -85,7 +89,7 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     const message = `trace: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('trace-version', message, place);
   }
-  const context = { subject: 'the header', knownFields: Object.keys(headerFields), place };
+  const context = { subject: 'the header', knownFields: [...headerFields.keys()], place };
   const header = isValidHeaderFast(json)
     ? json
     : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
@@ -119,13 +123,13 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
     ? line
     : checkFields(line, eventSchema(zod(), uncheckedValues()), {
         subject: 'the event',
-        knownFields: Object.keys(eventFields),
+        knownFields: [...eventFields.keys()],
         place,
       });
   // An explicit literal gives all events the same hidden class, which is several times faster than spreading.
   const read: TraceEvent = {
     action: event.action,
-    parameters: event.params === undefined ? undefined : readParameters(event.params, values, place),
+    parameters: event.params === undefined ? undefined : values.parameters(event.params, place),
     step: event.step,
     state: values.observation(event.state, 'state', place),
     derived: values.observation(event.derived, 'derived', place),
@@ -145,23 +149,12 @@ function readClock(clock: NonNullable<EventLine['clock']>, place: Place): Readon
   if (Object.hasOwn(clock, '__proto__')) {
     throw new InputError('trace-field', 'clock: __proto__ is not a valid process name.', place);
   }
-  return new Map(Object.entries(clock));
+  const entries = new Map<string, number>();
+  for (const process in clock) entries.set(process, clock[process] as number);
+  return entries;
 }
 
 function uncheckedValues(): Parameters<typeof headerSchema>[1] {
   const any = zod().unknown();
   return { complete: any, observed: any };
-}
-
-type Observed = Parameters<PatternReader['observation']>[0];
-
-function readParameters(
-  params: NonNullable<EventLine['params']>,
-  values: PatternReader,
-  place: Place,
-): EventParameters {
-  if (!Array.isArray(params))
-    return { by: 'name', values: values.observation(params as Observed, 'params', place) };
-  const read = (value: unknown, i: number): Pattern => values.pattern(value as Json, 'params', i, place);
-  return { by: 'position', values: params.map(read) };
 }

@@ -2,22 +2,47 @@ import { InputError } from '@synod/tla';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eventLines } from '../../test/line-arbitraries.js';
+import { inChunks } from '../../test/traces.js';
 import type { Trace } from '../trace.js';
 import { readExecutionSync } from './any-format-sync.js';
+import { TraceLineReader } from './line-reader.js';
 import { TraceParser } from './parser.js';
+import { splitLines } from './split-lines.js';
 import { streamTrace } from './stream.js';
 
 /** The line-by-line parser's result for a file, or its error. */
 async function parseLineByLine(bytes: Uint8Array): Promise<unknown> {
+  return resultOrError(() => {
+    const [lines, reader] = [splitLines('log'), new TraceLineReader({ file: 'log' })];
+    const events = [];
+    for (const line of lines.push(bytes)) events.push(...reader.line(line));
+    for (const line of lines.end()) events.push(...reader.line(line));
+    events.push(...reader.finish());
+    return { header: reader.header, events, warnings: reader.warnings };
+  });
+}
+
+async function parseStream(bytes: Uint8Array, chunkSize: number): Promise<unknown> {
   return resultOrError(async () => {
-    const { header, events: stream, warnings } = await streamTrace({ chunks: [bytes], file: 'log' });
+    const {
+      header,
+      events: stream,
+      warnings,
+    } = await streamTrace({ chunks: inChunks(bytes, chunkSize), file: 'log' });
     const events = [];
     for await (const event of stream) events.push(event);
     return { header, events, warnings };
   });
 }
 
+/** The result of both readers that use the fast path. */
 async function parseFast(bytes: Uint8Array, chunkSize: number): Promise<unknown> {
+  const result = await parseWhole(bytes, chunkSize);
+  expect(await parseStream(bytes, chunkSize)).toEqual(result);
+  return result;
+}
+
+async function parseWhole(bytes: Uint8Array, chunkSize: number): Promise<unknown> {
   return resultOrError(() => {
     const reader = new TraceParser({ file: 'log' });
     for (let offset = 0; offset < bytes.length; offset += chunkSize)

@@ -3,10 +3,11 @@ import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
-import { FastEventParser } from './fast-path/events.js';
+import { eventOf, FastEventParser } from './fast-path/events.js';
+import { TraceLineReader } from './line-reader.js';
 import { checkTraceSource } from './source-options.js';
 import { type Line, LineSplitter } from './split-lines.js';
-import { TraceLineReader, type TraceSource } from './stream.js';
+import type { TraceSource } from './stream.js';
 
 /**
  * Parses a trace in Synod's format from chunks of bytes. It accepts the same input as {@link TraceLineReader}, but for
@@ -56,9 +57,8 @@ export class TraceParser {
 
   #read(): void {
     const lines = this.#lines;
-    const { buffer, from: start, to: end } = lines;
+    const { buffer, from: start, contentEnd: last } = lines;
     const fastParser = this.#fastParser;
-    const last = buffer[end - 1] === 13 && end > start ? end - 1 : end;
     const payloadId =
       this.#usesFastPath && !this.#reader.isInsideValue ? fastParser.read(buffer, start, last) : -1;
     if (payloadId >= 0) {
@@ -168,20 +168,8 @@ class EventColumns implements EventLog {
   #materialize(index: number): TraceEvent {
     const fullEvent = this.#fullEvents.get(index);
     if (fullEvent !== undefined) return fullEvent;
-    const { action, parameters, step, state, derived } = this.said[this.saidBy(index)] as EventPayload;
-    return {
-      action,
-      parameters,
-      step,
-      state,
-      derived,
-      process: this.#processes[index],
-      seq: this.#seqs[index],
-      clock: undefined,
-      start: undefined,
-      end: undefined,
-      place: this.place(index),
-    };
+    const payload = this.said[this.saidBy(index)] as EventPayload;
+    return eventOf(payload, this.#processes[index], this.#seqs[index], this.place(index));
   }
 }
 

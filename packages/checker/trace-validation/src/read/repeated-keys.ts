@@ -11,7 +11,7 @@ export type ResolveRepeat = (values: readonly Json[], path: JsonPath) => Json;
 
 /**
  * Whether a text may repeat a key, given the result of parsing it. It compares two counts, which is much faster than
- * tracking the keys. The only false positives are strings that start with a colon.
+ * tracking the keys. The only false positives are strings that start with a colon, and very deep values.
  */
 export function mayRepeatKeys(text: string, json: unknown): boolean {
   return typeof json === 'object' && json !== null && countNames(text) !== countFields(json);
@@ -31,20 +31,18 @@ function countNames(text: string): number {
   return count;
 }
 
-function countFields(json: object): number {
+/** Returns NaN for a value that is too deep for the stack, so that the counts differ. */
+function countFields(json: object, levels = 1000): number {
+  if (levels === 0) return Number.NaN;
   let count = 0;
-  const pending = [json];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    if (Array.isArray(next)) {
-      for (const element of next as readonly Json[])
-        if (typeof element === 'object' && element !== null) pending.push(element);
-      continue;
-    }
-    for (const name in next) {
-      const value = (next as { readonly [name: string]: Json })[name];
-      count += 1;
-      if (typeof value === 'object' && value !== null) pending.push(value);
-    }
+  if (Array.isArray(json)) {
+    for (const element of json as readonly Json[])
+      if (typeof element === 'object' && element !== null) count += countFields(element, levels - 1);
+    return count;
+  }
+  for (const name in json) {
+    const value = (json as { readonly [name: string]: Json })[name];
+    count += typeof value === 'object' && value !== null ? 1 + countFields(value, levels - 1) : 1;
   }
   return count;
 }

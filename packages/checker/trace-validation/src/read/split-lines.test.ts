@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fileOf, inChunks, rejectionOf } from '../../test/traces.js';
-import { type Line, maxLineBytes, readLines } from './split-lines.js';
+import { fileOf, inChunks, readLines, rejectionOf } from '../../test/traces.js';
+import { type Line, maxLineBytes } from './split-lines.js';
 
 async function linesOf(chunks: Parameters<typeof readLines>[0]): Promise<readonly Line[]> {
   const lines: Line[] = [];

@@ -1,4 +1,4 @@
-import { type Chunks, InputError, type Place } from '@synod/tla';
+import { InputError, type Place } from '@synod/tla';
 
 /** A non-blank line. */
 export interface Line {
@@ -15,23 +15,11 @@ export interface Line {
 export const maxLineBytes: number = 16 * 1024 * 1024;
 
 /** Chunks are processed in slices of this size, so that memory use depends only on line length. */
-const sliceBytes = 1024 * 1024;
+const sliceBytes = 64 * 1024;
 
 const newline = 10;
 
-/**
- * Yields the non-blank lines of a file as their newlines arrive. Memory is bounded by the maximum line length.
- *
- * @param file the file name, for messages
- * @throws InputError with the line number if a line is too long or not UTF-8
- */
-export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<Line> {
-  const lines = rotatingLines(file);
-  for await (const chunk of chunks) yield* lines.push(chunk);
-  yield* lines.end();
-}
-
-/** The push-based equivalent of `readLines`. */
+/** Splits a file into its non-blank lines. Memory is bounded by the maximum line length. */
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
 
 /** An empty chunk that marks a log rotation: the following chunks belong to a new file. */
@@ -40,12 +28,17 @@ export class RotationMarker extends Uint8Array {
   file: string | undefined;
 }
 
+export interface RotatingLines extends Pick<LineSplitter, 'push' | 'end'> {
+  /** The splitter of the current file, for reading its bytes. Undefined until the first line after a rotation has been pushed. */
+  splitter(): LineSplitter | undefined;
+}
+
 /**
  * Like `splitLines`, but restarts the line numbers at each {@link RotationMarker}.
  *
  * @param keepsBytes whether a line that is not UTF-8 is returned with its `bytes`, instead of being an error
  */
-export function rotatingLines(file: string, keepsBytes = false): Pick<LineSplitter, 'push' | 'end'> {
+export function rotatingLines(file: string, keepsBytes = false): RotatingLines {
   let splitter = new LineSplitter(file, keepsBytes);
   let isFirst = false;
   /** The incomplete last line of the previous file. Size-based rotation may have split it. */
@@ -83,6 +76,7 @@ export function rotatingLines(file: string, keepsBytes = false): Pick<LineSplitt
       yield* last;
     },
     end,
+    splitter: () => (isFirst ? undefined : splitter),
   };
 }
 
@@ -146,7 +140,7 @@ export class LineSplitter {
    * Discards the consumed lines and copies more of the chunk into the buffer. Returns false if the chunk is exhausted.
    */
   #fill(): boolean {
-    this.buffer.copyWithin(0, this.#completeEnd, this.#length);
+    if (this.#completeEnd > 0) this.buffer.copyWithin(0, this.#completeEnd, this.#length);
     const from = this.#length - this.#completeEnd;
     this.#next = 0;
     this.#completeEnd = 0;
@@ -165,6 +159,11 @@ export class LineSplitter {
     this.#completeEnd = from + bytes.lastIndexOf(newline) + 1;
     if (this.#completeEnd === from) this.#completeEnd = 0;
     return true;
+  }
+
+  /** The end of the current line, without a carriage return. */
+  get contentEnd(): number {
+    return this.to > this.from && this.buffer[this.to - 1] === 13 ? this.to - 1 : this.to;
   }
 
   place(): { readonly file: string; readonly line: number } {

@@ -1,17 +1,13 @@
 import type { TraceHeader } from '@synod/state-space/internal';
-import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
-import { checkOrder } from '../order.js';
-import { createPatternReader, type PatternReader } from '../pattern/read.js';
+import type { Chunks } from '@synod/tla';
 import type { RecordCounts } from '../record-counts.js';
-import type { SkippedLines, TraceEvent } from '../trace.js';
-import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
-import { readEvent, readHeader } from './parse-line.js';
-import { repeatedKeyError } from './repeated-key-error.js';
-import type { JsonPath } from './repeated-keys.js';
-import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
-import { SilentLogError } from './silent-log.js';
+import type { EventPayload, SkippedLines, TraceEvent } from '../trace.js';
+import { maxBatchEvents, readyBatches } from './batches.js';
+import { BoundedCache, type CacheLimits } from './bounded-cache.js';
+import { eventOf, FastEventParser } from './fast-path/events.js';
+import { TraceLineReader } from './line-reader.js';
 import { checkTraceSource } from './source-options.js';
-import { type Line, readLines } from './split-lines.js';
+import { type Line, type LineSplitter, RotationMarker, rotatingLines } from './split-lines.js';
 
 /** The content of a trace file, and its name in messages. */
 export interface TraceSource {
@@ -37,148 +33,107 @@ export interface TraceStream {
   readonly records?: RecordCounts | undefined;
 }
 
+/** A stream that can be read without an `await` for each event. Iterate either `events` or `batches`. */
+export interface BatchedStream extends TraceStream {
+  /**
+   * The events of the lines that have arrived, a few hundred at a time. No batch is empty. `leftOut` and `records` cover
+   * the lines up to the end of the batch, and the skipped lines after it.
+   */
+  readonly batches: AsyncIterable<readonly TraceEvent[]>;
+}
+
 /**
- * Streams a trace, holding only the current JSON value in memory.
+ * Streams a trace, in memory that does not depend on its length.
  *
  * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
  * missing sequence numbers or a trace without events
  */
 export async function streamTrace(source: TraceSource): Promise<TraceStream> {
   checkTraceSource(source, 'streamTrace');
-  const lines = readLines(source.chunks, source.file);
+  return streamBatches(source);
+}
+
+/** Like {@link streamTrace}, with batches. */
+export async function streamBatches(source: TraceSource): Promise<BatchedStream> {
   const reader = new TraceLineReader(source);
-  let first: readonly TraceEvent[] = [];
-  while (reader.header === undefined) {
-    const next = await lines.next();
-    first = next.done === true ? reader.finish() : reader.line(next.value);
-  }
-  const { header, warnings, leftOut: skippedLines } = reader;
+  const batches = readBatches(source, reader);
+  await batches.next();
   async function* events(): AsyncGenerator<TraceEvent> {
-    yield* first;
-    for await (const line of lines) yield* reader.line(line);
-    yield* reader.finish();
+    for await (const batch of batches) for (const event of batch) yield event;
   }
-  return { header, warnings, leftOut: skippedLines, events: events() };
+  const { header, warnings, leftOut } = reader;
+  return { header: header as TraceHeader, warnings, leftOut, batches, events: events() };
 }
 
-/** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
-export class TraceLineReader {
-  /** Set once the header has been read. */
-  header: TraceHeader | undefined;
-  /** Warnings about the lines skipped so far. */
-  readonly warnings: string[] = [];
-  /** The skipped lines that may have been meant as events. */
-  readonly leftOut: SkippedLines[] = [];
-  readonly #file: string;
-  readonly #isPart: boolean;
-  readonly #scanner = new JsonValueScanner({
-    flattenArrays: true,
-    resolveRepeat: (values, path) => {
-      // The contents of `meta` are the program's own.
-      if (path.find((step) => typeof step === 'string') !== 'meta') this.#repeatedKey ??= path;
-      return values.at(-1) as Json;
-    },
-  });
-  /** A key with different values in the JSON that was scanned last. */
-  #repeatedKey: JsonPath | undefined;
-  readonly #patternReader: PatternReader;
-  #sequenceChecker: SequenceChecker | undefined;
-  #count = 0;
-  #headerText = '';
-  /** The next value is the first of a rotated file, so it may repeat the header. */
-  #isRotated = false;
+const cacheLimits: CacheLimits = { capacity: 2_000_000, minReuse: 1.5 };
 
-  constructor(source: Pick<TraceSource, 'file' | 'part'>) {
-    this.#file = source.file;
-    this.#isPart = source.part === true;
-    this.#patternReader = createPatternReader(source);
-  }
-
-  /** Whether the next line may continue a value that has already started. */
-  get isInsideValue(): boolean {
-    return this.#scanner.isInsideValue;
-  }
-
-  /** Returns the events that end in this line: usually one, and none if the line is truncated. */
-  line(line: Line): readonly TraceEvent[] {
-    if (line.rotated === true) this.#isRotated = true;
-    return this.#events(this.#scanner.line(line));
-  }
-
-  /** Counts an event that the caller's fast path has parsed, and checks its `seq`. Only for totally ordered traces. */
-  addFastPathEvent(process: string | undefined, seq: number | undefined, place: Place): void {
-    this.#sequenceChecker?.add({ process, seq, clock: undefined, place });
-    this.#count += 1;
-  }
-
-  /** Call after the last line. */
-  finish(): readonly TraceEvent[] {
-    const events = this.#events(this.#scanner.end());
-    const place = { file: this.#file };
-    if (this.header === undefined) {
-      const message = 'the file is empty; expected a trace that starts with a header line.';
-      throw new InputError('empty', message, place);
+/** Yields an empty batch as soon as the header has been read, and then the events. */
+async function* readBatches(
+  { chunks, file }: TraceSource,
+  reader: TraceLineReader,
+): AsyncGenerator<readonly TraceEvent[]> {
+  const lines = rotatingLines(file);
+  const cache = new BoundedCache(() => new FastEventParser(), cacheLimits);
+  /** Reads lines singly, until the rest of their chunk can be taken from the splitter. */
+  function* readSingly(
+    pending: Iterable<Line>,
+    isDone = (): boolean => false,
+  ): Generator<readonly TraceEvent[]> {
+    for (const line of pending) {
+      const hadHeader = reader.header !== undefined;
+      const events = reader.line(line);
+      if (!hadHeader && reader.header !== undefined) yield [];
+      if (events.length > 0) yield events;
+      if (isDone()) return;
     }
-    this.#sequenceChecker?.finish();
-    if (this.#count > 0) return events;
-    const message = 'the trace has no events, so there is nothing to validate.';
-    const { header, warnings, leftOut } = this;
-    throw new SilentLogError(new InputError('no-events', message, place), { header, warnings, leftOut });
   }
-
-  #events(items: readonly LogItem[]): readonly TraceEvent[] {
-    const events: TraceEvent[] = [];
-    for (const item of items) {
-      if (item.json === undefined) this.#skipLine(item);
-      else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
-      else if (this.header === undefined) {
-        this.header = readHeader(item.json, this.#patternReader, item.place);
-        this.#headerText = withoutMeta(item.json);
-        if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
-      } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
-        events.push(this.#event(item.json, item.place, this.header));
-      this.#isRotated = false;
+  const fill = (batch: TraceEvent[]): boolean => {
+    const splitter = lines.splitter() as LineSplitter;
+    while (batch.length < maxBatchEvents && splitter.next()) readLine(splitter, reader, cache, batch);
+    return batch.length >= maxBatchEvents;
+  };
+  for await (const chunk of chunks) {
+    const splitter = chunk instanceof RotationMarker ? undefined : lines.splitter();
+    if (splitter === undefined) {
+      yield* readSingly(lines.push(chunk));
+      continue;
     }
-    return events;
+    if (reader.header === undefined)
+      yield* readSingly(splitter.push(chunk), () => reader.header !== undefined);
+    else splitter.setChunk(chunk);
+    yield* readyBatches(fill);
   }
-
-  #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
-    rejectSecondHeader(json, header, place);
-    const event = readEvent(json, this.#patternReader, place);
-    checkOrder(event, header.order);
-    this.#sequenceChecker?.add(event);
-    this.#count += 1;
-    return event;
-  }
-
-  /**
-   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
-   * was stopped.
-   */
-  #skipLine({ place, isTruncated, cause }: NonJsonLine): void {
-    if (!isTruncated || this.header === undefined) {
-      const reason = cause ?? 'or it is truncated; expected one JSON object per line';
-      throw new InputError(
-        'json',
-        `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
-        place,
-      );
-    }
-    const message =
-      'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
-    this.warnings.push(formatError(new InputError('json', message, place)));
-    const { file = this.#file, line = 0 } = place;
-    this.leftOut.push({ file, count: 1, lines: [line], reason: 'truncated by an incomplete write' });
-  }
+  yield* readSingly(lines.end());
+  const last = reader.finish();
+  if (last.length > 0) yield last;
 }
 
-function withoutMeta(header: Json): string {
-  return JSON.stringify({ ...(header as object), meta: undefined });
-}
-
-/** Gives a second header its own error. It would otherwise be reported as an event with unknown fields. */
-function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
-  if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
-  const message = `found a second header (the first is on line ${first.line}). Each run needs its own file; the program may have appended to the trace of an earlier run.`;
-  throw new InputError('second-header', message, place);
+/** Adds the events of the splitter's current line to a batch. */
+function readLine(
+  lines: LineSplitter,
+  reader: TraceLineReader,
+  cache: BoundedCache<FastEventParser>,
+  batch: TraceEvent[],
+): void {
+  const fastParser = reader.header?.order === 'total' && !reader.isInsideValue ? cache.use() : undefined;
+  const { buffer, from: start, contentEnd: end } = lines;
+  const size = fastParser?.size ?? 0;
+  const payloadId = fastParser?.read(buffer, start, end) ?? -1;
+  if (fastParser !== undefined && payloadId >= 0) {
+    const { payloads, process, seq } = fastParser;
+    const event = eventOf(
+      payloads[payloadId] as EventPayload,
+      process,
+      seq < 0 ? undefined : seq,
+      lines.place(),
+    );
+    reader.addFastPathEvent(process, event.seq, event.place);
+    batch.push(event);
+  } else {
+    const line = lines.text();
+    const events = line === undefined ? [] : reader.line(line);
+    for (const event of events) batch.push(event);
+    if (events.length === 1) fastParser?.cacheEvent(buffer, start, end, events[0] as TraceEvent);
+  }
+  if (fastParser !== undefined) cache.record(end - start, fastParser.size - size);
 }

@@ -1,8 +1,9 @@
 import { TupleTable } from '@synod/spec';
 import type { Observation, Pattern } from '@synod/state-space/internal';
-import { ByteMemo, type ByteSpan, hashBytes, type Json } from '@synod/tla';
+import { ByteMemo, type ByteSpan, hashBytes, type Json, type Place } from '@synod/tla';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
+import { entryOverhead } from '../bounded-cache.js';
 import { mayRepeatKeys } from '../repeated-keys.js';
 import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 
@@ -17,6 +18,28 @@ const noStep = -4;
 
 const noObservation: Observation = new Map();
 
+/** Creates an event without a clock or times, with the same hidden class as those of the full parser. */
+export function eventOf(
+  { action, parameters, step, state, derived }: EventPayload,
+  process: string | undefined,
+  seq: number | undefined,
+  place: Place,
+): TraceEvent {
+  return {
+    action,
+    parameters,
+    step,
+    state,
+    derived,
+    process,
+    seq,
+    clock: undefined,
+    start: undefined,
+    end: undefined,
+    place,
+  };
+}
+
 /**
  * A fast path that recognizes events in the bytes of typical lines. It caches the field values of events that the full
  * parser produced. It never accepts a line that the parser would reject or read differently.
@@ -28,6 +51,8 @@ export class FastEventParser {
   process: string | undefined;
   /** The `seq` of the last line read, or -1. */
   seq = -1;
+  /** An estimate of what the caches hold, in the units of `BoundedCache`. */
+  size = 0;
   readonly #fields = new EventFields();
   readonly #strings = new ByteMemo<string>(maxCacheBytes);
   readonly #parameters = new ByteMemo<EventParameters>(maxCacheBytes);
@@ -90,6 +115,7 @@ export class FastEventParser {
   /** Caches the fields of an event that was fully parsed, and returns its payload ID. */
   cacheEvent(bytes: Uint8Array, start: number, end: number, event: TraceEvent): number {
     const { action, parameters, state, derived, process } = event;
+    this.size += end - start + entryOverhead;
     if (!this.#fields.find(bytes, start, end, this.#lookUpCached)) return this.#addUncached(event);
     const ids = [
       this.#add(fieldIndex.action, bytes, this.#strings, action),
@@ -143,6 +169,7 @@ export class FastEventParser {
     tuple[3] = derived;
     const id = this.#tuples.add(tuple);
     if (id < this.payloads.length) return id;
+    this.size += entryOverhead / 4;
     this.payloads.push({
       action: action < 0 ? undefined : this.#strings.at(action),
       parameters: params < 0 ? undefined : this.#parameters.at(params),
@@ -172,6 +199,8 @@ export class FastEventParser {
     const span = this.#fields.spans[field] as ByteSpan;
     const observation = this.#parseObservation(bytes, start, span.end);
     if (observation === undefined) return -2;
+    // The values are shared, so only the text is new.
+    this.size += ((span.end - start) >> 3) + entryOverhead / 2;
     const id = this.#observations.add(bytes, start, span, observation);
     return id < 0 ? -2 : id;
   }
@@ -209,6 +238,7 @@ export class FastEventParser {
       const json = JSON.parse(text) as Json;
       if (mayRepeatKeys(text, json)) return undefined;
       const pattern = readPattern(json, '', {});
+      this.size += text.length + entryOverhead;
       this.#values.add(bytes, start, span, pattern);
       return pattern;
     } catch {

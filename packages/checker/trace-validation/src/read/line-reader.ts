@@ -1,0 +1,140 @@
+import type { TraceHeader } from '@synod/state-space/internal';
+import { formatError, InputError, type Json, type Place } from '@synod/tla';
+import { checkOrder } from '../order.js';
+import { createPatternReader, type PatternReader } from '../pattern/read.js';
+import type { SkippedLines, TraceEvent } from '../trace.js';
+import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
+import { readEvent, readHeader } from './parse-line.js';
+import { repeatedKeyError } from './repeated-key-error.js';
+import type { JsonPath } from './repeated-keys.js';
+import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
+import { SilentLogError } from './silent-log.js';
+import type { Line } from './split-lines.js';
+
+/** The fields of a `TraceSource` that do not depend on how its bytes arrive. */
+export interface LineSource {
+  readonly file: string;
+  readonly part?: boolean | undefined;
+}
+
+/** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
+export class TraceLineReader {
+  /** Set once the header has been read. */
+  header: TraceHeader | undefined;
+  /** Warnings about the lines skipped so far. */
+  readonly warnings: string[] = [];
+  /** The skipped lines that may have been meant as events. */
+  readonly leftOut: SkippedLines[] = [];
+  readonly #file: string;
+  readonly #isPart: boolean;
+  readonly #scanner = new JsonValueScanner({
+    flattenArrays: true,
+    resolveRepeat: (values, path) => {
+      // The contents of `meta` are the program's own.
+      if (path.find((step) => typeof step === 'string') !== 'meta') this.#repeatedKey ??= path;
+      return values.at(-1) as Json;
+    },
+  });
+  /** A key with different values in the JSON that was scanned last. */
+  #repeatedKey: JsonPath | undefined;
+  readonly #patternReader: PatternReader;
+  #sequenceChecker: SequenceChecker | undefined;
+  #count = 0;
+  #headerText = '';
+  /** The next value is the first of a rotated file, so it may repeat the header. */
+  #isRotated = false;
+
+  constructor(source: LineSource) {
+    this.#file = source.file;
+    this.#isPart = source.part === true;
+    this.#patternReader = createPatternReader(source);
+  }
+
+  /** Whether the next line may continue a value that has already started. */
+  get isInsideValue(): boolean {
+    return this.#scanner.isInsideValue;
+  }
+
+  /** Returns the events that end in this line: usually one, and none if the line is truncated. */
+  line(line: Line): readonly TraceEvent[] {
+    if (line.rotated === true) this.#isRotated = true;
+    return this.#events(this.#scanner.line(line));
+  }
+
+  /** Counts an event that the caller's fast path has parsed, and checks its `seq`. Only for totally ordered traces. */
+  addFastPathEvent(process: string | undefined, seq: number | undefined, place: Place): void {
+    this.#sequenceChecker?.add({ process, seq, clock: undefined, place });
+    this.#count += 1;
+  }
+
+  /** Call after the last line. */
+  finish(): readonly TraceEvent[] {
+    const events = this.#events(this.#scanner.end());
+    const place = { file: this.#file };
+    if (this.header === undefined) {
+      const message = 'the file is empty; expected a trace that starts with a header line.';
+      throw new InputError('empty', message, place);
+    }
+    this.#sequenceChecker?.finish();
+    if (this.#count > 0) return events;
+    const message = 'the trace has no events, so there is nothing to validate.';
+    const { header, warnings, leftOut } = this;
+    throw new SilentLogError(new InputError('no-events', message, place), { header, warnings, leftOut });
+  }
+
+  #events(items: readonly LogItem[]): readonly TraceEvent[] {
+    const events: TraceEvent[] = [];
+    for (const item of items) {
+      if (item.json === undefined) this.#skipLine(item);
+      else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
+      else if (this.header === undefined) {
+        this.header = readHeader(item.json, this.#patternReader, item.place);
+        this.#headerText = withoutMeta(item.json);
+        if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
+      } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
+        events.push(this.#event(item.json, item.place, this.header));
+      this.#isRotated = false;
+    }
+    return events;
+  }
+
+  #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
+    rejectSecondHeader(json, header, place);
+    const event = readEvent(json, this.#patternReader, place);
+    checkOrder(event, header.order);
+    this.#sequenceChecker?.add(event);
+    this.#count += 1;
+    return event;
+  }
+
+  /**
+   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
+   * was stopped.
+   */
+  #skipLine({ place, isTruncated, cause }: NonJsonLine): void {
+    if (!isTruncated || this.header === undefined) {
+      const reason = cause ?? 'or it is truncated; expected one JSON object per line';
+      throw new InputError(
+        'json',
+        `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
+        place,
+      );
+    }
+    const message =
+      'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
+    this.warnings.push(formatError(new InputError('json', message, place)));
+    const { file = this.#file, line = 0 } = place;
+    this.leftOut.push({ file, count: 1, lines: [line], reason: 'truncated by an incomplete write' });
+  }
+}
+
+function withoutMeta(header: Json): string {
+  return JSON.stringify({ ...(header as object), meta: undefined });
+}
+
+/** Gives a second header its own error. It would otherwise be reported as an event with unknown fields. */
+function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
+  if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
+  const message = `found a second header (the first is on line ${first.line}). Each run needs its own file; the program may have appended to the trace of an earlier run.`;
+  throw new InputError('second-header', message, place);
+}
