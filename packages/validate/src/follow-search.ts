@@ -1,19 +1,12 @@
-import { interruptible, onDemandOf, type TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { Input } from '@synod/tla/node/internal';
 import {
-  followTrace,
   InstanceValidator,
-  type ReportOptions,
-  reportTrace,
-  type SearchOptions,
+  RunValidator,
   type SkippedLines,
-  type Trace,
   type TraceEvent,
   type TraceReport,
   type TraceStream,
-  validateAgainstModel,
-  withoutViolations,
 } from '@synod/trace-validation/internal';
 import { createTargetChooser, type Target } from './choose-target.js';
 import {
@@ -24,8 +17,9 @@ import {
   type ValidationContext,
   withGrace,
 } from './context.js';
-import { watchDecisions, withUncheckedDecisions } from './decisions.js';
+import { watchDecisions } from './decisions.js';
 import { openTraceStream, sourceOf } from './executions.js';
+import { reviewPeriodically } from './follow-review.js';
 import { withSafeDeviation } from './safe-deviation.js';
 
 /** Matches events against a state space as they arrive, until one is rejected or the input ends. */
@@ -53,50 +47,66 @@ interface FollowedLog extends Following {
 }
 
 async function followRun(
-  { file, name, stream, target, engine, hooks, stop }: FollowedLog,
+  { file, name, stream, target, engine, stop }: FollowedLog,
   context: ValidationContext,
 ): Promise<TraceReport> {
   const { options, search, progress } = context;
-  const { header, events, warnings, leftOut: skippedLines } = stream;
-  const received: TraceEvent[] = [];
-  let isRejected = false;
-  const trace = (): Trace => ({
-    header,
-    events: received,
-    warnings,
-    leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
-    records: stream.records,
+  const { header } = stream;
+  const onWarning = (message: string): void => options.onWarning?.(message);
+  let skippedLines: readonly SkippedLines[] | undefined;
+  const validator = new RunValidator({
+    log: withSkippedLines(stream, () => skippedLines ?? stream.leftOut),
+    model: target,
+    files: [file],
+    options: { ...reportOptions(options, withGrace(search)), engine },
+    isFollowed: true,
   });
-  const validateEvent = createEventValidator(header, target, search);
-  const finalOptions = { ...reportOptions(options, withGrace(search)), engine };
-  const reportNow = (): TraceReport => reportTrace(trace(), target, [file], finalOptions);
-  let satisfiesInvariants = createInvariantValidator(header, target, reportOptions(options, search));
-  let validatedEvents = 0;
-  hooks.onIdle = () => {
-    // In a partial order, events from a lagging process may still enable a step that is disabled now.
-    if (validateEvent !== undefined || header.order !== 'total' || validatedEvents === received.length)
-      return;
-    validatedEvents = received.length;
-    const { outcome } = validateAgainstModel(target, trace(), search).validation;
-    if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
-      stop.abort();
-  };
-  for await (const event of events) {
-    received.push(event);
-    isRejected = validateEvent !== undefined && !validateEvent(event);
-    if (isRejected) break;
-    if (satisfiesInvariants?.(event) === false) {
-      satisfiesInvariants = undefined;
-      const { verdict, invariants = [] } = reportNow();
-      if (verdict === 'diverges') break;
-      for (const { message } of invariants) options.onWarning?.(message);
+  validator.throwIfFailed();
+  const decisions = watchDecisions(header);
+  const stopReviews = reviewPeriodically(validator, { onFailure: () => stop.abort(), onWarning });
+  let hasWarned = false;
+  let earlierLosses: readonly SkippedLines[] = [];
+  try {
+    for await (const event of stream.events) {
+      const batch = [event];
+      const before = validator.events;
+      validator.push(batch);
+      validator.throwIfFailed();
+      batch.forEach(decisions.see);
+      if (validator.isOver) {
+        skippedLines = markRotatedLines(
+          batch[validator.events - before - 1] as TraceEvent,
+          stream.leftOut,
+          earlierLosses,
+        );
+        break;
+      }
+      earlierLosses = stream.leftOut.filter(({ damaged }) => damaged !== undefined);
+      if (!hasWarned && header.order === 'total' && validator.isViolated) {
+        hasWarned = true;
+        for (const { message } of validator.finish().report.invariants ?? []) onWarning(message);
+      }
+      const status = header.order === 'total' ? 'conform so far' : 'read';
+      progress(
+        `${name}: ${validator.events} events ${status}; ${validator.slowFormula ?? 'waiting for more'}`,
+      );
+      // After an interrupt, drain everything already written. After a timeout, stop immediately, unless the events were
+      // held back to be sorted: they have all been read by now.
+      if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
     }
-    progress(`${name}: ${received.length} events conform so far; waiting for more`);
-    // After an interrupt, drain everything already written. After a timeout, stop immediately, unless the events were
-    // held back to be sorted: they have all been read by now.
-    if (stop.signal.reason === 'timeout' && header.byTime !== true) break;
+  } finally {
+    stopReviews();
   }
-  return withSafeDeviation(withUncheckedDecisions(reportNow(), trace()), trace(), context);
+  const { report: found, result } = validator.finish();
+  const report = decisions.amend(found);
+  return result === undefined || result instanceof InputError
+    ? report
+    : withSafeDeviation(report, result.validation.trace, context);
+}
+
+/** Inherits the stream's other fields, which change as it is read. */
+function withSkippedLines(stream: TraceStream, get: () => readonly SkippedLines[]): TraceStream {
+  return Object.create(stream, { leftOut: { get } }) as TraceStream;
 }
 
 /** Validates the instances of a partitioned log as their events arrive, until one is rejected or `stop` is aborted. */
@@ -107,12 +117,9 @@ async function followInstances(
   // Events that are held back to be sorted arrive only after the timeout, when they have all been read.
   const isHeldBack = stream.header.byTime === true;
   let current: TraceEvent | undefined;
-  // Inherits the stream's other fields, which change as it is read.
-  const log = Object.create(stream, {
-    leftOut: {
-      get: () => (current === undefined ? stream.leftOut : markRotatedLines(current, stream.leftOut)),
-    },
-  }) as TraceStream;
+  const log = withSkippedLines(stream, () =>
+    current === undefined ? stream.leftOut : markRotatedLines(current, stream.leftOut),
+  );
   const validator = new InstanceValidator({
     log,
     model: target,
@@ -144,61 +151,19 @@ async function followInstances(
 }
 
 /**
- * Labels skipped lines that date from before a log rotation. Reading stops at the rejected event, so a corrupt line with
- * a higher line number must belong to an earlier file.
+ * Labels skipped lines that date from before a log rotation. A corrupt line that was read before the rejected event, but
+ * has a higher line number, must belong to an earlier file.
+ *
+ * @param earlier those that were read before the event's batch
  */
 function markRotatedLines(
   { place: { line = 0 } }: TraceEvent,
   skippedLines: readonly SkippedLines[],
+  earlier: readonly SkippedLines[] = skippedLines,
 ): readonly SkippedLines[] {
+  const isRotated = ({ damaged = -1, file }: SkippedLines): boolean =>
+    damaged >= line && earlier.some((other) => other.damaged === damaged && other.file === file);
   return skippedLines.map((lines) =>
-    (lines.damaged ?? -1) < line ? lines : { ...lines, file: `${lines.file} (before rotation)` },
+    isRotated(lines) ? { ...lines, file: `${lines.file} (before rotation)` } : lines,
   );
-}
-
-/**
- * Returns an incremental validator, if the trace is totally ordered and the state space does not depend on the trace.
- */
-function createEventValidator(
-  header: TraceHeader,
-  target: Target,
-  search: SearchOptions,
-): ((event: TraceEvent) => boolean) | undefined {
-  // A target with its own validation function (`judge`) builds its state space from the whole trace.
-  if (header.order !== 'total' || 'judge' in target) return undefined;
-  // Throws if the header does not match the model.
-  target.checkHeader?.({ header });
-  // Prefer the state space that is explored on demand, if there is one.
-  const follower = interruptible(search.expired, () =>
-    followTrace(header, (onDemandOf(target) ?? target).space, search),
-  );
-  return (event) => interruptible(search.expired, () => follower.push(event));
-}
-
-/**
- * Like {@link createEventValidator}, but rejects the first event that cannot be matched without violating an invariant
- * or an enforced property.
- */
-function createInvariantValidator(
-  header: TraceHeader,
-  target: Target,
-  options: ReportOptions,
-): ((event: TraceEvent) => boolean) | undefined {
-  if (options.invariants === false || header.order !== 'total' || 'judge' in target) return undefined;
-  const { expired } = options;
-  const space = interruptible(expired, () =>
-    withoutViolations((onDemandOf(target) ?? target).space, options),
-  );
-  if (space === undefined) return undefined;
-  const follower = followTrace(header, space, options);
-  const push = (event: TraceEvent): boolean => {
-    try {
-      return follower.push(event);
-    } catch (error) {
-      // A search limit was reached. The caller's report will mention it.
-      if (error instanceof InputError) return false;
-      throw error;
-    }
-  };
-  return (event) => interruptible(expired, () => push(event));
 }

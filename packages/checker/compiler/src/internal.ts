@@ -7,6 +7,7 @@
 export { assumptionEvaluator } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
+export { type EngineHeap, heapOf, internedValues } from './engine-heap.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
 export { contains } from './ir/analysis.js';
@@ -31,3 +32,4 @@ export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successo
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
 export { type Probe, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
+export type { ConcreteValue } from './values/types.js';

@@ -6,6 +6,7 @@ import { bindInternTable, copyConstants, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
+import { attachHeap } from './engine-heap.js';
 import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
@@ -58,15 +59,19 @@ interface GeneratedEngine
  * Creates the evaluation engine for a generated program. Each engine has its own intern table, which is freed with it.
  *
  * @param shared makes the engine use the same state encoding as a search in another thread
+ * @param previous the table of an engine that this one replaces, whose evaluated constants it takes over
  * @throws EvaluationError from any of the engine's functions, if an expression cannot be evaluated
  */
-export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
+export function loadProgram(program: Program, shared?: SharedEncoding, previous?: InternTable): Engine {
   const data = program.data as ProgramData;
   const table = new InternTable(data.texts, data.cachesMembership);
   const withTable = bindInternTable(table);
+  // A closure would keep the previous table alive, through the scope that it shares with those below.
+  if (previous !== undefined) withTable(copyConstants.bind(undefined, previous, data));
   const layout = unpackedLayout(data.engine.variables.length);
   const plainMemoizer = lazily(() => new Memoizer(layout));
   const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
+  attachHeap(engine, table, () => loadProgram(program, undefined, table));
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));

@@ -34,3 +34,13 @@ export {
   withIntegerKeys,
   withoutType,
 } from './space/pattern.js';
+export {
+  isRenewable,
+  isStressTest,
+  type Renewal,
+  renewalOf,
+  type SavedState,
+  type Scan,
+  withRenewal,
+} from './space/renewal.js';
+export { setVariableMatcher, type VariableMatcher, variableMatcherOf } from './space/variable-matcher.js';

@@ -8,11 +8,14 @@ import {
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { denyInReport } from './conclude-trace.js';
+import { eventCount } from './events.js';
 import type { InvariantOptions } from './invariants.js';
 import { reportInstances } from './partition/validator.js';
 import type { TraceReport } from './report.js';
 import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
 import { reportOptionKinds } from './search/options.js';
+import { canStream, RunValidator } from './stream/run-validator.js';
+import { maxUnstreamedEvents } from './stream/sizes.js';
 import type { Trace } from './trace.js';
 import type { Validation } from './validate.js';
 
@@ -82,6 +85,13 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
+  const isLong = eventCount(trace) > maxUnstreamedEvents && trace.header.partition === undefined;
+  // `onJudged` receives every state, so none could be reclaimed.
+  if (isLong && options.onJudged === undefined && canStream(model)) {
+    const validator = new RunValidator({ log: trace, model, files, options });
+    validator.push(trace.events);
+    return denyInReport(validator.finish().report, options);
+  }
   return denyInReport(reporterOf(trace)(trace, model, files, options).report, options);
 }
 

@@ -22,6 +22,6 @@ export function withoutTruncationOverlap(trace: Trace): Trace | undefined {
   return { ...trace, events };
 }
 
-function isTruncated(event: TraceEvent): boolean {
+export function isTruncated(event: TraceEvent): boolean {
   return event.scope !== undefined && /^\d{13}000000$/.test(timeText(event, 'start'));
 }

@@ -24,7 +24,6 @@ export {
   type InvariantOptions,
   type SafetyResult,
   uncheckedInvariants,
-  withoutViolations,
 } from './invariants.js';
 export { lineOrderReason } from './line-order.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
@@ -99,6 +98,9 @@ export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { commutativity } from './search/stubborn-sets.js';
 export { TotalOrderSearch } from './search/total-order.js';
+export type { EventArchive } from './stream/history.js';
+export { canStream, RunValidator } from './stream/run-validator.js';
+export { maxUnstreamedEvents } from './stream/sizes.js';
 export * from './text-internal.js';
 export { narrowOrder } from './time-order.js';
 export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';

@@ -8,9 +8,19 @@ import { EvaluationError, formatError, InputError, type Place } from '@synod/tla
 import { type MonitoredSpace, withMonitors } from './monitored-space.js';
 import type { InvariantReport } from './report.js';
 import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
+import type { Matcher } from './search/matcher.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
-import { linearization, type MatchFailure, rematch, type Validation, validateTrace } from './validate.js';
+import {
+  anyFailure,
+  checkpointOf,
+  type MatchFailure,
+  type Restriction,
+  resumedStarts,
+  type Violation,
+  violationOf,
+} from './stream/checkpoint.js';
+import { type Linearization, linearization, rematch, type Validation, validateTrace } from './validate.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
@@ -60,7 +70,7 @@ export function checkSafety(matched: Validation, options: InvariantOptions): Saf
     return { problems: isEnforced ? [uncheckedInvariants([], reason, place)] : [], held: [] };
   }
   const { properties, problems: unsupported } = enforcedProperties(space, options, place);
-  const evaluator = new SafetyEvaluator(invariants, properties);
+  const evaluator = new SafetyEvaluator(invariants, properties, checkpointOf(space)?.findings);
   const lacksProperties = space.properties === undefined;
   try {
     const validation = space === matched.space ? matched : revalidate(matched, space, options);
@@ -73,7 +83,9 @@ export function checkSafety(matched: Validation, options: InvariantOptions): Saf
       ...heldInvariants(invariants.map(({ name }) => name)),
       ...properties.map(({ name, remainder }): HeldCheck => ({ kind: 'property', name, remainder })),
     ];
-    const held = evaluated.filter(({ name }) => problems.length === 0 || !evaluator.failedNames.has(name));
+    const held = evaluated.filter(
+      ({ name }) => problems.length === 0 || !evaluator.findings.failedNames.has(name),
+    );
     return { problems: [...problems, ...unsupported], held, lacksProperties };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -122,24 +134,29 @@ function findProblems(
   filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, space, search } = validation;
-  const rematchWithout = (isExcluded: (failure: Failure) => boolean): MatchFailure | undefined =>
-    rematch(
+  const rematchWithout = ({ key, excludes }: Restriction): MatchFailure | undefined => {
+    const starts =
+      resumedStarts(space, key) ??
+      search.starts.filter((state) => !evaluator.failuresAtStart(state).some(excludes));
+    return rematch(
       validation,
-      search.matcher.restricted(evaluator.restrict(space, isExcluded)),
-      search.starts.filter((state) => !evaluator.failuresAtStart(state).some(isExcluded)),
+      search.matcher.restricted(evaluator.restrict(space, excludes)),
+      starts,
       options,
     );
+  };
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
-  const failure = rematchWithout(() => true);
-  if (evaluator.failedNames.size === 0) return [];
+  const failure = rematchWithout(anyFailure);
+  if (evaluator.findings.failedNames.size === 0) return [];
   if (failure === undefined) return ambiguousProblems(validation, evaluator, filePlace);
   const locate = (names: readonly string[]): ViolationPlace | undefined => {
-    const mismatch = rematchWithout(({ name, error }) => error === undefined && names.includes(name));
+    const mismatch = rematchWithout(violationOf(names.length === 1 ? names[0] : undefined));
     return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
   };
-  const violated = violations([...evaluator.failedNames], locate, evaluator.propertyNames);
+  const violated = violations([...evaluator.findings.failedNames], locate, evaluator.propertyNames);
   if (violated.length > 0) return violated;
-  return [undecidedReport(evaluator.errors.slice(-1), placeOf(failure), evaluator)];
+  const { lastError } = evaluator.findings;
+  return [undecidedReport(lastError ? [lastError] : [], placeOf(failure), evaluator)];
 }
 
 /**
@@ -160,7 +177,7 @@ function withLaterViolations(
     return interruptible(options.expired, () => {
       const matcher = search.matcher.restricted(evaluator.restrict(space, () => false));
       rematch(validation, matcher, search.starts, options);
-      if ([...evaluator.failedNames].every(isKnown)) return known;
+      if ([...evaluator.findings.failedNames].every(isKnown)) return known;
       const problems = findProblems(validation, evaluator, options, {});
       return problems.some(({ status }) => status === 'violated') ? problems : known;
     });
@@ -179,44 +196,60 @@ function ambiguousProblems(
   evaluator: SafetyEvaluator,
   filePlace: Place,
 ): readonly InvariantReport[] {
-  const { trace, search } = validation;
-  const { matcher } = search;
+  const { trace, space, search } = validation;
   const events = linearization(validation);
   if (events === undefined)
-    return [possibleViolation([...evaluator.failedNames], filePlace, evaluator.propertyNames)];
+    return [possibleViolation([...evaluator.findings.failedNames], filePlace, evaluator.propertyNames)];
+  const checkpoint = checkpointOf(space);
+  const starts = search.starts.map((state, index): [number, Violation] => [
+    state,
+    checkpoint
+      ? checkpoint.violations[index]
+      : violationAt(evaluator.failuresAtStart(state), () => trace.header),
+  ]);
+  const frontier = propagateViolations(search.matcher, evaluator, new Map(starts), events);
+  const violation = [...frontier.values()].find((entry) => entry !== undefined);
+  return violation === undefined ? [] : [undecidedReport(violation.failures, violation.place, evaluator)];
+}
+
+/** Maps each state that is possible after the events to a violation on some path to it, if there is one. */
+export function propagateViolations(
+  matcher: Matcher,
+  evaluator: SafetyEvaluator,
+  starts: ReadonlyMap<number, Violation>,
+  events: Linearization,
+): ReadonlyMap<number, Violation> {
   // As for conformance, it is enough that one choice of the hidden steps before an event satisfies the properties.
   const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
-    if (!evaluator.hasStepFailures) return evaluator.failuresIn(to);
+    if (!evaluator.findings.hasStepFailures) return evaluator.failuresIn(to);
     const choices = matcher
       .closure(from)
       .filter((state) => !matcher.hides || Array.from(matcher.directly(kind, state)).includes(to))
       .map((state) => evaluator.failuresOn(state, to));
     return choices.find(({ length }) => length === 0) ?? choices[0] ?? [];
   };
-  // Maps each possible state to a violation on some path to it, if there is one.
-  let frontier = new Map(
-    search.starts.map((state) => [state, violationAt(evaluator.failuresAtStart(state), -1)]),
-  );
+  let frontier = starts;
   for (let position = 0; position < events.kinds.length; position++) {
     const kind = events.kinds[position] as number;
     const next = new Map<number, Violation>();
     for (const [from, earlier] of frontier) {
       for (const to of matcher.after(kind, from))
-        next.set(to, next.get(to) ?? earlier ?? violationAt(stepFailures(kind, from, to), position));
+        next.set(
+          to,
+          next.get(to) ?? earlier ?? violationAt(stepFailures(kind, from, to), () => events.event(position)),
+        );
     }
     frontier = next;
   }
-  const violation = [...frontier.values()].find((entry) => entry !== undefined);
-  if (violation === undefined) return [];
-  const event = violation.position < 0 ? undefined : events.event(violation.position);
-  return [undecidedReport(violation.failures, (event ?? trace.header).place, evaluator)];
+  return frontier;
 }
 
-/** The failures at one position of a trace, if there are any. */
-type Violation = { readonly failures: readonly Failure[]; readonly position: number } | undefined;
-
-function violationAt(failures: readonly Failure[], position: number): Violation {
-  return failures.length > 0 ? { failures, position } : undefined;
+/** @param source returns the event or the header, which a long trace materializes on demand */
+export function violationAt(
+  failures: readonly Failure[],
+  source: () => { readonly place: Place } | undefined,
+): Violation {
+  return failures.length > 0 ? { failures, place: source()?.place ?? {} } : undefined;
 }
 
 function undecidedReport(
@@ -230,29 +263,10 @@ function undecidedReport(
   return possibleViolation([...new Set(failures.map(({ name }) => name))], place, propertyNames);
 }
 
-/**
- * Restricts a state space to the states and steps in which no invariant or enforced property is false. Returns undefined
- * if there are none to evaluate.
- */
-export function withoutViolations(
-  original: StateSpace,
-  options: InvariantOptions = {},
-): StateSpace | undefined {
-  const space = monitoredSpace(original, options);
-  const evaluator = safetyEvaluatorOf(space, options);
-  if (evaluator.isEmpty) return undefined;
-  const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
-  return { ...evaluator.restrict(space, isFalse), initial };
-}
-
 /** An evaluator of the invariants and properties that the options ask for, in the result of `monitoredSpace`. */
 export function safetyEvaluatorOf(space: StateSpace, options: InvariantOptions): SafetyEvaluator {
   const invariants = options.invariants === false ? [] : (space.invariants ?? []);
   return new SafetyEvaluator(invariants, enforcedProperties(space, options, {}).properties);
-}
-
-function isFalse({ error }: Failure): boolean {
-  return error === undefined;
 }
 
 interface ViolationPlace {

@@ -1,6 +1,7 @@
 // In a total order, timestamps and vector clocks order nothing, but they can show that the lines are out of order.
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
+import { runOf } from './stream/checkpoint.js';
 import { compareTimes } from './times.js';
 import type { Trace, TraceEvent } from './trace.js';
 
@@ -51,6 +52,8 @@ export class LineOrderChecker {
 
 /** A warning if the timestamps or clocks of a totally ordered trace contradict its line order. */
 export function lineOrderWarnings(trace: Trace): readonly string[] {
+  const run = runOf(trace);
+  if (run !== undefined) return run.orderWarnings;
   const checker = new LineOrderChecker(trace.header);
   // Reading `events` would materialize every event of a long trace.
   for (const event of trace.log?.stamped?.() ?? trace.events) checker.add(event);

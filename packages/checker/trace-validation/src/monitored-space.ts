@@ -2,9 +2,15 @@ import {
   type ExtendedSpace,
   getOrCreate,
   type Obligation,
+  renewalOf,
+  type SavedState,
   type SpaceProperty,
+  setVariableMatcher,
+  variableMatcherOf,
+  withRenewal,
 } from '@synod/state-space/internal';
 import { EvaluationError, InputError } from '@synod/tla';
+import { checkpointOf } from './stream/checkpoint.js';
 
 /** A state space whose states also hold what the properties remember of the past. */
 export interface MonitoredSpace extends ExtendedSpace {
@@ -44,27 +50,17 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
     );
     return idOf(to, next);
   };
-  const lifted = properties.map((property, index): SpaceProperty => {
-    const { initial, always, step, monitor } = property;
-    const holds = (state: number): boolean => {
-      if (always?.(originalOf(state)) === false) return false;
-      const entry = at(state).memory[index] as Memory[number];
-      if (entry instanceof Error) throw entry;
-      return entry.every((clause) => clause.length > 0);
-    };
-    return {
-      ...property,
-      initial: initial && lift(initial),
-      always: (always ?? monitor) && holds,
-      step: step && ((from, to) => step(originalOf(from), originalOf(to))),
-    };
-  });
+  const lifted = properties.map((property, index) =>
+    liftProperty(property, originalOf, (state) => at(state).memory[index] as Memory[number]),
+  );
   const start = (state: number): Memory =>
     properties.map(({ monitor }) => orError(() => monitor?.start(state)));
-  return {
+  const renewal = renewalOf(space);
+  const load = (saved: SavedState): number => idOf(renewal.load(saved), saved.memory as Memory);
+  const product: MonitoredSpace = {
     ...space,
     originalOf,
-    initial: space.initial.map((state) => idOf(state, start(state))),
+    initial: checkpointOf(space)?.states.map(load) ?? space.initial.map((state) => idOf(state, start(state))),
     values: (state) => space.values(originalOf(state)),
     steps: (state, query) =>
       Array.from(space.steps(originalOf(state), query), ({ label, to }) => ({
@@ -78,6 +74,36 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
     },
     invariants: space.invariants?.map(({ name, holds }) => ({ name, holds: lift(holds) })),
     properties: () => lifted,
+  };
+  setVariableMatcher(product, lift(variableMatcherOf(space)));
+  return withRenewal(product, {
+    ...renewal,
+    load,
+    save: (state) => ({ ...renewal.save(originalOf(state)), memory: at(state).memory }),
+    renew() {
+      const next = renewal.renew();
+      return withMonitors(next, next.properties?.() ?? []);
+    },
+  });
+}
+
+function liftProperty(
+  property: SpaceProperty,
+  originalOf: (state: number) => number,
+  memoryOf: (state: number) => Memory[number],
+): SpaceProperty {
+  const { initial, always, step, monitor } = property;
+  const holds = (state: number): boolean => {
+    if (always?.(originalOf(state)) === false) return false;
+    const entry = memoryOf(state);
+    if (entry instanceof Error) throw entry;
+    return entry.every((clause) => clause.length > 0);
+  };
+  return {
+    ...property,
+    initial: initial && ((state) => initial(originalOf(state))),
+    always: (always ?? monitor) && holds,
+    step: step && ((from, to) => step(originalOf(from), originalOf(to))),
   };
 }
 

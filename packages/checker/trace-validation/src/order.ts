@@ -46,6 +46,12 @@ export function orderEvents(trace: Trace): EventOrder {
       needs: (_, index) => [index],
     };
   }
+  return partialOrderOf(trace, true);
+}
+
+/** @param isWhole false for a stretch of a run, whose clocks also refer to events outside it */
+export function partialOrderOf(trace: Trace, isWhole: boolean): EventOrder {
+  const { order } = trace.header;
   const byProcess = new Map<string, TraceEvent[]>();
   for (const event of trace.events) {
     getOrCreate(byProcess, event.process as string, () => []).push(event);
@@ -54,7 +60,7 @@ export function orderEvents(trace: Trace): EventOrder {
   const logs = processes.map((process) =>
     (byProcess.get(process) as TraceEvent[]).toSorted((a, b) => (a.seq as number) - (b.seq as number)),
   );
-  if (order === 'clock') assertNoMissingEvents(trace, processes, logs);
+  if (order === 'clock' && isWhole) assertNoMissingEvents(trace, processes, logs);
   const countBefore =
     order === 'clock'
       ? clockPredecessors(processes, logs)

@@ -23,6 +23,7 @@ import { lineOrderReason } from './line-order.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
+import { checkpointOf, runOf } from './stream/checkpoint.js';
 import type { Trace } from './trace.js';
 import { validateTrace } from './validate.js';
 
@@ -119,15 +120,17 @@ export function reportRun(
     options.onJudged?.(result);
     const { validation, ballots, reason } = result;
     const { space, outcome } = validation;
-    warnings.push(...model.warnings, ...validation.warnings, ...(result.assumptions ?? []));
+    const skipped = [...new Set([...(runOf(trace)?.uncompared ?? []), ...validation.warnings])];
+    warnings.push(...model.warnings, ...skipped, ...(result.assumptions ?? []));
     const match = matchOutcome(result, options, explains, (warning) => warnings.push(warning));
     // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
     // slow to evaluate with many ballots.
     const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
     const safety = skipsSafety ? undefined : checkSafety(validation, options);
-    const uncompared = [...strictReasons(trace), ...validation.warnings];
+    const uncompared = [...strictReasons(trace), ...skipped];
     const bounds = ballots === undefined ? {} : { ballots };
-    const found = { ...common, matched: outcome.matched, ...bounds, ...match, seconds: seconds() };
+    const matched = (checkpointOf(space)?.position ?? 0) + outcome.matched;
+    const found = { ...common, matched, ...bounds, ...match, seconds: seconds() };
     const reordered = outcome.conforms
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
@@ -226,8 +229,8 @@ export function traceReportFields(
   const base = {
     files,
     spec: header.spec ?? '',
-    order: header.order,
-    events: eventCount(trace),
+    order: runOf(trace)?.order ?? header.order,
+    events: runOf(trace)?.events ?? eventCount(trace),
     ...(records && { records }),
   };
   return skippedLines.length === 0 ? base : { ...base, skippedLines };

@@ -1,4 +1,5 @@
-import type { SpaceProperty, StateInvariant, StateSpace } from '@synod/state-space/internal';
+import { renewalOf, withRenewal } from '@synod/state-space/core/internal';
+import type { ExtendedSpace, SpaceProperty, StateInvariant, StateSpace } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 
 /** An invariant or a property that is false in a state or a step, or whose evaluation fails there with `error`. */
@@ -14,21 +15,33 @@ interface Predicate<States extends readonly number[]> {
 
 const noFailures: readonly Failure[] = [];
 
-/** Evaluates invariants and safety properties, and remembers which have failed. */
-export class SafetyEvaluator {
+/** What has failed so far. The evaluators of one run share it, whichever space they use. */
+export class Findings {
   /** The invariants and properties that have failed in some state or step. */
   readonly failedNames: Set<string> = new Set();
-  readonly errors: Failure[] = [];
-  readonly names: readonly string[];
-  readonly propertyNames: readonly string[];
+  lastError: Failure | undefined;
   /** Whether an action property has failed. */
   hasStepFailures = false;
+}
+
+/** Evaluates invariants and safety properties, and remembers which have failed. */
+export class SafetyEvaluator {
+  readonly findings: Findings;
+  readonly names: readonly string[];
+  readonly propertyNames: readonly string[];
+  readonly #uses: { readonly invariants: boolean; readonly properties: boolean };
   readonly #initial: readonly Predicate<[number]>[];
   readonly #always: readonly Predicate<[number]>[];
   readonly #steps: readonly Predicate<[number, number]>[];
   readonly #byState: (readonly Failure[] | undefined)[] = [];
 
-  constructor(invariants: readonly StateInvariant[], properties: readonly SpaceProperty[]) {
+  constructor(
+    invariants: readonly StateInvariant[],
+    properties: readonly SpaceProperty[],
+    findings: Findings = new Findings(),
+  ) {
+    this.findings = findings;
+    this.#uses = { invariants: invariants.length > 0, properties: properties.length > 0 };
     this.#initial = properties.flatMap(({ name, initial: holds }) => (holds ? [{ name, holds }] : []));
     this.#always = [
       ...invariants,
@@ -57,19 +70,30 @@ export class SafetyEvaluator {
   failuresOn(from: number, to: number): readonly Failure[] {
     const failures = this.#steps.length === 0 ? noFailures : this.#evaluate(this.#steps, from, to);
     if (failures.length === 0) return this.failuresIn(to);
-    this.hasStepFailures = true;
+    this.findings.hasStepFailures = true;
     return [...this.failuresIn(to), ...failures];
   }
 
   /** Removes the steps that have an excluded failure from a state space. */
   restrict(space: StateSpace, isExcluded: (failure: Failure) => boolean): StateSpace {
-    return {
-      ...space,
-      steps: (state, query) =>
-        Array.from(space.steps(state, query)).filter(
-          ({ to }) => !this.failuresOn(state, to).some(isExcluded),
-        ),
+    const steps: StateSpace['steps'] = (state, query) =>
+      [...space.steps(state, query)].filter(({ to }) => !this.failuresOn(state, to).some(isExcluded));
+    const renewal = renewalOf(space);
+    const renew = (): StateSpace => {
+      const next = renewal.renew();
+      return this.movedTo(next).restrict(next, isExcluded);
     };
+    return withRenewal({ ...space, steps }, { ...renewal, renew });
+  }
+
+  /** An evaluator of the same checks in a renewal of its space. */
+  movedTo({ invariants = [], properties = () => [] }: ExtendedSpace): SafetyEvaluator {
+    const uses = this.#uses;
+    return new SafetyEvaluator(
+      uses.invariants ? invariants : [],
+      uses.properties ? properties() : [],
+      this.findings,
+    );
   }
 
   #evaluate<States extends readonly number[]>(
@@ -84,10 +108,10 @@ export class SafetyEvaluator {
         if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
         const failure = { name, error: formatError(error) };
         failures.push(failure);
-        this.errors.push(failure);
+        this.findings.lastError = failure;
       }
     }
-    for (const { name } of failures) this.failedNames.add(name);
+    for (const { name } of failures) this.findings.failedNames.add(name);
     return failures.length === 0 ? noFailures : failures;
   }
 }

@@ -24,6 +24,7 @@ import {
   type Walk,
 } from './search/search.js';
 import { TotalOrderSearch } from './search/total-order.js';
+import { checkpointOf, exactMatching, type MatchFailure, resumedStarts } from './stream/checkpoint.js';
 import type { EventLog, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** The result of validating a trace against a state space, with the data needed to explain it. */
@@ -88,38 +89,36 @@ function wildcardWarnings(validation: Validation, options: SearchOptions): reado
   const { trace, space, search } = validation;
   const { init, place } = trace.header;
   const kinds = search.binder.kinds.map(exactKind);
-  if (kinds.every((kind, i) => kind === search.binder.kinds[i]) && ![...init.values()].some(hasWildcard))
-    return [];
+  const checkpoint = checkpointOf(space);
+  const hasEarlier = checkpoint?.restricted.has(exactMatching) ?? [...init.values()].some(hasWildcard);
+  if (!hasEarlier && kinds.every((kind, i) => kind === search.binder.kinds[i])) return [];
   const initial = exactChecks(search.binder.observation(init, place, 'init'));
-  const starts = search.starts.filter((state) => satisfiesChecks(initial, state));
+  const starts =
+    resumedStarts(space, exactMatching) ?? search.starts.filter((state) => satisfiesChecks(initial, state));
   try {
     const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
-    return failure === undefined ? [] : [wildcardWarning(trace, failure.event)];
+    return failure === undefined ? [] : [wildcardWarning(trace, failure.event, checkpoint?.firstWildcard)];
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     return [`could not determine whether each {} in the trace denotes an empty value: ${error.message}`];
   }
 }
 
-/** The first event that no behaviour matches in a restricted search. */
-export interface MatchFailure {
-  /** Undefined if there is no initial state. */
-  readonly event: TraceEvent | undefined;
-}
-
 /**
  * Matches a validated trace again, with a stricter matcher or fewer initial states. The trace must conform or be
  * totally ordered. If it diverges, only its matched prefix is used.
  *
+ * @param starts a failure if the restricted search ended before the checkpoint from which the trace resumes
  * @returns undefined if some behaviour still matches
  * @throws InputError with the code `limit` if a search limit is reached
  */
 export function rematch(
   validation: Validation,
   matcher: Matcher,
-  starts: readonly number[],
+  starts: readonly number[] | MatchFailure,
   options: SearchOptions,
 ): MatchFailure | undefined {
+  if ('event' in starts) return starts;
   if (starts.length === 0) return { event: undefined };
   const { trace, order, search } = validation;
   // The order that the first search found usually still works, and is much cheaper to try than all orders.
@@ -196,7 +195,9 @@ export function bindHeader(
   const binder = new Binder(space, header, wildcardLabels);
   const hidden = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
   const init = binder.observation(header.init, header.place, 'init');
-  const starts = space.initial.filter((state) => satisfiesChecks(init, state));
+  const starts = checkpointOf(space)
+    ? space.initial
+    : space.initial.filter((state) => satisfiesChecks(init, state));
   return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
 }
 

@@ -175,13 +175,14 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
  */
 export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
   const { engine, spec, config, asked: isGoalDirected } = opened;
-  const modelValues = modelValuesOf(config);
+  const modelValues = new Map(Array.from(modelValuesOf(config), (name) => [name, modelValue(name)]));
   const space = compiledSpace(engine, {
     operators: spec.formulas.operators,
     asked: isGoalDirected,
     onExcluded,
+    hasRegisters: writesRegisters(spec.modules),
     lowered: () => opened.lowered,
-    modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
+    modelValue: (name) => modelValues.get(name),
   });
   const { unfound: explainNoStep } = space;
   const extended: ExtendedSpace = {

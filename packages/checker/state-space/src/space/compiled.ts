@@ -1,20 +1,22 @@
 import {
   type Engine,
-  type KnownValue,
   type Lowered,
   type QueryDiagnostics,
   type SuccessorQuery,
   withSuccessorQuery,
 } from '@synod/compiler';
-import { type EngineStates, engineStates, forEachSuccessor } from '@synod/compiler/internal';
+import { type EngineStates, engineStates, forEachSuccessor, heapOf } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
-import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
+import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import { getOrCreate } from '../memoize.js';
-import { interpretations } from './interpretations.js';
-import { integerKey, matches, type Pattern, resolveModelValues, traceKey } from './pattern.js';
+import { engineRenewal } from './engine-renewal.js';
+import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
+import { matchesInterned } from './match-interned.js';
+import { matches } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
+import { type Renewal, withRenewal } from './renewal.js';
 import type {
   ExtendedSpace,
   NoStepReason,
@@ -23,9 +25,13 @@ import type {
   StateSpace,
   StepQuery,
 } from './state-space.js';
+import { setVariableMatcher } from './variable-matcher.js';
 
 /** The memory limit: this many transitions take about a gigabyte. */
 const maxSteps = 20_000_000;
+
+/** The number of labels that a model's space collects from its renewals. Explanations try fewer. */
+const maxInheritedLabels = 2000;
 
 /** Information about a compiled specification that its engine does not provide. */
 export interface EngineSpaceOptions {
@@ -41,6 +47,8 @@ export interface EngineSpaceOptions {
 interface CompiledSpaceOptions extends EngineSpaceOptions {
   /** Returns the engine's source, which tells the liveness parts of a property from its other temporal parts. */
   readonly lowered?: (() => Lowered) | undefined;
+  /** Whether evaluation may depend on `TLCSet`. Only if this is false can the space be renewed. */
+  readonly hasRegisters?: boolean;
   /** If given, the constraints exclude nothing, and this is called with each one that would. */
   readonly onExcluded?: ((by: string) => void) | undefined;
 }
@@ -50,26 +58,42 @@ interface CompiledSpaceOptions extends EngineSpaceOptions {
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): StateSpace {
+  return createSpace(engine, options, new Map(), false);
+}
+
+/**
+ * @param inherited the labels that renewals have seen, from which explanations take the values of omitted parameters
+ * @param isRenewed whether the space serves one stretch of a long run, which asks for each event's steps only once
+ */
+function createSpace(
+  engine: Engine,
+  options: CompiledSpaceOptions,
+  inherited: Map<string, Label>,
+  isRenewed: boolean,
+): StateSpace {
   const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded } = options;
   const states = engineStates(engine);
-  const initial = initialStates(engine, states, onExcluded);
+  const { initial = [], hasExcluded = false } = isRenewed ? {} : initialStates(engine, states, onExcluded);
   const actionIndices = new Map(engine.actions.map(({ name }, index) => [name, index]));
-  const stepsOf = createStepFinder(engine, states, onExcluded !== undefined, (query) => {
-    const action = query.action === undefined ? undefined : actionIndices.get(query.action);
-    return translateQuery(query, action, modelValue);
-  });
+  const stepsOf = createStepFinder(
+    engine,
+    states,
+    { keepsExcluded: onExcluded !== undefined, isRenewed },
+    (query) => {
+      const action = query.action === undefined ? undefined : actionIndices.get(query.action);
+      return translateQuery(query, action, modelValue);
+    },
+  );
   const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
-  const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
-  // Parameters with the same name are assumed to range over the same values in every action.
-  const seenValues = (formal: string): readonly TlaValue[] => {
-    const values = new Map<string, TlaValue>();
-    for (const { action, parameters } of stepsOf.labels()) {
-      formals.get(action)?.forEach((name, i) => {
-        const value = parameters[i];
-        if (name === formal && value !== undefined) values.set(key(value), value);
-      });
+  const matchingSteps = (state: number, query: StepQuery): readonly SpaceStep[] => {
+    const steps = stepsOf(state, isGoalDirected ? query : undefined).filter(({ label }) =>
+      matchesQuery(label, query),
+    );
+    for (const { label, excludedBy } of steps) {
+      if (excludedBy !== undefined) onExcluded?.(excludedBy);
+      if (isRenewed && inherited.size < maxInheritedLabels) inherited.set(label.key, label);
     }
-    return [...values.values()];
+    return steps;
   };
   const space: ExtendedSpace = {
     name: engine.name,
@@ -80,29 +104,15 @@ export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): St
     initial,
     values: (state) => states.values(state),
     steps(state, query) {
+      // Only the query of an event has `after`.
+      if (isRenewed && query.after !== undefined) return matchingSteps(state, query);
       const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return getOrCreate(byState, state, () => {
-        const all = stepsOf(state, isGoalDirected ? query : undefined);
-        const steps = all.filter(({ label }) => matchesQuery(label, query));
-        for (const { excludedBy } of steps) if (excludedBy !== undefined) onExcluded?.(excludedBy);
-        return steps;
-      });
+      return getOrCreate(byState, state, () => matchingSteps(state, query));
     },
     range: isGoalDirected ? createRangeFinder(stepsOf, states) : undefined,
     unfound: isGoalDirected ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
-    parameters({ action, parameters }) {
-      const names = action === undefined ? undefined : formals.get(action);
-      if (names === undefined) return [];
-      const domains = names.map((name, i) => {
-        const pattern = parameters[i];
-        const values = seenValues(name);
-        if (pattern === undefined) return values;
-        const matching = values.filter((value) => matches(pattern, value));
-        // If no known transition has the value, take it from the trace, preferring model values to strings.
-        return matching.length > 0 ? matching : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
-      });
-      return product(domains);
-    },
+    parameters: (query) =>
+      likelyParameters(engine, query, [...inherited.values(), ...stepsOf.labels()], modelValue),
     operator(name) {
       const operator = engine.operator(name);
       if (operator === undefined || operator.formals.length > 0) return undefined;
@@ -113,7 +123,45 @@ export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): St
     invariants: engineInvariants(engine, states),
     properties: lowered && (() => engineProperties(engine, lowered(), states.words)),
   };
-  return space;
+  const heap = heapOf(engine);
+  if (heap === undefined) return space;
+  setVariableMatcher(space, (state, variable, pattern) => {
+    const value = heap.valueAt(states.words(state)[variable] as number);
+    return heap.enter(() => matchesInterned(pattern, value, modelValue));
+  });
+  if (options.hasRegisters !== false) return space;
+  return withRenewal(space, {
+    ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
+    size: stepsOf.size,
+    hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
+  });
+}
+
+/** Parameters with the same name are assumed to range over the same values in every action. */
+function likelyParameters(
+  { actions }: Engine,
+  query: StepQuery,
+  seen: readonly Label[],
+  modelValue: ModelValueLookup,
+): Iterable<readonly TlaValue[]> {
+  const formals = new Map(actions.map((action) => [action.name, action.formals]));
+  const seenValues = (formal: string): readonly TlaValue[] => {
+    const values = new Map<string, TlaValue>();
+    for (const { action, parameters } of seen) {
+      const value = parameters[formals.get(action)?.indexOf(formal) ?? -1];
+      if (value !== undefined) values.set(key(value), value);
+    }
+    return [...values.values()];
+  };
+  const domains = formals.get(query.action ?? '')?.map((name, i) => {
+    const pattern = query.parameters[i];
+    const values = seenValues(name);
+    if (pattern === undefined) return values;
+    const matching = values.filter((value) => matches(pattern, value));
+    // If no known transition has the value, take it from the trace, preferring model values to strings.
+    return matching.length > 0 ? matching : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
+  });
+  return domains === undefined ? [] : product(domains);
 }
 
 /** The invariants of a compiled specification, evaluated by state ID. */
@@ -128,15 +176,17 @@ function initialStates(
   engine: Engine,
   states: EngineStates,
   onExcluded: CompiledSpaceOptions['onExcluded'],
-): readonly number[] {
+): { readonly initial: readonly number[]; readonly hasExcluded: boolean } {
   const initial = new Set<number>();
+  let hasExcluded = false;
   withEvaluationContext('the initial states', () =>
     forEachSuccessor(engine, undefined, (_, excludedBy) => {
       if (excludedBy !== undefined) onExcluded?.(excludedBy);
       if (excludedBy === undefined || onExcluded !== undefined) initial.add(states.add());
+      else hasExcluded = true;
     }),
   );
-  return [...initial];
+  return { initial: [...initial], hasExcluded };
 }
 
 /** The maximum number of set elements enumerated to cache all transitions of an action. */
@@ -146,7 +196,7 @@ interface FoundStep extends SpaceStep {
   readonly excludedBy?: string;
 }
 
-interface StepFinder {
+interface StepFinder extends Pick<Renewal, 'size' | 'hasExcluded'> {
   /** Returns the distinct transitions from a state: all of them (cached), or those that a query selects. */
   (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>): readonly FoundStep[];
   /** The labels seen so far. */
@@ -156,25 +206,32 @@ interface StepFinder {
 function createStepFinder(
   engine: Engine,
   states: EngineStates,
-  keepsExcluded: boolean,
+  { keepsExcluded, isRenewed }: { readonly keepsExcluded: boolean; readonly isRenewed: boolean },
   toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
   const allStepsByState: (readonly SpaceStep[] | undefined)[] = [];
   const labels = new Map<number, Label>();
   const from = new Int32Array(engine.width);
+  const subject = `the steps of ${engine.name}`;
   let count = 0;
+  let hasExcluded = false;
   const labelOf = (labelId: number): Label => getOrCreate(labels, labelId, () => engine.label(labelId));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: FoundStep[] = [];
-    const seen = new Set<string>();
+    // Most queries have one step.
+    let seen: Set<string> | undefined;
+    let firstLabel = 0;
     from.set(states.words(state));
-    withEvaluationContext(`the steps of ${engine.name}`, () =>
+    withEvaluationContext(subject, () =>
       forEachSuccessor(engine, from, (labelId, excludedBy) => {
+        hasExcluded ||= excludedBy !== undefined;
         if (excludedBy !== undefined && !keepsExcluded) return;
         const to = states.add();
-        const id = `${labelId} ${to}`;
-        if (seen.has(id)) return;
-        seen.add(id);
+        if (steps.length === 0) firstLabel = labelId;
+        else {
+          seen ??= new Set([`${firstLabel} ${steps[0]?.to}`]);
+          if (seen.add(`${labelId} ${to}`).size === steps.length) return;
+        }
         const label = labelOf(labelId);
         steps.push(excludedBy === undefined ? { label, to } : { label, to, excludedBy });
       }),
@@ -199,13 +256,15 @@ function createStepFinder(
   return Object.assign(
     (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
       if (query === undefined) return (allStepsByState[state] ??= find(state));
+      if (isRenewed && overrides === undefined)
+        return withSuccessorQuery(toEngineQuery(query), () => find(state));
       const { some: isSample } = query;
       const bypassesCache = isSample === true || overrides !== undefined;
       return (
         (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
       );
     },
-    { labels: () => [...labels.values()] },
+    { labels: () => [...labels.values()], size: () => count, hasExcluded: () => hasExcluded },
   );
 }
 
@@ -283,71 +342,4 @@ function withEvaluationContext<T>(subject: string, evaluate: () => T): T {
     const message = `cannot evaluate ${subject}: ${error.message}`;
     throw new InputError('evaluation', message, error.place, { cause: error });
   }
-}
-
-/** Returns the model value that a string in a trace may also denote, if there is one. */
-type ModelValueLookup = (name: string) => TlaValue | undefined;
-
-/** The maximum number of set elements enumerated when a sample of transitions is enough. */
-const maxSampleElements = 10_000;
-
-/**
- * Translates a query for the engine's goal-directed successor functions.
- *
- * @param action the action's index; undefined for all actions
- */
-function translateQuery(
-  { parameters, after = [], some: isSample }: StepQuery,
-  action: number | undefined,
-  modelValue: ModelValueLookup,
-): SuccessorQuery {
-  const toKnown = (pattern: Pattern | undefined): KnownValue | undefined =>
-    pattern && knownValueOf(pattern, modelValue);
-  return {
-    action,
-    parameters: parameters.map(toKnown),
-    after: after.map(toKnown),
-    some: isSample === true ? maxSampleElements : undefined,
-  };
-}
-
-/** The constraint that a pattern puts on a value. Undefined if the pattern yields no list of candidate values. */
-function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
-  const values = valuesOf(pattern, modelValue);
-  if (pattern.type !== 'at') return values && { values, partial: false };
-  return {
-    values: values ?? [],
-    partial: true,
-    at(argument) {
-      const field =
-        pattern.entries.find((entry) => entry.key === traceKey(argument)) ??
-        pattern.entries.find((entry) => integerKey(entry.argument) === argument);
-      return field && knownValueOf(field.pattern, modelValue);
-    },
-  };
-}
-
-/**
- * The values that match a pattern, assuming that a function pattern (`at`) lists its whole domain. Undefined if there
- * are too many values, or if the pattern does not determine them.
- */
-function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
-  const value = valueOf(pattern);
-  const resolved = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
-    resolveModelValues(interpretation, modelValue),
-  );
-  if (pattern.type === 'whole')
-    for (const alternative of pattern.alternatives ?? []) resolved?.push(valuesOf(alternative, modelValue));
-  return resolved?.every((values) => values !== undefined) === true ? resolved.flat() : undefined;
-}
-
-function valueOf(pattern: Pattern): TlaValue | undefined {
-  if (pattern.type === 'whole') return pattern.untyped === undefined ? pattern.value : undefined;
-  if (pattern.type !== 'at') return undefined;
-  if (pattern.entries.length === 0) return {};
-  const pairs = pattern.entries.flatMap((entry): readonly (readonly [TlaValue, TlaValue])[] => {
-    const value = valueOf(entry.pattern);
-    return value === undefined ? [] : [[entry.argument, value]];
-  });
-  return pairs.length < pattern.entries.length ? undefined : mapping(pairs);
 }

@@ -61,6 +61,7 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
   switch (pattern.type) {
     case 'whole':
       return (
+        (typeof value === 'symbol' ? nameOf(value) : value) === pattern.value ||
         traceKey(value) === pattern.key ||
         (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
         pattern.alternatives?.some((alternative) => matches(alternative, value)) === true ||
@@ -327,6 +328,11 @@ export function resolveModelValues(
   value: TlaValue,
   modelValue: (name: string) => TlaValue | undefined,
 ): readonly TlaValue[] | undefined {
+  if (typeof value === 'number') return [value];
+  if (typeof value === 'string') {
+    const resolved = modelValue(value);
+    return resolved === undefined ? [value] : [value, resolved];
+  }
   const occurrences: string[] = [];
   mapNames(value, (name) => {
     if (modelValue(name) !== undefined) occurrences.push(name);

@@ -2,6 +2,7 @@ import { constraintNames, limitError } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { SearchOptions } from '../search/search.js';
+import { checkpointOf, resumedAt } from '../stream/checkpoint.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { type Validation, validateTrace } from '../validate.js';
 import { formatLocation } from './inconclusive.js';
@@ -24,11 +25,18 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
       undefined,
     );
   if (space.unconstrained === undefined) throw mayExplain('pass the module and its cfg file to find out');
+  const checkpoint = checkpointOf(space);
   const crossed = new Set<string>();
   try {
-    const unconstrained = space.unconstrained((by) => crossed.add(by));
+    const unconstrained = resumedAt(
+      space.unconstrained((by) => crossed.add(by)),
+      checkpoint,
+    );
     const further = rematch(validation, withBudget(unconstrained, 10_000 + 20 * outcome.visited), options);
-    if (crossed.size === 0 || (!further.conforms && further.matched <= outcome.matched)) return undefined;
+    if (crossed.size === 0 || (!further.conforms && further.matched <= outcome.matched)) {
+      if (checkpoint?.hasExcluded === true) throw limitError('only the last events were tried', undefined);
+      return undefined;
+    }
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw mayExplain(error.message);

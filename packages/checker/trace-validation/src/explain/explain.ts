@@ -16,6 +16,7 @@ import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
+import { runOf } from '../stream/checkpoint.js';
 import { type TraceEvent } from '../trace.js';
 import { nextEvents, type SearchContext, type Validation } from '../validate.js';
 import { explainMismatch, isTruncated, labelsOf } from './mismatch.js';
@@ -212,11 +213,12 @@ function nearestInitial({ trace, space }: Validation): { readonly nearest?: Near
  * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
  * the divergence.
  */
-const [maxListedEvents, contextEvents] = [10_000, 1000];
+export const maxListedEvents = 10_000;
+export const contextEvents = 1000;
 
 /** The number of events to report before a cut. */
-function contextLimit({ order }: Pick<Validation, 'order'>): number {
-  const events = order.counts.reduce((sum, count) => sum + count, 0);
+function contextLimit({ order, trace }: Validation): number {
+  const events = runOf(trace)?.events ?? order.counts.reduce((sum, count) => sum + count, 0);
   return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
 }
 

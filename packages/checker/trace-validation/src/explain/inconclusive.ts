@@ -5,6 +5,7 @@ import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { earlierLoss, lossText } from '../losses.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
+import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Trace } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
 import {
@@ -144,7 +145,7 @@ function outOfBoundsKey(
   space: StateSpace,
   constants: Constants,
 ): OutOfBoundsValue | undefined {
-  const [initial] = space.initial;
+  const [initial] = initialStatesOf(space);
   if (initial === undefined) return undefined;
   for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
     if (pattern?.type !== 'at') continue;

@@ -132,7 +132,7 @@ export class SharedSearch {
       run.safeFrontier >= 0 &&
       safe.states(run.safeFrontier).length === this.#frontiers.states(run.frontier).length &&
       // A state that is reached safely may also be reached by a violating step from another state.
-      !(this.#evaluator.hasStepFailures && this.#frontiers.states(before).length > 1);
+      !(this.#evaluator.findings.hasStepFailures && this.#frontiers.states(before).length > 1);
   }
 
   /** Undefined if the event uses a name that the specification lacks. The run's own validation reports that. */

@@ -87,11 +87,16 @@ function eventWildcards({ parameters, state, derived }: EventPayload): readonly 
  * The warning for a trace that conforms only if some `{}` matches a non-empty function.
  *
  * @param unmatched the first event that fails if `{}` means empty; undefined if no initial state matches
+ * @param earlier the first event with a `{}`, if the trace no longer has it
  */
-export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined): string {
+export function wildcardWarning(
+  trace: Trace,
+  unmatched: TraceEvent | undefined,
+  earlier?: TraceEvent,
+): string {
   const hasAny = (event: TraceEvent): boolean => eventWildcards(event).length > 0;
   // The event that fails may have no `{}` itself, if an earlier one left the state undetermined.
-  const event = unmatched && (hasAny(unmatched) ? unmatched : trace.events.find(hasAny));
+  const event = unmatched && (hasAny(unmatched) ? unmatched : (earlier ?? trace.events.find(hasAny)));
   return event === undefined
     ? emptyObjectWarningText(wildcardFields('init', trace.header.init), trace.header.place)
     : emptyObjectWarningText(eventWildcards(event), event.place);

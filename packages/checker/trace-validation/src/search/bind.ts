@@ -8,6 +8,7 @@ import type {
   TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
+import { checkpointOf } from '../stream/checkpoint.js';
 import type { EventParameters, Trace, TraceEvent } from '../trace.js';
 
 /** A condition on one variable or operator after a step. */
@@ -15,6 +16,8 @@ export interface Check {
   readonly name: string;
   readonly pattern: Pattern;
   readonly read: (state: number) => TlaValue;
+  /** The index of the variable or the full name of the operator, for reading it in another space of the model. */
+  readonly source?: number | string;
 }
 
 /** An equivalence class of trace events: those that place the same conditions on a step. */
@@ -69,6 +72,7 @@ export class Binder {
   readonly #name: string;
   readonly #format: TraceHeader['format'];
   readonly #wildcardLabels: ReadonlySet<string> | undefined;
+  readonly #readers: readonly Check['read'][];
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
 
@@ -78,6 +82,7 @@ export class Binder {
     this.#wildcardLabels = wildcardLabels;
     this.#name = spaceName(space);
     this.#format = header.format;
+    this.#readers = space.variables.map((_, index) => (state) => space.values(state)[index] as TlaValue);
   }
 
   get warnings(): readonly string[] {
@@ -89,20 +94,25 @@ export class Binder {
     const text = kindKey(event);
     const existing = this.#ids.get(text);
     if (existing !== undefined) return existing;
-    const eventQuery = this.#query(event);
-    const observed = this.observation(event.state, event.place);
-    const after = this.#space.variables.map((name) => event.state.get(name));
-    const kind: EventKind = {
-      question: eventQuery,
-      steps: { action: undefined, parameters: [], ...eventQuery, after },
-      ...(event.step === false && { step: false }),
-      checks: [
-        ...observed,
-        ...[...event.derived].flatMap(([name, pattern]) => this.#derived(name, pattern, event.place)),
-      ],
-    };
+    const kind = this.resolve(event);
     this.#ids.set(text, this.kinds.length);
     return this.kinds.push(kind) - 1;
+  }
+
+  /** Returns an event's kind without storing it. */
+  resolve(event: BoundEvent): EventKind {
+    const { state, derived, place } = event;
+    const question = this.#query(event);
+    const checks = this.observation(state, place) as Check[];
+    for (const [name, pattern] of derived) checks.push(...this.#derived(name, pattern, place));
+    const after = this.#space.variables.map((name) => state.get(name));
+    const steps = {
+      action: question?.action,
+      parameters: question?.parameters ?? [],
+      or: question?.or,
+      after,
+    };
+    return event.step === false ? { question, steps, checks, step: false } : { question, steps, checks };
   }
 
   /**
@@ -134,19 +144,25 @@ export class Binder {
    * the event's kind. If the event repeats an earlier step of an action that the trace header lists as `repeatable`, the
    * function returns a variant of the kind that also matches stuttering. The event is passed lazily, because long traces
    * materialize it on demand.
+   *
+   * @param seen the keys of the earlier steps
    */
-  markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
+  markRepeats(
+    { repeatable = [], place }: TraceHeader,
+    seen?: Pick<Set<string>, 'has' | 'add'>,
+  ): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
     const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
-    const seen = new Set<string>();
+    const steps = seen ?? new Set<string>();
+    const checkpoint = checkpointOf(this.#space);
     return (id, event) => {
       const kind = this.kinds[id] as EventKind;
       if (!actions.has(kind.question?.action)) return id;
       const step = this.stepKey(event());
       if (step === undefined) return id;
-      if (seen.has(step))
+      if (steps.has(step) || checkpoint?.hasTaken(step) === true)
         return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
-      seen.add(step);
+      steps.add(step);
       return id;
     };
   }
@@ -164,14 +180,16 @@ export class Binder {
   /** Converts observed variables to checks. */
   observation(observation: Observation, place: TraceEvent['place'], field = 'state'): readonly Check[] {
     const { variables } = this.#space;
-    return Array.from(observation, ([name, pattern]) => {
+    const checks: Check[] = [];
+    observation.forEach((pattern, name) => {
       const index = variables.indexOf(name);
       if (index < 0) {
         const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
         throw new InputError('unknown-variable', message, place);
       }
-      return { name, pattern, read: (state) => this.#space.values(state)[index] as TlaValue };
+      checks.push({ name, pattern, read: this.#readers[index] as Check['read'], source: index });
     });
+    return checks;
   }
 
   /** Returns the query for any transition of an action. */
@@ -271,7 +289,7 @@ export class Binder {
     }
     const name = qualifyOperator(requested, operators);
     const read = name === undefined ? undefined : this.#space.operator(name);
-    if (read !== undefined) return [{ name: requested, pattern, read }];
+    if (read !== undefined) return [{ name: requested, pattern, read, source: name as string }];
     const message = `derived.${requested}: ${this.#name} has no parameterless operator ${requested}${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
     throw new InputError('unknown-operator', message, place);
   }

@@ -48,15 +48,19 @@ export class Frontiers {
    * @throws InputError `limit`, without a location
    */
   compute(frontier: number, kind: number, maxHiddenStates: number): number | undefined {
-    const reached = this.#successors(this.states(frontier), kind, maxHiddenStates);
+    const reached = this.after(this.states(frontier), kind, maxHiddenStates);
     if (reached === undefined) return undefined;
-    if (reached.size > this.#maxSize) {
-      const message = `more than ${this.#maxSize} states match the trace after this event. Increase --max-frontier, or log more actions or state.`;
-      throw limitError(message, undefined);
-    }
-    const next = reached.size === 0 ? noFrontier : this.#intern([...reached]);
+    const next = reached.length === 0 ? noFrontier : this.intern(reached);
     (this.#next[kind] ??= new Map<number, number>()).set(frontier, next);
     return next;
+  }
+
+  /** Like `compute`, but stores nothing, for events that do not repeat. */
+  after(states: readonly number[], kind: number, maxHiddenStates: number): readonly number[] | undefined {
+    const reached = this.#successors(states, kind, maxHiddenStates);
+    if (reached === undefined || reached.size <= this.#maxSize) return reached && [...reached];
+    const message = `more than ${this.#maxSize} states match the trace after this event. Increase --max-frontier, or log more actions or state.`;
+    throw limitError(message, undefined);
   }
 
   #successors(
@@ -69,6 +73,8 @@ export class Frontiers {
       this.hiddenStates += result?.looked ?? 0;
       return result?.after;
     }
+    // The frontier's own transition is memoized, so that of its only state need not be.
+    if (states.length === 1) return this.#matcher.directly(kind, states[0] as number) as ReadonlySet<number>;
     const reached = new Set<number>();
     for (const state of states) {
       for (const next of this.#matcher.after(kind, state)) reached.add(next);
@@ -77,7 +83,7 @@ export class Frontiers {
     return reached;
   }
 
-  #intern(states: readonly number[]): number {
+  intern(states: readonly number[]): number {
     const text = states.join();
     const cached = this.#ids.get(text);
     if (cached !== undefined) return cached;

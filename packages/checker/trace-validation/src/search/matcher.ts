@@ -1,6 +1,13 @@
-import { getOrCreate, limitError, timeoutMessage } from '@synod/state-space/core/internal';
+import {
+  getOrCreate,
+  limitError,
+  matches,
+  timeoutMessage,
+  type VariableMatcher,
+  variableMatcherOf,
+} from '@synod/state-space/core/internal';
 import type { StateSpace, StepQuery } from '@synod/state-space/internal';
-import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from './bind.js';
+import { type Check, candidateSteps, type EventKind, mayStutter } from './bind.js';
 import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
 
 /** The number of expanded states between deadline checks. */
@@ -22,6 +29,7 @@ export class Matcher {
   readonly #successorCache: Map<number, readonly number[]>[] = [];
   /** Interned single-state results. Most results have one state, and sharing them saves memory. */
   readonly #singletons = new Map<number, readonly number[]>();
+  readonly #matchesVariable: VariableMatcher;
   #calls = 0;
 
   /**
@@ -39,11 +47,17 @@ export class Matcher {
     this.#kinds = kinds;
     this.#hidden = hidden;
     this.#options = options;
+    this.#matchesVariable = variableMatcherOf(space);
   }
 
   /** Returns a matcher with the same hidden actions for a restricted state space or restricted event kinds. */
   restricted(space: StateSpace, kinds: readonly EventKind[] = this.#kinds): Matcher {
     return new Matcher(space, kinds, this.#hidden, this.#options);
+  }
+
+  /** The space whose state IDs it uses. */
+  get space(): StateSpace {
+    return this.#space;
   }
 
   /** Whether there are any hidden actions. */
@@ -151,12 +165,27 @@ export class Matcher {
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      if (mayStutter(kind) && satisfiesChecks(checks, from)) successors.add(from);
+      if (mayStutter(kind) && this.#satisfies(checks, from)) successors.add(from);
       for (const { to } of candidateSteps(this.#space, from, kind)) {
-        if (!successors.has(to) && satisfiesChecks(checks, to)) successors.add(to);
+        if (!successors.has(to) && this.#satisfies(checks, to)) successors.add(to);
       }
     }
     return successors;
+  }
+
+  /** The checks may have been bound to an earlier space of the model, so their own `read` would get the wrong state. */
+  #satisfies(checks: readonly Check[], state: number): boolean {
+    for (const { pattern, source, read } of checks) {
+      const holds =
+        typeof source === 'number'
+          ? this.#matchesVariable(state, source, pattern)
+          : matches(
+              pattern,
+              (source === undefined ? read : (this.#space.operator(source) as Check['read']))(state),
+            );
+      if (!holds) return false;
+    }
+    return true;
   }
 
   #checkTime(): void {

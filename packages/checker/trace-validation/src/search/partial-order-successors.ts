@@ -18,7 +18,8 @@ export type StubbornSetSelector = (cut: ArrayLike<number>, enabled: readonly num
  */
 export class PartialOrderSuccessors {
   readonly order: EventOrder;
-  readonly #matcher: Matcher;
+  /** A long search replaces it when it renews its state space. */
+  matcher: Matcher;
   readonly #kinds: PartiallyOrderedEvents['kinds'];
   readonly #selector: StubbornSetSelector | undefined;
   readonly processCount: number;
@@ -28,7 +29,7 @@ export class PartialOrderSuccessors {
 
   /** @param selector the partial-order reduction; without it, every enabled event is tried */
   constructor({ matcher, order, kinds }: PartiallyOrderedEvents, selector?: StubbornSetSelector) {
-    this.#matcher = matcher;
+    this.matcher = matcher;
     this.order = order;
     this.#kinds = kinds;
     this.#selector = selector;
@@ -82,7 +83,7 @@ export class PartialOrderSuccessors {
   /** The states after a process's next event. */
   #targets(pair: Int32Array, process: number): readonly number[] {
     const kind = (this.#kinds[process] as readonly number[])[pair[process] as number] as number;
-    return this.#matcher.after(kind, pair[this.processCount] as number);
+    return this.matcher.after(kind, pair[this.processCount] as number);
   }
 
   #isReady(process: number, pair: Int32Array): boolean {

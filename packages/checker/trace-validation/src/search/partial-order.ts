@@ -1,7 +1,8 @@
 import { IntList, TupleTable } from '@synod/spec';
-import { getOrCreate, limitError } from '@synod/state-space/core/internal';
+import { getOrCreate } from '@synod/state-space/core/internal';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
+import { searchByLevels } from './levels.js';
 import { checkSearchOptions } from './options.js';
 import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-order-successors.js';
 import {
@@ -19,9 +20,12 @@ import {
 } from './search.js';
 import { commutativity, stubbornSets } from './stubborn-sets.js';
 
+/** The number of lookups that are spent on commutativity before the search is known to need it. */
+const quickLookups = 20_000;
+
 /**
  * Matches a partially ordered trace by searching over (cut, state) pairs, where a cut is the number of matched events
- * per process. The search starts depth first, which is fast if the trace conforms. If that takes too long, it switches
+ * per process. The search starts depth first, which is fast if the trace conforms. If that gets stuck, it switches
  * to breadth-first search with stubborn sets, so that commuting events are tried in only one order. The breadth-first
  * search runs first as a beam search around the estimated event order, and then exhaustively.
  *
@@ -42,10 +46,21 @@ export function searchPartial(
   const search = (): PartialResult => {
     const depthFirstResult = searchDepthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
     if (depthFirstResult !== undefined) return depthFirstResult;
-    const commute = commutativity(matcher, starts, [...new Set(kinds.flat())]);
+    const distinct = [...new Set(kinds.flat())];
+    let commute =
+      distinct.length > quickLookups / 10
+        ? undefined
+        : commutativity(matcher, starts, distinct, quickLookups);
+    if (commute === undefined) {
+      // Finding out which events commute takes longer than trying every order of a trace with little concurrency.
+      const narrow = narrowLevels(strategyThreshold, maxFrontier);
+      const result = searchByLevels(successors, pairs, { ...options, maxFrontier: Infinity }, narrow);
+      if (result.isDecided) return result;
+      commute = commutativity(matcher, starts, distinct);
+    }
     const reduced = new PartialOrderSuccessors(events, commute && stubbornSets(events, commute));
     const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
-    return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
+    return beamResult.isDecided ? beamResult : searchByLevels(reduced, pairs, options);
   };
   return withLimitLocation(order.logs[0]?.[0]?.place, () => successors.maxCutSize, search);
 }
@@ -106,12 +121,14 @@ interface StackFrame {
  * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
  * fast if such a behaviour exists and its events are roughly in the order of the trace's lines.
  *
- * @returns undefined if more than `maxPairs` pairs are needed
+ * @param goal the number of events to match
+ * @returns undefined if it visits more than `maxPairs` pairs without getting further, or as many for every 200 events
  */
-function searchDepthFirst(
+export function searchDepthFirst(
   successors: PartialOrderSuccessors,
   starts: readonly Int32Array[],
   maxPairs: number,
+  goal: number = successors.eventCount,
 ): PartialResult | undefined {
   const { processCount: width } = successors;
   const pairs = new TupleTable(width + 1);
@@ -120,13 +137,16 @@ function searchDepthFirst(
   const stack: StackFrame[] = [];
   const priorities = prioritiesOf(successors.order);
   let end: number | undefined;
+  let [furthest, limit] = [0, maxPairs];
   /** Adds a pair if it is new. A cut that contains every event ends the search. */
   const add = (pair: Int32Array, parent: number): void => {
     const before = pairs.size;
     const id = pairs.add(pair);
     if (pairs.size === before) return;
     parents.push(parent);
-    if (successors.size(pair) === successors.eventCount) {
+    const size = successors.size(pair);
+    if (size > furthest) [furthest, limit] = [size, maxPairs + Math.min(pairs.size, (maxPairs * size) / 200)];
+    if (size === goal) {
       end = id;
       return;
     }
@@ -136,29 +156,17 @@ function searchDepthFirst(
     const untried = successors.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
     stack.push({ id, untried, hasSuccessor: false });
   };
-  const walkTo = (last: number, maxSteps: number = Number.POSITIVE_INFINITY): Walk => {
-    const steps: { process: number; state: number }[] = [];
-    for (let id = last; ; ) {
-      const parent = parents.at(id);
-      if (parent < 0 || steps.length >= maxSteps)
-        return { start: pairs.at(id, width), steps: steps.toReversed() };
-      let process = 0;
-      while (pairs.at(id, process) === pairs.at(parent, process)) process++;
-      steps.push({ process, state: pairs.at(id, width) });
-      id = parent;
-    }
-  };
   const nodeAt = (id: number): SearchNode => ({
     cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
     state: pairs.at(id, width),
-    walk: (maxSteps) => walkTo(id, maxSteps),
+    walk: (maxSteps) => walkTo(pairs, parents, id, maxSteps),
   });
 
   for (const start of starts) add(start, -1);
   const pair = new Int32Array(width + 1);
   // Successors are generated one event at a time, because the first one usually succeeds.
   for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
-    if (pairs.size > maxPairs) return undefined;
+    if (pairs.size > limit) return undefined;
     const { id } = frame;
     const process = frame.untried.pop();
     if (process === undefined) {
@@ -177,6 +185,25 @@ function searchDepthFirst(
   return end === undefined
     ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }
     : { end: nodeAt(end), deadEnds: [], visited: pairs.size };
+}
+
+function walkTo(
+  pairs: TupleTable,
+  parents: IntList,
+  last: number,
+  maxSteps: number = Number.POSITIVE_INFINITY,
+): Walk {
+  const stateColumn = pairs.width - 1;
+  const steps: { process: number; state: number }[] = [];
+  for (let id = last; ; ) {
+    const parent = parents.at(id);
+    if (parent < 0 || steps.length >= maxSteps)
+      return { start: pairs.at(id, stateColumn), steps: steps.toReversed() };
+    let process = 0;
+    while (pairs.at(id, process) === pairs.at(parent, process)) process++;
+    steps.push({ process, state: pairs.at(id, stateColumn) });
+    id = parent;
+  }
 }
 
 /** Estimates when each event happened. The estimate affects only speed. */
@@ -225,46 +252,11 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
   };
 }
 
-/**
- * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
- * not on the length of the trace.
- *
- * @param filterLevel selects the pairs of a level to keep
- * @throws InputError `limit` if a level is too large or time runs out
- */
-function searchByLevels(
-  successors: PartialOrderSuccessors,
-  starts: readonly Int32Array[],
-  options: SearchOptions,
-  filterLevel: (level: TupleTable) => TupleTable = (level) => level,
-): PartialResult {
-  const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
-  const place = successors.order.logs[0]?.[0]?.place;
-  const pair = new Int32Array(successors.processCount + 1);
-  const deadEnds: SearchNode[] = [];
-  let visited = 0;
-  let level = new TupleTable(successors.processCount + 1);
-  for (const start of starts) level.add(start);
-  while (level.size > 0) {
-    const next = new TupleTable(successors.processCount + 1);
-    for (let row = 0; row < level.size; row++) {
-      for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
-      if ((++visited & 255) === 0 && options.expired?.() === true)
-        throw timeoutError(successors.size(pair), place);
-      const chosen = successors.selectProcesses(pair);
-      for (const process of chosen)
-        successors.forEachSuccessor(pair, process, (reached) => next.add(reached));
-      if (chosen.length > 0) continue;
-      const cut = Array.from(pair.subarray(0, successors.processCount));
-      const node = { cut, state: pair[successors.processCount] as number, walk: () => undefined };
-      if (successors.size(pair) === successors.eventCount) return { end: node, deadEnds: [], visited };
-      deadEnds.push(node);
-    }
-    if (next.size > maxFrontier) {
-      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${successors.size(pair) + 1} of ${successors.eventCount} events. Increase --max-frontier, or log more actions or state.`;
-      throw limitError(message, place);
-    }
-    level = filterLevel(next);
-  }
-  return { end: undefined, deadEnds, visited };
+/** Returns a filter that ends a search once it costs more than a beam search would. */
+function narrowLevels(allowance: number, maxSize: number): (level: TupleTable) => TupleTable {
+  let remaining = allowance;
+  return (level) => {
+    remaining += beamWidth - level.size;
+    return remaining < 0 || level.size > maxSize ? new TupleTable(level.width) : level;
+  };
 }

@@ -46,11 +46,16 @@ export function withLimitLocation<T>(place: Place | undefined, matched: () => nu
   try {
     return work();
   } catch (error) {
-    if (!(error instanceof InputError) || error.code !== 'limit' || error.place.file !== undefined)
-      throw error;
-    if (error.message === timeoutMessage) throw timeoutError(matched(), place);
-    throw new InputError(error.code, error.message, place, { cause: error });
+    throw locatedLimit(error, place, matched());
   }
+}
+
+/** Adds a location to a `limit` error that lacks one. Any other error is returned as it is. */
+export function locatedLimit(error: unknown, place: Place | undefined, matched: number): unknown {
+  if (!(error instanceof InputError) || error.code !== 'limit' || error.place.file !== undefined)
+    return error;
+  if (error.message === timeoutMessage) return timeoutError(matched, place);
+  return new InputError(error.code, error.message, place, { cause: error });
 }
 
 /** A prefix of a partial order: the number of events matched for each process. */

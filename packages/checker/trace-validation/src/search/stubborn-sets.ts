@@ -20,14 +20,15 @@ export function commutativity(
   matcher: Matcher,
   starts: readonly number[],
   kinds: readonly number[],
+  budget: number = maxReachabilityLookups,
 ): Commute | undefined {
   const reachable = new Set(starts);
   for (const state of reachable) {
     for (const kind of kinds) for (const next of matcher.after(kind, state)) reachable.add(next);
-    if (reachable.size > Math.ceil(maxReachabilityLookups / kinds.length)) return undefined;
+    if (reachable.size > Math.ceil(budget / kinds.length)) return undefined;
   }
   const states = [...reachable];
-  const width = Math.max(...kinds) + 1;
+  const width = kinds.reduce((max, kind) => Math.max(max, kind), 0) + 1;
   const cache = new Map<number, boolean>();
   let lookups = 0;
   /** The states after both events. Undefined if the first event disables the second. */

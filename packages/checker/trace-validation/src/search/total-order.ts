@@ -86,8 +86,8 @@ export class TotalOrderSearch {
   push(kind: number, event: Pick<TraceEvent, 'place'>): boolean {
     if (this.#bestFirst !== undefined) return this.#pushBestFirst(this.#bestFirst, kind, event);
     const cached = this.#frontiers.cached(this.#current, kind);
-    // On a cache miss, the matcher checks the deadline too.
-    if (this.matched % deadlineCheckInterval === deadlineCheckInterval - 1) this.#checkTime(event);
+    if (cached === undefined || this.matched % deadlineCheckInterval === deadlineCheckInterval - 1)
+      this.#checkTime(event);
     const next = cached ?? this.#computeNextFrontier(kind, event);
     if (next === undefined) {
       this.#bestFirst = new BestFirstSearch(this.#matcher, this.states, this.#options);

@@ -12,7 +12,7 @@ import { fromTla, toTla } from '../../values/convert.js';
 import { show } from '../../values/format.js';
 import { sortedSet, textOf } from '../../values/intern-table.js';
 import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
-import { type InternedValue, LazySet, type Value } from '../../values/types.js';
+import { type ConcreteValue, type InternedValue, LazySet, type Value } from '../../values/types.js';
 
 /** What is known about a parameter or a next-state value before the step is generated: its candidate values. */
 export interface KnownValue {
@@ -69,7 +69,8 @@ let activeQuery: ActiveQuery = { action: undefined, parameters: [], after: [], b
 /** While `generate` runs, restricts goal-directed engines to the steps that match a query. */
 export function withSuccessorQuery<T>(query: SuccessorQuery, generate: () => T): T {
   const outer = activeQuery;
-  activeQuery = { ...query, budget: query.some ?? 0 };
+  const { action, parameters, after, some, notes } = query;
+  activeQuery = { action, parameters, after, some, notes, budget: some ?? 0 };
   try {
     return generate();
   } finally {
@@ -182,6 +183,9 @@ const maxScannedElements = 10_000;
  */
 function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const span = rest.at(-1) as Span;
+  // The common case: the event has the parameter.
+  const first = rest.length > 1 ? (rest[0] as Known) : undefined;
+  if (first?.partial === false) return filterMembers(first.values, name, set, span);
   const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
   const exact = known.find(({ partial }) => !partial);
   if (exact !== undefined) return filterMembers(exact.values, name, set, span);
@@ -241,7 +245,8 @@ function withinBudget(set: Value, size: number): Value {
 
 /** Returns the subset of `values` that are members of `set`. */
 function filterMembers(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
-  const members = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
+  const members: ConcreteValue[] = [];
+  for (const candidate of values) if (isMember(candidate, set, span)) members.push(fromTla(candidate, span));
   const [value] = values;
   if (value !== undefined && activeQuery.notes !== undefined) {
     const { taken: locations } = activeQuery.notes;

@@ -1,0 +1,75 @@
+// An intern table frees nothing. Trace validation reclaims values by moving the live states to a new engine.
+import type { TlaValue } from '@synod/tla';
+import { itemAt } from './builtins/functions.js';
+import { getOrCompute } from './cache.js';
+import { bindInternTable } from './codegen/run.js';
+import type { Engine } from './engine.js';
+import { fromTla, toTla } from './values/convert.js';
+import { copierFrom } from './values/copy.js';
+import { unknownSpan } from './values/errors.js';
+import { type InternTable, positionIn, type WithTable, wordOf } from './values/intern-table.js';
+import { isIn } from './values/primitives.js';
+import { type ConcreteValue, isEnumerated, isFunction } from './values/types.js';
+
+/** By `Engine.successor`, which copies of an engine share. */
+const heaps = new WeakMap<Int32Array, EngineHeap>();
+
+/** Undefined unless the engine encodes each variable as one interned value. */
+export function heapOf({ successor }: Engine): EngineHeap | undefined {
+  return heaps.get(successor);
+}
+
+export function attachHeap({ successor }: Engine, table: InternTable, createEngine: () => Engine): void {
+  heaps.set(successor, new EngineHeap(table, createEngine));
+}
+
+/** The interned values of an engine. */
+export class EngineHeap {
+  /** Creates an engine for the same model, whose heap has only the constants. */
+  readonly createEngine: () => Engine;
+  /** Every function of `internedValues` must be called through this. */
+  readonly enter: WithTable;
+  readonly #table: InternTable;
+  readonly #copiers = new WeakMap<EngineHeap, ReturnType<typeof copierFrom>>();
+
+  constructor(table: InternTable, createEngine: () => Engine) {
+    this.#table = table;
+    this.createEngine = createEngine;
+    this.enter = bindInternTable(table);
+  }
+
+  get bytes(): number {
+    return this.#table.bytes;
+  }
+
+  valueAt(word: number): ConcreteValue {
+    return (word & 1) === 1 ? word >> 1 : (this.#table.values[word >> 1] as ConcreteValue);
+  }
+
+  /** Translates a state of another engine for the same model. */
+  copyState(source: EngineHeap, words: Int32Array): Int32Array {
+    if (source === this) return words;
+    return this.enter(() => {
+      const copy = getOrCompute(this.#copiers, source, () => copierFrom(source.#table));
+      return words.map((word) => wordOf(copy(source.valueAt(word))));
+    });
+  }
+}
+
+/** Reads parts of a value without decoding the rest. A lookup may throw an EvaluationError. */
+interface ValueReader {
+  readonly decode: (value: ConcreteValue) => TlaValue;
+  readonly entry: (f: ConcreteValue, argument: TlaValue) => ConcreteValue | undefined;
+  readonly has: (set: ConcreteValue, element: TlaValue) => boolean;
+}
+
+export const internedValues: ValueReader = {
+  decode: toTla,
+  entry(f, argument) {
+    if (!isFunction(f)) return undefined;
+    const interned = fromTla(argument);
+    const position = positionIn(f.shape, interned);
+    return position < 0 ? undefined : (itemAt(f, position, interned, unknownSpan) as ConcreteValue);
+  },
+  has: (set, element) => isEnumerated(set) && isIn(fromTla(element), set, unknownSpan),
+};

@@ -1,0 +1,68 @@
+// A space that is explored on demand remembers every state. A long run therefore continues in a new space from time
+// to time, with only the states that it needs, and leaves the old one to the garbage collector. No state ID can dangle.
+import type { ExtendedSpace, StateSpace } from './state-space.js';
+
+/** Set by tests, so that short traces cross every threshold that is meant for long ones. */
+export const isStressTest: boolean = typeof process === 'object' && process.env['SYNOD_TEST_STRESS'] === '1';
+
+/** A state that any space of its model can load. It keeps the values of its engine alive. */
+export interface SavedState {
+  readonly state: unknown;
+  /** What the monitors of properties remember. A space without monitors ignores it. */
+  readonly memory?: unknown;
+}
+
+/** A formula that has visited many elements of large collections. */
+export interface Scan {
+  readonly span: { readonly text: string; readonly file: string; readonly line: number };
+  readonly elements: number;
+}
+
+export interface Renewal {
+  /** The number of transitions that the space has generated. */
+  readonly size: () => number;
+  /** Whether most of its values are likely to be dead. */
+  readonly isFull: () => boolean;
+  /** Whether a constraint has excluded an initial state or, in a renewed space, a transition. */
+  readonly hasExcluded: () => boolean;
+  readonly slowestScan: () => Scan | undefined;
+  /** Returns a space with the same transitions, which knows no states. Its `initial` is meaningless. */
+  readonly renew: () => ExtendedSpace;
+  readonly save: (state: number) => SavedState;
+  readonly load: (saved: SavedState) => number;
+}
+
+const renewals = new WeakMap<StateSpace['steps'], readonly [StateSpace, Renewal]>();
+
+/** Returns the space, which must have a `steps` function of its own. */
+export function withRenewal<Space extends StateSpace>(space: Space, renewal: Renewal): Space {
+  renewals.set(memberOf(space, 'steps'), [space, renewal]);
+  return space;
+}
+
+/** A copy of a space shares its renewal, unless it has replaced something that a new space would lose. */
+export function isRenewable(space: StateSpace): boolean {
+  const [original] = renewals.get(memberOf(space, 'steps')) ?? [];
+  return (['values', 'operator', 'invariants'] as const).every((name) => original?.[name] === space[name]);
+}
+
+/** A space that cannot be renewed, such as a complete graph, stays as it is. */
+export function renewalOf(space: ExtendedSpace): Renewal {
+  const renewal = isRenewable(space) ? renewals.get(memberOf(space, 'steps'))?.[1] : undefined;
+  if (renewal !== undefined)
+    return { ...renewal, renew: () => ({ ...renewal.renew(), checks: space.checks }) };
+  return {
+    size: () => 0,
+    isFull: () => false,
+    hasExcluded: () => false,
+    slowestScan: () => undefined,
+    renew: () => space,
+    save: (state) => ({ state }),
+    load: ({ state }) => state as number,
+  };
+}
+
+/** A method as a key, which is never called. */
+export function memberOf<Name extends keyof StateSpace>(space: StateSpace, name: Name): StateSpace[Name] {
+  return space[name];
+}

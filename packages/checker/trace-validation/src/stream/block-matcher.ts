@@ -1,0 +1,313 @@
+import { renewalOf, type SavedState, type Scan } from '@synod/state-space/core/internal';
+import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import {
+  type InvariantOptions,
+  monitoredSpace,
+  propagateViolations,
+  safetyEvaluatorOf,
+  violationAt,
+} from '../invariants.js';
+import { partialOrderOf } from '../order.js';
+import { exactChecks, exactKind, hasWildcard } from '../pattern/empty-objects.js';
+import type { SafetyEvaluator } from '../safety-evaluator.js';
+import { BestFirstSearch } from '../search/best-first.js';
+import { Binder, type EventKind, satisfiesChecks } from '../search/bind.js';
+import { Frontiers, noFrontier } from '../search/frontiers.js';
+import type { Matcher } from '../search/matcher.js';
+import { searchDepthFirst } from '../search/partial-order.js';
+import { PartialOrderSuccessors } from '../search/partial-order-successors.js';
+import { defaultStrategyThreshold, locatedLimit, timeoutError } from '../search/search.js';
+import type { TraceEvent } from '../trace.js';
+import { bindHeader } from '../validate.js';
+import {
+  anyFailure,
+  type Checkpoint,
+  exactMatching,
+  type MatchFailure,
+  type Restriction,
+  violationOf,
+} from './checkpoint.js';
+import { Epoch } from './epoch.js';
+import { TakenSteps } from './taken-steps.js';
+
+/** Consecutive events, and the checkpoint before them. */
+interface BoundBlock {
+  readonly from: Checkpoint;
+  readonly events: readonly TraceEvent[];
+  readonly kinds: readonly number[];
+}
+
+/** The states after a block. */
+interface Reached {
+  readonly states: readonly number[];
+  /** False if hidden steps reach too many states to find them all. */
+  readonly isExhaustive: boolean;
+}
+
+/**
+ * Why a block has no checkpoint. `rejected`: no behaviour matches the run. `undecided`: the checkpoint before the block
+ * has too little information, so the search must start earlier.
+ */
+export type BlockFailure = 'rejected' | 'undecided';
+
+/** Matches a run block by block, and evaluates its invariants and properties in the same pass. */
+export class BlockMatcher {
+  /** The checkpoint before the first event. Undefined if no initial state matches. */
+  readonly start: Checkpoint | undefined;
+  /** The number of transitions that the last block generated. */
+  cost = 0;
+  readonly #header: TraceHeader;
+  readonly #space: ExtendedSpace;
+  readonly #options: InvariantOptions;
+  readonly #prototype: Matcher;
+  readonly #taken = new TakenSteps();
+  readonly #warnings = new Set<string>();
+  #epoch: Epoch;
+  /** The position from which memoizing is tried again, after the events did not repeat. */
+  #memoizesFrom = 0;
+
+  /** @throws InputError if the header does not fit the specification */
+  constructor(header: TraceHeader, original: ExtendedSpace, options: InvariantOptions) {
+    const checks = { invariants: options.invariants };
+    const space = monitoredSpace(original, checks);
+    const evaluator = safetyEvaluatorOf(space, checks);
+    const { binder, matcher, starts } = bindHeader(header, space, options);
+    const { save, renew, hasExcluded } = renewalOf(space);
+    this.#header = header;
+    this.#space = original;
+    this.#options = options;
+    this.#prototype = matcher;
+    this.#epoch = this.#createEpoch(renew(), evaluator, true);
+    if (starts.length === 0) return;
+    const violations = starts.map((state) => violationAt(evaluator.failuresAtStart(state), () => header));
+    const restricted = new Map<string, readonly SavedState[] | MatchFailure>();
+    const restrict = (key: string, states: readonly number[]): void =>
+      void restricted.set(key, states.length === 0 ? { event: undefined } : states.map(save));
+    for (const { key, excludes } of restrictionsOf(evaluator))
+      restrict(
+        key,
+        starts.filter((_, index) => violations[index]?.failures.some(excludes) !== true),
+      );
+    if ([...header.init.values()].some(hasWildcard)) {
+      const exact = exactChecks(binder.observation(header.init, header.place, 'init'));
+      restrict(
+        exactMatching,
+        starts.filter((state) => satisfiesChecks(exact, state)),
+      );
+    }
+    this.start = {
+      position: 0,
+      states: starts.map(save),
+      isExhaustive: header.order === 'total',
+      hasExcluded: hasExcluded(),
+      restricted,
+      violations,
+      findings: evaluator.findings,
+      firstWildcard: undefined,
+      hasTaken: this.#taken.before(0),
+    };
+  }
+
+  /** A message for each part of the events that could not be compared. */
+  get warnings(): readonly string[] {
+    return [...new Set([...this.#warnings, ...this.#epoch.binder.warnings])];
+  }
+
+  get slowestScan(): Scan | undefined {
+    return this.#epoch.renewal.slowestScan();
+  }
+
+  /** @throws InputError if an event uses a name that the specification lacks */
+  checkNames(events: readonly TraceEvent[]): void {
+    for (const event of events) this.#epoch.binder.resolve(event);
+  }
+
+  /**
+   * Matches events in the given order. Any other checkpoint after `from` becomes invalid.
+   *
+   * @throws InputError if an event does not fit the specification, or a limit is reached
+   */
+  advance(from: Checkpoint, events: readonly TraceEvent[]): Checkpoint | BlockFailure {
+    const taken = new Set<string>();
+    const block = this.#bind(from, events, taken);
+    const { renewal, matcher } = this.#epoch;
+    const before = renewal.size();
+    const reached = this.#match(block, from.states, matcher);
+    this.cost = renewal.size() - before;
+    if ('event' in reached) return from.isExhaustive ? 'rejected' : 'undecided';
+    const checked = this.#check(block, reached);
+    if (checked === undefined) return 'undecided';
+    const position = from.position + events.length;
+    this.#taken.record(from.position, taken);
+    return {
+      ...checked,
+      position,
+      states: reached.states.map(renewal.save),
+      isExhaustive: from.isExhaustive && reached.isExhaustive,
+      hasExcluded: from.hasExcluded || renewal.hasExcluded(),
+      findings: from.findings,
+      hasTaken: this.#taken.before(position),
+    };
+  }
+
+  /** Searches, within a budget, for `count` of some partially ordered events that match, and returns them in that order. */
+  reorder(from: Checkpoint, events: readonly TraceEvent[], count: number): readonly TraceEvent[] | undefined {
+    const block = this.#bind(from, events, new Set());
+    const { renewal, space, matcher } = this.#epoch;
+    const order = partialOrderOf({ header: this.#header, events, warnings: [] }, false);
+    const kindOf = new Map(events.map((event, index) => [event, block.kinds[index] as number]));
+    const kinds = order.logs.map((log) => log.map((event) => kindOf.get(event) as number));
+    const starts = from.states.map((state) => Int32Array.from([...kinds.map(() => 0), renewal.load(state)]));
+    const successors = new PartialOrderSuccessors({ matcher: matcher.restricted(space), order, kinds });
+    const found = searchDepthFirst(
+      successors,
+      starts,
+      this.#options.patience ?? defaultStrategyThreshold,
+      count,
+    );
+    const lanes = order.logs.map((log) => log.values());
+    return found?.end?.walk()?.steps.map(({ process }) => lanes[process]?.next().value as TraceEvent);
+  }
+
+  #createEpoch(space: ExtendedSpace, previous: SafetyEvaluator, memoizes: boolean): Epoch {
+    const binder = new Binder(this.#space, this.#header);
+    return new Epoch(
+      { space, binder, evaluator: previous.movedTo(space), prototype: this.#prototype, memoizes },
+      this.#options,
+    );
+  }
+
+  /** @param taken receives the new steps of repeatable actions */
+  #bind(from: Checkpoint, events: readonly TraceEvent[], taken: Set<string>): BoundBlock {
+    const old = this.#epoch;
+    if (old.isOver) {
+      for (const warning of old.binder.warnings) this.#warnings.add(warning);
+      if (old.memoizes && old.events < 3 * old.transitions) this.#memoizesFrom = 30 * from.position;
+      this.#epoch = this.#createEpoch(
+        old.renewal.renew(),
+        old.evaluator,
+        from.position >= this.#memoizesFrom,
+      );
+    }
+    const epoch = this.#epoch;
+    const markRepeat = epoch.binder.markRepeats(this.#header, {
+      has: (step) => taken.has(step) || from.hasTaken(step),
+      add: (step) => taken.add(step),
+    });
+    return { from, events, kinds: events.map((event) => markRepeat(epoch.kindOf(event), () => event)) };
+  }
+
+  #match(
+    { from, events, kinds }: BoundBlock,
+    starts: readonly SavedState[],
+    matcher: Matcher,
+  ): Reached | MatchFailure {
+    const epoch = this.#epoch;
+    const { patience = defaultStrategyThreshold, expired } = this.#options;
+    const memoizes = epoch.memoizes && matcher === epoch.matcher;
+    const frontiers = memoizes ? epoch.frontiers : new Frontiers(matcher, [], this.#options);
+    let states: readonly number[] = starts.map(epoch.renewal.load);
+    let frontier = frontiers.intern(states);
+    let index = 0;
+    // Once hidden steps have been too many, enumerating them again would only waste the budget.
+    const budget = this.#header.order === 'total' && !from.isExhaustive ? 0 : patience;
+    frontiers.hiddenStates = 0;
+    const step = (kind: number): readonly number[] | undefined => {
+      const maxHiddenStates = budget * (1 + index / 20) - frontiers.hiddenStates;
+      if (!memoizes) return frontiers.after(states, kind, maxHiddenStates);
+      const cached = frontiers.cached(frontier, kind);
+      if (cached === undefined) epoch.transitions += 1;
+      const next = cached ?? frontiers.compute(frontier, kind, maxHiddenStates);
+      if (next === undefined) return undefined;
+      frontier = next;
+      return next === noFrontier ? [] : frontiers.states(next);
+    };
+    try {
+      for (; index < kinds.length; index++) {
+        if (index % 16 === 0 && expired?.() === true)
+          throw timeoutError(from.position + index, events[index]?.place);
+        const next = step(kinds[index] as number);
+        if (next === undefined) break;
+        if (next.length === 0) return { event: events[index] };
+        states = next;
+      }
+      if (index === kinds.length) return { states, isExhaustive: true };
+      const search = new BestFirstSearch(matcher, states, this.#options);
+      for (; index < kinds.length; index++)
+        if (!search.push(kinds[index] as number)) return { event: events[index] };
+      return { states: search.states, isExhaustive: false };
+    } catch (error) {
+      throw locatedLimit(error, events[index]?.place, from.position + index);
+    }
+  }
+
+  /**
+   * Follows the behaviours that satisfy each check. That costs nothing until a check has failed somewhere, because they
+   * are all behaviours until then.
+   */
+  #check(
+    block: BoundBlock,
+    reached: Reached,
+  ): Pick<Checkpoint, 'restricted' | 'violations' | 'firstWildcard'> | undefined {
+    const { from, events, kinds } = block;
+    const { space, binder, matcher, evaluator } = this.#epoch;
+    const isLoose = (kind: EventKind): boolean => exactKind(kind) !== kind;
+    const firstWildcard =
+      from.firstWildcard ??
+      events.find((_, index) => isLoose(binder.kinds[kinds[index] as number] as EventKind));
+    const restrictions = restrictionsOf(evaluator);
+    // Whether a check may be violated depends on every behaviour, not on a sample.
+    if (restrictions.length > 0 && !reached.isExhaustive) return undefined;
+    const matchers = new Map(
+      restrictions.map(({ key, excludes }) => [
+        key,
+        () => matcher.restricted(evaluator.restrict(space, excludes)),
+      ]),
+    );
+    if (firstWildcard !== undefined || from.restricted.has(exactMatching))
+      matchers.set(exactMatching, () => matcher.restricted(space, binder.kinds.map(exactKind)));
+    try {
+      const restricted = this.#matchRestricted(block, reached, matchers);
+      const safe = restricted?.get(anyFailure.key);
+      const violations = safe === undefined || 'event' in safe ? [] : this.#violations(block, reached);
+      return restricted && { restricted, violations, firstWildcard };
+    } catch (error) {
+      if (error instanceof InputError) return undefined;
+      throw error;
+    }
+  }
+
+  #matchRestricted(
+    block: BoundBlock,
+    all: Reached,
+    matchers: ReadonlyMap<string, () => Matcher>,
+  ): Checkpoint['restricted'] | undefined {
+    const { from } = block;
+    const restricted = new Map(from.restricted);
+    for (const [key, createMatcher] of matchers) {
+      const starts = restricted.get(key) ?? from.states;
+      if ('event' in starts) continue;
+      const reached = this.#match(block, starts, createMatcher());
+      if ('event' in reached ? !from.isExhaustive : all.isExhaustive && !reached.isExhaustive)
+        return undefined;
+      restricted.set(key, 'event' in reached ? reached : reached.states.map(this.#epoch.renewal.save));
+    }
+    return restricted;
+  }
+
+  #violations({ from, events, kinds }: BoundBlock, { states }: Reached): Checkpoint['violations'] {
+    const { matcher, evaluator, renewal } = this.#epoch;
+    const starts = new Map(from.states.map((state, index) => [renewal.load(state), from.violations[index]]));
+    const frontier = propagateViolations(matcher, evaluator, starts, {
+      kinds,
+      event: (index) => events[index],
+    });
+    return states.map((state) => frontier.get(state));
+  }
+}
+
+/** The restrictions that a report on the failures so far may ask about. */
+function restrictionsOf({ findings: { failedNames } }: SafetyEvaluator): readonly Restriction[] {
+  return failedNames.size === 0 ? [] : [anyFailure, violationOf(), ...Array.from(failedNames, violationOf)];
+}

@@ -1,0 +1,103 @@
+import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
+import type { Place } from '@synod/tla';
+import type { Failure, Findings } from '../safety-evaluator.js';
+import type { Trace, TraceEvent } from '../trace.js';
+
+/** All that the verdict on a run needs to know about its first events, so that they can be dropped. */
+export interface Checkpoint {
+  /** The number of events before it. */
+  readonly position: number;
+  /** The possible states. Never empty. */
+  readonly states: readonly SavedState[];
+  /**
+   * False if other states may be possible too: only one order of the events was tried, or only some hidden steps. A match
+   * from here is then still a match, but a failure proves nothing.
+   */
+  readonly isExhaustive: boolean;
+  /** Whether a constraint has excluded a step that might have matched. */
+  readonly hasExcluded: boolean;
+  /**
+   * For each restriction, by key: the states of the behaviours that obey it, or the event at which the last one ended. A
+   * restriction that has not excluded anything is absent.
+   */
+  readonly restricted: ReadonlyMap<string, readonly SavedState[] | MatchFailure>;
+  /** For each of `states`, a violation on some path to it. */
+  readonly violations: readonly Violation[];
+  readonly findings: Findings;
+  /** The first event that has a `{}`. */
+  readonly firstWildcard: TraceEvent | undefined;
+  /** Whether a step of a repeatable action has been taken. */
+  readonly hasTaken: (step: string) => boolean;
+}
+
+/** The first event that no behaviour matches in a restricted search. */
+export interface MatchFailure {
+  /** Undefined if there is no initial state. */
+  readonly event: TraceEvent | undefined;
+}
+
+/** The failures at one position of a trace, if there are any. */
+export type Violation = { readonly failures: readonly Failure[]; readonly place: Place } | undefined;
+
+/** Selects the behaviours without certain failures of invariants and properties. */
+export interface Restriction {
+  readonly key: string;
+  readonly excludes: (failure: Failure) => boolean;
+}
+
+export const anyFailure: Restriction = { key: 'failure', excludes: () => true };
+
+/** Excludes the behaviours in which a check is false: the named one, or any. */
+export function violationOf(check?: string): Restriction {
+  return {
+    key: `violation ${check ?? ''}`,
+    excludes: ({ name, error }) => error === undefined && name === (check ?? name),
+  };
+}
+
+/** The key of the restriction in which `{}` matches only empty values. */
+export const exactMatching = 'exact';
+
+interface ResumedSpace extends StateSpace {
+  readonly resumed?: { readonly checkpoint: Checkpoint; readonly initial: readonly number[] };
+}
+
+/** A copy of a space in which a validation continues from a checkpoint. */
+export function resumedAt(space: StateSpace, checkpoint: Checkpoint | undefined): StateSpace {
+  if (checkpoint === undefined || checkpoint.position === 0) return space;
+  const initial = [...new Set(checkpoint.states.map(renewalOf(space).load))];
+  const resumed: ResumedSpace = { ...space, initial, resumed: { checkpoint, initial: space.initial } };
+  return resumed;
+}
+
+export function checkpointOf({ resumed }: ResumedSpace): Checkpoint | undefined {
+  return resumed?.checkpoint;
+}
+
+/** The initial states of the specification, even if the space resumes a run. */
+export function initialStatesOf({ resumed, initial }: ResumedSpace): readonly number[] {
+  return resumed?.initial ?? initial;
+}
+
+/** Where a restricted search continues. Undefined unless the space resumes a run. */
+export function resumedStarts(space: StateSpace, key: string): readonly number[] | MatchFailure | undefined {
+  const checkpoint = checkpointOf(space);
+  const starts = checkpoint?.restricted.get(key) ?? checkpoint?.states;
+  return starts === undefined || 'event' in starts ? starts : [...new Set(starts.map(renewalOf(space).load))];
+}
+
+/** Consecutive events of a longer run. */
+export interface WindowTrace extends Trace {
+  /** What was found in all events of the run. */
+  readonly run?: {
+    readonly events: number;
+    readonly order: TraceOrder;
+    readonly uncompared: readonly string[];
+    readonly orderWarnings: readonly string[];
+  };
+}
+
+export function runOf({ run }: WindowTrace): WindowTrace['run'] {
+  return run;
+}

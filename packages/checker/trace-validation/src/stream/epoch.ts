@@ -1,0 +1,80 @@
+import { type Renewal, renewalOf } from '@synod/state-space/core/internal';
+import type { StateSpace } from '@synod/state-space/internal';
+import type { SafetyEvaluator } from '../safety-evaluator.js';
+import type { Binder } from '../search/bind.js';
+import { Frontiers } from '../search/frontiers.js';
+import type { Matcher } from '../search/matcher.js';
+import type { SearchOptions } from '../search/search.js';
+import type { TraceEvent } from '../trace.js';
+
+/** The number of event kinds and transitions that an epoch memoizes. */
+const maxEntries = 10_000;
+
+interface EpochParts {
+  readonly space: StateSpace;
+  readonly binder: Binder;
+  readonly evaluator: SafetyEvaluator;
+  /** A matcher with the run's hidden actions. */
+  readonly prototype: Matcher;
+  /** Whether events are expected to repeat, so that it pays to recognize them. */
+  readonly memoizes: boolean;
+}
+
+/** Everything that grows while events are matched. A run replaces it as a whole, so no cache can outlive its states. */
+export class Epoch {
+  readonly space: StateSpace;
+  readonly renewal: Renewal;
+  readonly binder: Binder;
+  readonly evaluator: SafetyEvaluator;
+  readonly memoizes: boolean;
+  /** Evaluates the invariants and properties on every step that it considers, and excludes none. */
+  readonly matcher: Matcher;
+  readonly frontiers: Frontiers;
+  /** The number of events so far. */
+  events = 0;
+  /** The number of memoized transitions between frontiers. */
+  transitions = 0;
+  /** Readers give equal lines the same objects, which are quicker to recognize than equal contents. */
+  readonly #byIdentity = new Map<unknown, readonly [TraceEvent, number]>();
+
+  constructor({ space, binder, evaluator, prototype, memoizes }: EpochParts, options: SearchOptions) {
+    this.space = space;
+    this.renewal = renewalOf(space);
+    this.binder = binder;
+    this.evaluator = evaluator;
+    this.memoizes = memoizes;
+    this.matcher = prototype.restricted(
+      evaluator.isEmpty ? space : evaluator.restrict(space, () => false),
+      binder.kinds,
+    );
+    this.frontiers = new Frontiers(this.matcher, [], options);
+  }
+
+  get isOver(): boolean {
+    const size = this.binder.kinds.length + Math.max(this.transitions, this.renewal.size());
+    return this.events > 0 && (this.renewal.isFull() || size > (this.memoizes ? maxEntries : 200));
+  }
+
+  kindOf(event: TraceEvent): number {
+    const { binder } = this;
+    this.events += 1;
+    if (!this.memoizes) return binder.kinds.push(binder.resolve(event)) - 1;
+    const identity = event.state.size > 0 ? event.state : (event.parameters ?? event.action);
+    const known = this.#byIdentity.get(identity);
+    if (known !== undefined && isSamePayload(known[0], event)) return known[1];
+    if (this.#byIdentity.size > 100 + 2 * binder.kinds.length) this.#byIdentity.clear();
+    const kind = binder.kind(event);
+    this.#byIdentity.set(identity, [event, kind]);
+    return kind;
+  }
+}
+
+function isSamePayload(a: TraceEvent, b: TraceEvent): boolean {
+  return (
+    a.action === b.action &&
+    a.parameters === b.parameters &&
+    a.state === b.state &&
+    a.derived === b.derived &&
+    a.step === b.step
+  );
+}

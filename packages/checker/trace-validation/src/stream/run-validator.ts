@@ -1,0 +1,331 @@
+import {
+  constraintNames,
+  type ExtendedSpace,
+  headerCheckOf,
+  interruptible,
+  isCompiledModel,
+  isolatesRuns,
+  type Model,
+  onDemandOf,
+  type Vocabulary,
+} from '@synod/state-space/internal';
+import { InputError, thousands } from '@synod/tla';
+import { isTruncated } from '../coarse-times.js';
+import { concludeTrace } from '../conclude-trace.js';
+import { LineOrderChecker } from '../line-order.js';
+import { earlierLoss } from '../losses.js';
+import { orderWarnings } from '../order.js';
+import type { TraceReport } from '../report.js';
+import {
+  engineOf,
+  inconclusiveVerdict,
+  type ReportedRun,
+  type ReportOptions,
+  reportRun,
+  type TraceValidator,
+  traceReportFields,
+} from '../report-run.js';
+import { locatedLimit, timeoutError } from '../search/search.js';
+import { compareTimes } from '../times.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import { assertSameSpec } from '../validate.js';
+import { type BlockFailure, BlockMatcher } from './block-matcher.js';
+import { CausalBuffer } from './causal-order.js';
+import { type Checkpoint, resumedAt, type WindowTrace } from './checkpoint.js';
+import { type EventArchive, History } from './history.js';
+import { RunSearch } from './run-search.js';
+import { blockEvents, maxExplainedEvents, maxUnstreamedEvents, windowEvents } from './sizes.js';
+import { placeInRun } from './window-report.js';
+
+/** What to validate a run against, and how. */
+interface RunRequest {
+  /** The run without its events. Its fields are read again as it grows. */
+  readonly log: Pick<Trace, 'header' | 'warnings' | 'leftOut' | 'records'>;
+  readonly model: Model<Vocabulary> | TraceValidator;
+  readonly files: readonly string[];
+  readonly options: ReportOptions;
+  /** By default, archived events stay as they are. */
+  readonly createArchive?: (() => EventArchive) | undefined;
+  /** Whether the caller displays the states of the run. */
+  readonly showsStates?: boolean | undefined;
+  /** Whether totally ordered events are matched at once, and the run ends with the first one that fails. */
+  readonly isFollowed?: boolean | undefined;
+}
+
+interface StreamedRun extends Omit<ReportedRun, 'result'> {
+  /** Undefined if only a window of the run was kept. */
+  readonly result: ReportedRun['result'] | undefined;
+}
+
+/**
+ * Whether a model's verdict can continue from a checkpoint. It cannot if the model is derived from the whole trace, has
+ * `TLCSet` registers, or is a graph that leaves out actions or states, which a second search must make up for.
+ */
+export function canStream<V extends Vocabulary>(model: Model<V> | TraceValidator): model is Model<V> {
+  if ('judge' in model || isolatesRuns(model)) return false;
+  if (isCompiledModel(model) && onDemandOf(model) !== undefined) return true;
+  const { coarse, exportedUnder, checks }: ExtendedSpace = model.space;
+  return coarse === undefined && (exportedUnder ?? constraintNames(checks?.config)).length === 0;
+}
+
+/**
+ * Validates a run of any length. It replaces the events that have matched by a checkpoint, and leaves the verdict to
+ * `reportRun`, which continues from there. Events that no checkpoint can stand for are kept.
+ */
+export class RunValidator {
+  /** The number of events so far. */
+  events = 0;
+  readonly #request: RunRequest;
+  readonly #started = performance.now();
+  readonly #lineOrder: LineOrderChecker;
+  /** Undefined for a total order. */
+  readonly #causal: CausalBuffer | undefined;
+  readonly #explainsAll: boolean;
+  /** The events that have not been matched. */
+  readonly #queue: TraceEvent[] = [];
+  #target: Model<Vocabulary> | undefined;
+  #matcher: BlockMatcher | undefined;
+  #search: RunSearch | undefined;
+  /** Why matching has stopped. */
+  #failure: BlockFailure | 'violated' | InputError | undefined;
+
+  constructor(request: RunRequest) {
+    const { log, model, options, showsStates } = request;
+    const { header } = log;
+    this.#request = request;
+    this.#lineOrder = new LineOrderChecker(header);
+    this.#causal = header.order === 'total' ? undefined : new CausalBuffer(header);
+    this.#explainsAll = [showsStates, options.shrink, options.suggestHidden].includes(true);
+    this.#guarded(() => {
+      this.#failure = canStream(model) ? this.#open(model) : 'undecided';
+    });
+  }
+
+  /** Whether a followed run has failed, whatever comes next. */
+  get isOver(): boolean {
+    return this.#failure !== undefined && this.#failure !== 'undecided' && this.events > 0;
+  }
+
+  /** Whether an invariant or an enforced property is known to be violated. */
+  get isViolated(): boolean {
+    return this.#search?.violatedAt !== undefined;
+  }
+
+  /** Names the formula that makes the run slow, if there is one. */
+  get slowFormula(): string | undefined {
+    return undefined;
+  }
+
+  /** Throws the error that has ended the validation, if there is one. */
+  throwIfFailed(): void {
+    if (this.#failure instanceof InputError) throw this.#failure;
+  }
+
+  /** Adds the next events. An error in one of them becomes the report. */
+  push(events: readonly TraceEvent[]): void {
+    this.events += events.length;
+    this.#guarded(() => {
+      // The queue is kept short, because removing from its front moves the rest.
+      for (let from = 0; from < events.length; from += blockEvents)
+        this.#add(events.slice(from, from + blockEvents));
+    });
+    if (this.#request.isFollowed !== true || !this.isOver) return;
+    this.#queue.splice(this.#failure === 'violated' ? 0 : 1);
+    this.events = this.#position + this.#queue.length;
+  }
+
+  /**
+   * While following: the report on the events whose predecessors have arrived, unless they are known to match. It may
+   * take as long as validating them all.
+   */
+  review(): TraceReport | undefined {
+    this.#causal?.release(this.#queue, this.#request.log.header.loggedClocks);
+    let isMatched = this.#queue.length === 0;
+    if (!isMatched && this.#failure === undefined)
+      this.#guarded(() => void (isMatched = this.#search?.admits(this.#queue) === true));
+    const options = { ...this.#request.options, shrink: false, suggestHidden: false };
+    return isMatched ? undefined : this.#report(this.#queue, options).report;
+  }
+
+  /** Returns the report on all events so far. More may follow if the run is totally ordered. */
+  finish(): StreamedRun {
+    const { log, options } = this.#request;
+    this.#causal?.release(this.#queue, log.header.loggedClocks);
+    if (this.events > maxUnstreamedEvents && this.#failure === undefined) this.#guarded(() => this.#match(0));
+    const run = this.#report([...this.#queue, ...(this.#causal?.waiting ?? [])], options);
+    return { ...run, report: { ...run.report, seconds: (performance.now() - this.#started) / 1000 } };
+  }
+
+  get #position(): number {
+    return this.#search?.history.head.checkpoint.position ?? 0;
+  }
+
+  #open(model: Model<Vocabulary>): BlockFailure | undefined {
+    const { log, options, createArchive } = this.#request;
+    const { space, guards } = onDemandOf(model) ?? model;
+    headerCheckOf(model)?.(log);
+    assertSameSpec(log, space);
+    const { spec, name, warnings, constants, graph } = model;
+    this.#target = {
+      spec,
+      name,
+      warnings,
+      constants,
+      graph,
+      space,
+      guards,
+      checkHeader: headerCheckOf(model),
+    };
+    this.#matcher = new BlockMatcher(log.header, space, options);
+    if (this.#matcher.start === undefined) return this.#causal ? 'undecided' : 'rejected';
+    this.#search = new RunSearch(
+      log.header,
+      this.#matcher,
+      new History(this.#matcher.start, this.#explainsAll, createArchive),
+    );
+    return undefined;
+  }
+
+  /** Runs work until the deadline, and records its error. An interrupted engine is thus never used again. */
+  #guarded(work: () => void): void {
+    if (this.#failure instanceof InputError) return;
+    try {
+      interruptible(this.#request.options.expired, work);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      this.#failure = locatedLimit(error, this.#queue[0]?.place, this.#position) as InputError;
+    }
+  }
+
+  #add(events: readonly TraceEvent[]): void {
+    const { log, isFollowed } = this.#request;
+    const [queue, causal] = [this.#queue, this.#causal];
+    if (isFollowed === true && this.isOver && queue.length > 0) return;
+    for (const event of events) this.#lineOrder.add(event);
+    if (this.#failure === 'rejected') {
+      this.#matcher?.checkNames(events);
+      const limit = this.#explainsAll ? maxExplainedEvents : maxUnstreamedEvents;
+      if (queue.length >= Math.max(blockEvents + windowEvents, limit - this.#position)) return;
+    }
+    if (causal === undefined) queue.push(...events);
+    else {
+      // Whether the verdict rests on truncated timestamps is found by a second search of the whole run.
+      if (log.header.byTime === true && events.some(isTruncated)) this.#failure ??= 'undecided';
+      for (const event of events) causal.add(event, queue);
+      if (causal.size > maxUnstreamedEvents) causal.release(queue, log.header.loggedClocks);
+    }
+    this.#match(causal === undefined ? 0 : 2 * blockEvents);
+  }
+
+  /** Matches the queue, until at most `reserve` events are left. */
+  #match(reserve: number): void {
+    const { log, options, isFollowed = false } = this.#request;
+    const [search, queue] = [this.#search, this.#queue];
+    while (search !== undefined && this.#failure === undefined && queue.length > reserve) {
+      this.#failure =
+        this.#causal === undefined
+          ? search.takeInOrder(queue, isFollowed)
+          : search.takeInAnyOrder(queue, queue.length > 2 * blockEvents ? blockEvents : queue.length);
+      // A lost record makes a violation inconclusive, so there is more to learn from the later events.
+      const mayEnd = isFollowed && options.invariants === true && this.#causal === undefined;
+      if (mayEnd && search.violatedAt && earlierLoss(log.leftOut ?? [], search.violatedAt) === undefined)
+        this.#failure ??= 'violated';
+      if (this.#failure === 'undecided' && options.expired?.() === true)
+        throw timeoutError(this.#position, queue[0]?.place);
+    }
+  }
+
+  #report(unmatched: readonly TraceEvent[], options: ReportOptions): StreamedRun {
+    const { model, files, showsStates } = this.#request;
+    if (this.#failure instanceof InputError) return this.#reportError(this.#failure);
+    const history = this.#search?.history;
+    if (
+      history &&
+      unmatched.length === 0 &&
+      this.events > (showsStates === true ? maxExplainedEvents : maxUnstreamedEvents)
+    )
+      return this.#reportWindow(history.head.checkpoint, [], options);
+    const { checkpoint, events: matched = [] } = history?.all() ?? {};
+    const events = [...matched, ...unmatched];
+    if (this.#causal === undefined && events.length < this.events)
+      return this.#reportWindow(checkpoint, events, options);
+    return reportRun(this.#traceOf(this.#causal ? this.#inLineOrder(events) : events), model, files, options);
+  }
+
+  #reportWindow(
+    checkpoint: Checkpoint | undefined,
+    events: readonly TraceEvent[],
+    options: ReportOptions,
+  ): StreamedRun {
+    const { log, model, files, showsStates } = this.#request;
+    const target = this.#target as Model<Vocabulary>;
+    const before = checkpoint?.position ?? 0;
+    const trace: WindowTrace = {
+      ...this.#traceOf(events),
+      header: { ...log.header, order: 'total' },
+      run: {
+        events: this.events,
+        order: log.header.order,
+        uncompared: this.#matcher?.warnings ?? [],
+        orderWarnings: this.#causal ? orderWarnings(this.#traceOf([])) : this.#lineOrder.warnings,
+      },
+    };
+    const resumed = { ...target, space: resumedAt(target.space, checkpoint) };
+    const run = reportRun(trace, resumed, files, {
+      ...options,
+      engine: engineOf(model, options),
+      onJudged: undefined,
+    });
+    const { verdict, matched, divergence } = run.report;
+    if (verdict === 'conforms' && matched !== this.events)
+      return this.#reportError(
+        new InputError('evaluation', 'the steps of the specification change from one evaluation to the next'),
+      );
+    const warnings = [...run.report.warnings];
+    if (showsStates === true || (this.#explainsAll && divergence !== undefined))
+      warnings.push(
+        `the run has more than ${thousands(maxExplainedEvents)} events, so --html, --shrink and --suggest-hidden use only those near a divergence`,
+      );
+    const placed = divergence && {
+      divergence: placeInRun(divergence, before, this.events - before - events.length),
+    };
+    return {
+      ...run,
+      report: { ...run.report, warnings, ...placed },
+      result: run.result instanceof InputError ? run.result : undefined,
+    };
+  }
+
+  #reportError(error: InputError): StreamedRun {
+    const { log, model, files, options } = this.#request;
+    const report = concludeTrace({
+      ...traceReportFields(files, this.#traceOf([])),
+      events: this.events,
+      against: model.name,
+      engine: engineOf(model, options),
+      warnings: log.warnings,
+      matched: 0,
+      ...inconclusiveVerdict(error),
+      seconds: 0,
+    });
+    return { report, result: error };
+  }
+
+  #traceOf(events: readonly TraceEvent[]): Trace {
+    const { header, warnings, leftOut, records } = this.#request.log;
+    return { header, warnings, leftOut, records, events };
+  }
+
+  /** Undoes the search's reordering, because reports number the events as they were read. */
+  #inLineOrder(events: readonly TraceEvent[]): readonly TraceEvent[] {
+    const { log, files } = this.#request;
+    const ranks = new Map<string | undefined, number>(files.map((file, index) => [file, index]));
+    const isByTime = log.header.byTime === true;
+    return events.toSorted(
+      (a, b) =>
+        (isByTime ? compareTimes(a, 'start', b, 'start') : 0) ||
+        (ranks.get(a.place.file) ?? 0) - (ranks.get(b.place.file) ?? 0) ||
+        (a.place.line ?? 0) - (b.place.line ?? 0),
+    );
+  }
+}

@@ -1,0 +1,14 @@
+import { isStressTest } from '@synod/state-space/core/internal';
+import { contextEvents, maxListedEvents } from '../explain/explain.js';
+
+/** A run with no more events is kept whole, because its report lists them all. */
+export const maxUnstreamedEvents: number = isStressTest ? 4 : maxListedEvents;
+
+/** The number of events that are kept on each side of a divergence. */
+export const windowEvents: number = isStressTest ? 3 : contextEvents;
+
+/** The number of events between checkpoints. */
+export const blockEvents: number = isStressTest ? 3 : 250;
+
+/** The length up to which a run is kept for the explanations that search all of it, such as `--shrink`. */
+export const maxExplainedEvents = 100_000;
