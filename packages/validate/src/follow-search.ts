@@ -1,6 +1,7 @@
 import { InputError } from '@synod/tla';
 import type { Input } from '@synod/tla/node/internal';
 import {
+  type BatchedStream,
   InstanceValidator,
   RunValidator,
   type SkippedLines,
@@ -41,7 +42,7 @@ interface FollowedLog extends Following {
   readonly file: string;
   /** The file's name in messages. */
   readonly name: string;
-  readonly stream: TraceStream;
+  readonly stream: BatchedStream;
   readonly target: Target;
   readonly engine: TraceReport['engine'];
 }
@@ -67,8 +68,7 @@ async function followRun(
   let hasWarned = false;
   let earlierLosses: readonly SkippedLines[] = [];
   try {
-    for await (const event of stream.events) {
-      const batch = [event];
+    for await (const batch of stream.batches) {
       const before = validator.events;
       validator.push(batch);
       validator.throwIfFailed();
