@@ -1,7 +1,6 @@
 import type { ReplicatedLog } from '@synod/log';
 import { RuntimeError } from '@synod/runtime';
 import { type Entry, encodeEntry } from '../protocol/entry.js';
-import type { Startup } from '../startup/startup.js';
 import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import { ReplayCheck } from '../state/replay-check.js';
@@ -13,6 +12,7 @@ import type { LeaseRecorder } from './lease-recorder.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
 import type { Service } from './service.js';
+import type { Startup } from './startup/startup.js';
 import type { TraceRecords } from './trace-records.js';
 import type { VersionSupport } from './version-support.js';
 

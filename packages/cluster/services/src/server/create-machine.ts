@@ -1,6 +1,4 @@
 import { RecoveryPoint } from '@synod/log/internal';
-import { renewable } from '../startup/renewable.js';
-import { Startup } from '../startup/startup.js';
 import { createApplication, type StateMachine } from '../state/application.js';
 import { withShadowInstance } from '../state/determinism-check.js';
 import { createStateMachine, type SessionStateMachine } from '../state/machine.js';
@@ -10,6 +8,8 @@ import { checkSnapshotRoundTrip } from '../state/snapshot-round-trip.js';
 import { reserveInstances } from '../state/spare-instances.js';
 import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
+import { renewable } from './startup/renewable.js';
+import { Startup } from './startup/startup.js';
 import { recordCommands } from './trace-commands.js';
 import type { TraceRecords } from './trace-records.js';
 import { type RestoreRecorder, recordRestores } from './trace-restores.js';

@@ -1,16 +1,16 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { ReplicatedLog } from '@synod/log';
 import type { RecoveryPoint } from '@synod/log/internal';
-import { hasCode } from '../protocol/errors.js';
-import type { EventReporter } from '../server/event-reporter.js';
-import type { ReplicateOptions } from '../server/options.js';
-import type { StoredDivergenceRecord } from '../state/divergence-record.js';
-import { isSame } from '../state/image.js';
-import { hasValues, isEmptied, isLossy } from '../state/image-content.js';
-import type { SessionStateMachine } from '../state/machine.js';
-import { initialSessionState } from '../state/sessions.js';
-import { decodeSessions, encodeSessions } from '../state/snapshot.js';
-import { requireVersion } from '../state/versions.js';
+import { hasCode } from '../../protocol/errors.js';
+import type { StoredDivergenceRecord } from '../../state/divergence-record.js';
+import { isSame } from '../../state/image.js';
+import { hasValues, isEmptied, isLossy } from '../../state/image-content.js';
+import type { SessionStateMachine } from '../../state/machine.js';
+import { initialSessionState } from '../../state/sessions.js';
+import { decodeSessions, encodeSessions } from '../../state/snapshot.js';
+import { requireVersion } from '../../state/versions.js';
+import type { EventReporter } from '../event-reporter.js';
+import type { ReplicateOptions } from '../options.js';
 import {
   acceptSnapshot,
   type Choice,

@@ -1,8 +1,8 @@
 import type { RecoveryPoint } from '@synod/log/internal';
-import type { StateMachine } from '../state/application.js';
-import { isSame, isSameUnordered } from '../state/image.js';
-import { createStateMachine } from '../state/machine.js';
-import { withTimeout } from '../util/async.js';
+import type { StateMachine } from '../../state/application.js';
+import { isSame, isSameUnordered } from '../../state/image.js';
+import { createStateMachine } from '../../state/machine.js';
+import { withTimeout } from '../../util/async.js';
 import type { Notes } from './notes.js';
 import { imageOfState, type Rebuilder } from './rebuilder.js';
 

@@ -1,5 +1,5 @@
 import type { RecoveryNotes } from '@synod/log/internal';
-import type { ReplicateOptions } from '../server/options.js';
+import type { ReplicateOptions } from '../options.js';
 
 export type StartFrom = NonNullable<ReplicateOptions['startFrom']>;
 

@@ -1,6 +1,6 @@
-import { ServiceError } from '../protocol/errors.js';
-import { isSame, isSameUnordered } from '../state/image.js';
-import { isEmptied } from '../state/image-content.js';
+import { ServiceError } from '../../protocol/errors.js';
+import { isSame, isSameUnordered } from '../../state/image.js';
+import { isEmptied } from '../../state/image-content.js';
 import { type Choice, type Evidence, misreadError, rollBack } from './choose-state.js';
 
 /**

@@ -1,5 +1,5 @@
-import { hasCode, ServiceError } from '../protocol/errors.js';
-import { type Image, isSame, isSameUnordered } from '../state/image.js';
+import { hasCode, ServiceError } from '../../protocol/errors.js';
+import { type Image, isSame, isSameUnordered } from '../../state/image.js';
 import {
   dropsValues,
   isEmptied,
@@ -7,7 +7,7 @@ import {
   losesField,
   onlyFillsFields,
   resetsField,
-} from '../state/image-content.js';
+} from '../../state/image-content.js';
 import { type Notes, withDeployment } from './notes.js';
 import type { Rebuilder } from './rebuilder.js';
 

@@ -2,13 +2,13 @@ import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RecoveryPoint } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
-import { decodeCheckEntry } from '../protocol/entry.js';
-import { firstVersion } from '../state/application.js';
-import { type Image, imageOf, isSame } from '../state/image.js';
-import { createStateMachine, restoreMachine, type SessionStateMachine } from '../state/machine.js';
-import { startInterval } from '../state/result-digest.js';
-import { splitSnapshot } from '../state/snapshot.js';
-import { versionArgument } from '../state/versions.js';
+import { decodeCheckEntry } from '../../protocol/entry.js';
+import { firstVersion } from '../../state/application.js';
+import { type Image, imageOf, isSame } from '../../state/image.js';
+import { createStateMachine, restoreMachine, type SessionStateMachine } from '../../state/machine.js';
+import { startInterval } from '../../state/result-digest.js';
+import { splitSnapshot } from '../../state/snapshot.js';
+import { versionArgument } from '../../state/versions.js';
 import type { Renewable } from './renewable.js';
 
 /** A replay yields to the event loop this often, so that health checks are answered. */

@@ -1,5 +1,5 @@
-import type { StateMachine } from '../state/application.js';
-import { type QuotaPolicy, quotaPolicy, quotaPolicyOf } from '../state/quota.js';
+import type { StateMachine } from '../../state/application.js';
+import { type QuotaPolicy, quotaPolicy, quotaPolicyOf } from '../../state/quota.js';
 
 /** An application whose instance can be replaced, so that a start can try more than one way to its state. */
 export interface Renewable {
