@@ -34,7 +34,13 @@ export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
-export { type ParameterOptions, rawPattern, readPattern } from './pattern/read.js';
+export {
+  createPatternReader,
+  type ParameterOptions,
+  type PatternReader,
+  rawPattern,
+  readPattern,
+} from './pattern/read.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
