@@ -1,10 +1,10 @@
 import type { ProgramData } from './codegen/program.js';
-import { bindInternTable, copyConstants } from './codegen/run.js';
+import { bindInternTable, copyConstants, createTable } from './codegen/run.js';
 import type { Engine } from './engine.js';
 import type { StateLayout } from './memo/state-layout.js';
 import { copierFrom } from './values/copy.js';
 import { InitLoops, TableFull } from './values/init-loops.js';
-import { InternTable, internTable, type WithTable } from './values/intern-table.js';
+import { internTable, type WithTable } from './values/intern-table.js';
 import type { ConcreteValue } from './values/types.js';
 
 /** The generated code of Init. It passes each variable to a `write` function before it calls `emit`. */
@@ -24,7 +24,7 @@ export function createInit(
   instantiate: (write: StateLayout['write']) => GeneratedInit,
 ): Engine['init'] {
   const resume = (emit: Parameters<Engine['init']>[0], loops: InitLoops): boolean => {
-    const [main, table] = [internTable, new InternTable(data.texts, data.cachesMembership)];
+    const [main, table] = [internTable, createTable(data)];
     const copy = copierFrom(table);
     const state: ConcreteValue[] = [];
     const emitCopy = (label: number): void => {

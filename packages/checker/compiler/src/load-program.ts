@@ -2,7 +2,7 @@ import { labelKey } from '@synod/spec';
 import { EvaluationError, type TlaValue } from '@synod/tla';
 import { lazily } from './cache.js';
 import type { Program, ProgramData } from './codegen/program.js';
-import { bindInternTable, copyConstants, runCode } from './codegen/run.js';
+import { bindInternTable, copyConstants, createTable, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
@@ -18,7 +18,7 @@ import { LayoutOverflow, type StateFunction, type StateLayout } from './memo/sta
 import type { Leaf } from './memo/successors.js';
 import { createCanonicalizer } from './search/canonicalizer.js';
 import { fromTla, toTla } from './values/convert.js';
-import { InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
+import { type InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
 import { seedByState } from './values/random.js';
 import type { ConcreteValue, Value } from './values/types.js';
 
@@ -64,7 +64,7 @@ interface GeneratedEngine
  */
 export function loadProgram(program: Program, shared?: SharedEncoding, previous?: InternTable): Engine {
   const data = program.data as ProgramData;
-  const table = new InternTable(data.texts, data.cachesMembership);
+  const table = createTable(data);
   const withTable = bindInternTable(table);
   // A closure would keep the previous table alive, through the scope that it shares with those below.
   if (previous !== undefined) withTable(copyConstants.bind(undefined, previous, data));
@@ -82,7 +82,7 @@ export function loadProgram(program: Program, shared?: SharedEncoding, previous?
       instantiate: (memoizer, withItsTable) =>
         createEngine(program.code, data, withItsTable, memoizer.layout, () => memoizer),
       freshTable(source) {
-        const fresh = new InternTable(data.texts, data.cachesMembership);
+        const fresh = createTable(data);
         bindInternTable(fresh)(() => copyConstants(source, data));
         return fresh;
       },

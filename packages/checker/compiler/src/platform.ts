@@ -9,3 +9,6 @@ export const nodeProcess: NodeJS.Process | undefined =
 export const SharedMemory: SharedArrayBufferConstructor =
   (globalThis as Partial<typeof globalThis>).SharedArrayBuffer ??
   (ArrayBuffer as unknown as SharedArrayBufferConstructor);
+
+/** For Synod's own tests: makes small models take the paths that are meant for large values and long traces. */
+export const isStressTest: boolean = nodeProcess?.env['SYNOD_TEST_STRESS'] === '1';

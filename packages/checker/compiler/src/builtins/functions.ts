@@ -2,19 +2,23 @@ import { EvaluationError } from '@synod/tla';
 import { type Operations, predicate, pure } from '../builtins/operation.js';
 import { domainRemedy, fieldRemedy, typeRemedy, updateRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
+import { fromTree } from '../trees/store.js';
+import { spliceTree, treeItem } from '../trees/tree.js';
+import { treeAppend, treeConcat, treeMerge, treeSubsequence } from '../trees/updates.js';
 import { warn } from '../values/context.js';
 import { fail, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
 import {
+  domainOf,
   internFunction,
   internString,
-  internTable,
   internUpdate,
   positionIn,
   textOf,
   tupleOf,
 } from '../values/intern-table.js';
 import { applyLazy, concrete, equal, forceFunction, functionOf, isIn, sizeOf } from '../values/primitives.js';
+import { recordScan, scanItems } from '../values/scans.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -25,9 +29,10 @@ import {
   isTuple,
   LazyFunction,
   type Shape,
+  type Tree,
   type Value,
 } from '../values/types.js';
-import { requireSet } from './sets.js';
+import { allValuesIn, requireSet } from './sets.js';
 
 export function requireFunction(operator: string, value: Value, span: Span): InternedValue {
   const f = forceFunction(value, span);
@@ -39,12 +44,17 @@ export function requireFunction(operator: string, value: Value, span: Span): Int
       );
 }
 
+/** The value of a function at a position from `positionIn`. */
+export function itemOf(f: InternedValue, index: number): ConcreteValue {
+  return f.tree === undefined ? (f.items[index] as ConcreteValue) : treeItem(f.tree, index);
+}
+
 /** `f[argument]` */
 export function apply(f: Value, argument: Value, span: Span): Value {
   // Kept short, so that it is inlined.
   if (isFunction(f) && !isLazy(argument)) {
     const index = positionIn(f.shape, argument);
-    if (index >= 0) return f.items[index] as ConcreteValue;
+    if (index >= 0) return itemOf(f, index);
   }
   return applySlowPath(f, argument, span);
 }
@@ -53,7 +63,7 @@ function applySlowPath(f: Value, argument: Value, span: Span): Value {
   const key = concrete(argument, span);
   if (isFunction(f)) {
     const index = positionIn(f.shape, key);
-    if (index >= 0) return f.items[index] as ConcreteValue;
+    if (index >= 0) return itemOf(f, index);
     checkArgument(f, key, span);
   } else if (f instanceof LazyFunction) {
     const value = f.cache.get(key) ?? (isIn(key, f.domain, span) ? applyLazy(f, key) : undefined);
@@ -72,7 +82,7 @@ function checkArgument({ shape }: InternedValue, argument: Value, span: Span): v
 /** `r.name` */
 export function field(f: Value, name: InternedValue, span: Span): Value {
   const index = isFunction(f) ? positionIn(f.shape, name) : -1;
-  return index >= 0 ? ((f as InternedValue).items[index] as ConcreteValue) : missingField(f, name, span);
+  return index >= 0 ? itemOf(f as InternedValue, index) : missingField(f, name, span);
 }
 
 function missingField(f: Value, name: InternedValue, span: Span): Value {
@@ -119,9 +129,7 @@ function reportUpdateOutsideDomain(f: InternedValue, argument: Value, span: Span
 
 /** The value of `@`, at the index from {@link indexForUpdate}. */
 export function itemAt(f: InternedValue | LazyFunction, index: number, argument: Value, span: Span): Value {
-  return f instanceof LazyFunction
-    ? applyLazy(f, concrete(argument, span))
-    : (f.items[index] as ConcreteValue);
+  return f instanceof LazyFunction ? applyLazy(f, concrete(argument, span)) : itemOf(f, index);
 }
 
 /** A copy of `f` with a new value at `index`, which comes from {@link indexForUpdate}. */
@@ -137,7 +145,10 @@ export function withItem(
     return new LazyFunction(f.domain, (other) => (other === updated ? value : applyLazy(f, other)));
   }
   const item = concrete(value, span);
-  return f.items[index] === item ? f : internUpdate(f, index, item);
+  if (itemOf(f, index) === item) return f;
+  return f.tree === undefined
+    ? internUpdate(f, index, item)
+    : fromTree(spliceTree(f.tree, index, 1, item), f.shape);
 }
 
 /**
@@ -150,21 +161,22 @@ export function recordWithLazyFields(shape: Shape, fields: readonly Value[], spa
     return internFunction(shape, items);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    return new LazyFunction(
-      internTable.values[shape.id] as InternedValue,
-      (name) => fields[positionIn(shape, name)] as Value,
-    );
+    return new LazyFunction(domainOf(shape), (name) => fields[positionIn(shape, name)] as Value);
   }
 }
 
 export function requireSequence(operator: string, value: Value, span: Span): readonly ConcreteValue[] {
   const item = forceFunction(value, span);
   return isTuple(item)
-    ? item.items
+    ? scanItems(item, span)
     : fail(
         span,
         `${operator} expects a sequence, got ${show(value)}${typeRemedy('sequence', operator, value)}`,
       );
+}
+
+function sequenceTree(value: Value): Tree | undefined {
+  return isTuple(value) ? value.tree : undefined;
 }
 
 type Items = string | readonly ConcreteValue[];
@@ -181,17 +193,20 @@ function sequenceOf(items: Items): InternedValue {
 export const functionOperations: Operations = {
   DOMAIN: pure.unary((f, span) => {
     if (f instanceof LazyFunction) return f.domain;
-    return internTable.values[requireFunction('DOMAIN', f, span).shape.id] as InternedValue;
+    return domainOf(requireFunction('DOMAIN', f, span).shape);
   }),
   ':>': pure.binary((argument, value, span) =>
     functionOf(new Map([[concrete(argument, span), value]]), span),
   ),
   // The left operand wins where both are defined.
   '@@': pure.binary((left, right, span) => {
+    const updated = isFunction(left) && isFunction(right) ? treeMerge(left, right, span) : undefined;
+    if (updated !== undefined) return updated;
     const values = new Map<ConcreteValue, ConcreteValue>();
     for (const { shape, items } of [requireFunction('@@', right, span), requireFunction('@@', left, span)])
       for (const [index, argument] of shape.domain.entries())
         values.set(argument, items[index] as ConcreteValue);
+    recordScan(span, values.size);
     return functionOf(values, span);
   }),
   // The inverse function. If several arguments map to the same value, it picks the first, as CHOOSE does.
@@ -203,40 +218,51 @@ export const functionOperations: Operations = {
   // A bag maps each of its elements to a positive count.
   IsABag: predicate.unary((value, span) => {
     const f = forceFunction(value, span);
-    return isFunction(f) && f.items.every((count) => typeof count === 'number' && count > 0);
+    return isFunction(f) && scanItems(f, span).every((count) => typeof count === 'number' && count > 0);
   }),
   Seq: pure.unary((base, span) => {
     const set = requireSet('Seq', base, span);
-    const has = (value: Value, at: Span): boolean =>
-      (value as InternedValue).items.every((element) => isIn(element, set, at));
+    const has = (value: Value, at: Span): boolean => allValuesIn(value as InternedValue, set, at);
     return infiniteSet(() => `Seq(${show(set)})`, isTuple, has);
   }),
-  Len: pure.unary((value, span) => itemsOf('Len', value, span).length),
+  Len: pure.unary((value, span) => sequenceTree(value)?.size ?? itemsOf('Len', value, span).length),
   '\\o': pure.binary((left, right, span) => {
     if (isString(left) && isString(right)) return internString(textOf(left) + textOf(right));
+    if (isTuple(left) && isTuple(right) && (left.tree ?? right.tree) !== undefined)
+      return treeConcat(left, right);
     return tupleOf(requireSequence('\\o', left, span).concat(requireSequence('\\o', right, span)));
   }),
-  Append: pure.binary((value, last, span) =>
-    tupleOf([...requireSequence('Append', value, span), concrete(last, span)]),
-  ),
+  Append: pure.binary((value, last, span) => {
+    const tree = sequenceTree(value);
+    if (tree !== undefined) return treeAppend(tree, concrete(last, span));
+    return tupleOf([...requireSequence('Append', value, span), concrete(last, span)]);
+  }),
   Head: pure.unary((value, span) => {
+    const tree = sequenceTree(value);
+    if (tree !== undefined) return treeItem(tree, 0);
     const [first] = itemsOf('Head', value, span);
     if (first === undefined)
       return fail(span, 'cannot apply Head to the empty sequence: test `s # <<>>` first');
     return typeof first === 'string' ? internString(first) : first;
   }),
   Tail: pure.unary((value, span) => {
+    const tree = sequenceTree(value);
+    if (tree !== undefined) return treeSubsequence(tree, 1, tree.size);
     const items = itemsOf('Tail', value, span);
     return items.length > 0
       ? sequenceOf(items.slice(1))
       : fail(span, 'cannot apply Tail to the empty sequence: test `s # <<>>` first');
   }),
   SubSeq: pure.ternary((value, from, to, span) => {
-    const items = itemsOf('SubSeq', value, span);
+    const tree = sequenceTree(value);
+    const items = tree !== undefined ? [] : itemsOf('SubSeq', value, span);
     const start = requireInteger('SubSeq', from, span);
     const end = requireInteger('SubSeq', to, span);
     if (start > end) return sequenceOf(items.slice(0, 0));
-    if (start >= 1 && end <= items.length) return sequenceOf(items.slice(start - 1, end));
+    if (start >= 1 && end <= (tree?.size ?? items.length))
+      return tree !== undefined
+        ? treeSubsequence(tree, start - 1, end)
+        : sequenceOf(items.slice(start - 1, end));
     return fail(
       span,
       `SubSeq range ${start}..${end} is out of bounds for ${show(value)}${domainRemedy(value, start)}`,

@@ -2,9 +2,12 @@ import { effectful, type Operations, predicate, pure } from '../builtins/operati
 import { getOrCompute, lazily } from '../cache.js';
 import { typeRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
+import { allItemsIn } from '../trees/membership.js';
+import { treeDifference, treeIntersection, treeUnion } from '../trees/updates.js';
 import { fail, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
 import {
+  domainOf,
   integersFrom,
   internFunction,
   internTable,
@@ -27,8 +30,10 @@ import {
   sizeOf,
 } from '../values/primitives.js';
 import { randomBelow } from '../values/random.js';
+import { recordScan } from '../values/scans.js';
 import {
   type ConcreteValue,
+  countOf,
   type InternedValue,
   integers,
   isEnumerated,
@@ -66,7 +71,7 @@ function derivedSet(
     if (inheritsInfinity && sets.some((set) => sizeOf(set) === Infinity)) return Infinity;
     return sets.some(isTooLarge)
       ? Number.NaN
-      : (derived.enumerated ??= setOf(description.enumerate(), span)).items.length;
+      : countOf((derived.enumerated ??= setOf(description.enumerate(), span)));
   };
   const derived: LazySet = new LazySet(Object.assign(description, { size }));
   return derived;
@@ -112,7 +117,12 @@ export function unionOfParts(
 
 /** `left \cup right` */
 function union(left: Value, right: Value, span: Span): Value {
-  if (isEnumerated(left) && isEnumerated(right)) return merge(left, right, span);
+  if (isEnumerated(left) && isEnumerated(right)) {
+    if (left.tree === undefined && right.tree === undefined) return merge(left, right, span);
+    const updated = treeUnion(left, right, span);
+    if (updated === undefined) recordScan(span, countOf(left) + countOf(right));
+    return updated ?? merge(left, right, span);
+  }
   const parts = [requireSet('\\cup', left, span), requireSet('\\cup', right, span)];
   // TLC tests the enumerated operand first.
   const testOrder = isEnumerated(right) ? parts.toReversed() : parts;
@@ -129,6 +139,9 @@ export function addElement(set: Value, value: Value, span: Span): Value {
 function difference(left: Value, right: Value, span: Span): Value {
   const from = requireSet('\\', left, span);
   const removed = requireSet('\\', right, span);
+  const updated =
+    isEnumerated(from) && isEnumerated(removed) ? treeDifference(from, removed, span) : undefined;
+  if (updated !== undefined) return updated;
   const name = (): string => `${show(from)} \\ ${show(removed)}`;
   return filterOf(from, (element) => !isIn(element, removed, span), span, name, isEnumerated(removed));
 }
@@ -150,6 +163,7 @@ function isSubsetOf(left: Value, right: Value, span: Span): boolean {
     if (powersetOf !== undefined && b.description.powersetOf !== undefined)
       return isSubsetOf(powersetOf, b.description.powersetOf, span);
   }
+  if (isEnumerated(a) && a.tree !== undefined) return allItemsIn(a.tree, b, span);
   for (const element of elementsOf(a, span)) if (!isIn(element, b, span)) return false;
   return true;
 }
@@ -181,12 +195,14 @@ export function interval(left: Value, right: Value, span: Span, maxEagerSize = 6
  *
  * @param kind the kind of function that is comparable with the set's elements, or 'general' if every function is
  * @param partsOf returns the domain, and the range for each of its elements
+ * @param specifics what the caller knows beyond that
  */
 function dependentFunctionSet(
   name: () => string,
   kind: Shape['kind'],
   partsOf: () => { readonly domain: InternedValue; readonly sets: readonly Value[] },
   span: Span,
+  specifics?: Partial<LazySet['description']>,
 ): LazySet {
   const parts = lazily(partsOf);
   return new LazySet({
@@ -194,11 +210,11 @@ function dependentFunctionSet(
     size: () =>
       parts().sets.reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
     isComparable: (value) =>
-      isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.items.length === 0),
+      isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.shape.size === 0),
     has: (value, at) => {
       const { shape, items } = value as InternedValue;
       const { domain, sets } = parts();
-      if (!equal(internTable.values[shape.id] as InternedValue, domain, at)) return false;
+      if (!equal(domainOf(shape), domain, at)) return false;
       for (let i = 0; i < items.length; i++) if (!isIn(items[i] as Value, sets[i] as Value, at)) return false;
       return true;
     },
@@ -214,6 +230,7 @@ function dependentFunctionSet(
       const values = parts().sets.map((set) => randomElement(set, span));
       return internFunction(shapeOn(parts().domain), values);
     },
+    ...specifics,
   });
 }
 
@@ -261,7 +278,20 @@ export function functionSet(domain: Value, range: Value, span: Span): Value {
     const enumerated = concrete(from, span) as InternedValue;
     return { domain: enumerated, sets: enumerated.items.map(() => to) };
   };
-  return dependentFunctionSet(name, 'general', parts, span);
+  // Unlike `parts`, this takes no pass over the domain.
+  const has = (value: Value, at: Span): boolean => {
+    const f = value as InternedValue;
+    return equal(domainOf(f.shape), concrete(from, span), at) && allValuesIn(f, to, at);
+  };
+  return dependentFunctionSet(name, 'general', parts, span, { has });
+}
+
+/** Whether all values of a function are in a set. */
+export function allValuesIn(f: InternedValue, set: Value, span: Span): boolean {
+  if (f.tree !== undefined) return allItemsIn(f.tree, set, span);
+  const { items } = f;
+  for (let i = 0; i < items.length; i++) if (!isIn(items[i] as Value, set, span)) return false;
+  return true;
 }
 
 /** `[a : S, b : T]`, given the sorted field names and their sets. */
@@ -269,7 +299,10 @@ export function recordSet(names: readonly InternedValue[], values: readonly Valu
   const sets = values.map((value) => requireSet('[a : S]', value, span));
   const name = (): string =>
     `[${names.map((field, index) => `${textOf(field)} : ${show(sets[index])}`).join(', ')}]`;
-  return dependentFunctionSet(name, 'record', () => ({ domain: sortedSet(names), sets }), span);
+  const specifics = internTable.large && {
+    fields: new Map(names.map((field, i) => [field, sets[i] as Value])),
+  };
+  return dependentFunctionSet(name, 'record', () => ({ domain: sortedSet(names), sets }), span, specifics);
 }
 
 /** The sampler of a set that is too large to enumerate, if it has one. */
@@ -295,6 +328,9 @@ export const setOperations: Operations = {
     const a = requireSet('\\cap', left, span);
     const b = requireSet('\\cap', right, span);
     const [from, other] = a instanceof LazySet && (isEnumerated(b) || isTooLarge(a)) ? [b, a] : [a, b];
+    const common =
+      isEnumerated(from) && isEnumerated(other) ? treeIntersection(from, other, span) : undefined;
+    if (common !== undefined) return sortedSet(common);
     const name = (): string => `${show(from)} \\cap ${show(other)}`;
     return filterOf(from, (element) => isIn(element, other, span), span, name);
   }),

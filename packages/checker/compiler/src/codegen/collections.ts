@@ -3,6 +3,7 @@ import { builtin, constant, type Formula, type FormulaBound, splitBounds } from 
 import { subformulas } from '../ir/traverse.js';
 import { cachedByOperands } from './caching.js';
 import { declareLocal } from './definitions.js';
+import { patchCode } from './patches.js';
 import { arrayCode, asConcrete, asValue, type CodeWriter, type Render } from './writer.js';
 
 export function elementsCode(w: CodeWriter, set: Formula): string {
@@ -182,6 +183,12 @@ export function writeFunction(w: CodeWriter, formula: Formula<'function'>): stri
     (inner) => (isLazy ? asValue : asConcrete)(inner, body),
     isTuple,
   );
+  const patch = isLazy ? undefined : patchCode(w, formula);
+  if (patch !== undefined) {
+    const shared = w.temporary(compute, 'compute');
+    const patched = w.call('patchedFunction', domain, shared, patch, span);
+    return w.temporary(`${patched} ?? ${w.call('functionFrom', domain, shared, span)}`, 'f');
+  }
   const seeded = seededIfRandom(w, body, compute);
   w.push(`const ${name} = ${w.call(isLazy ? 'lazyFunction' : 'functionFrom', domain, seeded, span)};`);
   return name;

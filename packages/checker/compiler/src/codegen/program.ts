@@ -9,6 +9,8 @@ import { actionPath, type Plan, type PlanLabel } from '../ir/plan.js';
 import { labelsIn, subformulas, subplans } from '../ir/traverse.js';
 import { withConstantRanges } from '../memo/constant-ranges.js';
 import { computeReadSet, growingSets } from '../memo/read-set.js';
+import { queryOperations } from '../plan/query/operators.js';
+import { isStressTest } from '../platform.js';
 import { unknownSpan } from '../values/errors.js';
 import { stringOrder } from '../values/intern-table.js';
 import { callWithArrayArguments } from './definitions.js';
@@ -44,6 +46,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly isMemoized: boolean;
   /** Whether lazy sets may cache their membership tests. */
   readonly cachesMembership: boolean;
+  /** Whether large sets and functions are stored as trees. */
+  readonly isIncremental: boolean;
   /** Whether Init, and the constants that it uses, have no side effects, so that parts of it can be evaluated again. */
   readonly isInitPure: boolean;
   /** The indices of the variables that hold growing sets: sets that actions extend with `\cup`. */
@@ -66,6 +70,8 @@ export interface EmitOptions {
   readonly countSteps?: boolean | undefined;
   /** Whether results are memoized by read set. The default is true. */
   readonly memo?: boolean | undefined;
+  /** Whether the engine follows traces, whose states may be large but change little from step to step. */
+  readonly followsTraces?: boolean;
   /** The operators that can be looked up by name. The default is all of them. */
   readonly operatorNames?: ReadonlySet<string> | undefined;
 }
@@ -78,7 +84,7 @@ export interface EmitOptions {
  */
 export function emitProgram(
   lowered: Lowered,
-  { labels, countSteps = false, memo = true, operatorNames }: EmitOptions,
+  { labels, countSteps = false, memo = true, followsTraces = false, operatorNames }: EmitOptions,
 ): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
@@ -89,13 +95,16 @@ export function emitProgram(
     memo &&
     !hasEffects &&
     !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: unknownSpan });
+  const isIncremental = memo && (followsTraces || isStressTest);
+  // The query operators only select steps, so no set depends on them.
+  const hasOwnEffects = hasEffects && formulas.some((formula) => hasOwnEffect(formula, lowering.facts));
   const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
   const applied = (isMemoized ? lowered.invariants : []).flatMap(
     ({ body }) => computeReadSet(body, readSetContext, new Set()).applied,
   );
   const write = (generate: (w: CodeWriter) => string): Code => {
-    const writer = createWriter({ lowering, variables, sets, texts, memo });
+    const writer = createWriter({ lowering, variables, sets, texts, memo, isIncremental });
     const text = generate(writer);
     // Drop the cached analysis, which would only take up memory during the search.
     lowering.facts = new StaticAnalysis();
@@ -117,7 +126,8 @@ export function emitProgram(
       engine,
       texts,
       isMemoized,
-      cachesMembership: memo && !hasEffects,
+      cachesMembership: memo && !hasOwnEffects,
+      isIncremental,
       isInitPure: !formulasIn(init).some((formula) => contains(formula, hasSideEffect)),
       sets: [...sets],
       functions: applied.map(({ variable }) => variable),
@@ -149,6 +159,13 @@ function formulasIn(root: object): readonly Formula[] {
 
 function hasSideEffect(formula: Formula): boolean {
   return formula.op === 'builtin' && operations.get(formula.name)?.hasEffects === true;
+}
+
+function hasOwnEffect(formula: Formula, analysis: StaticAnalysis): boolean {
+  const isQuery = formula.op === 'builtin' && queryOperations.some(([name]) => name === formula.name);
+  return isQuery
+    ? formula.arguments.some((operand) => hasOwnEffect(operand, analysis))
+    : analysis.hasEffects(formula);
 }
 
 /** The formulas that the search evaluates. */

@@ -1,11 +1,13 @@
 import { EvaluationError, parseValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
+import { TreeStore } from '../trees/store.js';
 import type { Factory } from '../unroll.js';
 import { fromTla } from '../values/convert.js';
 import { copierFrom } from '../values/copy.js';
 import type { WithTable } from '../values/intern-table.js';
 import { enterTable, InternTable, internTable } from '../values/intern-table.js';
 import { isLazy, type Value } from '../values/types.js';
+import { type ProgramData } from './program.js';
 import type { CodeData } from './writer.js';
 
 /** For each intern table, the recursive operators in the programs that use the table. */
@@ -52,6 +54,11 @@ export function runCode(
   }
   const instantiate = compiled.at(-1) as Factory;
   return instantiate(functions, spans, values, evaluated, ...Object.values(globals));
+}
+
+/** An empty intern table for a program. */
+export function createTable({ texts, cachesMembership, isIncremental }: ProgramData): InternTable {
+  return new InternTable(texts, cachesMembership, isIncremental ? new TreeStore() : undefined);
 }
 
 /** Copies the evaluated constants of a program to the current intern table, so that they are not evaluated again. */

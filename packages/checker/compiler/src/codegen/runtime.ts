@@ -22,6 +22,7 @@ import {
 import { operations, requireBoolean } from '../builtins/table.js';
 import { lazily } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
+import { patchedFunction } from '../trees/updates.js';
 import { withContext } from '../values/context.js';
 import { toTla } from '../values/convert.js';
 import { fail } from '../values/errors.js';
@@ -30,6 +31,7 @@ import { internFunction, pairOf, shapeOn, sortedSet, tupleOf, wordOf } from '../
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
 import { seededByArgument, withSeed } from '../values/random.js';
 import { keyOf, ResultCache } from '../values/result-cache.js';
+import { scanItems } from '../values/scans.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -58,7 +60,7 @@ function functionFrom(domain: Value, compute: (argument: ConcreteValue) => Concr
   const from = requireSet('[x \\in S |-> e]', concrete(domain, span), span) as InternedValue;
   try {
     const items: ConcreteValue[] = [];
-    for (const argument of from.items) items.push(compute(argument));
+    for (const argument of scanItems(from, span)) items.push(compute(argument));
     return internFunction(shapeOn(from), items);
   } catch (error) {
     if (error instanceof EvaluationError) return new LazyFunction(from, compute);
@@ -92,6 +94,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   isIn,
   itemAt,
   pairOf,
+  patchedFunction,
   productOf,
   recordSet,
   removeElement,

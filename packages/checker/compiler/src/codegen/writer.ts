@@ -65,6 +65,8 @@ export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | '
   readonly sets: ReadonlySet<number>;
   /** False disables all caches except those of constants. */
   readonly memo?: boolean;
+  /** Whether large values are trees, so that formulas can be evaluated on just the parts that have changed. */
+  readonly isIncremental?: boolean;
 }
 
 /**
@@ -76,6 +78,7 @@ export class CodeWriter {
   readonly variables: readonly string[];
   readonly sets: ReadonlySet<number>;
   readonly memo: boolean;
+  readonly isIncremental: boolean;
   readonly order: ReturnType<typeof stringOrder>;
   /** Dispatches on the kind of formula. It is injected to avoid an import cycle. */
   readonly write: (w: CodeWriter, formula: Formula, render: Render) => string;
@@ -102,12 +105,16 @@ export class CodeWriter {
   /** The index of each constant, by its canonical text. */
   readonly constants: Map<string, number> = new Map();
 
-  constructor({ lowering, variables, sets, texts, memo = true }: CodegenInput, write: CodeWriter['write']) {
+  constructor(
+    { lowering, variables, sets, texts, memo = true, isIncremental = false }: CodegenInput,
+    write: CodeWriter['write'],
+  ) {
     this.lowering = lowering;
     this.analysis = lowering.facts;
     this.variables = variables;
     this.sets = sets;
     this.memo = memo;
+    this.isIncremental = isIncremental;
     this.order = stringOrder(texts);
     this.write = write;
   }

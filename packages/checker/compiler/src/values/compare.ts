@@ -1,9 +1,19 @@
 import { comparisonRemedy } from '../diagnose/values.js';
 import type { Span } from '../parse/syntax.js';
+import { commonLength, treeItem } from '../trees/tree.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
-import { internTable, textOf } from './intern-table.js';
-import { type ConcreteValue, InternedValue, isModelValue, SET, type Shape, type Value } from './types.js';
+import { domainOf, textOf } from './intern-table.js';
+import {
+  type ConcreteValue,
+  countOf,
+  InternedValue,
+  isModelValue,
+  SET,
+  type Shape,
+  type Tree,
+  type Value,
+} from './types.js';
 
 /**
  * TLC's order of values, by which sets are sorted: integers numerically, FALSE before TRUE, strings and model values by
@@ -36,17 +46,27 @@ function compareTexts(left: InternedValue, right: InternedValue): number {
 }
 
 function compareItems(left: InternedValue, right: InternedValue, span: Span, isEquality: boolean): number {
-  const { items, shape } = left;
+  const { shape } = left;
   const other = right.shape;
-  let order = items.length - right.items.length;
+  let order = countOf(left) - countOf(right);
   if (shape !== other) {
     if (isEquality && (isRecordAndTuple(shape, other) || (order === 0 && isRecordAndTuple(other, shape))))
       return incomparable(left, right, span);
     if (order === 0) return compareAcrossDomains(left, right, span, isEquality);
   }
+  if (order !== 0) return order;
+  if (left.tree !== undefined) return compare(...firstDifference(left, right), span, isEquality);
+  const { items } = left;
   for (let i = 0; order === 0 && i < items.length; i++)
     order = compare(items[i] as ConcreteValue, right.items[i] as ConcreteValue, span, isEquality);
   return order;
+}
+
+/** The first items that differ, in two distinct trees of the same shape and size. */
+function firstDifference(left: InternedValue, right: InternedValue): [ConcreteValue, ConcreteValue] {
+  const [a, b] = [left.tree as Tree, right.tree as Tree];
+  const position = commonLength(a, 0, b, 0, a.size);
+  return [treeItem(a, position), treeItem(b, position)];
 }
 
 /**
@@ -60,12 +80,7 @@ function compareAcrossDomains(
   isEquality: boolean,
 ): number {
   if (left.shape.kind !== 'record' || right.shape.kind !== 'record')
-    compare(
-      internTable.values[left.shape.id] as InternedValue,
-      internTable.values[right.shape.id] as InternedValue,
-      span,
-      isEquality,
-    );
+    compare(domainOf(left.shape), domainOf(right.shape), span, isEquality);
   return isEquality ? 1 : totalOrder(left, right);
 }
 
@@ -76,7 +91,9 @@ export function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
   if (order !== 0) return order;
   if (typeof left !== 'object' || typeof right !== 'object') return Number(left) - Number(right);
   if (left.kind < SET) return compareTexts(left, right);
-  order = left.items.length - right.items.length;
+  order = countOf(left) - countOf(right);
+  if (order === 0 && left.tree !== undefined && left.shape === right.shape)
+    return totalOrder(...firstDifference(left, right));
   for (let i = 0; order === 0 && i < left.items.length; i++) {
     if (left.shape !== right.shape)
       order = totalOrder(left.shape.domain[i] as ConcreteValue, right.shape.domain[i] as ConcreteValue);

@@ -14,10 +14,18 @@ import {
 import { assertRecord } from '@synod/tla/internal';
 import type { Span } from '../parse/syntax.js';
 import { fail, overflow, unknownSpan } from './errors.js';
-import { internModelValue, internString, internTable, textOf, tupleOf } from './intern-table.js';
+import {
+  bytesPerEntry,
+  internModelValue,
+  internString,
+  internTable,
+  textOf,
+  tupleOf,
+} from './intern-table.js';
 import { concrete, functionOf, setOf } from './primitives.js';
 import {
   type ConcreteValue,
+  countOf,
   InternedValue,
   isEnumerated,
   isModelValue,
@@ -72,10 +80,12 @@ function entryOf(element: ConcreteValue): RankedEntry {
   const text = key(value);
   const entry = { value, key: text, hash: hashOfKey(text), rank: Number.NaN };
   if (typeof element === 'object') entries.set(element, entry);
+  internTable.bytes += 2 * bytesPerEntry + text.length;
   return entry;
 }
 
 function decode(item: InternedValue): TlaValue {
+  internTable.bytes += bytesPerEntry + (item.shape.kind === 'tuple' ? 8 : 32) * countOf(item);
   if (isString(item)) return textOf(item);
   if (isModelValue(item)) return modelValue(textOf(item));
   if (isEnumerated(item)) return rankedSetOf(item.items.map(entryOf));

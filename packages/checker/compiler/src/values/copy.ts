@@ -1,22 +1,51 @@
+import { getOrCompute } from '../cache.js';
+import { fromTree } from '../trees/store.js';
+import { newNode } from '../trees/tree.js';
 import {
   type InternTable,
   internFunction,
   internModelValue,
   internString,
+  internTable,
+  noShape,
   shapeOn,
   sortedSet,
+  tupleShape,
 } from './intern-table.js';
-import { type ConcreteValue, type InternedValue, MODEL, SET, STRING } from './types.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  MODEL,
+  SET,
+  type Shape,
+  STRING,
+  type Tree,
+} from './types.js';
 
 /** Returns a function that copies values from another intern table of the same specification to the current one. */
 export function copierFrom(source: InternTable): (value: ConcreteValue) => ConcreteValue {
   const copies = new Map<InternedValue, InternedValue>();
-  const build = ({ kind, id, items, shape }: InternedValue): InternedValue => {
+  // Versions of a collection share nodes, and so do their copies.
+  const nodes = new Map<Tree, Tree>();
+  const copyTree = (node: Tree): Tree =>
+    getOrCompute(nodes, node, () => {
+      const { height, children } = node;
+      return newNode(
+        height,
+        children.map((child) => (height === 0 ? copy(child as ConcreteValue) : copyTree(child as Tree))),
+      );
+    });
+  const copyShape = (shape: Shape): Shape =>
+    shape.kind === 'tuple'
+      ? tupleShape(shape.size)
+      : shapeOn(copy(source.values[shape.id] as InternedValue) as InternedValue);
+  const build = (value: InternedValue): InternedValue => {
+    const { kind, id, tree } = value;
     if (kind === STRING) return internString(source.texts[id] as string);
     if (kind === MODEL) return internModelValue(source.texts[id] as string);
-    if (kind === SET) return sortedSet(items.map(copy));
-    const domain = copy(source.values[shape.id] as InternedValue) as InternedValue;
-    return internFunction(shapeOn(domain), items.map(copy));
+    const shape = kind === SET ? noShape : copyShape(value.shape);
+    if (tree !== undefined && internTable.large !== undefined) return fromTree(copyTree(tree), shape);
+    return kind === SET ? sortedSet(value.items.map(copy)) : internFunction(shape, value.items.map(copy));
   };
   const copy = (value: ConcreteValue): ConcreteValue => {
     if (typeof value !== 'object') return value;

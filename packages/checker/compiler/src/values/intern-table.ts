@@ -1,4 +1,5 @@
 import type { TlaValue } from '@synod/tla';
+import { type Span } from '../parse/syntax.js';
 import {
   type ConcreteValue,
   FUNCTION,
@@ -12,7 +13,7 @@ import {
 
 const noPositions = new Int16Array(0);
 
-const noShape: Shape = {
+export const noShape: Shape = {
   id: -1,
   kind: 'general',
   size: 0,
@@ -42,6 +43,15 @@ function stringRanks(orderedTexts: readonly string[]): (text: string) => number 
   return (text) => ranks.get(text) ?? ranks.size;
 }
 
+/** Interns the sets and functions of more than `maxFlatSize` items, as trees; see `trees/store.ts`. */
+export interface LargeValues {
+  readonly maxFlatSize: number;
+  intern(items: readonly ConcreteValue[], shape: Shape): InternedValue;
+  shapeOn(domain: InternedValue): Shape;
+  tupleShape(size: number): Shape;
+  interval(low: number, size: number): InternedValue;
+}
+
 /**
  * Holds one object for each distinct value. A state is encoded as one 32-bit word per variable (see {@link wordOf}).
  * Values live as long as the table, so a long search replaces its table (see `search/cache-budget.ts`).
@@ -53,7 +63,7 @@ export class InternTable {
   slots: Int32Array = new Int32Array(1 << 13);
   /** The number of occupied slots. */
   count = 0;
-  /** An estimate of the memory that the sets and functions occupy. */
+  /** An estimate of the memory that the values occupy, with everything that is cached about them. */
   bytes = 0;
   readonly strings: Map<string, InternedValue> = new Map();
   readonly modelValues: Map<string, InternedValue> = new Map();
@@ -76,9 +86,14 @@ export class InternTable {
   /** The engine's `TLCSet` registers and random generator, for evaluation outside a run. A run has its own. */
   readonly registers: Map<string, TlaValue> = new Map();
   random: (() => number) | undefined;
+  /** Undefined if all values are flat arrays, which suits the small states of model checking. */
+  readonly large: LargeValues | undefined;
+  /** The number of elements of large collections that each formula has visited. */
+  readonly scans: Map<Span, number> = new Map();
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
-  constructor(texts: readonly string[] = [], cachesMembership = false) {
+  constructor(texts: readonly string[] = [], cachesMembership = false, large?: LargeValues) {
+    this.large = large;
     this.rank = stringRanks(texts);
     this.cachesMembership = cachesMembership;
   }
@@ -106,6 +121,7 @@ function largeWord(value: number): number {
   if (id === undefined) {
     id = internTable.values.push(value) - 1;
     internTable.largeIntegers.set(value, id);
+    internTable.bytes += bytesPerEntry;
   }
   return id << 1;
 }
@@ -144,6 +160,7 @@ function newText(kind: number, text: string, byText: Map<string, InternedValue>)
   internTable.values.push(item);
   internTable.texts[item.id] = text;
   byText.set(text, item);
+  internTable.bytes += bytesPerValue + bytesPerEntry + text.length;
   return item;
 }
 
@@ -161,6 +178,8 @@ export function internFunction(shape: Shape, items: readonly ConcreteValue[]): I
 }
 
 function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): InternedValue {
+  const { large } = internTable;
+  if (large !== undefined && items.length > large.maxFlatSize) return large.intern(items, shape);
   let hash = emptyHash(shape);
   for (let i = 0; i < items.length; i++) hash = (hash + hashTerm(i, items[i] as ConcreteValue)) & hashMask;
   const { slots, values } = internTable;
@@ -209,6 +228,8 @@ function isUpdateOf(
 
 /** The object, the header of its array, and its share of `values` and `slots`. */
 const bytesPerValue = 144;
+/** An entry of a `Map`, with its share of the spare capacity. */
+export const bytesPerEntry = 56;
 
 /** Stores a new set or function in a free slot. */
 function add(value: InternedValue, slot: number): InternedValue {
@@ -262,7 +283,9 @@ function grow(): void {
 }
 
 /** Interns the shape (the layout that all functions with the same domain share) for a domain. */
-export function shapeOn({ id, items }: InternedValue): Shape {
+export function shapeOn(domain: InternedValue): Shape {
+  if (domain.tree !== undefined) return (internTable.large as LargeValues).shapeOn(domain);
+  const { id, items } = domain;
   const existing = internTable.shapes.get(id);
   if (existing !== undefined) return existing;
   const low = items.length === 0 ? 1 : Number(items[0]);
@@ -277,7 +300,13 @@ export function shapeOn({ id, items }: InternedValue): Shape {
     positionsById: positionsById(items),
   };
   internTable.shapes.set(id, shape);
+  internTable.bytes +=
+    bytesPerValue + bytesPerEntry + 8 * (shape.positions?.length ?? 0) + shape.positionsById.byteLength;
   return shape;
+}
+
+export function domainOf({ id }: Shape): InternedValue {
+  return internTable.values[id] as InternedValue;
 }
 
 /** Field names and model values are interned first, so their ids are small. Few shapes can have such an id themselves. */
@@ -323,15 +352,21 @@ export function positionIn(shape: Shape, argument: ConcreteValue): number {
   return hashedPosition(shape, argument);
 }
 
-function hashedPosition({ positions }: Shape, argument: ConcreteValue): number {
-  return positions === undefined ? -1 : (positions[positionSlot(positions, wordOf(argument)) + 1] as number);
+function hashedPosition(shape: Shape, argument: ConcreteValue): number {
+  const { positions } = shape;
+  if (positions === undefined) return -1;
+  return shape.search?.(argument) ?? (positions[positionSlot(positions, wordOf(argument)) + 1] as number);
 }
 
 /** Interns the tuple of these values. */
 export function tupleOf(items: readonly ConcreteValue[]): InternedValue {
-  const { length } = items;
-  const shape = (internTable.tupleShapes[length] ??= shapeOn(sortedSet(integersFrom(1, length))));
-  return internFunction(shape, items);
+  return internFunction(internTable.tupleShapes[items.length] ?? tupleShape(items.length), items);
+}
+
+export function tupleShape(length: number): Shape {
+  const { large, tupleShapes } = internTable;
+  if (large !== undefined && length > large.maxFlatSize) return large.tupleShape(length);
+  return (tupleShapes[length] ??= shapeOn(sortedSet(integersFrom(1, length))));
 }
 
 /** Interns `<<first, second>>`. It allocates nothing if that tuple exists already. */

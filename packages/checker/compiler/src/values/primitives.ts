@@ -3,14 +3,18 @@ import { EvaluationError, InputError } from '@synod/tla';
 import { forms } from '../diagnose/foreign.js';
 import { infiniteSetRemedy, typeRemedy } from '../diagnose/values.js';
 import { placeOf, type Span } from '../parse/syntax.js';
-import { compare, modelValueType } from './compare.js';
+import { fromTree } from '../trees/store.js';
+import { searchTree, spliceTree, treeItem } from '../trees/tree.js';
+import { compare, modelValueType, totalOrder } from './compare.js';
 import { evaluationContext } from './context.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
 import { internFunction, internTable, shapeOn, sortedSet } from './intern-table.js';
 import { keyOf, ResultCache } from './result-cache.js';
+import { scanItems } from './scans.js';
 import {
   type ConcreteValue,
+  countOf,
   type InternedValue,
   integers,
   isEnumerated,
@@ -22,6 +26,7 @@ import {
   naturals,
   SET,
   type SetDescription,
+  type Tree,
   type Value,
 } from './types.js';
 
@@ -92,10 +97,20 @@ function binarySearch(items: readonly ConcreteValue[], value: ConcreteValue, spa
 }
 
 /** Whether an enumerated set contains a value. An incomparable value is an error. */
-function has({ items }: InternedValue, value: ConcreteValue, span: Span): boolean {
+function has(set: InternedValue, value: ConcreteValue, span: Span): boolean {
+  if (set.tree !== undefined) return treeHas(set.tree, value, span);
+  const { items } = set;
   if (items.length > maxLinearScan) return binarySearch(items, value, span) >= 0;
   if (items.includes(value)) return true;
   if (items.length > 0) requireComparable(value, items[0] as ConcreteValue, span);
+  return false;
+}
+
+/** Fails in the same cases as {@link has} does for an array. */
+function treeHas(tree: Tree, value: ConcreteValue, span: Span): boolean {
+  if (tree.size > maxLinearScan) return searchTree(tree, value, compare, span) >= 0;
+  if (searchTree(tree, value, totalOrder, span) >= 0) return true;
+  requireComparable(value, treeItem(tree, 0), span);
   return false;
 }
 
@@ -114,6 +129,10 @@ function requireComparable(value: ConcreteValue, element: ConcreteValue, span: S
 
 /** `set \cup {value}` */
 export function insert(set: InternedValue, value: ConcreteValue, span: Span): InternedValue {
+  if (set.tree !== undefined) {
+    const found = searchTree(set.tree, value, compare, span);
+    return found >= 0 ? set : fromTree(spliceTree(set.tree, -1 - found, 0, value));
+  }
   const { items } = set;
   if (items.length <= maxLinearScan && items.includes(value)) return set;
   const position = binarySearch(items, value, span);
@@ -144,15 +163,15 @@ export function forceFunction(value: Value, span: Span): Exclude<Value, LazyFunc
 function force(value: LazySet | LazyFunction, span: Span): InternedValue {
   if (value instanceof LazySet) return enumerateSet(value, span);
   const domain = concrete(value.domain, span) as InternedValue;
-  const values = domain.items.map((argument) => concrete(applyLazy(value, argument), span));
+  const values = scanItems(domain, span).map((argument) => concrete(applyLazy(value, argument), span));
   return internFunction(shapeOn(domain), values);
 }
 
 /** @param isIteration whether TLC would iterate over the set without materializing it */
 function enumerateSet(value: LazySet, span: Span, isIteration = false): InternedValue {
-  const { enumerate, size } = value.description;
+  const { enumerate, size, bounds } = value.description;
   // A derived set may have to be enumerated to find its size.
-  const count = value.enumerated?.items.length ?? size();
+  const count = value.enumerated === undefined ? size() : countOf(value.enumerated);
   if (enumerate === undefined || count === Infinity)
     return fail(span, `cannot enumerate the infinite set ${show(value)}${infiniteSetRemedy(span)}`);
   // TLC's limit does not apply to SUBSET S.
@@ -163,6 +182,7 @@ function enumerateSet(value: LazySet, span: Span, isIteration = false): Interned
     const construct = `iterating over ${show(value)}, which has more than ${maxIteratedSize} elements,`;
     throw new InputError('unsupported', `${construct} is not supported`, placeOf(span));
   }
+  if (bounds !== undefined) value.enumerated ??= internTable.large?.interval(bounds.low, count);
   // An empty product may have an infinite factor.
   return (value.enumerated ??= setOf(count === 0 ? [] : enumerate(), span));
 }
@@ -181,7 +201,7 @@ export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteVa
  * @throws EvaluationError if the value is infinite or is not a set
  */
 export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
-  return isEnumerated(value) ? value.items : elementsOfLazy(value, span);
+  return isEnumerated(value) ? scanItems(value, span) : elementsOfLazy(value, span);
 }
 
 function elementsOfLazy(value: Value, span: Span): readonly ConcreteValue[] {
@@ -197,7 +217,7 @@ function elementsOfLazy(value: Value, span: Span): readonly ConcreteValue[] {
       throw error;
     }
   }
-  return enumerateSet(value, span, true).items;
+  return scanItems(enumerateSet(value, span, true), span);
 }
 
 /** The elements of several sets in one list, unsorted and with duplicates. */
@@ -211,7 +231,7 @@ export function concatElements(sets: readonly Value[], span: Span): readonly Con
 /** The cardinality of a set. NaN if it cannot be determined, or if the value is not a set. */
 export function sizeOf(value: Value): number {
   if (value instanceof LazySet) return value.description.size();
-  return isEnumerated(value) ? value.items.length : Number.NaN;
+  return isEnumerated(value) ? countOf(value) : Number.NaN;
 }
 
 /** The bounds of an interval that has not been enumerated. */
@@ -268,7 +288,7 @@ export function equal(left: Value, right: Value, span: Span): boolean {
     if (
       left.kind <= MODEL
         ? ((left.rank | other.rank) & 1) === 0
-        : left.kind === SET && left.items.length !== other.items.length
+        : left.kind === SET && countOf(left) !== countOf(other)
     )
       return false;
   }

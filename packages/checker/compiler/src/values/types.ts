@@ -33,6 +33,8 @@ export class InternedValue {
   declare readonly items: readonly ConcreteValue[];
   /** For a function, its domain. All functions with that domain share the object. */
   declare readonly shape: Shape;
+  /** Present if the items are stored in a tree. Reading `items` then takes linear time. */
+  declare readonly tree?: Tree;
 
   constructor(kind: number, id: number, rank: number, items: readonly ConcreteValue[], shape: Shape) {
     this.kind = kind;
@@ -41,6 +43,26 @@ export class InternedValue {
     this.items = items;
     this.shape = shape;
   }
+}
+
+/** A node of a persistent list of items; see `trees/tree.ts`. */
+export interface Tree {
+  /** 0 for a leaf, whose children are the items. */
+  readonly height: number;
+  /** The number of items below it. */
+  readonly size: number;
+  /** A polynomial in the items, so it does not depend on how they are divided among nodes. */
+  readonly hash: number;
+  /** The base of that polynomial, to the power of `size`. */
+  readonly scale: number;
+  readonly children: readonly (ConcreteValue | Tree)[];
+  /** Sets that are known to contain all the items. */
+  supersets: readonly Value[] | undefined;
+}
+
+/** The number of items in a set or function. */
+export function countOf(value: InternedValue): number {
+  return value.tree === undefined ? value.items.length : value.tree.size;
 }
 
 /** A function domain, with an index from arguments to positions. */
@@ -56,6 +78,8 @@ export interface Shape {
   readonly positions: readonly number[] | undefined;
   /** A faster index if all arguments have small ids: the position for each id, or -1. Otherwise it is empty. */
   readonly positionsById: Int16Array;
+  /** Replaces the hash table if the domain is a tree. */
+  search?(argument: ConcreteValue): number;
 }
 
 /** The description of a lazy set. */
@@ -78,6 +102,8 @@ export interface SetDescription {
   readonly enumerate?: () => readonly ConcreteValue[];
   /** For a set of functions, records or tuples: the set from which the value for each argument is drawn. */
   readonly ranges?: () => ReadonlyMap<ConcreteValue, Value>;
+  /** For `[a : S, b : T]`: the set for each field. Unlike `ranges`, it involves no evaluation. */
+  readonly fields?: ReadonlyMap<ConcreteValue, Value>;
   /** Returns a random element without enumerating the set. */
   readonly random?: () => ConcreteValue;
   /** The least and the greatest element, if the set is a non-empty interval. */

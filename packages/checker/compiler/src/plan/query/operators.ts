@@ -12,7 +12,13 @@ import { fromTla, toTla } from '../../values/convert.js';
 import { show } from '../../values/format.js';
 import { sortedSet, textOf } from '../../values/intern-table.js';
 import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
-import { type ConcreteValue, type InternedValue, LazySet, type Value } from '../../values/types.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  isEnumerated,
+  LazySet,
+  type Value,
+} from '../../values/types.js';
 
 /** What is known about a parameter or a next-state value before the step is generated: its candidate values. */
 export interface KnownValue {
@@ -189,7 +195,7 @@ function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
   const exact = known.find(({ partial }) => !partial);
   if (exact !== undefined) return filterMembers(exact.values, name, set, span);
-  const size = set instanceof LazySet ? set.description.size() : elementsOf(set, span).length;
+  const size = set instanceof LazySet || isEnumerated(set) ? sizeOf(set) : elementsOf(set, span).length;
   const [partiallyKnown] = known;
   if (size <= maxScannedElements)
     partiallyKnown?.range?.(elementsOf(set, span).map((element) => toTla(element)));
