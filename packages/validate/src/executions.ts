@@ -96,51 +96,87 @@ export async function* eachExecution(
       ? trace
       : { ...trace, warnings: [...trace.warnings, rotated.warning] };
   };
-  if (isPart) return yield* readRun(files, read, { mapping, ambiguousFiles, unordered });
+  if (isPart)
+    return yield* readRun(files, (log) => read(log.files.at(-1) as string, log), {
+      mapping,
+      ambiguousFiles,
+      unordered,
+    });
   for (const file of files) {
     const result = await tryRead([file], () => read(file));
-    yield 'error' in result && isNonTrace(result, ambiguousFiles)
-      ? { ...result, isNonTrace: true }
-      : withAdvice(result);
+    yield 'error' in result ? explainFailure(result, ambiguousFiles) : result;
   }
 }
 
 /** Joins the logs of one run. Yields the files that are not traces, and then the execution. */
 async function* readRun(
   files: readonly string[],
-  read: (file: string, log: RotatedLog) => Promise<Trace>,
-  { mapping, ambiguousFiles, unordered }: ReadOptions,
+  read: (log: RotatedLog) => Promise<Trace>,
+  options: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const skipped: ReadFailure[] = [];
-  let parts = files;
+  let traceFiles = files;
   const joined = await tryRead(files, async () => {
-    const traces: Trace[] = [];
-    const silent: ReadFailure[] = [];
-    const warnings: string[] = [];
-    const logs =
-      mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
-    for (const log of logs) {
-      const file = log.files.at(-1) as string;
-      const result = await tryRead(log.files, () => read(file, log));
-      if ('error' in result ? isSilentLog(result.error) : result.trace.events.length === 0)
-        warnings.push(silentLogWarning(file));
-      if (!('error' in result)) traces.push(result.trace);
-      else if (isSilentLog(result.error)) silent.push(result);
-      else if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });
-      else throw result.error;
-    }
-    const unread = [...skipped, ...silent].map(({ error }) => error);
-    // A file with lines explains best why the run has no events.
-    const cause = unread.find(({ code }) => code !== 'empty') ?? unread[0];
-    if (traces.length === 0 && cause !== undefined) throw cause;
-    for (const { error } of silent) if (error instanceof SilentLogError) traces.push(error.trace);
-    const trace = joinParts(traces, unordered === true);
-    const others = new Set(skipped.flatMap((result) => result.files));
-    parts = logs.flatMap((log) => log.files).filter((file) => !others.has(file));
-    return withUnusedRules({ ...trace, warnings: [...trace.warnings, ...warnings] }, mapping);
+    const parts = await readParts(files, read, options, skipped);
+    traceFiles = parts.files;
+    return parts.withWarnings(joinParts(parts.traces, options.unordered === true));
   });
   yield* skipped;
-  yield 'error' in joined ? withAdvice(joined) : { ...joined, files: parts };
+  yield 'error' in joined ? withAdvice(joined) : { ...joined, files: traceFiles };
+}
+
+/** The logs of one run, before they are joined. */
+interface Parts<Part> {
+  /** The logs that were read without an error. */
+  readonly active: readonly Part[];
+  /** Those, and the silent logs that have a header. */
+  readonly traces: readonly Trace[];
+  readonly files: readonly string[];
+  /** Adds the warnings about the whole run. */
+  readonly withWarnings: <Log extends Omit<Trace, 'events'>>(joined: Log) => Log;
+}
+
+/**
+ * @param skipped receives the files that are not traces
+ * @throws InputError if a log is invalid, or none has events
+ */
+export async function readParts<Part extends Trace>(
+  files: readonly string[],
+  read: (log: RotatedLog) => Promise<Part>,
+  { mapping, ambiguousFiles }: ReadOptions,
+  skipped: ReadFailure[],
+): Promise<Parts<Part>> {
+  const active: Part[] = [];
+  const silent: ReadFailure[] = [];
+  const warnings: string[] = [];
+  const logs =
+    mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files, mapping);
+  for (const log of logs) {
+    const result = await tryRead(log.files, () => read(log));
+    if ('error' in result ? isSilentLog(result.error) : result.trace.events.length === 0)
+      warnings.push(silentLogWarning(log.files.at(-1) as string));
+    if (!('error' in result)) active.push(result.trace as Part);
+    else if (isSilentLog(result.error)) silent.push(result);
+    else if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });
+    else throw result.error;
+  }
+  const unread = [...skipped, ...silent].map(({ error }) => error);
+  // A file with lines explains best why the run has no events.
+  const cause = unread.find(({ code }) => code !== 'empty') ?? unread[0];
+  if (active.length === 0 && cause !== undefined) throw cause;
+  const others = new Set(skipped.flatMap((result) => result.files));
+  return {
+    active,
+    traces: [
+      ...active,
+      ...silent.flatMap(({ error }) => (error instanceof SilentLogError ? error.trace : [])),
+    ],
+    files: logs.flatMap((log) => log.files).filter((file) => !others.has(file)),
+    withWarnings: (joined) => ({
+      ...joined,
+      warnings: [...joined.warnings, ...warnings, ...unusedRules(joined, mapping)],
+    }),
+  };
 }
 
 export function sourceOf({ name, chunks }: Input): TraceSource {
@@ -148,10 +184,15 @@ export function sourceOf({ name, chunks }: Input): TraceSource {
 }
 
 /** Warns about mapping rules that match in none of the logs. A single process usually performs only some actions. */
-function withUnusedRules(trace: Trace, mapping: Mapping | undefined): Trace {
-  if (trace.records === undefined) return trace;
-  const unused = unusedWarnings(trace.records).map((warning) => `${mapping?.file}: ${warning}`);
-  return { ...trace, warnings: [...trace.warnings, ...unused] };
+function unusedRules({ records }: Pick<Trace, 'records'>, mapping: Mapping | undefined): readonly string[] {
+  return records === undefined
+    ? []
+    : unusedWarnings(records).map((warning) => `${mapping?.file}: ${warning}`);
+}
+
+/** Marks a single file that is not a trace, or adds advice to its error. */
+export function explainFailure(failure: ReadFailure, ambiguousFiles?: ReadonlySet<string>): ReadResult {
+  return isNonTrace(failure, ambiguousFiles) ? { ...failure, isNonTrace: true } : withAdvice(failure);
 }
 
 /** Appends command-line advice to the error for a file in which no events were recognized. */

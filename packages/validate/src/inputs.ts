@@ -17,6 +17,8 @@ interface Classification {
   /** Why it is not a trace at all. Absent for an invalid trace. */
   readonly nonTraceReason?: string;
   readonly isEmpty?: boolean;
+  /** Whether it is in a model checker's format, which cannot be streamed. */
+  readonly isDocument?: boolean;
 }
 
 export type ClassifiedInput = Input & Classification;
@@ -54,7 +56,7 @@ async function classifyContent(input: Input, isFollowed: boolean): Promise<Class
     const { kind, chunks } = isFollowed
       ? { kind: 'trace', chunks: input.peek() }
       : await detectTraceFormat(input.peek(), file);
-    if (kind !== 'trace') return {};
+    if (kind !== 'trace') return { isDocument: true };
     const { header } = await streamTrace({ chunks, file, part: true });
     return { header };
   } catch (error) {
@@ -108,7 +110,7 @@ export function withDeadline(input: Input, expired: Deadline | undefined): Input
     ...input,
     // The start of a file never has to be waited for.
     peek: input.canReopen ? input.peek : () => limited(input.peek()),
-    chunks: () => limited(input.chunks()),
+    chunks: (options) => limited(input.chunks(options)),
   };
 }
 

@@ -1,8 +1,11 @@
 // Paxos.tla rejects steps that correct programs take, such as a promise after a vote in the same ballot.
 
 import { InputError, toJson } from '@synod/tla';
-import type { ModelValidation, Trace, TraceReport } from '@synod/trace-validation/internal';
+import type { ModelValidation, Trace, TraceEvent, TraceReport } from '@synod/trace-validation/internal';
 import { type ValidationContext, withGrace } from './context.js';
+import { createArchive } from './event-archive.js';
+
+type Constants = Pick<ModelValidation, 'constants'>;
 
 const deviation =
   'the Paxos kit accepts the promises, proposals, votes and decisions of this run; it compares no other state. If the program is meant to take this step, use "spec": "ObservedPaxos" (docs/check/paxos.md)';
@@ -16,10 +19,10 @@ export async function withSafeDeviation(
   report: TraceReport,
   trace: Trace,
   { host, search }: ValidationContext,
-  result?: ModelValidation,
+  result?: Constants,
 ): Promise<TraceReport> {
   const { divergence, spec, files } = report;
-  if (divergence === undefined || (spec !== 'Paxos' && spec !== 'MultiPaxos')) return report;
+  if (divergence === undefined || !isPaxos(spec)) return report;
   const defaults = Object.entries(result?.constants ?? {}).map(
     ([name, value]) => [name, toJson(value)] as const,
   );
@@ -34,4 +37,39 @@ export async function withSafeDeviation(
     if (error instanceof InputError) return report;
     throw error;
   }
+}
+
+function isPaxos(spec: string | undefined): boolean {
+  return spec === 'Paxos' || spec === 'MultiPaxos';
+}
+
+/** The second check needs the whole run in memory, which a hint does not justify for a longer one. */
+const maxRecheckedEvents = 100_000;
+
+/** {@link withSafeDeviation} for a run that is streamed. */
+interface DeviationWatch {
+  readonly see: (events: readonly TraceEvent[]) => void;
+  readonly amend: (report: TraceReport, result?: Constants) => Promise<TraceReport>;
+}
+
+export function watchDeviation(log: Omit<Trace, 'events'>, context: ValidationContext): DeviationWatch {
+  let archive = isPaxos(log.header.spec) && log.header.format === 'synod' ? createArchive() : undefined;
+  let count = 0;
+  return {
+    see(events) {
+      count += events.length;
+      if (count > maxRecheckedEvents) archive = undefined;
+      archive?.add(events);
+    },
+    async amend(report, result) {
+      if (archive === undefined || report.divergence === undefined) return report;
+      const { header, warnings, leftOut } = log;
+      return withSafeDeviation(
+        report,
+        { header, warnings, leftOut, events: archive.read() },
+        context,
+        result,
+      );
+    },
+  };
 }

@@ -1,106 +1,125 @@
 import { InputError } from '@synod/tla';
 import {
+  canStream,
   concludeTrace,
   eventCount,
+  inBatches,
   inconclusiveVerdict,
   type ModelValidation,
+  maxUnstreamedEvents,
   reportTrace,
   type Trace,
   type TraceReport,
   traceReportFields,
 } from '@synod/trace-validation/internal';
-import type { EngineChoice } from './choose-target.js';
 import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
 import { withUncheckedDecisions } from './decisions.js';
-import { type ReadResult, readExecutions } from './executions.js';
-import { type ClassifiedInput, inputFinder } from './inputs.js';
+import type { Execution, ReadFailure } from './executions.js';
+import type { ClassifiedInput } from './inputs.js';
+import { validateLongRun } from './long-run.js';
 import type { Settings } from './options.js';
+import { readOrValidate } from './read-runs.js';
+import { asInputError, type RunStream } from './run-stream.js';
 import { sharedTargetChooser } from './runs.js';
 import { withSafeDeviation } from './safe-deviation.js';
 import type { TlcCase } from './tlc-engine.js';
 import { separateNonTraces } from './trace-files.js';
 
-/** The general engine: reads the inputs into memory, and searches for a behaviour that matches each execution. */
+/**
+ * The general engine: validates one execution at a time, against the specification or state graph that the options and
+ * its header select. A problem with one execution becomes an inconclusive report; only a problem that affects all of
+ * them is thrown.
+ *
+ * @throws InputError if the specification or state graph cannot be opened
+ */
 export async function searchExecutions(
   inputs: readonly ClassifiedInput[],
   context: EngineContext,
 ): Promise<Findings> {
-  const { options, mapping, ambiguousFiles, host } = context;
-  const files = inputs.map(({ path }) => path);
-  const results = await readExecutions(files, {
-    ...options,
-    mapping,
-    ambiguousFiles,
-    open: inputFinder(inputs),
-  });
-  const { executions, skipped } = separateNonTraces(results);
-  host.beforeMatching?.();
-  return { executions: await validateExecutions(executions, context), skippedFiles: skipped };
+  const { options } = context;
+  const results: (TraceReport | TlcCase | ReadFailure)[] = [];
+  for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
+    for (const result of await readOrValidate(run, context, (stream) => validateStream(stream, context)))
+      results.push('trace' in result ? await validateExecution(result, context) : result);
+  }
+  const { executions, skipped } = separateNonTraces<TraceReport | TlcCase>(results);
+  // TLC validates all its traces in one process.
+  const tlcCases = executions.filter((result) => 'execution' in result);
+  const tlc = tlcCases.length === 0 ? undefined : await import('./tlc-engine.js');
+  const tlcReports = [...((await tlc?.validateWithTlcEngine(tlcCases, context)) ?? [])];
+  const reports: TraceReport[] = [];
+  for (const result of executions) {
+    if ('error' in result)
+      reports.push(unreadableReport({ files: result.files }, result.error, defaultEngine(options)));
+    else if ('execution' in result)
+      reports.push(await amend(tlcReports.shift() as TraceReport, result.execution.trace, context));
+    else reports.push(result);
+  }
+  return { executions: reports, skippedFiles: skipped };
 }
 
-/**
- * Validates each execution against the specification or state graph that the options and its header select.
- * A problem with one execution becomes an inconclusive report; only a problem that affects all of them is thrown.
- *
- * @throws InputError if the specification or state graph cannot be opened
- */
-async function validateExecutions(
-  inputTraces: readonly ReadResult[],
+async function validateExecution(
+  execution: Execution,
   context: ValidationContext,
-): Promise<readonly TraceReport[]> {
+): Promise<TraceReport | TlcCase> {
   const { options, search, progress, host } = context;
-  const choose = sharedTargetChooser(context);
-  const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
-  const reports: (TraceReport | undefined)[] = [];
-  const tlcCases: (TlcCase & { readonly index: number })[] = [];
-  const amend = (report: TraceReport, trace: Trace, result?: ModelValidation): Promise<TraceReport> =>
-    withSafeDeviation(withUncheckedDecisions(report, trace), trace, context, result);
-  for (const [index, input] of inputTraces.entries()) {
-    if ('error' in input) {
-      reports[index] = unreadableReport({ files: input.files }, input.error, engine);
-      continue;
-    }
-    progress(`${input.files.join(', ')}: ${eventCount(input.trace)} events`);
-    const choice = await tryChoose(() => choose(input.trace), options);
-    if (choice instanceof InputError) {
-      const { files, trace } = input;
-      reports[index] = unreadableReport(traceReportFields(files, trace), choice, engine);
-    } else if (choice.engine === 'tlc') {
-      tlcCases.push({ index, execution: input, ...choice });
-    } else {
-      let validationResult: ModelValidation | undefined;
-      const onJudged = (result: ModelValidation): void => void (validationResult = result);
-      const found = reportTrace(input.trace, choice.target, input.files, {
-        ...reportOptions(options, search),
-        engine: choice.engine,
-        onJudged,
-      });
-      const report = await amend(found, input.trace, validationResult);
-      reports[index] = report;
-      host.onValidated?.(report, validationResult);
-    }
+  const { files, trace } = execution;
+  host.beforeMatching?.();
+  progress(`${files.join(', ')}: ${eventCount(trace)} events`);
+  const choice = await sharedTargetChooser(context)(trace).catch(asInputError);
+  if (choice instanceof InputError) {
+    if (selectsTarget(options)) throw choice;
+    return unreadableReport(traceReportFields(files, trace), choice, defaultEngine(options));
   }
-  if (tlcCases.length > 0) {
-    const { validateWithTlcEngine } = await import('./tlc-engine.js');
-    const tlcReports = await validateWithTlcEngine(tlcCases, context);
-    for (const [i, { index, execution }] of tlcCases.entries())
-      reports[index] = await amend(tlcReports[i] as TraceReport, execution.trace);
+  if (choice.engine === 'tlc') return { execution, ...choice };
+  if (
+    eventCount(trace) > maxUnstreamedEvents &&
+    trace.header.partition === undefined &&
+    canStream(choice.target)
+  )
+    return validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context);
+  let states: ModelValidation | undefined;
+  const found = reportTrace(trace, choice.target, files, {
+    ...reportOptions(options, search),
+    engine: choice.engine,
+    onJudged: (result) => void (states = result),
+  });
+  const report = await amend(found, trace, context, states);
+  host.onValidated?.(report, states);
+  return report;
+}
+
+/** Returns an error that fails the command, and throws one that is met while reading. */
+async function validateStream(run: RunStream, context: ValidationContext): Promise<TraceReport | InputError> {
+  const { files, log, batches } = run;
+  const choice = await sharedTargetChooser(context)({ ...log, events: [] }).catch(asInputError);
+  if (!(choice instanceof InputError)) {
+    if (choice.engine === 'tlc') throw new Error('expected a trace for TLC to be read whole');
+    return validateLongRun(run, choice, context);
   }
-  return reports.filter((report) => report !== undefined);
+  if (selectsTarget(context.options)) return choice;
+  let events = 0;
+  for await (const batch of batches) events += batch.length;
+  const known = { ...traceReportFields(files, { ...log, events: [] }), events };
+  return unreadableReport(known, choice, defaultEngine(context.options));
+}
+
+function amend(
+  report: TraceReport,
+  trace: Trace,
+  context: ValidationContext,
+  result?: ModelValidation,
+): Promise<TraceReport> {
+  return withSafeDeviation(withUncheckedDecisions(report, trace), trace, context, result);
+}
+
+function defaultEngine({ engine, graph }: Settings): TraceReport['engine'] {
+  return engine ?? (graph === undefined ? 'spec' : 'graph');
 }
 
 /** An error in a trace's header fails only that trace; an error in the options fails the command. */
-async function tryChoose(
-  choose: () => Promise<EngineChoice>,
-  options: Settings,
-): Promise<EngineChoice | InputError> {
-  const { model, graph, spec } = options;
-  try {
-    return await choose();
-  } catch (error) {
-    if (!(error instanceof InputError) || (model ?? graph ?? spec) !== undefined) throw error;
-    return error;
-  }
+function selectsTarget({ model, graph, spec }: Settings): boolean {
+  return (model ?? graph ?? spec) !== undefined;
 }
 
 /** Creates the report for an execution that could not be read. */

@@ -26,6 +26,7 @@ export {
   uncheckedInvariants,
 } from './invariants.js';
 export { lineOrderReason } from './line-order.js';
+export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
 export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents, orderWarnings } from './order.js';
@@ -41,11 +42,13 @@ export {
   rawPattern,
   readPattern,
 } from './pattern/read.js';
+export { inBatches } from './read/batches.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
-export { joinParts } from './read/join.js';
+export { assertJoinable, joinLogs, joinParts } from './read/join.js';
 export { TraceLineReader } from './read/line-reader.js';
+export { mergeLogs, type OpenLog } from './read/merge.js';
 export { readTrace } from './read/parser.js';
 export { mayRepeatKeys } from './read/repeated-keys.js';
 export { byLabel, hasGap, isArchive, type LogPart, logPartOf } from './read/rotation.js';

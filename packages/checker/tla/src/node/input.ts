@@ -1,5 +1,14 @@
-import { type BigIntStats, createReadStream, statSync } from 'node:fs';
+import {
+  type BigIntStats,
+  closeSync,
+  createReadStream,
+  fstatSync,
+  openSync,
+  readSync,
+  statSync,
+} from 'node:fs';
 import { addAbortSignal } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { InputError } from '../error.js';
 import { decodeText } from '../text/encoding.js';
 import { gunzip } from './gunzip.js';
@@ -21,12 +30,17 @@ export interface Input {
   /** Reads from the start without consuming anything. What it reads from a pipe stays in memory. */
   readonly peek: () => AsyncGenerator<Uint8Array>;
   /** Reads from the start. */
-  readonly chunks: () => AsyncGenerator<Uint8Array>;
+  readonly chunks: (options?: ChunkOptions) => AsyncGenerator<Uint8Array>;
   /** Ends the reads in progress, even one that is waiting for data. */
   readonly close: () => void;
 }
 
-const chunkSize = 1024 * 1024;
+export interface ChunkOptions {
+  /** Whether many inputs are read at once. A file then has small chunks, and holds no descriptor between them. */
+  readonly isOneOfMany?: boolean;
+}
+
+const [largeChunkBytes, smallChunkBytes] = [1024 * 1024, 8 * 1024];
 
 /**
  * Opens a path, or standard input for `-`. Gzip and UTF-16 are detected from the first bytes. No descriptor is held
@@ -40,21 +54,22 @@ export function openInput(path: string): Input {
   const reads = new Set<AbortController>();
   let isCompressed = false;
 
-  function rawBytes(signal: AbortSignal): AsyncIterable<Uint8Array> {
+  function rawBytes(signal: AbortSignal, isOneOfMany: boolean): AsyncIterable<Uint8Array> {
     if (isStandardInput) return addAbortSignal(signal, process.stdin);
     if (stats?.isFIFO() === true) return readPipe(path, signal);
-    return createReadStream(path, { highWaterMark: chunkSize, signal });
+    if (isOneOfMany && stats?.isFile() === true) return readReopening(path, stats);
+    return createReadStream(path, { highWaterMark: largeChunkBytes, signal });
   }
 
-  async function* chunks(): AsyncGenerator<Uint8Array> {
+  async function* chunks({ isOneOfMany = false }: ChunkOptions = {}): AsyncGenerator<Uint8Array> {
     const read = new AbortController();
     reads.add(read);
-    const raw = streamInput({ path, name, close: () => read.abort() }, rawBytes(read.signal));
+    const raw = streamInput({ path, name, close: () => read.abort() }, rawBytes(read.signal, isOneOfMany));
     let length = 0;
     try {
       isCompressed = await startsWithGzip(raw);
       for await (const chunk of utf8Bytes(
-        isCompressed ? gunzip(raw.chunks(), chunkSize) : raw.chunks(),
+        isCompressed ? gunzip(raw.chunks(), isOneOfMany ? smallChunkBytes : largeChunkBytes) : raw.chunks(),
         name,
       )) {
         length += chunk.length;
@@ -76,6 +91,26 @@ export function openInput(path: string): Input {
 
   if (isStandardInput || stats?.isFile() === false) return streamInput({ path, name, close }, chunks());
   return { path, name, canReopen: true, isGzipFile: () => isCompressed, peek: chunks, chunks, close };
+}
+
+async function* readReopening(file: string, { ino }: BigIntStats): AsyncGenerator<Uint8Array> {
+  for (let position = 0; ; ) {
+    // Synchronous calls are much cheaper for so few bytes, but timers and signals must get their turn.
+    await setImmediate();
+    const buffer = Buffer.allocUnsafe(smallChunkBytes);
+    const descriptor = openSync(file, 'r');
+    let length: number;
+    try {
+      if (fstatSync(descriptor, { bigint: true }).ino !== ino)
+        throw new InputError('file', 'The file was replaced while it was being read.', { file });
+      length = readSync(descriptor, buffer, 0, buffer.length, position);
+    } finally {
+      closeSync(descriptor);
+    }
+    if (length === 0) return;
+    position += length;
+    yield buffer.subarray(0, length);
+  }
 }
 
 /** Makes an input of bytes that can be read only once. */

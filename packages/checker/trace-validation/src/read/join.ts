@@ -25,6 +25,22 @@ export function joinTraces(traces: readonly Trace[]): Trace {
 
 /** @param mayBeUnordered whether totally ordered files are accepted, and concatenated */
 export function joinParts(traces: readonly Trace[], mayBeUnordered: boolean): Trace {
+  assertJoinable(traces, mayBeUnordered);
+  const first = traces[0] as Trace;
+  const events = traces.every(({ header }) => header.byTime === true)
+    ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))
+    : traces.flatMap((trace) => trace.events);
+  const find: FindEvent = (process, seq) =>
+    events.find((event) => event.process === process && event.seq === seq)?.place;
+  const sequenceChecker = createSequenceChecker(first.header.order, find);
+  // Each instance of a partitioned log is numbered on its own, and checked when it is validated.
+  if (first.header.partition === undefined) for (const event of events) sequenceChecker.add(event);
+  sequenceChecker.finish();
+  return narrowOrder({ ...joinLogs(traces), events });
+}
+
+/** Checks that the headers agree, and that the events can be ordered. Without partitions, it needs only the first event of each. */
+export function assertJoinable(traces: readonly Trace[], mayBeUnordered: boolean): void {
   const [first, ...rest] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
   for (const part of rest) checkAgreement(first.header, part.header);
@@ -32,40 +48,38 @@ export function joinParts(traces: readonly Trace[], mayBeUnordered: boolean): Tr
   if (!mayBeUnordered && first.header.partition === undefined && active && otherActive)
     assertPartialOrder(active, otherActive);
   if (first.header.partition !== undefined && first.header.order === 'total') assertSeparateInstances(traces);
-  const events = traces.every(({ header }) => header.byTime === true)
-    ? sortByTime(traces.map((trace) => ({ events: trace.events, file: '' })))
-    : traces.flatMap((trace) => trace.events);
-  const clocks = joinLoggedClocks(traces);
-  if (events.length === 0 && clocks.loggedClocks !== undefined) {
+  if (active === undefined && joinLoggedClocks(traces).loggedClocks !== undefined) {
     const message =
       'the mapping produces no events from any of the logs. Check the paths and values in "when".';
     throw new InputError('mapping-fits-nothing', message, first.header.place);
   }
-  const find: FindEvent = (process, seq) =>
-    events.find((event) => event.process === process && event.seq === seq)?.place;
-  const sequenceChecker = createSequenceChecker(first.header.order, find);
-  // Each instance of a partitioned log is numbered on its own, and checked when it is validated.
-  if (first.header.partition === undefined) for (const event of events) sequenceChecker.add(event);
-  sequenceChecker.finish();
+}
+
+/**
+ * Joins everything but the events.
+ *
+ * @throws InputError if the constraints on the initial state contradict each other
+ */
+export function joinLogs(traces: readonly Trace[]): Omit<Trace, 'events'> {
+  const first = traces[0] as Trace;
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
   const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];
   // If the files name different models, none is used.
-  return narrowOrder({
+  return {
     header: {
       ...first.header,
-      ...clocks,
+      ...joinLoggedClocks(traces),
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
       ...(gap && { gap }),
       ...(repeatable.length > 0 && { repeatable }),
       hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
     },
-    events,
     warnings: traces.flatMap((trace) => trace.warnings),
     leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
     records: sumRecords(traces.map(({ records }) => records)),
-  });
+  };
 }
 
 function joinLoggedClocks(traces: readonly Trace[]): Pick<TraceHeader, 'loggedClocks'> {
