@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import { isatty } from 'node:tty';
 import { assemble } from './assemble.mjs';
 import { BootstrapError, build, install, installSolver, root } from './bootstrap.mjs';
 import { removeStaleOutputs } from './stale-outputs.mjs';
@@ -86,8 +87,8 @@ function runScript(script, args, cwd = root, extraEnv = {}) {
     stdio: inheritedStdio(args),
   });
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
-  // The terminal sends Ctrl-C to both processes.
-  process.on('SIGINT', () => {});
+  // A terminal sends Ctrl-C to both processes.
+  process.on('SIGINT', () => [0, 1, 2].some((fd) => isatty(fd)) || child.kill('SIGINT'));
   return new Promise((resolve, reject) => {
     child.once('error', (error) => reject(new BootstrapError(`cannot run ${script}: ${error.message}`)));
     child.once('exit', (status, signal) => resolve(status ?? 128 + constants.signals[signal]));

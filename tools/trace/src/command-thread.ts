@@ -7,7 +7,8 @@ import { type Readable, Writable } from 'node:stream';
 import { isatty, ReadStream, WriteStream } from 'node:tty';
 import { parentPort, workerData } from 'node:worker_threads';
 import { run } from './run.js';
-import type { ThreadData, ThreadMessage } from './run-in-thread.js';
+import type { ForwardedSignal, ThreadData, ThreadMessage } from './run-in-thread.js';
+import { stopEvent } from './terminal/stop-request.js';
 import { connectToSupervisor, supervisedFds } from './terminal/supervisor.js';
 
 const { argv, ackCount, isSupervised } = workerData as ThreadData;
@@ -59,13 +60,14 @@ function replaceStream(name: 'stdin' | 'stdout' | 'stderr', open: () => Readable
   });
 }
 
-const isSignal = (name: string | symbol): name is NodeJS.Signals => Object.hasOwn(constants.signals, name);
+const isSignal = (name: string | symbol): name is ForwardedSignal =>
+  name === stopEvent || Object.hasOwn(constants.signals, name);
 
 /**
  * Asks the main thread to add or remove a signal listener, and blocks until it has done so. After removing a listener, the
  * caller may raise the signal to terminate the process, or let V8 handle it.
  */
-function syncListener(type: 'add-listener' | 'remove-listener', signal: NodeJS.Signals): void {
+function syncListener(type: 'add-listener' | 'remove-listener', signal: ForwardedSignal): void {
   const before = Atomics.load(ackCount, 0);
   post({ type, signal });
   Atomics.wait(ackCount, 0, before);

@@ -1,4 +1,5 @@
 import { SHARE_ENV, Worker } from 'node:worker_threads';
+import { onStopRequest, stopEvent } from './terminal/stop-request.js';
 import { notifySupervisor } from './terminal/supervisor.js';
 
 /** The `workerData` of the command thread. */
@@ -9,9 +10,12 @@ export interface ThreadData {
   readonly isSupervised: boolean;
 }
 
+/** An event of `process` that the main thread forwards. */
+export type ForwardedSignal = NodeJS.Signals | typeof stopEvent;
+
 /** A message from the command thread: add or remove a signal listener, or report that a JSON result was printed. */
 export type ThreadMessage =
-  | { readonly type: 'add-listener' | 'remove-listener'; readonly signal: NodeJS.Signals }
+  | { readonly type: 'add-listener' | 'remove-listener'; readonly signal: ForwardedSignal }
   | { readonly type: 'printed' };
 
 /**
@@ -33,7 +37,7 @@ export function runInThread(): Promise<number> {
     stdout: true,
     stderr: true,
   });
-  const forward = (signal: NodeJS.Signals): void => thread.postMessage(signal);
+  const removers = new Map<ForwardedSignal, () => void>();
   let hasPrintedJson = false;
   let failure: { readonly error: unknown } | undefined;
   const acknowledge = (): void => {
@@ -43,13 +47,16 @@ export function runInThread(): Promise<number> {
   thread.on('message', (message: ThreadMessage) => {
     if (message.type === 'printed') hasPrintedJson = true;
     else if (message.type === 'add-listener') {
-      process.on(message.signal, forward);
+      removers.set(
+        message.signal,
+        listen(message.signal, () => thread.postMessage(message.signal)),
+      );
       acknowledge();
     } else {
       // Forward pending signals before removing the listener. Node polls for signals between the two callbacks.
       setImmediate(() =>
         setImmediate(() => {
-          process.off(message.signal, forward);
+          removers.get(message.signal)?.();
           acknowledge();
         }),
       );
@@ -72,6 +79,12 @@ export function runInThread(): Promise<number> {
       );
     });
   });
+}
+
+function listen(signal: ForwardedSignal, listener: () => void): () => void {
+  if (signal === stopEvent) return onStopRequest(listener);
+  process.on(signal, listener);
+  return () => void process.off(signal, listener);
 }
 
 /** Node's exit code for an unsettled top-level `await`. */

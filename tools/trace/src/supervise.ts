@@ -5,12 +5,11 @@ import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { hasJsonFlag, resultJson } from './terminal/json-result.js';
 import { clearStatusLine, logProgress } from './terminal/progress.js';
+import { duplicateWindowMs } from './terminal/stop-request.js';
 import { type FinalOutput, namedFds, type SupervisorMessage, supervisedFds } from './terminal/supervisor.js';
 
 /** A terminal sends Ctrl-C to both processes, and a second SIGINT would kill the child. This gives it time to say that it has one. */
 const forwardDelayMs = 250;
-/** `timeout` and `npm run` deliver one signal twice. A quicker second Ctrl-C still works: the terminal sends it to the child too. */
-const duplicateWindowMs = 500;
 /** GitHub Actions waits 7.5 s after its first signal, and `docker stop` 10 s. */
 const stopTimeoutMs = 5000;
 

@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
 import type { RunningNode } from '@synod/runtime';
+import { onStopRequest } from '../terminal/stop-request.js';
 
 const exit = (): never => process.exit(0);
 
@@ -25,7 +26,7 @@ export async function untilStarted<T>(start: Promise<T>, exitWithParent: boolean
 
 /**
  * Waits for a node to stop, and stops it on SIGTERM, on SIGINT or, if `exitWithParent` is set, when standard input closes.
- * A SIGINT during the shutdown exits immediately, which is safe because only durable state has been acknowledged.
+ * A second Ctrl-C during the shutdown exits immediately, which is safe because only durable state has been acknowledged.
  *
  * @throws the error that made the node fail
  */
@@ -33,23 +34,16 @@ export async function untilStopped(
   node: Pick<RunningNode, 'stop' | 'stopped'>,
   exitWithParent: boolean,
 ): Promise<void> {
-  let isStopping = false;
-  const stop = (signal: NodeJS.Signals): void => {
-    // A SIGTERM after a SIGINT is the same request, sent by both the terminal and the parent.
-    if (isStopping && signal === 'SIGINT') process.exit(130);
-    isStopping = true;
-    // A failure surfaces through `node.stopped` below.
-    node.stop().catch(() => {});
-  };
-  process.on('SIGTERM', stop).on('SIGINT', stop);
-  const onParentExit = (): void => void node.stop().catch(() => {});
-  if (exitWithParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
+  // A failure surfaces through `node.stopped` below.
+  const stop = (): void => void node.stop().catch(() => {});
+  const removeHandler = onStopRequest(stop);
+  if (exitWithParent) process.stdin.once('end', stop).once('error', stop).resume();
   try {
     await node.stopped;
   } finally {
-    process.off('SIGTERM', stop).off('SIGINT', stop);
+    removeHandler();
     if (exitWithParent) {
-      process.stdin.off('end', onParentExit);
+      process.stdin.off('end', stop);
       releaseStdin();
     }
   }

@@ -25,8 +25,8 @@ interface Z3Module {
   };
 }
 
-// Ctrl-C reaches the whole process group. The parent decides when to stop.
-process.on('SIGINT', () => {});
+// Ctrl-C and `timeout` signal the whole process group. The parent decides when to stop.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
 
 const { init } = (await import(process.argv[2] ?? '')) as { init: () => Promise<Z3Module> };
 const { Z3, em } = await init();

@@ -5,7 +5,7 @@ import type { ProveOptions } from '@synod/prover';
 import { proveModule, theoremCheck } from '@synod/prover/internal';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { terminalProgress } from '../../terminal/progress.js';
-import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
+import { onStopRequest } from '../../terminal/stop-request.js';
 import { bundledModules, type UnprovedTheorem } from './bundled.js';
 import { openSmtDirectory, type SmtWriter } from './emit-smt.js';
 import { type ProveFlags, toOptions } from './flags.js';
@@ -25,13 +25,12 @@ interface Target {
 /** The longest delay that a timer accepts. */
 const maxTimeoutMs = 2 ** 31 - 1;
 
-/** Runs `synod prove [FILE.tla]`. Ctrl-C stops the solver, and a second Ctrl-C terminates the process. */
+/** Runs `synod prove [FILE.tla]`. Ctrl-C or SIGTERM stops the solver, and a second Ctrl-C terminates the process. */
 export async function proveCommand(
   openProject: () => Promise<Project>,
   file: string | undefined,
   flags: ProveFlags,
 ): Promise<Conclusion> {
-  prestartSigintWatcher();
   const options = toOptions(file, flags);
   const targets =
     file === undefined ? bundledTargets(await openProject()) : [{ file, theorems: options.theorems }];
@@ -39,7 +38,7 @@ export async function proveCommand(
   const deadline = flags.timeout === undefined ? undefined : performance.now() + flags.timeout * 1000;
   const controller = new AbortController();
   const { signal } = controller;
-  const removeHandler = await onceSigint(() => controller.abort());
+  const removeHandler = onStopRequest(() => controller.abort());
   const modules: ModuleReport[] = [];
   try {
     for (const target of targets) {

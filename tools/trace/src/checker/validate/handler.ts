@@ -7,12 +7,11 @@ import type { ValidateTracesOptions } from '@synod/validate';
 import { concludeTraces } from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
+import { onStopRequest } from '../../terminal/stop-request.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
 import { raiseOptimisationThreshold } from '../optimisation-threshold.js';
 import type { ValidateOptions } from './command.js';
 import { printReports } from './print-reports.js';
-
-const stopSignals = ['SIGINT', 'SIGTERM'] as const;
 
 /**
  * `synod validate TRACE…`: checks that recorded executions are behaviours of a specification.
@@ -28,8 +27,7 @@ export async function validateCommand(
   const viewerTraces: ValidatedTrace[] = [];
   const progress = terminalProgress();
   const stop = options.follow === true ? new AbortController() : undefined;
-  const interrupt = (): void => stop?.abort();
-  if (stop !== undefined) for (const name of stopSignals) process.once(name, interrupt);
+  const removeHandler = stop && onStopRequest(() => stop.abort());
   try {
     const result = await concludeTraces(paths, libraryOptions(options, progress, stop?.signal), {
       ...catalogueOf(openProject, options),
@@ -47,7 +45,7 @@ export async function validateCommand(
     return result.conclusion;
   } finally {
     progress.done();
-    for (const name of stopSignals) process.removeListener(name, interrupt);
+    removeHandler?.();
   }
 }
 

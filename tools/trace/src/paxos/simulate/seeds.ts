@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { terminalProgress } from '../../terminal/progress.js';
+import { onStopRequest } from '../../terminal/stop-request.js';
 import { addTallies, type BatchResult, type RunContext, runBatch, type Tally } from './batch.js';
 import type { LogPlan } from './log/batch.js';
 import type { Seeds, SelectedSeeds, SimulateOptions, SimulationPlan } from './options.js';
@@ -155,16 +156,15 @@ export async function simulateSeeds<T extends { readonly runs: number }>(
   return { ...selected, outcome, seconds: seconds(), workers };
 }
 
-/** Runs a callback that can poll for Ctrl-C. A second Ctrl-C terminates the process. */
+/** Runs a callback that can poll for Ctrl-C or SIGTERM. A second Ctrl-C terminates the process. */
 async function withInterrupt<T>(action: (stopped: () => boolean) => Promise<T>): Promise<T> {
   let interrupted = false;
-  const interrupt = (): void => {
+  const removeHandler = onStopRequest(() => {
     interrupted = true;
-  };
-  process.once('SIGINT', interrupt);
+  });
   try {
     return await action(() => interrupted);
   } finally {
-    process.off('SIGINT', interrupt);
+    removeHandler();
   }
 }
