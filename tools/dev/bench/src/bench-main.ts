@@ -28,6 +28,8 @@ import { tracingCommand } from './tracing/command.js';
 
 interface Options {
   readonly only: readonly Group[];
+  readonly rows?: RegExp;
+  readonly scale: number;
   readonly runs: number;
   readonly large: boolean;
   readonly json?: string;
@@ -39,6 +41,12 @@ const root = resolve(fileURLToPath(new URL('../../../..', import.meta.url)));
 function parseRunCount(text: string): number {
   if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('Expected an integer from 1 to 999.');
   return Number(text);
+}
+
+function parseScale(text: string): number {
+  const scale = Number(text);
+  if (!Number.isFinite(scale) || scale <= 0) throw new InvalidArgumentError('Expected a positive number.');
+  return scale;
 }
 
 function parseGroups(text: string): readonly Group[] {
@@ -58,6 +66,12 @@ const program = new Command('bench')
       .argParser(parseGroups)
       .default(groups, 'all'),
   )
+  .option(
+    '--rows <pattern>',
+    'run only the rows whose id matches a regular expression',
+    (text) => new RegExp(text),
+  )
+  .option('--scale <factor>', 'multiply the length of the long traces of validate and raft', parseScale, 1)
   .addOption(new Option('--runs <n>', 'number of runs of each variant').argParser(parseRunCount).default(3))
   .option('--no-large', 'skip the 4-ballot model, which takes TLC minutes')
   .option('--json <file>', 'also write the results as JSON')
@@ -83,24 +97,30 @@ try {
 }
 
 /** Returns the exit code: 1 if a benchmark misses its performance goal. */
-async function bench({ only, runs, large, json, write }: Options): Promise<number> {
+async function bench({ only, rows, scale, runs, large, json, write }: Options): Promise<number> {
   const tlc = await findTlc({ log: logProgress });
+  const machine = currentMachine();
   const results = await withTempDir(tmpdir(), async (scratch, signal) => {
     const measured: BenchmarkResult[] = [];
-    for (const benchmark of await createBenchmarks(only, { root, scratch, tlc }, large)) {
+    const all = await createBenchmarks(only, { root, scratch, tlc, scale }, large);
+    const selected = all.filter(({ id }) => rows?.test(id) ?? true);
+    if (selected.length === 0)
+      throw new Error(`--rows matches none of: ${all.map(({ id }) => id).join(', ')}`);
+    for (const benchmark of selected) {
       const onRun = (variant: string, run: number): void =>
         logProgress(`${benchmark.task}: ${variant}, run ${run}`);
       const { runs: subjectRuns, baselineRuns } = await runInterleaved(benchmark, runs, onRun, signal);
-      measured.push(summarizeBenchmark(benchmark, subjectRuns, baselineRuns));
+      measured.push(summarizeBenchmark(benchmark, subjectRuns, baselineRuns, measured));
+      // Written after each row, so that a later failure loses nothing.
+      if (json !== undefined) await writeFile(json, resultJson(machine, measured));
     }
     return measured;
   });
-  const machine = currentMachine();
   console.log(`${machineText(machine)}\n\n${resultTable(results)}`);
-  if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
     // The page has no table of growth.
-    for (const group of only.filter((name) => name !== 'growth')) {
+    const measuredGroups = new Set(results.map(({ benchmark }) => benchmark.group));
+    for (const group of [...measuredGroups].filter((name) => name !== 'growth')) {
       const table = resultMarkdown(results.filter(({ benchmark }) => benchmark.group === group));
       await replaceTable(
         join(root, 'docs/reference/performance.md'),
@@ -129,6 +149,6 @@ function resultJson(machine: Machine, results: readonly BenchmarkResult[]): stri
   return `${JSON.stringify({ format: 'synod-bench', version: 2, machine, rows }, undefined, 2)}\n`;
 }
 
-function variantJson({ name, seconds, peakBytes }: VariantResult): object {
-  return { name, seconds, peakBytes };
+function variantJson({ name, seconds, cpuSeconds, peakBytes }: VariantResult): object {
+  return { name, seconds, cpuSeconds, peakBytes };
 }

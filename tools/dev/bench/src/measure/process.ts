@@ -23,6 +23,8 @@ export interface MeasuredCommand extends RunCommand {
 export interface Measurement {
   /** Wall-clock time, including process startup. */
   readonly seconds: number;
+  /** User and system time of all threads. Undefined if the system does not report it. */
+  readonly cpuSeconds?: number | undefined;
   /** Peak RSS. Undefined if the system does not report it. */
   readonly peakBytes: number | undefined;
   readonly output: string;
@@ -36,7 +38,7 @@ export interface Limits {
 }
 
 /** A finished run, whether or not it succeeded. */
-export interface Run extends Omit<Measurement, 'output'> {
+export interface Run extends Omit<Measurement, 'output' | 'cpuSeconds'> {
   /** The exit code, or undefined after a timeout. */
   readonly code: number | undefined;
   readonly stdout: string;
@@ -46,15 +48,28 @@ export interface Run extends Omit<Measurement, 'output'> {
 const pollIntervalMs = 20;
 
 /**
- * Runs a command and measures it.
+ * Runs a command and measures it. The CPU time includes that of any other child process that ends meanwhile.
  *
  * @throws Error if it cannot be started, or if its exit code or output is unexpected
  */
 export async function measure(request: MeasuredCommand, signal?: AbortSignal): Promise<Measurement> {
+  const cpuBefore = childCpuSeconds() ?? 0;
   const { code, stdout, stderr, ...measured } = await run(request, { signal });
   const output = stdout + stderr;
   checkResult(request, code, output);
-  return { ...measured, output };
+  const cpuAfter = childCpuSeconds();
+  return { ...measured, output, cpuSeconds: cpuAfter && cpuAfter - cpuBefore };
+}
+
+/** The CPU time of the child processes that have ended. Available only on Linux. */
+function childCpuSeconds(): number | undefined {
+  if (!existsSync('/proc/self/stat')) return undefined;
+  // cutime and cstime in proc(5), in hundredths of a second.
+  const [user, system] = readFileSync('/proc/self/stat', 'utf8')
+    .replace(/^.*\) /, '')
+    .split(' ')
+    .slice(13);
+  return (Number(user) + Number(system)) / 100;
 }
 
 /**

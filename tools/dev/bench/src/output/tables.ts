@@ -27,7 +27,17 @@ export const verdict = (met: boolean): string => (met ? 'met' : 'NOT MET');
 
 /** Formats the results for the terminal, with one row per benchmark. */
 export function resultTable(results: readonly BenchmarkResult[]): string {
-  return tableWithGoals(headings, results.map(resultRow));
+  const { head, rows } = resultGrid(results);
+  return tableWithGoals(head, rows);
+}
+
+/** The goals of trace validation are about CPU time, so its table has more columns. */
+function resultGrid(results: readonly BenchmarkResult[]): { head: Cells; rows: readonly ResultRow[] } {
+  const hasCpu = results.some(({ benchmark }) => benchmark.group === 'validate');
+  return {
+    head: hasCpu ? [...headings, 'CPU (s)', 'Baseline CPU (s)', 'Baseline RSS'] : headings,
+    rows: results.map((result) => resultRow(result, hasCpu)),
+  };
 }
 
 /** Formats a table for the terminal, with extra columns for the goals, which docs/reference/performance.md omits. */
@@ -60,9 +70,10 @@ const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
 /** Formats the results for docs/reference/performance.md. */
 export function resultMarkdown(results: readonly BenchmarkResult[]): string {
+  const { head, rows } = resultGrid(results);
   return markdownTable(
-    headings,
-    results.map((result) => resultRow(result).cells),
+    head,
+    rows.map(({ cells }) => cells),
   );
 }
 
@@ -70,22 +81,34 @@ export function markdownTable(head: Cells, rows: readonly Cells[]): string {
   return [head, head.map(() => '---'), ...rows].map(line).join('\n');
 }
 
-function resultRow({ benchmark, subject, baseline, ratio, met }: BenchmarkResult): ResultRow {
+function resultRow(
+  { benchmark, subject, baseline, ratio, met }: BenchmarkResult,
+  hasCpu: boolean,
+): ResultRow {
   const cells = [
     benchmark.task,
     benchmark.work,
     secondsText(subject),
-    subject.peakBytes === undefined ? '' : `${thousands(Math.round(subject.peakBytes / 1e6))} MB`,
+    peakText(subject),
     rateText(benchmark.amount, subject),
     baseline?.name ?? '',
     baseline === undefined ? '' : secondsText(baseline),
     ratio === undefined ? '' : ratioText(ratio),
+    ...(hasCpu ? [cpuText(subject), cpuText(baseline), peakText(baseline)] : []),
   ];
   return {
     cells,
     goal: benchmark.goal === undefined ? '' : goalText(benchmark.goal, benchmark.amount?.unit),
     met,
   };
+}
+
+function peakText(result: VariantResult | undefined): string {
+  return result?.peakBytes === undefined ? '' : `${thousands(Math.round(result.peakBytes / 1e6))} MB`;
+}
+
+function cpuText(result: VariantResult | undefined): string {
+  return result?.cpuSeconds === undefined ? '' : shortSeconds(result.cpuSeconds);
 }
 
 /** The median, and the range if there were several runs. */
@@ -117,6 +140,11 @@ function goalText(goal: Goal, unit: NonNullable<Benchmark['amount']>['unit'] | u
     }
     case 'slowdown':
       return `slowdown of at most ${goal.max}`;
+    case 'cpu':
+    case 'memory': {
+      const memory = goal.maxPeakBytes === undefined ? '' : `, under ${goal.maxPeakBytes / 1e6} MB`;
+      return `at most ${goal.max} times the ${goal.type === 'cpu' ? 'CPU' : 'RSS'} of ${goal.of ?? 'the baseline'}${memory}`;
+    }
     case 'duration':
       return `under ${goal.maxSeconds} s`;
     case 'throughput':

@@ -4,6 +4,7 @@ import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
+import { longTraceBenchmarks } from './long-traces.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { reducerBenchmark } from './reducer.js';
@@ -28,7 +29,7 @@ export async function createBenchmarks(
     explore: () => exploreBenchmarks(bench, withLarge),
     check: () => Promise.resolve(checkBenchmarks(bench)),
     read: () => exportReadingBenchmarks(bench),
-    validate: () => Promise.resolve(validateBenchmarks(bench)),
+    validate: () => Promise.resolve([...validateBenchmarks(bench), ...longTraceBenchmarks(bench)]),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     reducer: () => Promise.resolve([reducerBenchmark(bench)]),

@@ -2,6 +2,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { thousands } from '@synod/tla';
+import { moduleOptions } from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark } from './row.js';
 import { scriptVariant, synodCommand } from './variants.js';
 
@@ -47,17 +48,43 @@ function writeRun(dir: string, events: number): void {
   }
 }
 
+export function raftKitBenchmarks(bench: BenchContext): readonly Benchmark[] {
+  return [...monitorBenchmarks(bench), moduleBenchmark(bench)];
+}
+
+/** The module compares every prefix of a log in each step, so this run is short. */
+function moduleBenchmark({ root, scratch, scale = 1 }: BenchContext): Benchmark {
+  const events = Math.ceil(3000 * scale);
+  const dir = join(scratch, 'raft-module');
+  const validation = (engine: string, options: readonly string[]) =>
+    synodCommand(root, ['validate', join(dir, 'all.ndjson'), ...options], [`${engine} .* conforms`]);
+  return {
+    id: 'raft-module',
+    group: 'raft',
+    task: `${thousands(events)} events, ObservedRaft.tla in the general validator`,
+    work: termsText(events),
+    prepare: () => writeRun(dir, events),
+    subject: { name: 'synod', command: validation('spec', moduleOptions('LongRaft')) },
+    baseline: { name: 'the monitor', command: validation('window', []) },
+    amount: { unit: 'events', count: events },
+  };
+}
+
+const termsText = (events: number): string =>
+  `${thousands(Math.floor(events / [...termLines(1)].length))} terms of ${entriesPerTerm} committed entries`;
+
 /** The longer run shows that time is linear and memory flat. */
-export function raftKitBenchmarks({ root, scratch }: BenchContext): readonly Benchmark[] {
-  return [1_000_000, 4_000_000].flatMap((events): readonly Benchmark[] => {
+function monitorBenchmarks({ root, scratch, scale = 1 }: BenchContext): readonly Benchmark[] {
+  return [1_000_000, 4_000_000].flatMap((length): readonly Benchmark[] => {
+    const events = Math.ceil(length * scale);
     const dir = join(scratch, `raft-${events}`);
-    writeRun(dir, events);
     const all = join(dir, 'all.ndjson');
     const row = (id: string, layout: string, args: readonly string[]): Benchmark => ({
-      id: `raft-${id}-${events}`,
+      id: `raft-${id}-${length}`,
       group: 'raft',
       task: `${thousands(events)} events of ObservedRaft, ${layout}`,
-      work: `${thousands(Math.floor(events / [...termLines(1)].length))} terms of ${entriesPerTerm} committed entries`,
+      work: termsText(events),
+      prepare: () => writeRun(dir, events),
       subject: { name: 'synod', command: synodCommand(root, ['validate', ...args], ['conforms']) },
       baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [all], /^\d+ lines/m),
       amount: { unit: 'events', count: events },

@@ -18,6 +18,8 @@ export interface Benchmark {
   readonly task: string;
   /** What the input makes the program do, such as the number of distinct states. */
   readonly work: string;
+  /** Writes the input, just before the first run. */
+  readonly prepare?: () => void;
   /** The program to measure. */
   readonly subject: Variant;
   /** The program to compare with. It is run alternately with `subject`. */
@@ -46,6 +48,13 @@ export type Group = (typeof groups)[number];
 export type Goal =
   | { readonly type: 'speedup'; readonly min: number; readonly maxPeakBytes?: number }
   | { readonly type: 'slowdown'; readonly max: number }
+  // At most `max` times the CPU time or peak RSS of the earlier row `of`, or else of the baseline.
+  | {
+      readonly type: 'cpu' | 'memory';
+      readonly max: number;
+      readonly of?: string;
+      readonly maxPeakBytes?: number;
+    }
   | { readonly type: 'duration'; readonly maxSeconds: number }
   | { readonly type: 'throughput'; readonly min: number };
 
@@ -53,6 +62,8 @@ export type Goal =
 export interface VariantResult {
   readonly name: string;
   readonly seconds: Summary;
+  /** The median. */
+  readonly cpuSeconds: number | undefined;
   readonly peakBytes: number | undefined;
 }
 
@@ -63,7 +74,7 @@ export interface BenchmarkResult {
   readonly baseline: VariantResult | undefined;
   /** The baseline's time divided by the subject's. */
   readonly ratio: number | undefined;
-  /** Whether the goal is met; undefined if the benchmark has no goal. */
+  /** Whether the goal is met; undefined if the benchmark has no goal, or what it compares was not measured. */
   readonly met: boolean | undefined;
 }
 
@@ -76,21 +87,32 @@ export interface BenchContext {
   /** A temporary directory for generated files. */
   readonly scratch: string;
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
+  /** Multiplies the length of the long traces. */
+  readonly scale?: number;
 }
 
 /** Summarizes the runs of a benchmark and checks them against its goal. */
-export function summarizeBenchmark(benchmark: Benchmark, runs: Runs, baselineRuns: Runs): BenchmarkResult {
+export function summarizeBenchmark(
+  benchmark: Benchmark,
+  runs: Runs,
+  baselineRuns: Runs,
+  earlier: readonly BenchmarkResult[] = [],
+): BenchmarkResult {
   const subject = summarizeVariant(benchmark.subject, runs);
   const baseline = benchmark.baseline && summarizeVariant(benchmark.baseline, baselineRuns);
   const ratio = baseline && baseline.seconds.median / subject.seconds.median;
-  return { benchmark, subject, baseline, ratio, met: isMet(benchmark, subject, ratio) };
+  const referenceOf = (id: string | undefined): VariantResult | undefined =>
+    id === undefined ? baseline : earlier.find((result) => result.benchmark.id === id)?.subject;
+  return { benchmark, subject, baseline, ratio, met: isMet(benchmark, subject, ratio, referenceOf) };
 }
 
 function summarizeVariant({ name }: Variant, runs: Runs): VariantResult {
   const peaks = runs.flatMap(({ peakBytes }) => (peakBytes === undefined ? [] : [peakBytes]));
+  const cpuTimes = runs.flatMap(({ cpuSeconds }) => cpuSeconds ?? []);
   return {
     name,
     seconds: summarize(runs.map(({ seconds }) => seconds)),
+    cpuSeconds: cpuTimes.length === 0 ? undefined : summarize(cpuTimes).median,
     peakBytes: peaks.length === 0 ? undefined : Math.max(...peaks),
   };
 }
@@ -99,6 +121,7 @@ function isMet(
   { goal, amount }: Benchmark,
   subject: VariantResult,
   ratio: number | undefined,
+  referenceOf: (id: string | undefined) => VariantResult | undefined,
 ): boolean | undefined {
   switch (goal?.type) {
     case undefined:
@@ -107,6 +130,13 @@ function isMet(
       return (ratio ?? 0) >= goal.min && isWithin(subject.peakBytes, goal.maxPeakBytes);
     case 'slowdown':
       return 1 / (ratio ?? 0) <= goal.max;
+    case 'cpu':
+    case 'memory': {
+      const field = goal.type === 'cpu' ? 'cpuSeconds' : 'peakBytes';
+      const [own, reference] = [subject[field], referenceOf(goal.of)?.[field]];
+      if (own === undefined || reference === undefined) return undefined;
+      return own <= goal.max * reference && isWithin(subject.peakBytes, goal.maxPeakBytes);
+    }
     case 'duration':
       return subject.seconds.median < goal.maxSeconds;
     case 'throughput':
@@ -148,6 +178,7 @@ export async function runInterleaved(
     onRun(variant.name, run);
     results.push(await measure(variant.command, signal));
   };
+  benchmark.prepare?.();
   for (let run = 1; run <= runCount; run++) {
     await runOnce(benchmark.baseline, baselineRuns, run);
     await runOnce(benchmark.subject, runs, run);

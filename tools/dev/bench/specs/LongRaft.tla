@@ -1,0 +1,4 @@
+---- MODULE LongRaft ----
+EXTENDS ObservedRaft
+Strings == STRING
+====

@@ -1,0 +1,126 @@
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { randomNumbers } from '@synod/spec';
+import {
+  acceptors,
+  bank,
+  buffer,
+  type Event,
+  files,
+  gossip,
+  leases,
+  multiPaxos,
+  oplog,
+  paxos,
+  queue,
+  type Random,
+  store,
+} from './event-streams.js';
+import { openBufferedFile } from './large-inputs.js';
+
+/** A kind of trace that can have any length. */
+export interface Workload {
+  readonly description: string;
+  /** A module in ../../specs. Without one, the header selects a kit. */
+  readonly module?: string;
+  readonly constants?: (events: number) => string;
+  readonly header?: object;
+  readonly events: (below: Random) => Iterable<Event>;
+  /** If given, these replace the parameters of the last event. */
+  readonly lastParams?: object;
+}
+
+const storeOf = (keys: number): Workload => ({
+  description: 'puts and gets in a map',
+  module: 'Store',
+  constants: () => `Size = ${keys}`,
+  events: (below) => store(below, keys),
+});
+
+type Name =
+  | 'bank'
+  | 'store100'
+  | 'store10000'
+  | 'leases'
+  | 'queue'
+  | 'oplog'
+  | 'files'
+  | 'paxos'
+  | 'hidden'
+  | 'clocks'
+  | 'slots';
+
+export const workloads: Readonly<Record<Name, Workload>> = {
+  bank: {
+    description: 'four integers',
+    module: 'Bank',
+    constants: () => 'Account = {a, b, c}',
+    events: bank,
+  },
+  store100: storeOf(100),
+  store10000: storeOf(10_000),
+  leases: { description: 'a map of 1,000 changing keys', module: 'Leases', events: leases },
+  queue: { description: 'a backlog of 1,000 jobs', module: 'Queue', events: queue },
+  oplog: { description: 'three growing sequences', module: 'Oplog', events: oplog },
+  files: { description: 'a growing set', module: 'Files', events: files },
+  paxos: {
+    description: 'Paxos.tla, ten messages per ballot',
+    module: 'LongPaxos',
+    constants: (events) => `Value = {v1, v2} Acceptor = {a1, a2, a3, a4, a5} None = None
+      Quorum <- Majorities Ballot <- Ballots MaxBallot = ${Math.ceil(events / 10)}`,
+    header: { spec: 'Paxos' },
+    events: paxos,
+  },
+  hidden: {
+    description: 'a buffer with hidden flushes',
+    module: 'Buffer',
+    header: { hidden: ['Flush'] },
+    events: buffer,
+  },
+  clocks: {
+    description: 'four processes with vector clocks',
+    module: 'Gossip',
+    header: { order: 'clock' },
+    events: gossip,
+  },
+  slots: {
+    description: 'ObservedPaxos, five events per slot',
+    header: { spec: 'ObservedPaxos', constants: { Acceptor: acceptors } },
+    events: multiPaxos,
+  },
+};
+
+/** The last transfer exceeds the money in the bank. */
+export const overdrawnBank: Workload = {
+  ...workloads.bank,
+  description: 'a bad last line',
+  lastParams: { amount: 4e6 },
+};
+
+/** The options of `synod validate` that select a module in ../../specs. */
+export function moduleOptions(module: string): readonly string[] {
+  const bench = resolve(import.meta.dirname, '../..');
+  return ['--spec', join(bench, 'specs', `${module}.tla`), '--library', resolve(bench, '../../../specs')];
+}
+
+/** Writes the cfg file for a trace of this length, and returns the options that select the model. */
+export function writeModel(cfg: string, { module, constants }: Workload, events: number): readonly string[] {
+  if (module === undefined) return [];
+  const assignments = constants === undefined ? '' : `CONSTANTS ${constants(events)}\n`;
+  writeFileSync(cfg, `${assignments}INIT Init NEXT Next INVARIANT TypeOK\n`);
+  return [...moduleOptions(module), '--cfg', cfg];
+}
+
+/** Writes the same trace on every call. */
+export function writeTrace(file: string, workload: Workload, events: number): void {
+  const random = randomNumbers(1);
+  const out = openBufferedFile(file);
+  out.write(`${JSON.stringify({ trace: 1, spec: workload.module, ...workload.header })}\n`);
+  let left = events;
+  for (const event of workload.events((limit) => Math.floor(random() * limit))) {
+    if (left-- === 0) break;
+    const line = left > 0 ? event : { ...event, params: { ...event.params, ...workload.lastParams } };
+    out.write(`${JSON.stringify(line)}\n`);
+  }
+  out.close();
+}

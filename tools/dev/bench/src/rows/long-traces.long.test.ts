@@ -1,0 +1,43 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { measure } from '../measure/process.js';
+import { longTraceBenchmarks } from './long-traces.js';
+import { raftKitBenchmarks } from './raft-kit.js';
+import { type Benchmark, summarizeBenchmark } from './row.js';
+
+const scratch = mkdtempSync(join(tmpdir(), 'synod-bench-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+const bench = { root: resolve(import.meta.dirname, '../../../../..'), scratch, tlc: { jar: '', java: '' } };
+const rows = [
+  ...longTraceBenchmarks({ ...bench, scale: 0.0005 }),
+  ...raftKitBenchmarks({ ...bench, scale: 0.01 }),
+];
+
+it.each(rows.filter(({ id }) => /long|bad|module/.test(id)))(
+  '$id gets its verdict',
+  async ({ prepare, subject }) => {
+    prepare?.();
+    const { cpuSeconds = 1 } = await measure(subject.command);
+    expect(cpuSeconds).toBeGreaterThan(0);
+  },
+);
+
+it.each([
+  ['bank-bad', 6, 100e6, true],
+  ['bank-bad', 7, 100e6, false],
+  ['bank-bad', 6, 300e6, false],
+  ['store10000-long', 15, 100e6, true],
+  ['store10000-long', 16, 100e6, false],
+  ['bank-huge', 50, 100e6, true],
+  ['bank-huge', 50, 120e6, false],
+  ['oplog-long', 1, 100e6, undefined],
+])('%s with %d CPU seconds and %d bytes meets its goal: %s', (name, cpu, bytes, met) => {
+  const row = (wanted: string) => rows.find(({ id }) => id === wanted) as Benchmark;
+  const parsing = { seconds: 1, cpuSeconds: 1, peakBytes: 100e6, output: '' };
+  const bank = summarizeBenchmark(row('bank-long'), [{ ...parsing, cpuSeconds: 5 }], [parsing]);
+  const run = { ...parsing, cpuSeconds: cpu, peakBytes: bytes };
+  expect(summarizeBenchmark(row(name), [run], [parsing], [bank]).met).toBe(met);
+});
