@@ -1,4 +1,5 @@
 // An intern table frees nothing. Trace validation reclaims values by moving the live states to a new engine.
+import { type Label, labelKey } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import { itemAt } from './builtins/functions.js';
 import { getOrCompute } from './cache.js';
@@ -9,7 +10,7 @@ import { copierFrom } from './values/copy.js';
 import { unknownSpan } from './values/errors.js';
 import { type InternTable, positionIn, type WithTable, wordOf } from './values/intern-table.js';
 import { isIn } from './values/primitives.js';
-import { type ConcreteValue, isEnumerated, isFunction } from './values/types.js';
+import { type ConcreteValue, type InternedValue, isEnumerated, isFunction } from './values/types.js';
 
 /** By `Engine.successor`, which copies of an engine share. */
 const heaps = new WeakMap<Int32Array, EngineHeap>();
@@ -46,6 +47,16 @@ export class EngineHeap {
     return (word & 1) === 1 ? word >> 1 : (this.#table.values[word >> 1] as ConcreteValue);
   }
 
+  /** Like `Engine.label`, but leaves nothing in the heap, and builds the text on demand. */
+  labelAt(word: number, actions: Engine['actions']): Label {
+    return this.enter(() => {
+      const { items } = this.valueAt(word) as InternedValue;
+      const parameters: TlaValue[] = [];
+      for (let i = 1; i < items.length; i++) parameters.push(toTla(items[i] as ConcreteValue));
+      return new LazyLabel(actions[items[0] as number]?.name as string, parameters);
+    });
+  }
+
   /** Translates a state of another engine for the same model. */
   copyState(source: EngineHeap, words: Int32Array): Int32Array {
     if (source === this) return words;
@@ -53,6 +64,20 @@ export class EngineHeap {
       const copy = getOrCompute(this.#copiers, source, () => copierFrom(source.#table));
       return words.map((word) => wordOf(copy(source.valueAt(word))));
     });
+  }
+}
+
+class LazyLabel implements Label {
+  readonly action: string;
+  readonly parameters: readonly TlaValue[];
+
+  constructor(action: string, parameters: readonly TlaValue[]) {
+    this.action = action;
+    this.parameters = parameters;
+  }
+
+  get key(): string {
+    return labelKey(this.action, this.parameters);
   }
 }
 

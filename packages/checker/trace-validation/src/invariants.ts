@@ -201,13 +201,14 @@ function ambiguousProblems(
   if (events === undefined)
     return [possibleViolation([...evaluator.findings.failedNames], filePlace, evaluator.propertyNames)];
   const checkpoint = checkpointOf(space);
+  const { hasStepFailures } = evaluator.findings;
   const starts = search.starts.map((state, index): [number, Violation] => [
     state,
     checkpoint
-      ? checkpoint.violations[index]
+      ? checkpoint.violations[hasStepFailures ? 'inSteps' : 'inStates'][index]
       : violationAt(evaluator.failuresAtStart(state), () => trace.header),
   ]);
-  const frontier = propagateViolations(search.matcher, evaluator, new Map(starts), events);
+  const frontier = propagateViolations(search.matcher, evaluator, new Map(starts), events, hasStepFailures);
   const violation = [...frontier.values()].find((entry) => entry !== undefined);
   return violation === undefined ? [] : [undecidedReport(violation.failures, violation.place, evaluator)];
 }
@@ -218,10 +219,11 @@ export function propagateViolations(
   evaluator: SafetyEvaluator,
   starts: ReadonlyMap<number, Violation>,
   events: Linearization,
+  checksSteps: boolean,
 ): ReadonlyMap<number, Violation> {
   // As for conformance, it is enough that one choice of the hidden steps before an event satisfies the properties.
   const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
-    if (!evaluator.findings.hasStepFailures) return evaluator.failuresIn(to);
+    if (!checksSteps) return evaluator.failuresIn(to);
     const choices = matcher
       .closure(from)
       .filter((state) => !matcher.hides || Array.from(matcher.directly(kind, state)).includes(to))

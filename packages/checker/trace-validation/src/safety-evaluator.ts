@@ -1,5 +1,11 @@
 import { renewalOf, withRenewal } from '@synod/state-space/core/internal';
-import type { ExtendedSpace, SpaceProperty, StateInvariant, StateSpace } from '@synod/state-space/internal';
+import type {
+  ExtendedSpace,
+  SpaceProperty,
+  SpaceStep,
+  StateInvariant,
+  StateSpace,
+} from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 
 /** An invariant or a property that is false in a state or a step, or whose evaluation fails there with `error`. */
@@ -20,7 +26,7 @@ export class Findings {
   /** The invariants and properties that have failed in some state or step. */
   readonly failedNames: Set<string> = new Set();
   lastError: Failure | undefined;
-  /** Whether an action property has failed. */
+  /** Whether an action property has failed on a behaviour without an earlier failure. */
   hasStepFailures = false;
 }
 
@@ -58,6 +64,10 @@ export class SafetyEvaluator {
     return this.names.length === 0;
   }
 
+  get checksSteps(): boolean {
+    return this.#steps.length > 0;
+  }
+
   failuresIn(state: number): readonly Failure[] {
     return (this.#byState[state] ??= this.#evaluate(this.#always, state));
   }
@@ -70,14 +80,22 @@ export class SafetyEvaluator {
   failuresOn(from: number, to: number): readonly Failure[] {
     const failures = this.#steps.length === 0 ? noFailures : this.#evaluate(this.#steps, from, to);
     if (failures.length === 0) return this.failuresIn(to);
-    this.findings.hasStepFailures = true;
     return [...this.failuresIn(to), ...failures];
   }
 
   /** Removes the steps that have an excluded failure from a state space. */
   restrict(space: StateSpace, isExcluded: (failure: Failure) => boolean): StateSpace {
-    const steps: StateSpace['steps'] = (state, query) =>
-      [...space.steps(state, query)].filter(({ to }) => !this.failuresOn(state, to).some(isExcluded));
+    const excludesAll = isExcluded({ name: '', error: '' });
+    const steps: StateSpace['steps'] = (state, query) => {
+      const kept: SpaceStep[] = [];
+      for (const step of space.steps(state, query)) {
+        const failures = this.failuresOn(state, step.to);
+        if (failures.length === 0 || !failures.some(isExcluded)) kept.push(step);
+        else if (excludesAll && failures.length > this.failuresIn(step.to).length)
+          this.findings.hasStepFailures = true;
+      }
+      return kept;
+    };
     const renewal = renewalOf(space);
     const renew = (): StateSpace => {
       const next = renewal.renew();

@@ -30,8 +30,8 @@ import { setVariableMatcher } from './variable-matcher.js';
 /** The memory limit: this many transitions take about a gigabyte. */
 const maxSteps = 20_000_000;
 
-/** The number of labels that a model's space collects from its renewals. Explanations try fewer. */
-const maxInheritedLabels = 2000;
+/** The number of labels that a model's space collects from its renewals. */
+const maxInheritedLabels = 10_000;
 
 /** Information about a compiled specification that its engine does not provide. */
 export interface EngineSpaceOptions {
@@ -58,7 +58,7 @@ interface CompiledSpaceOptions extends EngineSpaceOptions {
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): StateSpace {
-  return createSpace(engine, options, new Map(), false);
+  return createSpace(engine, options, [], false);
 }
 
 /**
@@ -68,7 +68,7 @@ export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): St
 function createSpace(
   engine: Engine,
   options: CompiledSpaceOptions,
-  inherited: Map<string, Label>,
+  inherited: Label[],
   isRenewed: boolean,
 ): StateSpace {
   const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded } = options;
@@ -91,7 +91,7 @@ function createSpace(
     );
     for (const { label, excludedBy } of steps) {
       if (excludedBy !== undefined) onExcluded?.(excludedBy);
-      if (isRenewed && inherited.size < maxInheritedLabels) inherited.set(label.key, label);
+      if (isRenewed && inherited.length < maxInheritedLabels) inherited.push(label);
     }
     return steps;
   };
@@ -111,8 +111,7 @@ function createSpace(
     },
     range: isGoalDirected ? createRangeFinder(stepsOf, states) : undefined,
     unfound: isGoalDirected ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
-    parameters: (query) =>
-      likelyParameters(engine, query, [...inherited.values(), ...stepsOf.labels()], modelValue),
+    parameters: (query) => likelyParameters(engine, query, [...inherited, ...stepsOf.labels()], modelValue),
     operator(name) {
       const operator = engine.operator(name);
       if (operator === undefined || operator.formals.length > 0) return undefined;
@@ -215,13 +214,16 @@ function createStepFinder(
   const subject = `the steps of ${engine.name}`;
   let count = 0;
   let hasExcluded = false;
-  const labelOf = (labelId: number): Label => getOrCreate(labels, labelId, () => engine.label(labelId));
+  const heap = isRenewed ? heapOf(engine) : undefined;
+  const labelOf = (labelId: number): Label =>
+    heap?.labelAt(labelId, engine.actions) ?? getOrCreate(labels, labelId, () => engine.label(labelId));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: FoundStep[] = [];
     // Most queries have one step.
     let seen: Set<string> | undefined;
     let firstLabel = 0;
-    from.set(states.words(state));
+    const words = states.words(state);
+    for (let i = 0; i < from.length; i++) from[i] = words[i] as number;
     withEvaluationContext(subject, () =>
       forEachSuccessor(engine, from, (labelId, excludedBy) => {
         hasExcluded ||= excludedBy !== undefined;

@@ -1,5 +1,5 @@
 import type { KnownValue, SuccessorQuery } from '@synod/compiler';
-import { mapping, type TlaValue } from '@synod/tla';
+import { mapping, nameOf, type TlaValue } from '@synod/tla';
 import { interpretations } from './interpretations.js';
 import { integerKey, type Pattern, resolveModelValues, traceKey } from './pattern.js';
 import type { StepQuery } from './state-space.js';
@@ -55,9 +55,10 @@ class KnownEntries implements KnownValue {
 
   at(argument: TlaValue): KnownValue | undefined {
     const { entries } = this.#pattern;
-    const text = traceKey(argument);
+    const name = typeof argument === 'symbol' ? nameOf(argument) : argument;
     const field =
-      entries.find((entry) => entry.key === text) ??
+      entries.find((entry) => entry.argument === name) ??
+      entries.find((entry) => entry.key === traceKey(argument)) ??
       entries.find((entry) => integerKey(entry.argument) === argument);
     return field && knownValueOf(field.pattern, this.#modelValue);
   }

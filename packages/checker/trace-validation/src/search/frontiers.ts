@@ -58,7 +58,7 @@ export class Frontiers {
   /** Like `compute`, but stores nothing, for events that do not repeat. */
   after(states: readonly number[], kind: number, maxHiddenStates: number): readonly number[] | undefined {
     const reached = this.#successors(states, kind, maxHiddenStates);
-    if (reached === undefined || reached.size <= this.#maxSize) return reached && [...reached];
+    if (reached === undefined || reached.length <= this.#maxSize) return reached;
     const message = `more than ${this.#maxSize} states match the trace after this event. Increase --max-frontier, or log more actions or state.`;
     throw limitError(message, undefined);
   }
@@ -67,20 +67,20 @@ export class Frontiers {
     states: readonly number[],
     kind: number,
     maxHiddenStates: number,
-  ): ReadonlySet<number> | undefined {
+  ): readonly number[] | undefined {
     if (this.#matcher.hides) {
       const result = this.#matcher.afterAny(kind, states, maxHiddenStates);
       this.hiddenStates += result?.looked ?? 0;
-      return result?.after;
+      return result && [...result.after];
     }
     // The frontier's own transition is memoized, so that of its only state need not be.
-    if (states.length === 1) return this.#matcher.directly(kind, states[0] as number) as ReadonlySet<number>;
+    if (states.length === 1) return this.#matcher.directly(kind, states[0] as number);
     const reached = new Set<number>();
     for (const state of states) {
       for (const next of this.#matcher.after(kind, state)) reached.add(next);
       if (reached.size > this.#maxSize) break;
     }
-    return reached;
+    return [...reached];
   }
 
   intern(states: readonly number[]): number {

@@ -27,8 +27,6 @@ export class Matcher {
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
   readonly #successorCache: Map<number, readonly number[]>[] = [];
-  /** Interned single-state results. Most results have one state, and sharing them saves memory. */
-  readonly #singletons = new Map<number, readonly number[]>();
   readonly #matchesVariable: VariableMatcher;
   #calls = 0;
 
@@ -118,20 +116,11 @@ export class Matcher {
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
-    const successors = this.#intern([
-      ...this.#matchingSuccessors(this.#kinds[kind] as EventKind, this.closure(state)),
-    ]);
+    const successors = this.hides
+      ? [...this.#matchingSuccessors(this.#kinds[kind] as EventKind, this.closure(state))]
+      : this.directly(kind, state);
     cache.set(state, successors);
     return successors;
-  }
-
-  #intern(successors: readonly number[]): readonly number[] {
-    const [only] = successors;
-    if (only === undefined) return noStates;
-    if (successors.length > 1) return successors;
-    const cached = this.#singletons.get(only) ?? successors;
-    this.#singletons.set(only, cached);
-    return cached;
   }
 
   /**
@@ -155,22 +144,26 @@ export class Matcher {
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
-  directly(kind: number, state: number): Iterable<number> {
-    return this.#matchingSuccessors(this.#kinds[kind] as EventKind, [state]);
+  directly(kind: number, state: number): readonly number[] {
+    return this.#successorsOf(this.#kinds[kind] as EventKind, state);
   }
 
   #matchingSuccessors(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
-    const { checks } = kind;
     const successors = new Set<number>();
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      if (mayStutter(kind) && this.#satisfies(checks, from)) successors.add(from);
-      for (const { to } of candidateSteps(this.#space, from, kind)) {
-        if (!successors.has(to) && this.#satisfies(checks, to)) successors.add(to);
-      }
+      for (const to of this.#successorsOf(kind, from)) successors.add(to);
     }
     return successors;
+  }
+
+  #successorsOf(kind: EventKind, from: number): readonly number[] {
+    const { checks } = kind;
+    const successors = mayStutter(kind) && this.#satisfies(checks, from) ? [from] : [];
+    for (const { to } of candidateSteps(this.#space, from, kind))
+      if (this.#satisfies(checks, to)) successors.push(to);
+    return successors.length > 1 ? [...new Set(successors)] : successors;
   }
 
   /** The checks may have been bound to an earlier space of the model, so their own `read` would get the wrong state. */
@@ -192,8 +185,6 @@ export class Matcher {
     if (this.#options.expired?.() === true) throw limitError(timeoutMessage, undefined);
   }
 }
-
-const noStates: readonly number[] = [];
 
 /** The query for all transitions. */
 export const anyStep: StepQuery = { action: undefined, parameters: [] };

@@ -26,6 +26,7 @@ import {
   exactMatching,
   type MatchFailure,
   type Restriction,
+  type Violation,
   violationOf,
 } from './checkpoint.js';
 import { Epoch } from './epoch.js';
@@ -102,7 +103,7 @@ export class BlockMatcher {
       isExhaustive: header.order === 'total',
       hasExcluded: hasExcluded(),
       restricted,
-      violations,
+      violations: { inStates: violations, inSteps: violations },
       findings: evaluator.findings,
       firstWildcard: undefined,
       hasTaken: this.#taken.before(0),
@@ -270,7 +271,10 @@ export class BlockMatcher {
     try {
       const restricted = this.#matchRestricted(block, reached, matchers);
       const safe = restricted?.get(anyFailure.key);
-      const violations = safe === undefined || 'event' in safe ? [] : this.#violations(block, reached);
+      const violations =
+        safe === undefined || 'event' in safe
+          ? { inStates: [], inSteps: [] }
+          : this.#violations(block, reached);
       return restricted && { restricted, violations, firstWildcard };
     } catch (error) {
       if (error instanceof InputError) return undefined;
@@ -298,12 +302,14 @@ export class BlockMatcher {
 
   #violations({ from, events, kinds }: BoundBlock, { states }: Reached): Checkpoint['violations'] {
     const { matcher, evaluator, renewal } = this.#epoch;
-    const starts = new Map(from.states.map((state, index) => [renewal.load(state), from.violations[index]]));
-    const frontier = propagateViolations(matcher, evaluator, starts, {
-      kinds,
-      event: (index) => events[index],
-    });
-    return states.map((state) => frontier.get(state));
+    const order = { kinds, event: (index: number) => events[index] };
+    const propagate = (earlier: readonly Violation[], checksSteps: boolean): readonly Violation[] => {
+      const starts = new Map(from.states.map((state, index) => [renewal.load(state), earlier[index]]));
+      const frontier = propagateViolations(matcher, evaluator, starts, order, checksSteps);
+      return states.map((state) => frontier.get(state));
+    };
+    const inStates = propagate(from.violations.inStates, false);
+    return { inStates, inSteps: evaluator.checksSteps ? propagate(from.violations.inSteps, true) : inStates };
   }
 }
 

@@ -22,8 +22,8 @@ export interface Checkpoint {
    * restriction that has not excluded anything is absent.
    */
   readonly restricted: ReadonlyMap<string, readonly SavedState[] | MatchFailure>;
-  /** For each of `states`, a violation on some path to it. */
-  readonly violations: readonly Violation[];
+  /** For each of `states`, a violation on some path to it: in a state, and in a state or a step. */
+  readonly violations: { readonly inStates: readonly Violation[]; readonly inSteps: readonly Violation[] };
   readonly findings: Findings;
   /** The first event that has a `{}`. */
   readonly firstWildcard: TraceEvent | undefined;

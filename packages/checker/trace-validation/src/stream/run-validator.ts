@@ -239,10 +239,12 @@ export class RunValidator {
     const { model, files, showsStates } = this.#request;
     if (this.#failure instanceof InputError) return this.#reportError(this.#failure);
     const history = this.#search?.history;
+    // Whether a check may be violated depends on the order that is found, so it should be that of a short run.
+    const isDoubtful = this.#causal !== undefined && history?.head.checkpoint.findings.failedNames.size !== 0;
     if (
       history &&
       unmatched.length === 0 &&
-      this.events > (showsStates === true ? maxExplainedEvents : maxUnstreamedEvents)
+      this.events > (showsStates === true || isDoubtful ? maxExplainedEvents : maxUnstreamedEvents)
     )
       return this.#reportWindow(history.head.checkpoint, [], options);
     const { checkpoint, events: matched = [] } = history?.all() ?? {};
