@@ -14,7 +14,7 @@ import type { ValidateTracesResult } from './result.js';
 export interface ValidationHost extends ModelCatalogue {
   /** Called with the trace files, before they are read. */
   readonly beforeReading?: (files: readonly string[]) => void;
-  /** Called when they have been read. */
+  /** Called for each execution that has been read whole. */
   readonly beforeMatching?: () => void;
   /** Receives each report of a built-in engine, with the states behind it. */
   readonly onValidated?: ((report: TraceReport, result: ModelValidation | undefined) => void) | undefined;

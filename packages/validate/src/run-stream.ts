@@ -27,8 +27,15 @@ export interface RunStream extends Pick<BatchedStream, 'batches'> {
   readonly log: Omit<Trace, 'events'>;
 }
 
-/** With more inputs, their descriptors and read buffers would add up. */
-const maxOpenInputs = 8;
+/** With more inputs, their descriptors and their batches would add up. */
+const maxOpenInputs = 16;
+
+/** A large chunk would outlive the young generation while it is validated, and then wait for a full collection. */
+function withSmallChunks(inputs: readonly Input[]): readonly Input[] {
+  const reopens = inputs.length > maxOpenInputs;
+  const chunkBytes = (reopens ? 8 : 64) * 1024;
+  return inputs.map((input) => ({ ...input, chunks: () => input.chunks({ chunkBytes, reopens }) }));
+}
 
 /**
  * Opens one input or, with `together`, all inputs of a run. The caller closes them.
@@ -43,12 +50,10 @@ export async function openRun(
 ): Promise<RunStream> {
   const paths = inputs.map(({ path }) => path);
   if (options.together !== true) {
-    const stream = await openTraceStream(options.mapping, sourceOf(inputs[0] as Input));
+    const stream = await openTraceStream(options.mapping, sourceOf(withSmallChunks(inputs)[0] as Input));
     return { files: paths, log: stream, batches: stream.batches };
   }
-  const isOneOfMany = inputs.length > maxOpenInputs;
-  const sparing = inputs.map((input) => ({ ...input, chunks: () => input.chunks({ isOneOfMany }) }));
-  const open = partOpener(sparing, options, { patternReader: createPatternReader() });
+  const open = partOpener(withSmallChunks(inputs), options, { patternReader: createPatternReader() });
   const { active, traces, files, withWarnings } = await readParts(paths, open, options, skipped);
   assertJoinable(traces, false);
   const { order } = joinLogs(traces).header;
@@ -74,7 +79,10 @@ export async function firstError(
   let repeated: { readonly process: string; readonly seq: number; place?: Place } | undefined;
   const find = (process: string, seq: number): Place | undefined => (repeated ??= { process, seq }).place;
   const check = async (): Promise<undefined> => {
-    const open = partOpener(inputs, options, { counts: new Map() });
+    const open = partOpener(withSmallChunks(inputs), options, {
+      counts: new Map(),
+      patternReader: createPatternReader(),
+    });
     let sequenceChecker: ReturnType<typeof createSequenceChecker> | undefined;
     let sequenceError: InputError | undefined;
     const add = (event: TraceEvent): void => {

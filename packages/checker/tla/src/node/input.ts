@@ -36,11 +36,12 @@ export interface Input {
 }
 
 export interface ChunkOptions {
-  /** Whether many inputs are read at once. A file then has small chunks, and holds no descriptor between them. */
-  readonly isOneOfMany?: boolean;
+  readonly chunkBytes?: number;
+  /** Whether a file is closed between its chunks, so that any number of files can be read at once. */
+  readonly reopens?: boolean;
 }
 
-const [largeChunkBytes, smallChunkBytes] = [1024 * 1024, 8 * 1024];
+const defaultChunkBytes = 1024 * 1024;
 
 /**
  * Opens a path, or standard input for `-`. Gzip and UTF-16 are detected from the first bytes. No descriptor is held
@@ -54,22 +55,28 @@ export function openInput(path: string): Input {
   const reads = new Set<AbortController>();
   let isCompressed = false;
 
-  function rawBytes(signal: AbortSignal, isOneOfMany: boolean): AsyncIterable<Uint8Array> {
+  function rawBytes(signal: AbortSignal, chunkBytes: number, reopens: boolean): AsyncIterable<Uint8Array> {
     if (isStandardInput) return addAbortSignal(signal, process.stdin);
     if (stats?.isFIFO() === true) return readPipe(path, signal);
-    if (isOneOfMany && stats?.isFile() === true) return readReopening(path, stats);
-    return createReadStream(path, { highWaterMark: largeChunkBytes, signal });
+    if (reopens && stats?.isFile() === true) return readReopening(path, stats, chunkBytes);
+    return createReadStream(path, { highWaterMark: chunkBytes, signal });
   }
 
-  async function* chunks({ isOneOfMany = false }: ChunkOptions = {}): AsyncGenerator<Uint8Array> {
+  async function* chunks({
+    chunkBytes = defaultChunkBytes,
+    reopens = false,
+  }: ChunkOptions = {}): AsyncGenerator<Uint8Array> {
     const read = new AbortController();
     reads.add(read);
-    const raw = streamInput({ path, name, close: () => read.abort() }, rawBytes(read.signal, isOneOfMany));
+    const raw = streamInput(
+      { path, name, close: () => read.abort() },
+      rawBytes(read.signal, chunkBytes, reopens),
+    );
     let length = 0;
     try {
       isCompressed = await startsWithGzip(raw);
       for await (const chunk of utf8Bytes(
-        isCompressed ? gunzip(raw.chunks(), isOneOfMany ? smallChunkBytes : largeChunkBytes) : raw.chunks(),
+        isCompressed ? gunzip(raw.chunks(), chunkBytes) : raw.chunks(),
         name,
       )) {
         length += chunk.length;
@@ -93,11 +100,15 @@ export function openInput(path: string): Input {
   return { path, name, canReopen: true, isGzipFile: () => isCompressed, peek: chunks, chunks, close };
 }
 
-async function* readReopening(file: string, { ino }: BigIntStats): AsyncGenerator<Uint8Array> {
+async function* readReopening(
+  file: string,
+  { ino }: BigIntStats,
+  chunkBytes: number,
+): AsyncGenerator<Uint8Array> {
   for (let position = 0; ; ) {
-    // Synchronous calls are much cheaper for so few bytes, but timers and signals must get their turn.
+    // Synchronous calls are much cheaper for small chunks, but timers and signals must get their turn.
     await setImmediate();
-    const buffer = Buffer.allocUnsafe(smallChunkBytes);
+    const buffer = Buffer.allocUnsafe(chunkBytes);
     const descriptor = openSync(file, 'r');
     let length: number;
     try {

@@ -8,6 +8,13 @@ const place = { file: 'log', line: 3 };
 const pattern = (json: string): ReturnType<typeof readPattern> =>
   readPattern(JSON.parse(json) as Json, 'state.x', place);
 
+it.each(['-0', '999', '1000', '-1000', '1000007', '20030040', '9007199254740991'])(
+  '%s matches itself',
+  (text) => {
+    expect(matches(pattern(text), Number(text) + 0)).toBe(true);
+  },
+);
+
 /** Returns the error message for JSON that is not a valid value. */
 function errorFor(json: string): string {
   try {

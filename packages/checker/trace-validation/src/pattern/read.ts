@@ -36,7 +36,9 @@ function readPlain(json: Json, levels = 8): Pattern | undefined {
     return { type: 'whole', value: json, key: key(json), json };
   // Adding 0 turns -0 into 0.
   if (typeof json === 'number')
-    return Number.isSafeInteger(json) ? { type: 'whole', value: json + 0, key: key(json), json } : undefined;
+    return Number.isSafeInteger(json)
+      ? { type: 'whole', value: json + 0, key: integerText(json), json }
+      : undefined;
   if (levels === 0 || json?.constructor !== Object) return undefined;
   const names = Object.keys(json);
   // An array that is pushed to reserves room for 17 elements.
@@ -48,6 +50,15 @@ function readPlain(json: Json, levels = 8): Pattern | undefined {
     entries[i] = entry(name, pattern);
   }
   return { type: 'at', json, entries };
+}
+
+const digitGroups: readonly string[] = Array.from({ length: 1000 }, (_, n) => `${1000 + n}`.slice(1));
+
+/** Equals `String(n)`, which is slow for numbers that rarely recur: V8 caches each result, in its old generation. */
+function integerText(n: number): string {
+  if (n < 1000) return `${n}`;
+  const group = n % 1000;
+  return integerText((n - group) / 1000) + (digitGroups[group] as string);
 }
 
 function readPart(json: Json, field: string, place: Place): Pattern {

@@ -102,6 +102,8 @@ export class LineSplitter {
   #completeEnd = 0;
   #next = 0;
   #chunk: Uint8Array = new Uint8Array();
+  /** The complete lines in the buffer, once they are needed. Empty unless they are ASCII. */
+  #asciiText: string | undefined;
   readonly #file: string;
   readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   readonly #keepsBytes: boolean;
@@ -142,6 +144,7 @@ export class LineSplitter {
   #fill(): boolean {
     if (this.#completeEnd > 0) this.buffer.copyWithin(0, this.#completeEnd, this.#length);
     const from = this.#length - this.#completeEnd;
+    this.#asciiText = undefined;
     this.#next = 0;
     this.#completeEnd = 0;
     this.#length = from;
@@ -175,6 +178,17 @@ export class LineSplitter {
     const bytes = this.buffer.subarray(this.from, this.to);
     const text = this.#decode(bytes);
     return text === undefined ? this.#invalidLine(bytes, false) : this.#lineOf(text, false);
+  }
+
+  /** Like `text`, but faster. No part of the result should be kept, because it holds on to the lines around it. */
+  transientText(): Line | undefined {
+    if (this.#asciiText === undefined) {
+      const text = this.#decode(this.buffer.subarray(0, this.#completeEnd));
+      this.#asciiText = text?.length === this.#completeEnd ? text : '';
+    }
+    return this.#asciiText === ''
+      ? this.text()
+      : this.#lineOf(this.#asciiText.slice(this.from, this.to), false);
   }
 
   #invalidLine(bytes: Uint8Array, isUnterminated: boolean): Line {

@@ -130,7 +130,7 @@ function readLine(
     reader.addFastPathEvent(process, event.seq, event.place);
     batch.push(event);
   } else {
-    const line = lines.text();
+    const line = lines.transientText();
     const events = line === undefined ? [] : reader.line(line);
     for (const event of events) batch.push(event);
     if (events.length === 1) fastParser?.cacheEvent(buffer, start, end, events[0] as TraceEvent);
