@@ -97,8 +97,7 @@ export function compileLowered(
   const lowered =
     queryFormals === undefined ? withSymmetry : specializeForQueries(withSymmetry, queryFormals);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
-  const followsTraces = queryFormals !== undefined;
-  const program = emitProgram(lowered, { labels, countSteps, memo, followsTraces, operatorNames });
+  const program = emitProgram(lowered, { labels, countSteps, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values: program, packed: undefined };
   const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });

@@ -1,6 +1,7 @@
 import { type Operation, predicate, pure } from '../builtins/operation.js';
 import { earlyReadRemedy } from '../diagnose/unassigned.js';
 import { typeRemedy } from '../diagnose/values.js';
+import { readOperations } from '../incremental/reads.js';
 import type { Span } from '../parse/syntax.js';
 import { queryOperations } from '../plan/query/operators.js';
 import { fail, overflow, requireInteger } from '../values/errors.js';
@@ -108,7 +109,7 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
       arities: [2, 0, 0, 0],
     },
     ...Object.fromEntries(
-      queryOperations.map(([name, run]): [string, Operation] => [
+      [...queryOperations, ...readOperations].map(([name, run]): [string, Operation] => [
         name,
         { run, arities: new Array<number>(run.length).fill(0), hasEffects: true },
       ]),

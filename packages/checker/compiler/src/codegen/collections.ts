@@ -1,8 +1,17 @@
 import { isNondeterministic } from '../ir/analysis.js';
-import { builtin, constant, type Formula, type FormulaBound, splitBounds } from '../ir/formula.js';
+import {
+  builtin,
+  constant,
+  type Formula,
+  type FormulaBound,
+  localUse,
+  newLocal,
+  splitBounds,
+} from '../ir/formula.js';
 import { subformulas } from '../ir/traverse.js';
 import { cachedByOperands } from './caching.js';
-import { declareLocal } from './definitions.js';
+import { bindElement, declareLocal } from './definitions.js';
+import { candidatesCode, declareLoop, mayBeLarge, type Selection } from './incremental.js';
 import { patchCode } from './patches.js';
 import { arrayCode, asConcrete, asValue, type CodeWriter, type Render } from './writer.js';
 
@@ -22,10 +31,8 @@ export function boundSetsCode(
   });
 }
 
-function bindElement(w: CodeWriter, { locals, tuple, span }: FormulaBound, element: string): void {
-  const items = tuple && w.temporary(w.call('elementsOfTuple', element, String(locals.length), span));
-  for (const [index, local] of locals.entries())
-    w.push(`const ${declareLocal(w, local)} = ${items === false ? element : `${items}[${index}]`};`);
+function iterableCode(w: CodeWriter, set: Formula): string {
+  return w.call('requireIterable', w.value(set), set.span);
 }
 
 /**
@@ -37,19 +44,26 @@ export function writeLoops(
   w: CodeWriter,
   bounds: readonly FormulaBound[],
   write: (element: string, label: string) => void,
+  select?: () => Selection | undefined,
 ): void {
-  const lists = boundSetsCode(w, bounds, elementsCode);
+  const selection = w.isIncremental && bounds.some(({ set }) => mayBeLarge(w, set)) ? select?.() : undefined;
+  const sources = boundSetsCode(w, bounds, selection === undefined ? elementsCode : iterableCode);
+  const patterns = splitBounds(bounds);
   const label = w.fresh('loop');
   let element = '';
   w.push(`${label}: {`);
-  for (const [position, bound] of [...splitBounds(bounds).entries()].toReversed()) {
-    const [list, index] = [lists[position], w.fresh('i')];
+  for (const [position, bound] of [...patterns.entries()].toReversed()) {
+    const [source, index] = [sources[position] as string, w.fresh('i')];
+    const list =
+      selection === undefined
+        ? source
+        : w.temporary(candidatesCode(w, patterns.slice(0, position + 1), source, selection), 's');
     w.push(`for (let ${index} = 0; ${index} < ${list}.length; ${index}++) {`);
     element = `${list}[${index}]`;
     bindElement(w, bound, element);
   }
   write(element, label);
-  w.push(...lists.map(() => '}'), '}');
+  w.push(...sources.map(() => '}'), '}');
 }
 
 /** A loop of Init, which `loops` (an `InitLoops`) streams. */
@@ -79,17 +93,24 @@ export function elementFunction(
   });
 }
 
-export function writeQuantifier(w: CodeWriter, { op, bounds, body }: Formula<'forall' | 'exists'>): string {
+export function writeQuantifier(
+  w: CodeWriter,
+  { op, bounds, body, span }: Formula<'forall' | 'exists'>,
+): string {
   const isForAll = op === 'forall';
   const result = w.fresh('b');
   w.push(`let ${result} = ${isForAll};`);
-  writeLoops(w, bounds, (_, label) =>
-    w.push(
-      `if (${isForAll ? '!' : ''}${w.boolean(body)}) {`,
-      `${result} = ${!isForAll};`,
-      `break ${label};`,
-      '}',
-    ),
+  writeLoops(
+    w,
+    bounds,
+    (_, label) =>
+      w.push(
+        `if (${isForAll ? '!' : ''}${w.boolean(body)}) {`,
+        `${result} = ${!isForAll};`,
+        `break ${label};`,
+        '}',
+      ),
+    () => ({ test: isForAll ? builtin('~', [body], span) : body, stopsAtFirst: true, span }),
   );
   return result;
 }
@@ -98,8 +119,12 @@ export function writeQuantifier(w: CodeWriter, { op, bounds, body }: Formula<'fo
 export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choose'>): string {
   const result = w.fresh('chosen');
   w.push(`let ${result};`);
-  writeLoops(w, [bound], (element, label) =>
-    w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
+  writeLoops(
+    w,
+    [bound],
+    (element, label) =>
+      w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
+    () => ({ test: body, stopsAtFirst: true, span }),
   );
   const failure = w.call(
     'fail',
@@ -128,6 +153,13 @@ export function writeEnumeration(w: CodeWriter, formula: Formula<'set' | 'tuple'
 /** `{x \in S : P}` */
 export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filter'>): string {
   const test = elementFunction(w, [bound], (inner) => inner.boolean(body));
+  const call = declareLoop(w, 'filter', bound, body, span);
+  if (call !== undefined) {
+    const [set, holds] = [w.fresh('s'), w.fresh('holds')];
+    // Statements would be evaluated ahead of the operands to the left, and so could change which error comes first.
+    const filtered = `${call('filter', set, holds)} ?? ${w.call('filterOf', set, holds, span)}`;
+    return `((${set}, ${holds}) => ${filtered})(${w.value(bound.set)}, ${test})`;
+  }
   return w.call('filterOf', w.value(bound.set), seededIfRandom(w, body, test), span);
 }
 
@@ -138,7 +170,19 @@ function seededIfRandom(w: CodeWriter, body: Formula, code: string): string {
 
 /** `{e : x \in S}` */
 export function writeMap(w: CodeWriter, formula: Formula<'map'>): string {
-  return w.temporary(w.call('setOf', writeElementArray(w, formula, asConcrete), formula.span));
+  const { body, span } = formula;
+  const scan = (bounds: readonly FormulaBound[]): string =>
+    w.call('setOf', writeElementArray(w, { ...formula, bounds }, asConcrete), span);
+  const [bound, second] = splitBounds(formula.bounds) as [FormulaBound, FormulaBound?];
+  const call = second === undefined ? declareLoop(w, 'map', bound, body, span) : undefined;
+  if (call === undefined) return w.temporary(scan(formula.bounds));
+  const local = newLocal(w.lowering, 'set');
+  const [set, result] = [declareLocal(w, local), w.fresh('t')];
+  w.push(`const ${set} = ${w.value(bound.set)};`, `let ${result} = ${call('result', set)};`);
+  w.block(`if (${result} === undefined)`, () =>
+    w.push(`${result} = ${scan([{ ...bound, set: localUse(local, bound.set.span) }])};`),
+  );
+  return result;
 }
 
 /** An array of the elements of `{a, b}` or `{e : x \in S}`. By default, lazy sets among them are not enumerated. */

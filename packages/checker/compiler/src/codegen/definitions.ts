@@ -1,5 +1,13 @@
 import { hashOfKey } from '@synod/tla';
-import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
+import {
+  call,
+  type Definition,
+  type Formula,
+  type FormulaBound,
+  type Local,
+  localUse,
+  newLocal,
+} from '../ir/formula.js';
 import { readsTlcGet } from '../lower/tlc-get.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { maxKeys } from '../values/result-cache.js';
@@ -117,6 +125,13 @@ export function declareLocal(w: CodeWriter, local: Local, mayBeThunk: boolean = 
   const text = w.fresh(local.name);
   w.locals.set(local, { name: text, mayBeThunk });
   return text;
+}
+
+/** Binds the name or the tuple pattern of a bound to an element. */
+export function bindElement(w: CodeWriter, { locals, tuple, span }: FormulaBound, element: string): void {
+  const items = tuple && w.temporary(w.call('elementsOfTuple', element, String(locals.length), span));
+  for (const [index, local] of locals.entries())
+    w.push(`const ${declareLocal(w, local)} = ${items === false ? element : `${items}[${index}]`};`);
 }
 
 /** Allocates the parameters of a definition's function, in calling order. */

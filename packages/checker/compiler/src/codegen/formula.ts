@@ -4,7 +4,7 @@ import { cheapConjunctsFirst } from '../ir/hoist-guards.js';
 import { checkComposition } from '../ir/instance-variables.js';
 import { expandUnchanged } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
-import { cachedCall, cachedLoop, comparedValueCode, constantBody } from './caching.js';
+import { cachedByOperands, cachedCall, cachedLoop, comparedValueCode, constantBody } from './caching.js';
 import {
   isLazyFunction,
   writeApply,
@@ -27,6 +27,7 @@ import {
   writePrimed,
 } from './definitions.js';
 import { inlinedForEnabled, writeEnabledWithInstances, writeInstanceVariable } from './enabled.js';
+import { declareSetOperation } from './incremental.js';
 import { writeCompose } from './plan.js';
 import {
   asBoolean,
@@ -242,6 +243,9 @@ function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
       );
     return printingOperators.has(name) ? printableCode(w, argument) : w.value(argument);
   });
+  const operation = declareSetOperation(w, formula);
+  if (operation !== undefined)
+    return cachedByOperands(w, formula, operands, (sets) => `${operation}(${sets.join(', ')})`);
   const run = `run[${JSON.stringify(name)}]`;
   return cachedOperators.has(name) ? cachedCall(w, formula, run, operands) : w.call(run, ...operands, span);
 }

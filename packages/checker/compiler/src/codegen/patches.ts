@@ -1,4 +1,4 @@
-import type { Formula, Local } from '../ir/formula.js';
+import { type Formula, isSamePath, type Local } from '../ir/formula.js';
 import { arrayCode, type CodeWriter } from './writer.js';
 
 /** The body of `[x \in S |-> e]` is `base[x]`, unless x is one of `points`, is in one of `sets`, or is new. */
@@ -46,14 +46,4 @@ function patchOf(w: CodeWriter, body: Formula, local: Local): Patch | undefined 
 
 function isDomainOf(set: Formula, f: Formula): boolean {
   return set.op === 'builtin' && set.name === 'DOMAIN' && isSamePath(set.arguments[0] as Formula, f);
-}
-
-/** Whether two formulas are the same name, or the same selection from it, such as `store[n].keys`. */
-function isSamePath(a: Formula, b: Formula): boolean {
-  if (a.op === 'apply' && b.op === 'apply')
-    return isSamePath(a.function, b.function) && isSamePath(a.argument, b.argument);
-  if (a.op === 'call' && b.op === 'call') return a.definition === b.definition && a.arguments.length === 0;
-  if (a.op === 'variable' && b.op === 'variable') return a.index === b.index;
-  if (a.op === 'local' && b.op === 'local') return a.local === b.local;
-  return a.op === 'constant' && b.op === 'constant' && a.value === b.value;
 }

@@ -1,11 +1,13 @@
 import { earlyReadRemedy, unassignedRemedy } from '../diagnose/unassigned.js';
-import type { Formula, Local } from '../ir/formula.js';
+import { completionTest, leadingTest } from '../incremental/plan-tests.js';
+import { builtin, type Formula, type Local } from '../ir/formula.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
 import { splitDisjuncts } from '../plan/split.js';
 import { infiniteSets, writeInitLoop, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
+import { type Selection } from './incremental.js';
 import { writeProcedureStep } from './procedure.js';
 import { prunedBound } from './subsets.js';
 import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
@@ -43,7 +45,12 @@ export function writePlan(context: PlanContext, plan: Plan): void {
     case 'each':
       if (context.loops !== undefined)
         return writeInitLoop(w, context.loops, plan.bound, () => writePlan(context, plan.next));
-      return writeLoops(w, [prunedBound(w, plan)], () => writePlan(context, plan.next));
+      return writeLoops(
+        w,
+        [prunedBound(w, plan)],
+        () => writePlan(context, plan.next),
+        () => enabledElements(w, plan),
+      );
     case 'every':
       return writeEvery(context, plan);
     case 'either':
@@ -83,6 +90,18 @@ export function writePlan(context: PlanContext, plan: Plan): void {
   }
 }
 
+function enabledElements(w: CodeWriter, { next, span }: Plan<'each'>): Selection | undefined {
+  const test = leadingTest(next, w.analysis);
+  return test.op === 'constant' ? undefined : { test, stopsAtFirst: false, span };
+}
+
+/** An element that satisfies `\A` in several ways repeats each successor. TLC counts the repetitions; a trace does not. */
+function blockingElements(w: CodeWriter, plan: Plan<'every'>): Selection | undefined {
+  const { span } = plan;
+  const test = w.followsTraces ? completionTest(plan) : undefined;
+  return test && { test: builtin('~', [test], span), stopsAtFirst: true, span };
+}
+
 function writeIncomplete(context: PlanContext, plan: Plan<'incomplete'>): void {
   const { w, onState, keptVariables } = context;
   const { variables, label, message, span } = plan;
@@ -116,9 +135,14 @@ function writeEvery(context: PlanContext, plan: Plan<'every'>): void {
   const [name, index, combinations] = [w.fresh('every'), w.fresh('i'), w.fresh('all')];
   const locals = plan.bounds.flatMap((bound) => bound.locals);
   w.push(`const ${combinations} = [];`);
-  writeLoops(w, plan.bounds, () => {
-    w.push(`${combinations}.push(${arrayCode(locals.map((local) => w.locals.get(local)?.name))});`);
-  });
+  writeLoops(
+    w,
+    plan.bounds,
+    () => {
+      w.push(`${combinations}.push(${arrayCode(locals.map((local) => w.locals.get(local)?.name))});`);
+    },
+    () => blockingElements(w, plan),
+  );
   w.block(`function ${name}(${index})`, () => {
     w.block(`if (${index} === ${combinations}.length)`, () => {
       writePlan(context, plan.next);

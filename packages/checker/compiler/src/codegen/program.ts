@@ -70,8 +70,6 @@ export interface EmitOptions {
   readonly countSteps?: boolean | undefined;
   /** Whether results are memoized by read set. The default is true. */
   readonly memo?: boolean | undefined;
-  /** Whether the engine follows traces, whose states may be large but change little from step to step. */
-  readonly followsTraces?: boolean;
   /** The operators that can be looked up by name. The default is all of them. */
   readonly operatorNames?: ReadonlySet<string> | undefined;
 }
@@ -84,7 +82,7 @@ export interface EmitOptions {
  */
 export function emitProgram(
   lowered: Lowered,
-  { labels, countSteps = false, memo = true, followsTraces = false, operatorNames }: EmitOptions,
+  { labels, countSteps = false, memo = true, operatorNames }: EmitOptions,
 ): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
@@ -95,6 +93,8 @@ export function emitProgram(
     memo &&
     !hasEffects &&
     !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: unknownSpan });
+  // The states of a trace may be large, but change little from step to step.
+  const followsTraces = formulas.some(isQuery);
   const isIncremental = memo && (followsTraces || isStressTest);
   // The query operators only select steps, so no set depends on them.
   const hasOwnEffects = hasEffects && formulas.some((formula) => hasOwnEffect(formula, lowering.facts));
@@ -104,7 +104,7 @@ export function emitProgram(
     ({ body }) => computeReadSet(body, readSetContext, new Set()).applied,
   );
   const write = (generate: (w: CodeWriter) => string): Code => {
-    const writer = createWriter({ lowering, variables, sets, texts, memo, isIncremental });
+    const writer = createWriter({ lowering, variables, sets, texts, memo, isIncremental, followsTraces });
     const text = generate(writer);
     // Drop the cached analysis, which would only take up memory during the search.
     lowering.facts = new StaticAnalysis();
@@ -161,10 +161,13 @@ function hasSideEffect(formula: Formula): boolean {
   return formula.op === 'builtin' && operations.get(formula.name)?.hasEffects === true;
 }
 
+function isQuery(formula: Formula): boolean {
+  return formula.op === 'builtin' && queryOperations.some(([name]) => name === formula.name);
+}
+
 function hasOwnEffect(formula: Formula, analysis: StaticAnalysis): boolean {
-  const isQuery = formula.op === 'builtin' && queryOperations.some(([name]) => name === formula.name);
-  return isQuery
-    ? formula.arguments.some((operand) => hasOwnEffect(operand, analysis))
+  return isQuery(formula)
+    ? subformulas(formula).some((operand) => hasOwnEffect(operand, analysis))
     : analysis.hasEffects(formula);
 }
 

@@ -21,6 +21,8 @@ import {
 } from '../builtins/sets.js';
 import { operations, requireBoolean } from '../builtins/table.js';
 import { lazily } from '../cache.js';
+import { IncrementalLoop, isLargeSet } from '../incremental/loop.js';
+import { incrementalSetOperation } from '../incremental/set-operations.js';
 import type { Span } from '../parse/syntax.js';
 import { patchedFunction } from '../trees/updates.js';
 import { withContext } from '../values/context.js';
@@ -43,6 +45,12 @@ import {
 function elementsOfTuple(value: ConcreteValue, length: number, span: Span): readonly ConcreteValue[] {
   if (isTuple(value) && value.items.length === length) return value.items;
   return fail(span, `expected a tuple of ${length} elements, got ${show(value)}`);
+}
+
+/** Fails as `elementsOf` does, but without flattening a large set. */
+function requireIterable(set: Value, span: Span): Value {
+  if (!isLargeSet(set)) elementsOf(set, span);
+  return set;
 }
 
 /** `value \in low..high` */
@@ -124,6 +132,10 @@ export const runtime: Readonly<Record<string, unknown>> = {
   isBetween,
   lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),
   functionFrom,
+  IncrementalLoop,
+  incrementalSetOperation,
+  isLargeSet,
+  requireIterable,
   keyOf,
   ResultCache,
 };

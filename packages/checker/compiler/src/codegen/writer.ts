@@ -67,6 +67,8 @@ export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | '
   readonly memo?: boolean;
   /** Whether large values are trees, so that formulas can be evaluated on just the parts that have changed. */
   readonly isIncremental?: boolean;
+  /** Whether the engine follows traces, for which the number of times that a successor is generated is irrelevant. */
+  readonly followsTraces?: boolean;
 }
 
 /**
@@ -79,6 +81,7 @@ export class CodeWriter {
   readonly sets: ReadonlySet<number>;
   readonly memo: boolean;
   readonly isIncremental: boolean;
+  readonly followsTraces: boolean;
   readonly order: ReturnType<typeof stringOrder>;
   /** Dispatches on the kind of formula. It is injected to avoid an import cycle. */
   readonly write: (w: CodeWriter, formula: Formula, render: Render) => string;
@@ -106,7 +109,15 @@ export class CodeWriter {
   readonly constants: Map<string, number> = new Map();
 
   constructor(
-    { lowering, variables, sets, texts, memo = true, isIncremental = false }: CodegenInput,
+    {
+      lowering,
+      variables,
+      sets,
+      texts,
+      memo = true,
+      isIncremental = false,
+      followsTraces = false,
+    }: CodegenInput,
     write: CodeWriter['write'],
   ) {
     this.lowering = lowering;
@@ -114,6 +125,7 @@ export class CodeWriter {
     this.variables = variables;
     this.sets = sets;
     this.memo = memo;
+    this.followsTraces = followsTraces;
     this.isIncremental = isIncremental;
     this.order = stringOrder(texts);
     this.write = write;

@@ -231,3 +231,14 @@ export const specialForms: ReadonlyMap<string, SpecialForm> = new Map<string, Sp
   ['/\\', (span, left, right) => ({ op: 'and', items: [left, right], span })],
   ['\\/', (span, left, right) => ({ op: 'or', items: [left, right], span })],
 ]);
+
+/** Whether two formulas are the same name, or the same selection from it, such as `store[n].keys`. */
+export function isSamePath(a: Formula, b: Formula): boolean {
+  if (a.op === 'apply' && b.op === 'apply')
+    return isSamePath(a.function, b.function) && isSamePath(a.argument, b.argument);
+  if (a.op === 'prime' && b.op === 'prime') return isSamePath(a.of, b.of);
+  if (a.op === 'call' && b.op === 'call') return a.definition === b.definition && a.arguments.length === 0;
+  if (a.op === 'variable' && b.op === 'variable') return a.index === b.index;
+  if (a.op === 'local' && b.op === 'local') return a.local === b.local;
+  return a.op === 'constant' && b.op === 'constant' && a.value === b.value;
+}

@@ -2,7 +2,7 @@ import { EvaluationError } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import { compare } from '../values/compare.js';
 import { domainOf, positionIn, shapeOn, tupleShape } from '../values/intern-table.js';
-import { concrete, equal } from '../values/primitives.js';
+import { concrete, equal, setOf } from '../values/primitives.js';
 import {
   type ConcreteValue,
   countOf,
@@ -19,7 +19,7 @@ import { concatTrees, searchTree, sliceTree, spliceTree, treeItem } from './tree
 // Operations that change a small part of a tree. Those that can return undefined do so if they do not apply, or if they
 // fail. The caller then takes the general path, which decides what the error is.
 
-function unlessFailing<Result>(compute: () => Result): Result | undefined {
+export function unlessFailing<Result>(compute: () => Result): Result | undefined {
   try {
     return compute();
   } catch (error) {
@@ -29,12 +29,44 @@ function unlessFailing<Result>(compute: () => Result): Result | undefined {
 }
 
 /** Beyond this many changes, building a new tree is faster. */
-function maxChanges({ size }: Tree): number {
+export function maxChanges({ size }: Tree): number {
   return 8 + size / 16;
 }
 
 function isSmallChange(large: InternedValue, small: InternedValue): boolean {
   return large.tree !== undefined && countOf(small) <= maxChanges(large.tree);
+}
+
+/** @param changes whether each of some values is to be an element */
+export function withChanges(
+  set: InternedValue,
+  changes: ReadonlyMap<ConcreteValue, boolean>,
+  span: Span,
+): InternedValue {
+  if (changes.size === 0) return set;
+  let { tree } = set;
+  if (tree === undefined || changes.size > maxChanges(tree)) {
+    const elements = set.items.filter((element) => !changes.has(element));
+    for (const [element, isMember] of changes) if (isMember) elements.push(element);
+    return setOf(elements, span);
+  }
+  for (const [element, isMember] of changes) {
+    const position = searchTree(tree, element, compare, span);
+    if (isMember && position < 0) tree = spliceTree(tree, -1 - position, 0, element);
+    if (!isMember && position >= 0) tree = spliceTree(tree, position, 1);
+  }
+  return fromTree(tree);
+}
+
+/** Rebuilds a subset from the nodes of its superset, if it lacks few elements, as in `s' = {x \in s : x.id # id}`. */
+export function shareNodes(subset: InternedValue, set: InternedValue): void {
+  let tree = set.tree as Tree;
+  if (subset === set || subset.tree === undefined || tree.size - subset.tree.size > 16) return;
+  diffSets(set, subset, (_element, _isAdded, position) => {
+    tree = spliceTree(tree, position, 1);
+    return true;
+  });
+  fromSlice(tree, subset.shape);
 }
 
 /** `left \cup right`, if one set adds few elements to the other. */
@@ -62,14 +94,9 @@ export function treeDifference(
   span: Span,
 ): InternedValue | undefined {
   if (!isSmallChange(set, removed)) return undefined;
-  return unlessFailing(() => {
-    let tree = set.tree as Tree;
-    for (const element of removed.items) {
-      const position = searchTree(tree, element, compare, span);
-      if (position >= 0) tree = spliceTree(tree, position, 1);
-    }
-    return fromTree(tree);
-  });
+  return unlessFailing(() =>
+    withChanges(set, new Map(removed.items.map((element) => [element, false])), span),
+  );
 }
 
 /** The elements of `set \cap other`, if `other` is small. */

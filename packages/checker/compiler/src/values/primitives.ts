@@ -168,7 +168,7 @@ function force(value: LazySet | LazyFunction, span: Span): InternedValue {
 }
 
 /** @param isIteration whether TLC would iterate over the set without materializing it */
-function enumerateSet(value: LazySet, span: Span, isIteration = false): InternedValue {
+export function enumerateSet(value: LazySet, span: Span, isIteration: boolean = false): InternedValue {
   const { enumerate, size, bounds } = value.description;
   // A derived set may have to be enumerated to find its size.
   const count = value.enumerated === undefined ? size() : countOf(value.enumerated);

@@ -1,0 +1,179 @@
+import { itemOf } from '../builtins/functions.js';
+import { filterOf } from '../builtins/sets.js';
+import { isStressTest } from '../platform.js';
+import { maxFlatSize } from '../trees/store.js';
+import {
+  elementsOf,
+  enumerateSet,
+  maxEnumeratedSize,
+  maxIteratedSize,
+  sizeOf,
+} from '../values/primitives.js';
+import { recordScan, scanItems } from '../values/scans.js';
+import {
+  type ConcreteValue,
+  countOf,
+  type InternedValue,
+  isEnumerated,
+  LazySet,
+  type Value,
+} from '../values/types.js';
+import { type InputValues, type Loop, View } from './view.js';
+import { Affected } from './watch-lists.js';
+
+/** A loop such as that over `log[n]` needs a view for each n. */
+const maxViews = 32;
+const maxIdleUses = 1024;
+/** An update that affects no more elements than this never calls for another view. */
+const smallCost = isStressTest ? 4 : 16;
+
+/** How much slower an element is in a view than in a plain scan. */
+const overhead = isStressTest ? 0 : 6;
+/** Views may cost this many scans more than they have saved. Then the loop pauses them. */
+const maxCredit = 256;
+const usesPerPause = isStressTest ? 1 : 1024;
+
+type Thunks = readonly (() => Value)[];
+
+/** Whether a set is a tree, or can cheaply be enumerated as one. */
+export function isLargeSet(set: Value): boolean {
+  if (!(set instanceof LazySet)) return isEnumerated(set) && set.tree !== undefined;
+  if (set.enumerated === undefined && set.description.bounds === undefined) return false;
+  const size = sizeOf(set.enumerated ?? set);
+  return size > maxFlatSize && size <= maxIteratedSize;
+}
+
+/** One loop of a specification, with its views. The methods require {@link isLargeSet}. */
+export class IncrementalLoop {
+  readonly #loop: Loop;
+  #views: View[] = [];
+  #uses = 0;
+  #pausedUntil = 0;
+  #credit = maxCredit;
+  /** The cost of the large updates since the last view was created. */
+  #debt = 0;
+
+  constructor(kind: Loop['kind'], body: Loop['body'], span: Loop['span']) {
+    this.#loop = { kind, body, span };
+  }
+
+  /** The elements that the original loop must visit, in order. For the others, its test is FALSE and cannot fail. */
+  candidates(set: Value, inputs: Thunks, stopsAtFirst: boolean): readonly ConcreteValue[] {
+    const view = this.#viewOf(set, inputs);
+    if (view === undefined) return elementsOf(set, this.#loop.span);
+    const { result, undecided } = view;
+    return stopsAtFirst && undecided.size === 0 && countOf(result) > 1
+      ? [itemOf(result, 0)]
+      : scanItems(result, this.#loop.span);
+  }
+
+  /** The value of a comprehension, or undefined if the original loop must compute it. */
+  result(set: Value, inputs: Thunks): InternedValue | undefined {
+    const view = this.#viewOf(set, inputs);
+    return view?.undecided.size === 0 ? view.result : undefined;
+  }
+
+  /** `{x \in set : holds(x)}` */
+  filter(set: Value, inputs: Thunks, holds: (element: Value) => boolean): Value {
+    if (!(set instanceof LazySet)) return this.result(set, inputs) ?? filterOf(set, holds, this.#loop.span);
+    // It stays lazy, because a lazy set differs from an enumerated one in its errors.
+    const filtered = filterOf(set, holds, this.#loop.span) as LazySet;
+    const { size: generalSize } = filtered.description;
+    // Enumerating a set starts by asking for its size. A membership test needs no view.
+    const size = (): number => {
+      if (sizeOf(set) <= maxEnumeratedSize) filtered.enumerated ??= this.result(set, inputs);
+      return generalSize();
+    };
+    Object.assign(filtered.description, { size });
+    return filtered;
+  }
+
+  #viewOf(source: Value, inputs: Thunks): View | undefined {
+    if (++this.#uses <= this.#pausedUntil) return undefined;
+    const set =
+      source instanceof LazySet ? enumerateSet(source, this.#loop.span, true) : (source as InternedValue);
+    // The views are detached meanwhile, so that neither recursion nor an interruption can expose a half-updated one.
+    const views = this.#views;
+    this.#views = [];
+    try {
+      const values = evaluatedOnDemand(inputs);
+      const view =
+        views.find((other) => other.distance(set, values) === 0) ??
+        this.#update(views, set, values) ??
+        this.#create(views, set, values);
+      view.lastUse = this.#uses;
+      this.#credit = Math.min(maxCredit, this.#credit + 1);
+      if (this.#credit < 0) this.#pause();
+      else this.#views = views;
+      return view;
+    } catch {
+      // The original loop reports the error, if it gets that far.
+      this.#pause();
+      return undefined;
+    }
+  }
+
+  /** Updates the nearest view, unless large updates have already cost as much as another view would. */
+  #update(views: View[], set: InternedValue, values: InputValues): View | undefined {
+    const maxCost = Math.max(smallCost, countOf(set) - this.#debt);
+    const isOnlyChoice = views.length === 1 && this.#debt === 0;
+    const view = isOnlyChoice ? views[0] : this.#nearest(views, set, values, maxCost);
+    if (view === undefined) return undefined;
+    const affected = new Affected(false, maxCost);
+    const isUpdated = view.update(set, values, affected);
+    if (affected.cost > smallCost) this.#debt += affected.cost;
+    this.#charge(Math.min(affected.cost, maxCost), set);
+    if (!isUpdated) views.splice(views.indexOf(view), 1);
+    return isUpdated ? view : undefined;
+  }
+
+  #nearest(views: View[], set: InternedValue, values: InputValues, maxCost: number): View | undefined {
+    views.sort((a, b) => a.distance(set, values) - b.distance(set, values));
+    for (let limit = smallCost; limit <= maxCost; limit *= 4) {
+      // The total cost of the dry runs stays near that of a scan.
+      for (const view of views.slice(0, Math.ceil(countOf(set) / limit))) {
+        const affected = new Affected(true, limit);
+        if (view.update(set, values, affected)) return view;
+        this.#charge(Math.min(affected.cost, limit) / 4, set);
+      }
+    }
+    return undefined;
+  }
+
+  #create(views: View[], set: InternedValue, values: InputValues): View {
+    views.sort((a, b) => b.lastUse - a.lastUse);
+    views.length = Math.min(
+      maxViews - 1,
+      views.filter(({ lastUse }) => this.#uses - lastUse < maxIdleUses).length,
+    );
+    // Any debt makes the next update begin with a dry run, which cannot spoil the only view.
+    this.#debt = Math.min(this.#debt, 1);
+    this.#charge(countOf(set), set);
+    const view = new View(this.#loop, set, values);
+    views.push(view);
+    return view;
+  }
+
+  #charge(elements: number, set: InternedValue): void {
+    recordScan(this.#loop.span, Math.floor(elements));
+    this.#credit -= (overhead * elements) / countOf(set);
+  }
+
+  #pause(): void {
+    this.#pausedUntil = this.#uses + usesPerPause;
+    this.#credit = maxCredit / 2;
+  }
+}
+
+function evaluatedOnDemand(inputs: Thunks): InputValues {
+  const values: (Value | undefined)[] = [];
+  return (index) => {
+    if (index in values) return values[index];
+    try {
+      return (values[index] = inputs[index]?.());
+    } catch {
+      // The original loop may never evaluate it.
+      return (values[index] = undefined);
+    }
+  };
+}

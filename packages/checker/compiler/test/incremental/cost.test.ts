@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { slowestScan } from '../../src/values/scans.js';
+import { type Follower, follow } from './follower.js';
+
+const steps = 1000;
+
+/** Takes the steps 1, 2, … of an action on x, and checks an invariant after each. The variable n is the last step. */
+async function run(init: string, action: string, invariant: string): Promise<Follower> {
+  const units = String.raw`VARIABLES x, n
+Range(f) == {f[k] : k \in DOMAIN f}
+IsSorted(s) == \A k \in 1..(Len(s) - 1) : s[k] <= s[k + 1]
+Init == n = 0 /\ x = ${init}
+Step(i) == n' = i /\ ${action}
+Next == \E i \in Nat : Step(i)
+Inv == ${invariant}`;
+  const follower = await follow(units, 'INVARIANT Inv');
+  for (let i = 1; i <= steps; i++) {
+    const [next] = follower.successors('Step', [i]);
+    if (next === undefined || follower.engine.invariants[0]?.holds(next, 0) !== true)
+      expect.fail(`step ${i}`);
+    follower.state = next;
+  }
+  return follower;
+}
+
+const send = String.raw`x' = x \cup {[acc |-> i % 3, bal |-> i]}`;
+const cases = String.raw`{} ; i \notin x /\ x' = (x \cup {i, -i}) \ {1 - i} ; x \subseteq Int /\ Cardinality(x) <= n + 1
+{} ; x' = x \cup {i} /\ x \subseteq x' ; x \subseteq 1..n /\ \A k \in x : k <= n
+<<{}, {}>> ; x' = [x EXCEPT ![1 + (i % 2)] = @ \cup {i}] ; x[1] \cap x[2] = {} /\ n \in x[1] \cup x[2]
+<<>> ; x' = Tail(x \o <<i, i>>) ; x \in Seq(0..n) /\ Head(x) > 0 /\ n \in DOMAIN x
+<<>> ; i \notin Range(x) /\ x' = SubSeq(x \o <<i, 0>>, 1, i) ; IsSorted(x)
+<<<<>>, <<>>>> ; x' = <<Append(x[1], i), Append(x[2], 2 * i)>> ; \A r \in 1..2 : IsSorted(x[r])
+<<<<>>, <<>>>> ; x' = <<x[1] \o <<0, 0>>, Append(x[2], 0)>> ; \A a, b \in 1..2, k \in 1..n : x[a][k] = x[b][k]
+<<>> ; x' = x @@ (ToString(i) :> i) ; x \in [DOMAIN x -> Nat] /\ \A k \in DOMAIN x : x[k] \in 1..n
+<<>> ; x' = [k \in DOMAIN x \cup {-i} |-> IF k = -i THEN i ELSE x[k]] ; \A k \in DOMAIN x : x[k] = -k
+[k \in 1..2000 |-> 0] ; x' = [k \in DOMAIN x \ {2 * i} |-> x[k]] ; \E k \in DOMAIN x : x[k] = 0
+[k \in 1..2000 |-> 0] ; x' = [x EXCEPT ![i] = 1] /\ \A k \in 1..2000 : x'[k] >= x[k] ; Cardinality({k \in 1..2000 : x[k] = 1}) = n
+{} ; ${send} /\ ~\E m \in x : m.acc = i % 3 /\ m.bal = i ; x \subseteq [acc : 0..2, bal : 1..n]
+{} ; ${send} /\ \A m \in x : m.acc = 7 \/ m.bal # i ; (CHOOSE m \in x : m.bal = n).acc = n % 3
+{[acc |-> 0, bal |-> 0]} ; \E m \in x : m.bal >= n /\ ${send} ; \A a \in 0..2 : Cardinality({m \in x : m.acc = a}) <= n`;
+
+it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) => {
+  const { heap } = await run(...(line.split(' ; ') as [string, string, string]));
+  const scan = heap.enter(slowestScan);
+  expect(scan?.elements ?? 0, scan?.span.text).toBeLessThan(10 * steps);
+  expect(heap.bytes).toBeLessThan(10_000 * steps);
+});
+
+it('names a formula that does scan', async () => {
+  const formula = String.raw`\A k \in x : k + n > 0`;
+  const { heap } = await run('{}', String.raw`x' = x \cup {i}`, formula);
+  const scan = heap.enter(slowestScan);
+  expect(scan?.span.text).toBe(formula);
+  expect(scan?.elements).toBeGreaterThan(400 * steps);
+});
