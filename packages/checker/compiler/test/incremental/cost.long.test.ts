@@ -16,8 +16,8 @@ Inv == ${invariant}`;
   const follower = await follow(units, 'INVARIANT Inv');
   for (let i = 1; i <= steps; i++) {
     const [next] = follower.successors('Step', [i]);
-    if (next === undefined || follower.engine.invariants[0]?.holds(next, 0) !== true)
-      expect.fail(`step ${i}`);
+    if (next === undefined || !follower.engine.invariants.every(({ holds }) => holds(next, 0)))
+      throw new Error(`step ${i} is rejected`);
     follower.state = next;
   }
   return follower;
