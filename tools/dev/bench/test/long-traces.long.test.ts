@@ -1,0 +1,190 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { type TraceReport, validateTraces } from '@synod/validate';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import {
+  overdrawnBank,
+  type Workload,
+  workloads,
+  writeModel,
+  writeTrace,
+} from '../src/inputs/long-traces.js';
+
+const bench = resolve(import.meta.dirname, '..');
+const main = resolve(bench, '../../trace/dist/bundle/main.js');
+const dir = mkdtempSync(join(tmpdir(), 'synod-long-traces-'));
+const [trace, cfg] = [join(dir, 'run.ndjson'), join(dir, 'run.cfg')];
+afterAll(() => rmSync(dir, { recursive: true }));
+
+/** Writes `trace` and `cfg`, and returns the options that select the model. */
+function generate(workload: Workload, events: number): readonly string[] {
+  writeTrace(trace, workload, events);
+  return writeModel(cfg, workload, events);
+}
+
+function write(name: string, lines: readonly string[]): string {
+  writeFileSync(join(dir, name), `${lines.join('\n')}\n`);
+  return join(dir, name);
+}
+
+/** Runs a program that prints the result of a validation. The timeout only catches a hang. */
+function reportOf(heapMb: number, args: readonly string[], input?: Buffer): TraceReport | undefined {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [`--max-old-space-size=${heapMb}`, ...args],
+    {
+      cwd: bench,
+      input,
+      encoding: 'utf8',
+      maxBuffer: 1e8,
+      timeout: 240_000,
+      killSignal: 'SIGKILL',
+    },
+  );
+  expect(status, stderr).toBeOneOf([0, 1]);
+  return JSON.parse(stdout).executions[0];
+}
+
+const validate = (heapMb: number, args: readonly string[], input?: Buffer) =>
+  reportOf(heapMb, [main, 'validate', ...args, '--strict', '--invariants', '--json'], input);
+
+const conforming = (events: number) => ({ verdict: 'conforms', events, matched: events });
+
+function expectDivergence(report: TraceReport | undefined, line: number, conjunct: RegExp): void {
+  expect(report).toMatchObject({ verdict: 'diverges', matched: line - 2, divergence: { first: { line } } });
+  expect(report?.divergence?.prefixes[0]?.next[0]?.conjuncts?.[0]?.text).toMatch(conjunct);
+}
+
+it.each([
+  ['bank', 100_000, 100],
+  ['oplog', 30_000, 150],
+  ['files', 30_000, 150],
+  ['store10000', 10_000, 150],
+  ['clocks', 19_000, 150],
+  ['clocks', 21_000, 150],
+] as const)('%s conforms for %d events in a heap of %d MB', (name, events, heapMb) => {
+  const model = generate(workloads[name], events);
+  expect(validate(heapMb, ['-', ...model], readFileSync(trace))).toMatchObject(conforming(events));
+});
+
+describe('a divergence with vector clocks', () => {
+  it('is explained at the end of a long trace', () => {
+    const model = generate({ ...workloads.clocks, lastParams: { total: 1e6 } }, 1901);
+    expectDivergence(validate(150, ['-', ...model], readFileSync(trace)), 1902, /^total <?= count/);
+  });
+
+  it('is reported while the trace is followed', async () => {
+    writeModel(cfg, workloads.clocks, 0);
+    const file = write('followed.ndjson', [
+      '{"trace":1,"spec":"Gossip","order":"clock"}',
+      '{"process":"p1","seq":0,"clock":{"p1":1},"action":"Add","params":[1,1]}',
+      '{"process":"p2","seq":0,"clock":{"p1":1,"p2":1},"action":"Learn","params":[2,1,1]}',
+      '{"process":"p1","seq":1,"clock":{"p1":2},"action":"Add","params":[1,9]}',
+      '{"process":"p2","seq":1,"clock":{"p1":2,"p2":2},"action":"Learn","params":[2,1,9]}',
+      '{"process":"p3","seq":0,"clock":{"p1":2,"p3":1},"action":"Learn","params":[3,1,9]}',
+      '{"process":"p4","seq":0,"clock":{"p1":2,"p4":1},"action":"Learn","params":[4,1,9]}',
+      '{"process":"p1","seq":2,"clock":{"p1":3},"action":"Add","params":[1,10]}',
+    ]);
+    // A fifth process could still appear and excuse the event, so a warning is enough.
+    const stop = new AbortController();
+    const onWarning = vi.fn<(message: string) => void>(() => stop.abort());
+    const options = {
+      spec: join(bench, 'specs/Gossip.tla'),
+      cfg,
+      follow: true,
+      signal: stop.signal,
+      onWarning,
+    };
+    const { executions } = await validateTraces([file], options);
+    for (const [message] of onWarning.mock.calls) expect(message).toContain('followed.ndjson:4');
+    expectDivergence(executions[0], 4, /^total = count/);
+  });
+});
+
+describe('memory does not grow with the events', () => {
+  // A leak of about 100 bytes per event fills this heap.
+  const [events, heapMb] = [400_000, 64];
+  const traceLines = () => readFileSync(trace, 'utf8').trimEnd().split('\n');
+  const mapping = (fields: object) => ['--map', write('map.json', [JSON.stringify({ map: 1, ...fields })])];
+
+  it.each([
+    ['of a file', []],
+    ['with --follow and --timeout', ['--follow', '--timeout', '1000']],
+  ])('%s, up to a bad last line', (_, options) => {
+    const report = validate(heapMb, [trace, ...generate(overdrawnBank, events), ...options]);
+    expectDivergence(report, events + 1, /^amount <= balance/);
+  });
+
+  it('of a pipe, with ever new strings', () => {
+    const model = generate(workloads.store100, events);
+    expect(validate(heapMb, ['-', ...model], readFileSync(trace))).toMatchObject(conforming(events));
+  });
+
+  it('with hidden steps', () => {
+    expect(validate(heapMb, [trace, ...generate(workloads.hidden, events)])).toMatchObject(
+      conforming(events),
+    );
+  });
+
+  it('of a mapped log', () => {
+    const model = generate(workloads.queue, events);
+    const lines = ['Enqueue', 'Dequeue'].map((action) => ({
+      when: { '$.action': action },
+      action,
+      params: ['$.params.job'],
+    }));
+    const args = [write('queue.log', traceLines().slice(1)), ...mapping({ spec: 'Queue', lines }), ...model];
+    expect(validate(heapMb, args)).toMatchObject(conforming(events));
+  });
+
+  it('of a partitioned log whose instances share no values', () => {
+    const jobs = Array.from({ length: events / 2 }, (_, job) => `{"in":true,"job":${job}}\n{"job":${job}}`);
+    const lines = [
+      { when: { '$.in': true }, action: 'Enqueue', params: ['$.job'] },
+      { action: 'Dequeue', params: ['$.job'], final: true },
+    ];
+    const map = mapping({ spec: 'Queue', partitionBy: '$.job', lines });
+    const report = validate(heapMb, [
+      write('jobs.log', jobs),
+      ...map,
+      ...writeModel(cfg, workloads.queue, events),
+    ]);
+    expect(report).toMatchObject({ ...conforming(events), instances: { total: jobs.length } });
+  });
+
+  it('of one file per process, with vector clocks', () => {
+    const model = generate(workloads.clocks, events);
+    const lines = traceLines();
+    const files = ['p1', 'p2', 'p3', 'p4'].map((name) =>
+      write(
+        `${name}.ndjson`,
+        lines.filter((line, index) => index === 0 || line.includes(`"process":"${name}"`)),
+      ),
+    );
+    expect(validate(heapMb, ['--together', ...files, ...model])).toMatchObject(conforming(events));
+  });
+
+  it('with action and temporal properties', () => {
+    generate(workloads.bank, events);
+    const spec = write('Audited.tla', [
+      '---- MODULE Audited ----',
+      'EXTENDS Bank',
+      "Counts == [][transfers' = transfers + 1]_balance",
+      'StaysUsed == [](transfers > 5 => [](transfers > 0))',
+      '====',
+    ]);
+    write('Audited.cfg', [readFileSync(cfg, 'utf8'), 'PROPERTIES Counts StaysUsed']);
+    const report = validate(heapMb, [trace, '--spec', spec, '--library', join(bench, 'specs')]);
+    expect(report).toMatchObject({ ...conforming(events), unchecked: [{ kind: 'deadlock' }] });
+  });
+
+  it('in validateTraces', () => {
+    generate(workloads.bank, events);
+    const args = [[trace], { spec: 'specs/Bank.tla', cfg, strict: true, invariants: true }];
+    const program = `import { validateTraces } from '@synod/validate';
+      console.log(JSON.stringify(await validateTraces(...${JSON.stringify(args)})));`;
+    expect(reportOf(heapMb, ['--input-type=module', '-e', program])).toMatchObject(conforming(events));
+  });
+});
