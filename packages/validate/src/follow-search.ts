@@ -19,6 +19,7 @@ import {
   withGrace,
 } from './context.js';
 import { watchDecisions } from './decisions.js';
+import { createArchive } from './event-archive.js';
 import { openTraceStream, sourceOf } from './executions.js';
 import { reviewPeriodically } from './follow-review.js';
 import { withSafeDeviation } from './safe-deviation.js';
@@ -60,6 +61,7 @@ async function followRun(
     model: target,
     files: [file],
     options: { ...reportOptions(options, withGrace(search)), engine },
+    createArchive,
     isFollowed: true,
   });
   validator.throwIfFailed();

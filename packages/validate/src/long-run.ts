@@ -54,7 +54,7 @@ export async function validateLongRun(
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     timeout = error;
   }
-  const { report: found, result } = validator.finish();
+  const { report: found, result } = validator.finish(options.onWarning);
   // A part of a run has no verdict, but the validator's own error says more: how far it got, and why no further.
   if (timeout !== undefined && !(result instanceof InputError)) throw timeout;
   const states = result instanceof InputError ? undefined : result;

@@ -10,6 +10,7 @@ import { copierFrom } from './values/copy.js';
 import { unknownSpan } from './values/errors.js';
 import { type InternTable, positionIn, type WithTable, wordOf } from './values/intern-table.js';
 import { isIn } from './values/primitives.js';
+import { slowestScan } from './values/scans.js';
 import { type ConcreteValue, type InternedValue, isEnumerated, isFunction } from './values/types.js';
 
 /** By `Engine.successor`, which copies of an engine share. */
@@ -41,6 +42,12 @@ export class EngineHeap {
 
   get bytes(): number {
     return this.#table.bytes;
+  }
+
+  takeSlowestScan(): ReturnType<typeof slowestScan> {
+    const scan = this.enter(slowestScan);
+    this.#table.scans.clear();
+    return scan;
   }
 
   valueAt(word: number): ConcreteValue {

@@ -23,6 +23,7 @@ import { lineOrderReason } from './line-order.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
+import { ScanTally } from './slow-formula.js';
 import { checkpointOf, runOf } from './stream/checkpoint.js';
 import type { Trace } from './trace.js';
 import { validateTrace } from './validate.js';
@@ -127,6 +128,7 @@ export function reportRun(
     // slow to evaluate with many ballots.
     const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
     const safety = skipsSafety ? undefined : checkSafety(validation, options);
+    warnings.push(...new ScanTally().add(space).warnings(outcome.matched));
     const uncompared = [...strictReasons(trace), ...skipped];
     const bounds = ballots === undefined ? {} : { ballots };
     const matched = (checkpointOf(space)?.position ?? 0) + outcome.matched;

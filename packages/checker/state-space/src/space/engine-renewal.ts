@@ -31,7 +31,7 @@ export function engineRenewal(
   };
   return {
     isFull,
-    slowestScan: () => undefined,
+    takeSlowestScan: () => heap.takeSlowestScan(),
     // The model outlives the run, and so would any garbage in its engine.
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),
     save: (state) => ({ state: { heap, words: states.words(state).slice() } }),

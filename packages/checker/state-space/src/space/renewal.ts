@@ -25,7 +25,8 @@ export interface Renewal {
   readonly isFull: () => boolean;
   /** Whether a constraint has excluded an initial state or, in a renewed space, a transition. */
   readonly hasExcluded: () => boolean;
-  readonly slowestScan: () => Scan | undefined;
+  /** The formula that has visited the most since the last call. */
+  readonly takeSlowestScan: () => Scan | undefined;
   /** Returns a space with the same transitions, which knows no states. Its `initial` is meaningless. */
   readonly renew: () => ExtendedSpace;
   readonly save: (state: number) => SavedState;
@@ -55,7 +56,7 @@ export function renewalOf(space: ExtendedSpace): Renewal {
     size: () => 0,
     isFull: () => false,
     hasExcluded: () => false,
-    slowestScan: () => undefined,
+    takeSlowestScan: () => undefined,
     renew: () => space,
     save: (state) => ({ state }),
     load: ({ state }) => state as number,

@@ -1,5 +1,5 @@
 import { IntList, TupleTable } from '@synod/spec';
-import { getOrCreate } from '@synod/state-space/core/internal';
+import { getOrCreate, isStressTest, renewalOf } from '@synod/state-space/core/internal';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
 import { searchByLevels } from './levels.js';
@@ -19,6 +19,9 @@ import {
   withLimitLocation,
 } from './search.js';
 import { commutativity, stubbornSets } from './stubborn-sets.js';
+
+/** The states of a longer trace would bloat the caches of the model's own space, which outlives the search. */
+const maxCachedEvents = isStressTest ? 4 : 10_000;
 
 /** The number of lookups that are spent on commutativity before the search is known to need it. */
 const quickLookups = 20_000;
@@ -44,7 +47,8 @@ export function searchPartial(
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
   const successors = new PartialOrderSuccessors(events);
   const search = (): PartialResult => {
-    const depthFirstResult = searchDepthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
+    const depthFirst = successors.eventCount > maxCachedEvents ? searchInNewSpace : searchDepthFirst;
+    const depthFirstResult = depthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
     if (depthFirstResult !== undefined) return depthFirstResult;
     const distinct = [...new Set(kinds.flat())];
     let commute =
@@ -185,6 +189,36 @@ export function searchDepthFirst(
   return end === undefined
     ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }
     : { end: nodeAt(end), deadEnds: [], visited: pairs.size };
+}
+
+/** Searches depth first in a renewal of the state space, and brings back only the states that are asked for. */
+function searchInNewSpace(
+  successors: PartialOrderSuccessors,
+  starts: readonly Int32Array[],
+  maxPairs: number,
+): PartialResult | undefined {
+  const { matcher } = successors;
+  const outer = renewalOf(matcher.space);
+  successors.matcher = matcher.restricted(outer.renew());
+  const inner = renewalOf(successors.matcher.space);
+  const moved = starts.map((pair) => pair.with(-1, inner.load(outer.save(pair.at(-1) as number))));
+  const result = searchDepthFirst(successors, moved, maxPairs);
+  successors.matcher = matcher;
+  const back = (state: number): number => outer.load(inner.save(state));
+  const restored = (node: SearchNode): SearchNode => ({
+    cut: node.cut,
+    state: back(node.state),
+    walk(maxSteps) {
+      const { start, steps } = node.walk(maxSteps) as Walk;
+      return {
+        start: back(start),
+        steps: steps.map(({ process, state }) => ({ process, state: back(state) })),
+      };
+    },
+  });
+  return (
+    result && { ...result, end: result.end && restored(result.end), deadEnds: result.deadEnds.map(restored) }
+  );
 }
 
 function walkTo(

@@ -1,4 +1,4 @@
-import { renewalOf, type SavedState, type Scan } from '@synod/state-space/core/internal';
+import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import {
@@ -18,6 +18,7 @@ import type { Matcher } from '../search/matcher.js';
 import { searchDepthFirst } from '../search/partial-order.js';
 import { PartialOrderSuccessors } from '../search/partial-order-successors.js';
 import { defaultStrategyThreshold, locatedLimit, timeoutError } from '../search/search.js';
+import { ScanTally } from '../slow-formula.js';
 import type { TraceEvent } from '../trace.js';
 import { bindHeader } from '../validate.js';
 import {
@@ -62,6 +63,7 @@ export class BlockMatcher {
   readonly #space: ExtendedSpace;
   readonly #options: InvariantOptions;
   readonly #prototype: Matcher;
+  readonly #scans = new ScanTally();
   readonly #taken = new TakenSteps();
   readonly #warnings = new Set<string>();
   #epoch: Epoch;
@@ -115,8 +117,8 @@ export class BlockMatcher {
     return [...new Set([...this.#warnings, ...this.#epoch.binder.warnings])];
   }
 
-  get slowestScan(): Scan | undefined {
-    return this.#epoch.renewal.slowestScan();
+  get scans(): ScanTally {
+    return this.#scans.add(this.#epoch.space);
   }
 
   /** @throws InputError if an event uses a name that the specification lacks */
@@ -183,6 +185,7 @@ export class BlockMatcher {
   #bind(from: Checkpoint, events: readonly TraceEvent[], taken: Set<string>): BoundBlock {
     const old = this.#epoch;
     if (old.isOver) {
+      this.#scans.add(old.space);
       for (const warning of old.binder.warnings) this.#warnings.add(warning);
       if (old.memoizes && old.events < 3 * old.transitions) this.#memoizesFrom = 30 * from.position;
       this.#epoch = this.#createEpoch(

@@ -113,7 +113,16 @@ export class RunValidator {
 
   /** Names the formula that makes the run slow, if there is one. */
   get slowFormula(): string | undefined {
-    return undefined;
+    return this.#matcher?.scans.warnings(this.#position)[0];
+  }
+
+  /** Set if `finish` has to search more than the last events, which may take long. */
+  #setback(): string | undefined {
+    const place = this.#queue[0]?.place;
+    if (this.#failure !== 'undecided' || this.#position < maxUnstreamedEvents || place === undefined)
+      return undefined;
+    const choices = this.#causal ? 'order of the earlier events' : 'choice of the earlier hidden steps';
+    return `${place.file}:${place.line}: the run may fail shortly after this line; trying every ${choices}`;
   }
 
   /** Throws the error that has ended the validation, if there is one. */
@@ -148,12 +157,22 @@ export class RunValidator {
   }
 
   /** Returns the report on all events so far. More may follow if the run is totally ordered. */
-  finish(): StreamedRun {
+  finish(onWarning?: (message: string) => void): StreamedRun {
     const { log, options } = this.#request;
     this.#causal?.release(this.#queue, log.header.loggedClocks);
     if (this.events > maxUnstreamedEvents && this.#failure === undefined) this.#guarded(() => this.#match(0));
+    const setback = this.#setback();
+    if (setback !== undefined) onWarning?.(setback);
     const run = this.#report([...this.#queue, ...(this.#causal?.waiting ?? [])], options);
-    return { ...run, report: { ...run.report, seconds: (performance.now() - this.#started) / 1000 } };
+    const notes = [
+      this.slowFormula,
+      run.result instanceof InputError && run.result.code === 'limit' ? setback : undefined,
+    ];
+    const warnings = [...new Set([...run.report.warnings, ...notes.filter((note) => note !== undefined)])];
+    return {
+      ...run,
+      report: { ...run.report, warnings, seconds: (performance.now() - this.#started) / 1000 },
+    };
   }
 
   get #position(): number {

@@ -1,0 +1,37 @@
+import { renewalOf, type Scan } from '@synod/state-space/core/internal';
+import { type StateSpace, withRelativePath } from '@synod/state-space/internal';
+
+/** A formula is slow if it visits this many elements in all, and for each event. Unlike time, counts are reproducible. */
+const [minElements, minElementsPerEvent] = [5_000_000, 300];
+
+const maxTextLength = 80;
+
+/** Finds the formula whose cost grows with the size of the state. */
+export class ScanTally {
+  readonly #byPlace = new Map<string, Scan>();
+
+  /** Adds what a space has evaluated since the last call. */
+  add(space: StateSpace): this {
+    const scan = renewalOf(space).takeSlowestScan();
+    if (scan === undefined) return this;
+    const { span } = scan;
+    const place = `${span.file}:${span.line}:${span.text}`;
+    this.#byPlace.set(place, { span, elements: scan.elements + (this.#byPlace.get(place)?.elements ?? 0) });
+    return this;
+  }
+
+  /** A warning if a formula has made these events slow. */
+  warnings(events: number): readonly string[] {
+    const [slowest] = [...this.#byPlace.values()].toSorted((a, b) => b.elements - a.elements);
+    if (slowest === undefined || slowest.elements < Math.max(minElements, minElementsPerEvent * events))
+      return [];
+    const { file, line, text } = withRelativePath({
+      ...slowest.span,
+      text: slowest.span.text.replaceAll(/\s+/g, ' '),
+    });
+    const formula = text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
+    return [
+      `${file}:${line}: validation is slow because this formula keeps visiting every element of a large value: ${formula}`,
+    ];
+  }
+}
