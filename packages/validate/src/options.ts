@@ -56,7 +56,7 @@ export interface ValidateTracesOptions extends DenyOption {
   readonly signal?: AbortSignal | undefined;
   /** Receives a one-line status, possibly for every event. */
   readonly onProgress?: ((status: string) => void) | undefined;
-  /** With `follow`: receives a warning, such as a gap in a store's traces, as soon as it is found. The result has it too. */
+  /** Receives a warning that should not wait for the result of a long or followed run, such as a gap in a store's traces. */
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 

@@ -22,6 +22,19 @@ import {
   type Tree,
 } from './types.js';
 
+/** A linked list is nested as deeply as it is long, which would overflow the stack. */
+const maxDepth = 200;
+
+/** Abandons a copy, so that it can be repeated once a deep part has been copied. */
+class DeepPart extends Error {
+  readonly part: InternedValue;
+
+  constructor(part: InternedValue) {
+    super('a value is too deep to be copied at once');
+    this.part = part;
+  }
+}
+
 /** Returns a function that copies values from another intern table of the same specification to the current one. */
 export function copierFrom(source: InternTable): (value: ConcreteValue) => ConcreteValue {
   const copies = new Map<InternedValue, InternedValue>();
@@ -47,11 +60,27 @@ export function copierFrom(source: InternTable): (value: ConcreteValue) => Concr
     if (tree !== undefined && internTable.large !== undefined) return fromTree(copyTree(tree), shape);
     return kind === SET ? sortedSet(value.items.map(copy)) : internFunction(shape, value.items.map(copy));
   };
+  let depth = 0;
   const copy = (value: ConcreteValue): ConcreteValue => {
     if (typeof value !== 'object') return value;
     let result = copies.get(value);
-    if (result === undefined) copies.set(value, (result = build(value)));
+    if (result !== undefined) return result;
+    if (++depth > maxDepth) throw new DeepPart(value);
+    copies.set(value, (result = build(value)));
+    depth -= 1;
     return result;
   };
-  return copy;
+  return (value) => {
+    const pending = [value];
+    for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+      try {
+        depth = 0;
+        copy(next);
+      } catch (error) {
+        if (!(error instanceof DeepPart)) throw error;
+        pending.push(next, error.part);
+      }
+    }
+    return copy(value);
+  };
 }

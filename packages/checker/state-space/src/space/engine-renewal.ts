@@ -31,6 +31,7 @@ export function engineRenewal(
   };
   return {
     isFull,
+    stateCount: () => states.size,
     takeSlowestScan: () => heap.takeSlowestScan(),
     // The model outlives the run, and so would any garbage in its engine.
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),

@@ -21,6 +21,7 @@ export interface Scan {
 export interface Renewal {
   /** The number of transitions that the space has generated. */
   readonly size: () => number;
+  readonly stateCount: () => number;
   /** Whether most of its values are likely to be dead. */
   readonly isFull: () => boolean;
   /** Whether a constraint has excluded an initial state or, in a renewed space, a transition. */
@@ -54,6 +55,7 @@ export function renewalOf(space: ExtendedSpace): Renewal {
     return { ...renewal, renew: () => ({ ...renewal.renew(), checks: space.checks }) };
   return {
     size: () => 0,
+    stateCount: () => 0,
     isFull: () => false,
     hasExcluded: () => false,
     takeSlowestScan: () => undefined,

@@ -17,7 +17,12 @@ import { Frontiers, noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import { searchDepthFirst } from '../search/partial-order.js';
 import { PartialOrderSuccessors } from '../search/partial-order-successors.js';
-import { defaultStrategyThreshold, locatedLimit, timeoutError } from '../search/search.js';
+import {
+  defaultMaxFrontier,
+  defaultStrategyThreshold,
+  locatedLimit,
+  timeoutError,
+} from '../search/search.js';
 import { ScanTally } from '../slow-formula.js';
 import type { TraceEvent } from '../trace.js';
 import { bindHeader } from '../validate.js';
@@ -38,6 +43,15 @@ interface BoundBlock {
   readonly from: Checkpoint;
   readonly events: readonly TraceEvent[];
   readonly kinds: readonly number[];
+  readonly guess?: Guess | undefined;
+}
+
+/** How to choose among hidden steps that are too many to enumerate. */
+export interface Guess {
+  /** Later events that the chosen state must match too. */
+  readonly lookahead: readonly TraceEvent[];
+  /** Hidden steps may never end, so a search from a wrong guess must give up early. */
+  readonly maxStates: number;
 }
 
 /** The states after a block. */
@@ -45,6 +59,7 @@ interface Reached {
   readonly states: readonly number[];
   /** False if hidden steps reach too many states to find them all. */
   readonly isExhaustive: boolean;
+  readonly hiddenBudget: number;
 }
 
 /**
@@ -103,6 +118,7 @@ export class BlockMatcher {
       position: 0,
       states: starts.map(save),
       isExhaustive: header.order === 'total',
+      hiddenBudget: options.patience ?? defaultStrategyThreshold,
       hasExcluded: hasExcluded(),
       restricted,
       violations: { inStates: violations, inSteps: violations },
@@ -131,9 +147,9 @@ export class BlockMatcher {
    *
    * @throws InputError if an event does not fit the specification, or a limit is reached
    */
-  advance(from: Checkpoint, events: readonly TraceEvent[]): Checkpoint | BlockFailure {
+  advance(from: Checkpoint, events: readonly TraceEvent[], guess?: Guess): Checkpoint | BlockFailure {
     const taken = new Set<string>();
-    const block = this.#bind(from, events, taken);
+    const block = { ...this.#bind(from, events, taken), guess };
     const { renewal, matcher } = this.#epoch;
     const before = renewal.size();
     const reached = this.#match(block, from.states, matcher);
@@ -148,6 +164,7 @@ export class BlockMatcher {
       position,
       states: reached.states.map(renewal.save),
       isExhaustive: from.isExhaustive && reached.isExhaustive,
+      hiddenBudget: reached.hiddenBudget,
       hasExcluded: from.hasExcluded || renewal.hasExcluded(),
       findings: from.findings,
       hasTaken: this.#taken.before(position),
@@ -184,10 +201,10 @@ export class BlockMatcher {
   /** @param taken receives the new steps of repeatable actions */
   #bind(from: Checkpoint, events: readonly TraceEvent[], taken: Set<string>): BoundBlock {
     const old = this.#epoch;
-    if (old.isOver) {
+    if (old.isOver(from.states.length)) {
       this.#scans.add(old.space);
       for (const warning of old.binder.warnings) this.#warnings.add(warning);
-      if (old.memoizes && old.events < 3 * old.transitions) this.#memoizesFrom = 30 * from.position;
+      if (old.memoizes && !old.hasRepeats) this.#memoizesFrom = 30 * from.position;
       this.#epoch = this.#createEpoch(
         old.renewal.renew(),
         old.evaluator,
@@ -203,7 +220,7 @@ export class BlockMatcher {
   }
 
   #match(
-    { from, events, kinds }: BoundBlock,
+    { from, events, kinds, guess }: BoundBlock,
     starts: readonly SavedState[],
     matcher: Matcher,
   ): Reached | MatchFailure {
@@ -214,11 +231,10 @@ export class BlockMatcher {
     let states: readonly number[] = starts.map(epoch.renewal.load);
     let frontier = frontiers.intern(states);
     let index = 0;
-    // Once hidden steps have been too many, enumerating them again would only waste the budget.
-    const budget = this.#header.order === 'total' && !from.isExhaustive ? 0 : patience;
+    const budget = (): number => from.hiddenBudget + (patience * index) / 20 - frontiers.hiddenStates;
     frontiers.hiddenStates = 0;
     const step = (kind: number): readonly number[] | undefined => {
-      const maxHiddenStates = budget * (1 + index / 20) - frontiers.hiddenStates;
+      const maxHiddenStates = budget();
       if (!memoizes) return frontiers.after(states, kind, maxHiddenStates);
       const cached = frontiers.cached(frontier, kind);
       if (cached === undefined) epoch.transitions += 1;
@@ -236,14 +252,37 @@ export class BlockMatcher {
         if (next.length === 0) return { event: events[index] };
         states = next;
       }
-      if (index === kinds.length) return { states, isExhaustive: true };
-      const search = new BestFirstSearch(matcher, states, this.#options);
+      if (index === kinds.length)
+        return { states, isExhaustive: true, hiddenBudget: Math.min(budget(), 50 * patience) };
+      const maxFrontier = Math.min(
+        this.#options.maxFrontier ?? defaultMaxFrontier,
+        guess?.maxStates ?? Infinity,
+      );
+      const search = new BestFirstSearch(matcher, states, { ...this.#options, maxFrontier });
       for (; index < kinds.length; index++)
         if (!search.push(kinds[index] as number)) return { event: events[index] };
-      return { states: search.states, isExhaustive: false };
+      return {
+        states: this.#choose(search, guess?.lookahead ?? []),
+        isExhaustive: false,
+        hiddenBudget: -Infinity,
+      };
     } catch (error) {
       throw locatedLimit(error, events[index]?.place, from.position + index);
     }
+  }
+
+  /** Of the states that a search has reached, or can reach, one that leads furthest through the next events. */
+  #choose(search: BestFirstSearch, lookahead: readonly TraceEvent[]): readonly number[] {
+    if (lookahead.length === 0) return search.states;
+    const { matched } = search;
+    // Any state is a sound choice, so it does no harm to take every repeatable event for a repetition.
+    const markRepeat = this.#epoch.binder.markRepeats(this.#header, {
+      has: () => true,
+      add: () => new Set(),
+    });
+    for (const event of lookahead)
+      if (!search.push(markRepeat(this.#epoch.kindOf(event), () => event))) break;
+    return search.walk().slice(matched, matched + 1);
   }
 
   /**

@@ -15,6 +15,8 @@ export interface Checkpoint {
    * from here is then still a match, but a failure proves nothing.
    */
   readonly isExhaustive: boolean;
+  /** How many more states hidden steps may reach before they are searched best first. Negative once they are. */
+  readonly hiddenBudget: number;
   /** Whether a constraint has excluded a step that might have matched. */
   readonly hasExcluded: boolean;
   /**

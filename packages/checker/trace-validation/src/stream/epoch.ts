@@ -7,8 +7,14 @@ import type { Matcher } from '../search/matcher.js';
 import type { SearchOptions } from '../search/search.js';
 import type { TraceEvent } from '../trace.js';
 
-/** The number of event kinds and transitions that an epoch memoizes. */
-const maxEntries = 10_000;
+/** The number of event kinds and states that an epoch memoizes, besides those of this many frontiers. */
+const [maxEntries, maxFrontiers] = [10_000, 50];
+
+/** A finite model has far more transitions than states, and each takes less memory. */
+const transitionsPerEntry = 20;
+
+/** Without memoization, nothing in an epoch is worth keeping, but starting one takes as long as a few events. */
+const minEntries = 200;
 
 interface EpochParts {
   readonly space: StateSpace;
@@ -50,9 +56,22 @@ export class Epoch {
     this.frontiers = new Frontiers(this.matcher, [], options);
   }
 
-  get isOver(): boolean {
-    const size = this.binder.kinds.length + Math.max(this.transitions, this.renewal.size());
-    return this.events > 0 && (this.renewal.isFull() || size > (this.memoizes ? maxEntries : 200));
+  /** @param width the number of possible states */
+  isOver(width: number): boolean {
+    const { binder, renewal } = this;
+    const transitions = renewal.size() + this.transitions * (1 + width / transitionsPerEntry);
+    const entries = binder.kinds.length + renewal.stateCount() + transitions / transitionsPerEntry;
+    const limit = this.memoizes ? maxEntries + maxFrontiers * Math.min(width, maxEntries) : minEntries;
+    return this.events > 0 && (renewal.isFull() || entries > limit);
+  }
+
+  /** Whether its frontiers have recurred, or at least its events and states. */
+  get hasRepeats(): boolean {
+    const { binder, renewal, events } = this;
+    return (
+      events > 3 * this.transitions ||
+      (events > 3 * binder.kinds.length && renewal.size() >= 3 * renewal.stateCount())
+    );
   }
 
   kindOf(event: TraceEvent): number {

@@ -45,7 +45,7 @@ export class History {
       this.#blocks = this.#blocks.filter(({ checkpoint }) => checkpoint.position < from.checkpoint.position);
     const last = this.#blocks.at(-1);
     // A checkpoint keeps its engine alive, so there must be few of them, however small the batches are.
-    if (last !== undefined && last.events.length < blockEvents) last.events.push(...events);
+    if (last !== undefined && last.events.length + events.length <= blockEvents) last.events.push(...events);
     else this.#blocks.push({ ...from, events: [...events] });
     this.head = to;
     const { position } = to.checkpoint;

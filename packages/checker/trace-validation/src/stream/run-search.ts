@@ -1,14 +1,17 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
 import type { TraceEvent } from '../trace.js';
-import type { BlockFailure, BlockMatcher } from './block-matcher.js';
+import type { BlockFailure, BlockMatcher, Guess } from './block-matcher.js';
 import { extendPast } from './causal-order.js';
 import { type Checkpoint, violationOf } from './checkpoint.js';
 import type { History, Mark, Stretch } from './history.js';
-import { blockEvents } from './sizes.js';
+import { blockEvents, lookaheadEvents, windowEvents } from './sizes.js';
 
 /** Blocks get shorter if they generate more transitions, since nothing is reclaimed within one. */
 const maxBlockCost = 20_000;
+
+/** The number of states that hidden steps may reach at one event: after a guess, and when the window is searched again. */
+const [maxGuessedStates, maxRevisedStates] = [2000, 100_000];
 
 /** A way to continue a run. */
 interface Continuation {
@@ -45,24 +48,21 @@ export class RunSearch {
     const { head } = this.history;
     const events = queue.slice(0, this.#blockLength);
     const mayRetry = isPrecise && events.length > 1 && head.checkpoint.isExhaustive;
-    let found =
-      mayRetry || !head.checkpoint.isExhaustive
-        ? orUndecided(() => this.#try(head, events))
-        : this.#try(head, events);
+    const lookahead = queue.slice(events.length, events.length + lookaheadEvents);
+    const attempt = (): Continuation | BlockFailure => this.#try(head, events, { lookahead });
+    const found = mayRetry || !head.checkpoint.isExhaustive ? orUndecided(attempt) : attempt();
     if (mayRetry && (typeof found === 'string' || (violationIn(found.to.checkpoint) && !this.violatedAt))) {
       this.#blockLength = 1;
       return undefined;
     }
-    if (found === 'undecided' && !head.checkpoint.isExhaustive) {
+    if (typeof found !== 'string') this.history.append(head, events, found.to);
+    else if (head.checkpoint.isExhaustive) return found;
+    else {
       const recent = this.history.recent();
-      found = orUndecided(() => this.#try(recent, [...recent.events, ...events]));
-      // The window's own checkpoint may be exhaustive, but the caller cannot tell which event was rejected.
-      if (found === 'rejected') return 'undecided';
+      if (!this.#rewrite(recent, [...recent.events, ...events])) return 'undecided';
     }
-    if (typeof found === 'string') return found;
-    this.history.append(found.from, found.events, found.to);
     queue.splice(0, events.length);
-    const factor = this.matcher.cost > maxBlockCost ? 0.5 : 2;
+    const factor = typeof found !== 'string' && this.matcher.cost > maxBlockCost ? 0.5 : 2;
     this.#blockLength = Math.min(blockEvents, Math.ceil(this.#blockLength * factor));
     return undefined;
   }
@@ -77,10 +77,9 @@ export class RunSearch {
     }
     for (const from of [{ ...head, events: [] }, this.history.recent()]) {
       const next = queue.slice(0, count + blockEvents);
-      const found = this.#reorder(from, next, count);
-      if (typeof found === 'string') continue;
-      this.history.append(from, found.events, found.to);
-      const taken = new Set(found.events);
+      const order = this.#reorder(from, next, count);
+      if (order === undefined || !this.#rewrite(from, order)) continue;
+      const taken = new Set(order);
       queue.splice(0, next.length, ...[...from.events, ...next].filter((event) => !taken.has(event)));
       return undefined;
     }
@@ -90,26 +89,38 @@ export class RunSearch {
   /** Whether partially ordered events are known to match after the history, which stays as it is. */
   admits(events: readonly TraceEvent[]): boolean {
     const { head } = this.history;
-    return (
-      typeof orUndecided(() => this.#try(head, events)) !== 'string' ||
-      typeof this.#reorder({ ...head, events: [] }, events, events.length) !== 'string'
-    );
+    const matches = (order: readonly TraceEvent[] | undefined): boolean =>
+      order !== undefined && typeof orUndecided(() => this.#try(head, order)) !== 'string';
+    return matches(events) || matches(this.#reorder({ ...head, events: [] }, events, events.length));
   }
 
-  #reorder(from: Stretch, next: readonly TraceEvent[], count: number): Continuation | BlockFailure {
+  /** Replaces the history after a mark, if the events match from there. A checkpoint among them lets the window move on. */
+  #rewrite(from: Mark, events: readonly TraceEvent[]): boolean {
+    const [older, newer] = [events.slice(0, -windowEvents), events.slice(-windowEvents)];
+    const blocks: Continuation[] = [];
+    for (const block of older.length > 0 ? [older, newer] : [newer]) {
+      const guess = { lookahead: block === older ? newer : [], maxStates: maxRevisedStates };
+      const found = orUndecided(() => this.#try(blocks[0]?.to ?? from, block, guess));
+      if (typeof found === 'string') return false;
+      blocks.push(found);
+    }
+    for (const block of blocks) this.history.append(block.from, block.events, block.to);
+    return true;
+  }
+
+  #reorder(from: Stretch, next: readonly TraceEvent[], count: number): readonly TraceEvent[] | undefined {
     const length = from.events.length + count;
     // An order that also leads through half the lookahead is unlikely to be a dead end. The rest may need unread events.
     const goal = length + Math.floor((next.length - count) / 2);
-    return orUndecided(() => {
-      const order = this.matcher.reorder(from.checkpoint, [...from.events, ...next], goal);
-      return order === undefined ? 'undecided' : this.#try(from, order.slice(0, length));
-    });
+    const order = orUndecided(() => this.matcher.reorder(from.checkpoint, [...from.events, ...next], goal));
+    return order === 'undecided' ? undefined : order?.slice(0, length);
   }
 
-  #try(from: Mark, events: readonly TraceEvent[]): Continuation | BlockFailure {
+  #try(from: Mark, events: readonly TraceEvent[], guess?: Partial<Guess>): Continuation | BlockFailure {
+    const maxStates = from.checkpoint.isExhaustive ? Infinity : maxGuessedStates;
     const past = extendPast(from.past, events, this.#header);
     if (past === undefined) return 'undecided';
-    const checkpoint = this.matcher.advance(from.checkpoint, events);
+    const checkpoint = this.matcher.advance(from.checkpoint, events, { lookahead: [], maxStates, ...guess });
     return typeof checkpoint === 'string' ? checkpoint : { from, events, to: { checkpoint, past } };
   }
 }

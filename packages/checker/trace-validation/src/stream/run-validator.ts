@@ -34,7 +34,13 @@ import { CausalBuffer } from './causal-order.js';
 import { type Checkpoint, resumedAt, type WindowTrace } from './checkpoint.js';
 import { type EventArchive, History } from './history.js';
 import { RunSearch } from './run-search.js';
-import { blockEvents, maxExplainedEvents, maxUnstreamedEvents, windowEvents } from './sizes.js';
+import {
+  blockEvents,
+  lookaheadEvents,
+  maxExplainedEvents,
+  maxUnstreamedEvents,
+  windowEvents,
+} from './sizes.js';
 import { placeInRun } from './window-report.js';
 
 /** What to validate a run against, and how. */
@@ -233,7 +239,8 @@ export class RunValidator {
       for (const event of events) causal.add(event, queue);
       if (causal.size > maxUnstreamedEvents) causal.release(queue, log.header.loggedClocks);
     }
-    this.#match(causal === undefined ? 0 : 2 * blockEvents);
+    if (causal !== undefined) this.#match(2 * blockEvents);
+    else this.#match(isFollowed === true ? 0 : blockEvents + lookaheadEvents);
   }
 
   /** Matches the queue, until at most `reserve` events are left. */

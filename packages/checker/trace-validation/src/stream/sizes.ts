@@ -10,5 +10,8 @@ export const windowEvents: number = isStressTest ? 3 : contextEvents;
 /** The number of events between checkpoints. */
 export const blockEvents: number = isStressTest ? 3 : 250;
 
+/** The number of later events that guide a guess of the hidden steps. */
+export const lookaheadEvents: number = isStressTest ? 1 : 32;
+
 /** The length up to which a run is kept for the explanations that search all of it, such as `--shrink`. */
 export const maxExplainedEvents = 100_000;
