@@ -93,11 +93,16 @@ function integer(digits: string): Json {
 
 /** Encodes pairs as a function: an object if all arguments are distinct plain strings, otherwise a `#map`. */
 export function toFunctionJson(pairs: readonly (readonly [Json, Json])[]): Json {
-  const hasPlainKeys = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
-  if (!hasPlainKeys || pairs.length === 0) return { '#map': pairs };
-  return new Set(pairs.map(([argument]) => argument)).size < pairs.length
-    ? { '#map': pairs }
-    : (Object.fromEntries(pairs) as Json);
+  // This loop is several times faster than Object.fromEntries, and runs for every event.
+  const record: { [name: string]: Json } = {};
+  for (const [name, value] of pairs) {
+    if (typeof name !== 'string' || name[0] === '#' || Object.hasOwn(record, name)) return { '#map': pairs };
+    // Assigning to this name would set the prototype.
+    if (name === '__proto__')
+      Object.defineProperty(record, name, { value, enumerable: true, writable: true, configurable: true });
+    else record[name] = value;
+  }
+  return pairs.length === 0 ? { '#map': pairs } : record;
 }
 
 function toTime(json: Json, digits: number, zone: TimeZone | undefined): Json | Absent {

@@ -120,16 +120,16 @@ export function buildEvent(
   context: TemplateContext,
   { file, place }: { readonly file: string; readonly place: Place },
 ): { readonly [field: string]: Json } {
-  const event: [string, Json][] = [];
+  const event: { [field: string]: Json } = {};
   for (const [field, template] of fields) {
     const value = template(context);
-    if (!(value instanceof Absent)) event.push([field, isPlain(value, 0) ? value : checked(value, 0)]);
+    if (!(value instanceof Absent)) event[field] = isPlain(value, 0) ? value : checked(value, 0);
     else if (!value.allowed) {
       const message = `${value.reason}; ${title} of ${file} needs this value for ${field}. Correct the rule, or handle the case with "when", "else" or "optional".`;
       throw new InputError('mapped-line', oneLine(message), place);
     }
   }
-  return Object.fromEntries(event);
+  return event;
 }
 
 /** Deeper values are rejected when the event is read. */
