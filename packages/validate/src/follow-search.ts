@@ -118,16 +118,19 @@ async function followInstances(
 ): Promise<TraceReport> {
   // Events that are held back to be sorted arrive only after the timeout, when they have all been read.
   const isHeldBack = stream.header.byTime === true;
-  let current: TraceEvent | undefined;
-  const log = withSkippedLines(stream, () =>
-    current === undefined ? stream.leftOut : markRotatedLines(current, stream.leftOut),
-  );
+  let currentEvent: (() => TraceEvent | undefined) | undefined;
+  let earlierLosses: readonly SkippedLines[] = [];
+  const log = withSkippedLines(stream, () => {
+    const event = currentEvent?.();
+    return event === undefined ? stream.leftOut : markRotatedLines(event, stream.leftOut, earlierLosses);
+  });
   const validator = new InstanceValidator({
     log,
     model: target,
     files: [file],
     options: { ...reportOptions(options, isHeldBack ? withGrace(search) : search), engine },
     onWarning: (message) => options.onWarning?.(message),
+    createArchive,
   });
   hooks.onIdle = () => {
     validator.checkPending();
@@ -136,12 +139,14 @@ async function followInstances(
   const decisions = watchDecisions(stream.header);
   let error: InputError | undefined;
   try {
-    for await (const event of stream.events) {
-      current = event;
-      validator.push(event);
-      decisions.see(event);
+    for await (const batch of stream.batches) {
+      const before = validator.events;
+      currentEvent = () => batch[validator.events - before - 1];
+      validator.push(batch);
+      batch.forEach(decisions.see);
       if (validator.hasRejection) break;
-      current = undefined;
+      currentEvent = undefined;
+      earlierLosses = stream.leftOut.filter(({ damaged }) => damaged !== undefined);
       progress(`${name}: ${validator.events} events in ${validator.instances} instances; waiting for more`);
       if (stop.signal.reason === 'timeout' && !isHeldBack) break;
     }
@@ -161,7 +166,7 @@ async function followInstances(
 function markRotatedLines(
   { place: { line = 0 } }: TraceEvent,
   skippedLines: readonly SkippedLines[],
-  earlier: readonly SkippedLines[] = skippedLines,
+  earlier: readonly SkippedLines[],
 ): readonly SkippedLines[] {
   const isRotated = ({ damaged = -1, file }: SkippedLines): boolean =>
     damaged >= line && earlier.some((other) => other.damaged === damaged && other.file === file);

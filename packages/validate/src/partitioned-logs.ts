@@ -3,7 +3,7 @@ import { rejectOptions } from '@synod/tla/internal';
 import type { Input } from '@synod/tla/node/internal';
 import {
   InstanceValidator,
-  streamMappedLog,
+  streamMappedBatches,
   type TraceReport,
   type TraceSource,
 } from '@synod/trace-validation/internal';
@@ -17,6 +17,7 @@ import {
   type ValidationContext,
 } from './context.js';
 import { watchDecisions } from './decisions.js';
+import { createArchive } from './event-archive.js';
 import { sourceOf } from './executions.js';
 import { inputFinder, nonTraceCodes } from './inputs.js';
 import type { Settings } from './options.js';
@@ -92,20 +93,23 @@ async function validateLog(
 ): Promise<{ readonly report: TraceReport; readonly error: InputError | undefined }> {
   const sources = inputs.map(sourceOf);
   const current = sources.at(-1) as TraceSource;
-  const stream = streamMappedLog(mapping, { ...current, archives: sources.slice(0, -1) });
+  const stream = streamMappedBatches(mapping, { ...current, archives: sources.slice(0, -1) });
   const validator = new InstanceValidator({
     log: stream,
     model,
     files,
     options: { ...reportOptions(options, search), engine },
+    createArchive,
+    showsStates: host.onValidated !== undefined,
   });
   const decisions = watchDecisions(mapping.header);
   let error: InputError | undefined;
   try {
-    for await (const event of stream.events) {
-      validator.push(event);
-      decisions.see(event);
-      if (validator.events % progressInterval === 0) progress(`${current.file}: ${validator.events} events`);
+    for await (const batch of stream.batches) {
+      validator.push(batch);
+      batch.forEach(decisions.see);
+      if (validator.events % progressInterval < batch.length)
+        progress(`${current.file}: ${validator.events} events`);
     }
   } catch (caught) {
     if (!(caught instanceof InputError)) throw caught;

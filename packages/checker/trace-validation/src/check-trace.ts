@@ -85,14 +85,18 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
-  const isLong = eventCount(trace) > maxUnstreamedEvents && trace.header.partition === undefined;
+  if (trace.header.partition !== undefined) {
+    const { report } = reportInstances(trace, model, files, options, false, options.onJudged !== undefined);
+    return denyInReport(report, options);
+  }
+  const isLong = eventCount(trace) > maxUnstreamedEvents;
   // `onJudged` receives every state, so none could be reclaimed.
   if (isLong && options.onJudged === undefined && canStream(model)) {
     const validator = new RunValidator({ log: trace, model, files, options });
     validator.push(trace.events);
     return denyInReport(validator.finish().report, options);
   }
-  return denyInReport(reporterOf(trace)(trace, model, files, options).report, options);
+  return denyInReport(reportRun(trace, model, files, options).report, options);
 }
 
 function reporterOf({ header }: Trace): typeof reportInstances {

@@ -17,6 +17,18 @@ const equivalentSpaces = new WeakMap<object, Model['space']>();
 /** For an on-demand state space that runs must not share, a function that creates another. */
 const factories = new WeakMap<object, () => Model['onDemand']>();
 
+/** For an on-demand state space that runs share, a function that returns it or, once it is full, its replacement. */
+const replacements = new WeakMap<object, () => Model['onDemand']>();
+
+/** Lets validation move on from a state space. Programs may hold its state IDs, so the model's field stays as it is. */
+export function withReplacement(
+  onDemand: NonNullable<Model['onDemand']>,
+  latest: () => Model['onDemand'],
+): Model['onDemand'] {
+  replacements.set(onDemand, latest);
+  return onDemand;
+}
+
 /**
  * Adds the deprecated names of a model's fields. Every model that Synod creates passes through here.
  *
@@ -42,12 +54,15 @@ export function headerCheckOf(model: Marked): Model['checkHeader'] {
   return current(model.checkHeader, model.admit, model[original]?.checkHeader);
 }
 
-/** The on-demand state space for one run, unless the model has none or its `space` has been replaced. */
+/**
+ * The on-demand state space for one run, unless the model has none or its `space` has been replaced. The next call may
+ * return another, with other state IDs.
+ */
 export function onDemandOf(model: Marked): Model['onDemand'] {
   const onDemand = current(model.onDemand, model.searched, model[original]?.onDemand);
   const space = onDemand && equivalentSpaces.get(onDemand);
   if (onDemand === undefined || (space !== undefined && space !== model.space)) return undefined;
-  return factories.get(onDemand)?.() ?? onDemand;
+  return (factories.get(onDemand) ?? replacements.get(onDemand))?.() ?? onDemand;
 }
 
 /** Whether `onDemandOf` returns a new state space each time. */

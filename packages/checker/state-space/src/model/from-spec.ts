@@ -1,6 +1,6 @@
 import { loadEngine, type Modules } from '@synod/compiler';
-import { syntaxWarnings } from '@synod/compiler/internal';
-import { type Constants, explore, instantiate, type Specification } from '@synod/spec';
+import { type EngineHeap, heapOf, syntaxWarnings } from '@synod/compiler/internal';
+import { type Constants, explore, instantiate, type Label, type Specification } from '@synod/spec';
 import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { withRelativePath } from '../conjunct.js';
@@ -10,6 +10,7 @@ import { compiledSpace, engineInvariants } from '../space/compiled.js';
 import { graphSpace } from '../space/graph.js';
 import { findGrowth, type Growth, largestNumberIn } from '../space/growth.js';
 import { engineProperties } from '../space/properties.js';
+import { type Renewal, renewalOf } from '../space/renewal.js';
 import type { ExtendedSpace, StateSpace } from '../space/state-space.js';
 import {
   modelSpace,
@@ -22,7 +23,7 @@ import { engineAssumptions } from './assumptions.js';
 import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
 import { type Enumerated, explorationOf } from './enumeration.js';
-import { withDeprecatedFields } from './fields.js';
+import { withDeprecatedFields, withReplacement } from './fields.js';
 import type { Model } from './model.js';
 import {
   checkHeader,
@@ -95,22 +96,51 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     space,
     graph: exploration.graph,
     guards: moduleGuards(spec, space),
-    onDemand: lazyOnDemand(() => opened, checks),
+    onDemand: sharedOnDemand(opened, checks),
     constants: spec.constants,
     warnings: syntaxWarnings(spec.modules),
     checkHeader: (trace) => checkHeader(trace, spec, displayName),
   };
   return withDeprecatedFields(
     model,
-    writesRegisters(spec.modules) ? () => lazyOnDemand(reopen, checks) : undefined,
+    writesRegisters(spec.modules)
+      ? () => lazyOnDemand(spec, () => ({ ...specSpace(reopen()), checks }))
+      : undefined,
   );
 }
 
-function lazyOnDemand(open: () => OpenedEngine, checks: ExtendedSpace['checks']): Model['onDemand'] {
+/** The number of transitions that the runs of a model may leave in their shared space. */
+const maxSharedSteps = 200_000;
+
+/** Runs share a space, because they tend to pass through the same states. If they do not, it fills up and is replaced. */
+function sharedOnDemand(opened: OpenedEngine, checks: ExtendedSpace['checks']): Model['onDemand'] {
+  const labels: Label[] = [];
+  let renewal: Renewal | undefined;
+  const create = (createEngine: () => OpenedEngine['engine']): NonNullable<Model['onDemand']> =>
+    lazyOnDemand(opened.spec, () => {
+      // A spread would evaluate `lowered`, which may be lazy.
+      const reopened = Object.create(opened, { engine: { value: createEngine() } }) as OpenedEngine;
+      const space = { ...specSpace(reopened, undefined, labels), checks };
+      renewal = renewalOf(space);
+      return space;
+    });
+  let latest = create(() => opened.engine);
+  return withReplacement(latest, () => {
+    if (renewal !== undefined && (renewal.isFull() || renewal.size() > maxSharedSteps)) {
+      renewal = undefined;
+      latest = create((heapOf(opened.engine) as EngineHeap).createEngine);
+    }
+    return latest;
+  });
+}
+
+function lazyOnDemand(
+  spec: OpenedEngine['spec'],
+  createSpace: () => ExtendedSpace,
+): NonNullable<Model['onDemand']> {
   const create = once(() => {
-    const opened = open();
-    const space = { ...specSpace(opened), checks };
-    return { space, guards: moduleGuards(opened.spec, space) };
+    const space = createSpace();
+    return { space, guards: moduleGuards(spec, space) };
   });
   return {
     get space() {
@@ -172,14 +202,20 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
  * The state space of a compiled specification, explored on demand.
  *
  * @param onExcluded if given, the constraints exclude nothing, and it is called with each one that would
+ * @param labels shared with the spaces that it replaces
  */
-export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
+export function specSpace(
+  opened: OpenedEngine,
+  onExcluded?: (by: string) => void,
+  labels?: Label[],
+): StateSpace {
   const { engine, spec, config, asked: isGoalDirected } = opened;
   const modelValues = new Map(Array.from(modelValuesOf(config), (name) => [name, modelValue(name)]));
   const space = compiledSpace(engine, {
     operators: spec.formulas.operators,
     asked: isGoalDirected,
     onExcluded,
+    labels,
     hasRegisters: writesRegisters(spec.modules),
     lowered: () => opened.lowered,
     modelValue: (name) => modelValues.get(name),

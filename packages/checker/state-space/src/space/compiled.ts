@@ -49,6 +49,8 @@ interface CompiledSpaceOptions extends EngineSpaceOptions {
   readonly lowered?: (() => Lowered) | undefined;
   /** Whether evaluation may depend on `TLCSet`. Only if this is false can the space be renewed. */
   readonly hasRegisters?: boolean;
+  /** The labels that other spaces of the model have seen. This one adds its own. */
+  readonly labels?: Label[] | undefined;
   /** If given, the constraints exclude nothing, and this is called with each one that would. */
   readonly onExcluded?: ((by: string) => void) | undefined;
 }
@@ -58,7 +60,7 @@ interface CompiledSpaceOptions extends EngineSpaceOptions {
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): StateSpace {
-  return createSpace(engine, options, [], false);
+  return createSpace(engine, options, options.labels ?? [], false);
 }
 
 /**
@@ -78,6 +80,7 @@ function createSpace(
   const stepsOf = createStepFinder(
     engine,
     states,
+    inherited,
     { keepsExcluded: onExcluded !== undefined, isRenewed },
     (query) => {
       const action = query.action === undefined ? undefined : actionIndices.get(query.action);
@@ -205,6 +208,7 @@ interface StepFinder extends Pick<Renewal, 'size' | 'hasExcluded'> {
 function createStepFinder(
   engine: Engine,
   states: EngineStates,
+  inherited: Label[],
   { keepsExcluded, isRenewed }: { readonly keepsExcluded: boolean; readonly isRenewed: boolean },
   toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
@@ -216,7 +220,12 @@ function createStepFinder(
   let hasExcluded = false;
   const heap = isRenewed ? heapOf(engine) : undefined;
   const labelOf = (labelId: number): Label =>
-    heap?.labelAt(labelId, engine.actions) ?? getOrCreate(labels, labelId, () => engine.label(labelId));
+    heap?.labelAt(labelId, engine.actions) ??
+    getOrCreate(labels, labelId, () => {
+      const label = engine.label(labelId);
+      if (inherited.length < maxInheritedLabels) inherited.push(label);
+      return label;
+    });
   const find = (state: number): readonly SpaceStep[] => {
     const steps: FoundStep[] = [];
     // Most queries have one step.

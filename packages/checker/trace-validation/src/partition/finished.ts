@@ -1,25 +1,36 @@
-import { getOrCreate, limitError } from '@synod/state-space/core/internal';
+import { getOrCreate, limitError, renewalOf } from '@synod/state-space/core/internal';
 import type { Model } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla';
 import { type TraceValidator, validateAgainstSpace } from '../report-run.js';
 import type { TraceEvent } from '../trace.js';
 import { FinishedKeys } from './finished-keys.js';
+import type { SharedSearch } from './shared-search.js';
 
-/** The state space in which a shared search runs, and what explains a divergence in it. */
+/** The state space in which instances are validated, and what explains a divergence in it. */
 export type SearchTarget = Pick<Model, 'space' | 'guards' | 'constants'>;
 
 /** Keeps the table of keys within 800 MB. */
 const maxFinished = 50_000_000;
 
-/** The endings that are not an index of a set of states. */
+/** The number of final states that are kept. If every instance ends in a new one, they would grow with the log. */
+const maxFinalStates = 10_000;
+
+/** A frontier of the shared search in which instances have ended. */
+interface Ending {
+  readonly id: number;
+  frontier: number;
+  /** The number of finished instances when one last ended here. */
+  lastUse: number;
+}
+
+/** The endings that are not an ID. */
 const [failed, unknown] = [-1, -2];
 
 /** Remembers the states in which each finished instance ended, so that a later event of it can be judged. */
 export class FinishedInstances {
   readonly #endings = new FinishedKeys();
-  readonly #states: (readonly number[])[] = [];
-  /** A search returns the same array for the same frontier. */
-  readonly #indexes = new Map<readonly number[], number>();
+  readonly #byId = new Map<number, Ending>();
+  readonly #byFrontier = new Map<number, Ending>();
 
   get size(): number {
     return this.#endings.size;
@@ -30,20 +41,34 @@ export class FinishedInstances {
   }
 
   /**
-   * @param states undefined if they are unknown
+   * @param frontier negative if the states are unknown
    * @throws InputError `limit`
    */
-  add({ place }: TraceEvent, key: string, conforms: boolean, states: readonly number[] | undefined): void {
+  add({ place }: TraceEvent, key: string, conforms: boolean, frontier: number): void {
     if (this.size >= maxFinished) {
       const message = `more than ${thousands(maxFinished)} instances have finished, so the rest of the log was not checked. Validate the log in parts.`;
       throw limitError(message, place);
     }
-    if (!conforms || states === undefined) this.#endings.set(key, conforms ? unknown : failed);
-    else
-      this.#endings.set(
-        key,
-        getOrCreate(this.#indexes, states, () => this.#states.push(states) - 1),
-      );
+    if (!conforms || frontier < 0) return this.#endings.set(key, conforms ? unknown : failed);
+    const ending = getOrCreate(this.#byFrontier, frontier, () => ({ id: this.size, frontier, lastUse: 0 }));
+    ending.lastUse = this.size;
+    this.#byId.set(ending.id, ending);
+    this.#endings.set(key, ending.id);
+  }
+
+  /** Moves the most recent endings to a search that has just been renewed, and forgets the others. */
+  moveTo(search: SharedSearch, move: (frontier: number) => number): void {
+    const endings = [...this.#byId.values()].toSorted((a, b) => b.lastUse - a.lastUse);
+    this.#byId.clear();
+    this.#byFrontier.clear();
+    let states = 0;
+    for (const ending of endings) {
+      if (states >= maxFinalStates) return;
+      ending.frontier = move(ending.frontier);
+      states += search.states(ending)?.length ?? 0;
+      this.#byId.set(ending.id, ending);
+      this.#byFrontier.set(ending.frontier, ending);
+    }
   }
 
   /**
@@ -54,13 +79,16 @@ export class FinishedInstances {
   resume(
     key: string,
     { name, warnings }: Pick<Model, 'name' | 'warnings'>,
-    target: SearchTarget | undefined,
+    search: SharedSearch | undefined,
+    openTarget: () => SearchTarget,
   ): TraceValidator | 'failed' | undefined {
     const ending = this.#endings.get(key) ?? unknown;
     if (ending === failed) return 'failed';
     this.#endings.set(key, failed);
-    const initial = this.#states[ending];
-    if (initial === undefined || target === undefined) return undefined;
+    const frontier = this.#byId.get(ending)?.frontier;
+    if (frontier === undefined || search === undefined) return undefined;
+    const target = openTarget();
+    const initial = search.save(frontier).map(renewalOf(target.space).load);
     const resumed = { ...target, space: { ...target.space, initial } };
     return { name, warnings, judge: (trace, options) => validateAgainstSpace(trace, resumed, options) };
   }

@@ -1,11 +1,20 @@
+import {
+  getOrCreate,
+  isStressTest,
+  type Renewal,
+  renewalOf,
+  type SavedState,
+} from '@synod/state-space/core/internal';
 import { interruptible, type StateSpace, type TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { type InvariantOptions, monitoredSpace, safetyEvaluatorOf } from '../invariants.js';
 import { LineOrderChecker } from '../line-order.js';
+import type { MonitoredSpace } from '../monitored-space.js';
 import { exactKind, hasWildcard } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
-import type { Binder, EventKind } from '../search/bind.js';
+import { Binder, type EventKind } from '../search/bind.js';
 import { Frontiers, initialFrontier, noFrontier } from '../search/frontiers.js';
+import type { Matcher } from '../search/matcher.js';
 import { defaultStrategyThreshold } from '../search/search.js';
 import type { TraceEvent } from '../trace.js';
 import { bindHeader } from '../validate.js';
@@ -15,6 +24,7 @@ export const unknownFrontier = -2;
 
 /** What the events that differ only in their line and `seq` have in common. */
 interface Shape {
+  /** Unlike an index of the binder, it is not reused after a renewal. */
   readonly kind: number;
   readonly event: TraceEvent;
 }
@@ -34,10 +44,32 @@ export interface Run {
   readonly history: (Shape | number | undefined)[];
   /** Created for the first event with a timestamp or a clock. */
   lineOrder: LineOrderChecker | undefined;
-  readonly markRepeat: ReturnType<Binder['markRepeats']>;
+  /** The keys of its steps of repeatable actions, if there are such actions. */
+  readonly taken: Set<string> | undefined;
+  markRepeat: ReturnType<Binder['markRepeats']>;
+}
+
+/** Everything that grows while events are matched. */
+interface Tables {
+  readonly space: MonitoredSpace;
+  readonly renewal: Renewal;
+  readonly binder: Binder;
+  readonly evaluator: SafetyEvaluator;
+  readonly frontiers: Frontiers;
+  /** Undefined if there is no invariant or property to evaluate. */
+  readonly safeFrontiers: Frontiers | undefined;
+  /** By kind, then by process. */
+  readonly shapes: Map<string | undefined, Shape>[];
+  /** By kind: whether it has a `{}`, which may match by accident. */
+  readonly hasWildcard: boolean[];
+  /** The transitions that could not be computed, which are too expensive to try for every run. */
+  readonly abandoned: Set<string>;
 }
 
 const entrySize = 3;
+
+/** The number of entries that the tables may have beyond one for each thing that a renewal must move. */
+const maxEntries = isStressTest ? 4 : 50_000;
 
 /**
  * Matches many totally ordered runs event by event. They share the event kinds and the frontiers, so an event usually
@@ -48,45 +80,53 @@ export class SharedSearch {
   size = 0;
   readonly #header: TraceHeader;
   readonly #options: InvariantOptions;
-  readonly #originalOf: ((state: number) => number) | undefined;
-  readonly #binder: Binder;
-  readonly #evaluator: SafetyEvaluator;
-  readonly #frontiers: Frontiers;
-  /** Undefined if there is no invariant or property to evaluate. */
-  readonly #safeFrontiers: Frontiers | undefined;
+  readonly #original: StateSpace;
+  readonly #prototype: Matcher;
   readonly #startsClean: boolean;
-  /** By kind, then by process. */
-  readonly #shapes: Map<string | undefined, Shape>[] = [];
-  /** By kind: whether it has a `{}`, which may match by accident. */
-  readonly #hasWildcard: boolean[] = [];
-  /** The transitions that could not be computed, which are too expensive to try for every run. */
-  readonly #abandoned = new Set<string>();
+  #tables: Tables;
+  /** The number of kinds before the last renewal. */
+  #earlierKinds = 0;
+  /** The number of runs and states that the last renewal moved. */
+  #moved = 0;
+  /** The number of transitions that were computed in the last batch. */
+  #misses = 0;
+  /** Whether the deadline interrupts the current batch as a whole. */
+  #isGuarded = false;
 
   /** @throws InputError if the header does not fit the specification */
   constructor(header: TraceHeader, original: StateSpace, options: InvariantOptions) {
     const space = monitoredSpace(original, options);
-    const { binder, matcher, starts } = bindHeader(header, space, options);
+    const { matcher, starts } = bindHeader(header, space, options);
     const evaluator = safetyEvaluatorOf(space, options);
     const safeStarts = starts.filter((state) => evaluator.failuresAtStart(state).length === 0);
-    this.#originalOf = space.originalOf;
+    this.#original = original;
     this.#header = header;
     this.#options = options;
-    this.#binder = binder;
-    this.#evaluator = evaluator;
-    this.#frontiers = new Frontiers(matcher, starts, options);
-    this.#safeFrontiers = evaluator.isEmpty
-      ? undefined
-      : new Frontiers(matcher.restricted(evaluator.restrict(space, () => true)), safeStarts, options);
+    this.#prototype = matcher;
+    this.#tables = this.#createTables(
+      { space, binder: new Binder(original, header), evaluator },
+      starts,
+      safeStarts,
+    );
     this.#startsClean = safeStarts.length === starts.length && ![...header.init.values()].some(hasWildcard);
   }
 
-  /** A message for each part of the events that could not be compared. */
+  /** A message for each part of the events that could not be compared since the last renewal. */
   get warnings(): readonly string[] {
-    return this.#binder.warnings;
+    return this.#tables.binder.warnings;
+  }
+
+  /** Whether it has gathered enough garbage to pay for a renewal. */
+  get isFull(): boolean {
+    const { renewal, binder } = this.#tables;
+    // Events with timestamps have no shapes, and hidden steps generate many transitions per entry.
+    const size = Math.max(this.size, binder.kinds.length, renewal.size() / 10);
+    return size > maxEntries + this.#moved || (size > 4 + this.#moved / 10 && renewal.isFull());
   }
 
   /** @throws InputError if the header lists an unknown action as repeatable */
   start(): Run {
+    const taken = (this.#header.repeatable?.length ?? 0) > 0 ? new Set<string>() : undefined;
     return {
       search: this,
       frontier: initialFrontier,
@@ -95,14 +135,78 @@ export class SharedSearch {
       isPlain: true,
       history: [],
       lineOrder: undefined,
-      markRepeat: this.#binder.markRepeats(this.#header),
+      taken,
+      markRepeat: this.#tables.binder.markRepeats(this.#header, taken),
     };
   }
 
   /** The possible states after a run's events; undefined if there are none, or they are unknown. */
-  states({ frontier }: Run): readonly number[] | undefined {
-    const states = frontier < 0 ? undefined : this.#frontiers.states(frontier);
-    return this.#originalOf === undefined ? states : states?.map(this.#originalOf);
+  states({ frontier }: Pick<Run, 'frontier'>): readonly number[] | undefined {
+    const { frontiers, space } = this.#tables;
+    const states = frontier < 0 ? undefined : frontiers.states(frontier);
+    return space.originalOf === undefined ? states : states?.map(space.originalOf);
+  }
+
+  save(frontier: number): readonly SavedState[] {
+    const { frontiers, renewal } = this.#tables;
+    return frontiers.states(frontier).map(renewal.save);
+  }
+
+  /**
+   * Continues in a new space, with empty tables. Only the given runs remain valid.
+   *
+   * @returns a function that translates any other frontier
+   */
+  renew(runs: readonly Run[]): (frontier: number) => number {
+    const old = this.#tables;
+    const space = old.renewal.renew();
+    const { load } = renewalOf(space);
+    this.#moved = runs.length;
+    const copy = (from: Frontiers | undefined, frontier: number): readonly number[] => {
+      const states = from?.states(frontier) ?? [];
+      this.#moved += states.length;
+      return states.map((state) => load(old.renewal.save(state)));
+    };
+    const mover = (
+      from: Frontiers | undefined,
+      to: Frontiers | undefined,
+    ): ((frontier: number) => number) => {
+      const ids = new Map<number, number>();
+      return (id) =>
+        id < 0 || to === undefined ? id : getOrCreate(ids, id, () => to.intern(copy(from, id)));
+    };
+    const binder = new Binder(this.#original, this.#header);
+    this.#tables = this.#createTables(
+      { space, binder, evaluator: old.evaluator.movedTo(space) },
+      copy(old.frontiers, initialFrontier),
+      copy(old.safeFrontiers, initialFrontier),
+    );
+    this.#earlierKinds += old.binder.kinds.length;
+    this.size = 0;
+    const move = mover(old.frontiers, this.#tables.frontiers);
+    const moveSafe = mover(old.safeFrontiers, this.#tables.safeFrontiers);
+    for (const run of runs) {
+      run.frontier = move(run.frontier);
+      run.safeFrontier = moveSafe(run.safeFrontier);
+      run.markRepeat = binder.markRepeats(this.#header, run.taken);
+    }
+    return move;
+  }
+
+  /**
+   * Runs work that pushes many events. Arming the deadline costs as much as matching dozens of them, so it is armed once
+   * for the batch if the events keep leading to new states, and otherwise only for those that do.
+   *
+   * @throws InputError `limit` if the work was interrupted
+   */
+  inBatch(work: () => void): void {
+    this.#isGuarded = this.#misses > 1;
+    this.#misses = 0;
+    try {
+      interruptible(this.#isGuarded ? this.#options.expired : undefined, work);
+    } finally {
+      this.#isGuarded = false;
+    }
   }
 
   push(run: Run, event: TraceEvent): void {
@@ -119,26 +223,48 @@ export class SharedSearch {
     else this.#advance(run, kind);
   }
 
+  #createTables(
+    parts: Pick<Tables, 'space' | 'binder' | 'evaluator'>,
+    starts: readonly number[],
+    safeStarts: readonly number[],
+  ): Tables {
+    const { space, binder, evaluator } = parts;
+    const frontiersIn = (allowed: StateSpace, initial: readonly number[]): Frontiers =>
+      new Frontiers(this.#prototype.restricted(allowed, binder.kinds), initial, this.#options);
+    const safeSpace = evaluator.isEmpty ? undefined : evaluator.restrict(space, () => true);
+    return {
+      ...parts,
+      renewal: renewalOf(space),
+      frontiers: frontiersIn(space, starts),
+      safeFrontiers: safeSpace && frontiersIn(safeSpace, safeStarts),
+      shapes: [],
+      hasWildcard: [],
+      abandoned: new Set(),
+    };
+  }
+
   #advance(run: Run, kind: number): void {
-    const before = run.frontier;
-    run.frontier = this.#next(this.#frontiers, before, kind);
-    const eventKind = this.#binder.kinds[kind] as EventKind;
-    if (run.frontier < 0 || (this.#hasWildcard[kind] ??= exactKind(eventKind) !== eventKind))
-      run.isClean = false;
-    const safe = this.#safeFrontiers;
-    if (safe === undefined || run.frontier < 0 || run.safeFrontier < 0) return;
-    run.safeFrontier = this.#next(safe, run.safeFrontier, kind);
-    run.isClean &&=
-      run.safeFrontier >= 0 &&
-      safe.states(run.safeFrontier).length === this.#frontiers.states(run.frontier).length &&
+    const { frontiers, safeFrontiers: safe, binder, evaluator } = this.#tables;
+    const { frontier: before, isClean: wasClean } = run;
+    // The run must not pass if its step is interrupted.
+    run.isClean = false;
+    run.frontier = this.#next(frontiers, before, kind);
+    if (run.frontier < 0 || run.safeFrontier < 0) return;
+    if (safe !== undefined) {
+      run.safeFrontier = this.#next(safe, run.safeFrontier, kind);
+      if (run.safeFrontier < 0) return;
+      if (safe.states(run.safeFrontier).length !== frontiers.states(run.frontier).length) return;
       // A state that is reached safely may also be reached by a violating step from another state.
-      !(this.#evaluator.findings.hasStepFailures && this.#frontiers.states(before).length > 1);
+      if (evaluator.findings.hasStepFailures && frontiers.states(before).length > 1) return;
+    }
+    const eventKind = binder.kinds[kind] as EventKind;
+    run.isClean = wasClean && !(this.#tables.hasWildcard[kind] ??= exactKind(eventKind) !== eventKind);
   }
 
   /** Undefined if the event uses a name that the specification lacks. The run's own validation reports that. */
   #kindOf({ markRepeat }: Run, event: TraceEvent): number | undefined {
     try {
-      return markRepeat(this.#binder.kind(event), () => event);
+      return markRepeat(this.#tables.binder.kind(event), () => event);
     } catch (error) {
       if (error instanceof InputError) return undefined;
       throw error;
@@ -146,11 +272,11 @@ export class SharedSearch {
   }
 
   #shapeOf(kind: number, event: TraceEvent): Shape {
-    const byProcess = (this.#shapes[kind] ??= new Map<string | undefined, Shape>());
+    const byProcess = (this.#tables.shapes[kind] ??= new Map<string | undefined, Shape>());
     const known = byProcess.get(event.process);
     if (known !== undefined && known.event.place.file === event.place.file) return known;
     this.size += 1;
-    const shape = { kind, event };
+    const shape = { kind: this.#earlierKinds + kind, event };
     byProcess.set(event.process, shape);
     return shape;
   }
@@ -158,17 +284,20 @@ export class SharedSearch {
   #next(frontiers: Frontiers, frontier: number, kind: number): number {
     const cached = frontiers.cached(frontier, kind);
     if (cached !== undefined) return cached;
-    const name = `${frontiers === this.#frontiers} ${frontier} ${kind}`;
-    if (this.#abandoned.has(name)) return unknownFrontier;
+    const name = `${frontiers === this.#tables.frontiers} ${frontier} ${kind}`;
+    if (this.#tables.abandoned.has(name)) return unknownFrontier;
     this.size += 1;
+    this.#misses += 1;
     const { expired, patience = defaultStrategyThreshold } = this.#options;
     try {
-      const next = interruptible(expired, () => frontiers.compute(frontier, kind, patience));
+      const next = interruptible(this.#isGuarded ? undefined : expired, () =>
+        frontiers.compute(frontier, kind, patience),
+      );
       if (next !== undefined) return next;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }
-    this.#abandoned.add(name);
+    this.#tables.abandoned.add(name);
     return unknownFrontier;
   }
 }
@@ -178,8 +307,16 @@ export function isRejected({ frontier, safeFrontier }: Run): boolean {
   return frontier === noFrontier || safeFrontier === noFrontier;
 }
 
-/** Rebuilds the events of a run. */
-export function eventsOf({ history }: Run): TraceEvent[] {
+/** Removes the events from a run's history, and rebuilds them a few at a time. */
+export function* drainEvents(run: Run): Generator<readonly TraceEvent[]> {
+  const all = run.history.splice(0);
+  const step = 1000 * entrySize;
+  for (let from = 0; from < all.length; from += step)
+    yield eventsOf({ history: all.slice(from, from + step) });
+}
+
+/** Rebuilds the events in a run's history. */
+export function eventsOf({ history }: Pick<Run, 'history'>): TraceEvent[] {
   return Array.from({ length: history.length / entrySize }, (_, index) => {
     const { event } = history[index * entrySize] as Shape;
     const line = history[index * entrySize + 1] as number | undefined;

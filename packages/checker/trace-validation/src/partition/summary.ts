@@ -3,6 +3,7 @@ import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } fr
 import type { SafetyResult } from '../invariants.js';
 import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report.js';
 import type { ModelValidation, ReportedRun, ReportOptions } from '../report-run.js';
+import { runOf } from '../stream/checkpoint.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace } from '../trace.js';
 
@@ -199,8 +200,11 @@ function resultOf(
   listed: readonly Listed[],
 ): ReportedRun['result'] {
   if (result instanceof InputError) return result;
+  // The states of a window do not line up with the events of its report.
   const instances = listed.map((entry): ModelValidation | undefined =>
-    entry.result instanceof InputError ? undefined : entry.result,
+    entry.result instanceof InputError || runOf(entry.result.validation.trace) !== undefined
+      ? undefined
+      : entry.result,
   );
   return { ...result, ...(result.reason !== undefined && reason !== undefined && { reason }), instances };
 }

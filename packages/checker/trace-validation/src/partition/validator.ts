@@ -1,5 +1,6 @@
-import { getOrCreate, limitError } from '@synod/state-space/core/internal';
+import { limitError } from '@synod/state-space/core/internal';
 import {
+  type Deadline,
   headerCheckOf,
   interruptible,
   isolatesRuns,
@@ -12,7 +13,7 @@ import {
 import { formatError, InputError, thousands } from '@synod/tla';
 import { concludeTrace } from '../conclude-trace.js';
 import { lineOrderReason } from '../line-order.js';
-import { createSequenceChecker, type SequenceChecker } from '../read/sequence-numbers.js';
+import { inBatches } from '../read/batches.js';
 import {
   engineOf,
   inconclusiveVerdict,
@@ -22,20 +23,18 @@ import {
   type TraceValidator,
   traceReportFields,
 } from '../report-run.js';
-import { timeoutError } from '../search/search.js';
+import { locatedLimit, timeoutError } from '../search/search.js';
+import { arrayArchive, type EventArchive } from '../stream/history.js';
+import { canStream, RunValidator } from '../stream/run-validator.js';
+import { blockEvents } from '../stream/sizes.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { assertSameSpec } from '../validate.js';
 import { FinishedInstances, type SearchTarget } from './finished.js';
+import { Histories } from './histories.js';
 import { checkSequence, type InstanceTrace, instanceTrace, keyOf } from './instances.js';
-import {
-  eventsOf,
-  isRejected,
-  type Run,
-  SharedSearch,
-  signatureOf,
-  unknownFrontier,
-} from './shared-search.js';
+import { checkNext, errorOf, type OpenInstance } from './open-instance.js';
+import { isRejected, type Run, SharedSearch, signatureOf, unknownFrontier } from './shared-search.js';
 import { type InstanceOutcome, Summary } from './summary.js';
 
 /** A partitioned log without its events. Its fields are read again as the log grows. */
@@ -49,6 +48,12 @@ export interface InstanceRequest {
   readonly options: ReportOptions;
   /** Whether the states must have the IDs of the model's graph. */
   readonly needsGraph?: boolean;
+  /** Whether the result must cover a whole instance, however long. */
+  readonly needsStates?: boolean;
+  /** Whether the caller displays the states of the listed instances. */
+  readonly showsStates?: boolean;
+  /** By default, archived events stay as they are. */
+  readonly createArchive?: () => EventArchive;
   /**
    * Set while following a log. An instance is then checked as soon as it goes wrong, and not only when it ends. It
    * receives the first few violations of invariants that are not enforced.
@@ -56,23 +61,7 @@ export interface InstanceRequest {
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 
-/** An instance whose final event has not been read. */
-interface OpenInstance {
-  readonly key: string;
-  /** The position in the log of its first event, or of the event that was rejected. */
-  rank: number;
-  /** The events are stored here if there is no shared search. */
-  readonly run: Run | TraceEvent[];
-  length: number;
-  sequence: SequenceChecker | undefined;
-  /** Why its events are not a valid trace. */
-  error: InputError | undefined;
-}
-
-/** A larger shared search is replaced, so that its memory is freed once its instances have finished. */
-const maxSearchSize = 50_000;
-
-/** The number of verdicts that are remembered per shared search. */
+/** The number of verdicts that are remembered between renewals. */
 const maxKnownOutcomes = 10_000;
 
 const deadlineCheckInterval = 1024;
@@ -97,12 +86,14 @@ export class InstanceValidator {
   readonly #open = new Map<string, OpenInstance>();
   readonly #finished = new FinishedInstances();
   readonly #summary = new Summary();
-  readonly #outcomes = new WeakMap<SharedSearch, Map<string, InstanceOutcome>>();
+  readonly #outcomes = new Map<string, InstanceOutcome>();
   /** While following: the instances with new events that the shared search could not match. */
   readonly #unchecked = new Set<OpenInstance>();
   #options: ReportOptions;
-  #target: SearchTarget | undefined;
   #search: SharedSearch | undefined;
+  /** Work that must precede the next event. It has its own time limits, so it runs outside the search's batch. */
+  readonly #deferred: (() => void)[] = [];
+  readonly #histories: Histories;
   #hasRejection = false;
   #earlyWarnings = 0;
 
@@ -114,6 +105,11 @@ export class InstanceValidator {
     this.#isInLineOrder = header.order === 'total' && header.byTime !== true;
     // `strict` and the callback apply to the log as a whole.
     this.#options = { ...request.options, strict: false, onJudged: undefined };
+    const streams = (): boolean => request.needsStates !== true && canStream(request.model);
+    this.#histories = new Histories(
+      this.#isInLineOrder ? (request.createArchive ?? arrayArchive) : undefined,
+      () => (streams() ? this.#createValidator() : undefined),
+    );
   }
 
   /** Whether an instance is known to diverge, or has an event that could not be matched. */
@@ -121,8 +117,34 @@ export class InstanceValidator {
     return this.#hasRejection;
   }
 
-  /** @throws InputError if a limit is reached or the header does not fit the model. Pass it to `finish` */
-  push(event: TraceEvent): void {
+  /**
+   * Adds the next events. While following, it stops after one that is rejected.
+   *
+   * @throws InputError if a limit is reached or the header does not fit the model. Pass it to `finish`
+   */
+  push(events: readonly TraceEvent[]): void {
+    const search = (this.#search ??= this.#openSearch());
+    const first = this.events;
+    const hasNext = (): boolean => this.events - first < events.length;
+    const takeSome = (): void => {
+      for (let size = search?.size; hasNext() && this.#deferred.length === 0; size = search?.size) {
+        this.#take(events[this.events - first] as TraceEvent);
+        if (search?.size !== size && search?.isFull === true) return;
+      }
+    };
+    try {
+      while (hasNext() && !(this.#hasRejection && this.#request.onWarning !== undefined)) {
+        if (search?.isFull === true) this.#renew(search);
+        if (search === undefined) takeSome();
+        else search.inBatch(takeSome);
+        for (const work of this.#deferred.splice(0)) work();
+      }
+    } catch (error) {
+      throw locatedLimit(error, events[Math.max(0, this.events - first - 1)]?.place, this.events);
+    }
+  }
+
+  #take(event: TraceEvent): void {
     if (
       this.events % deadlineCheckInterval === deadlineCheckInterval - 1 &&
       this.#options.expired?.() === true
@@ -132,17 +154,22 @@ export class InstanceValidator {
     const instance = this.#open.get(key) ?? (this.#finished.has(key) ? undefined : this.#start(key, event));
     this.events += 1;
     if (instance === undefined) {
-      this.#addLateEvent(key, event);
+      this.#deferred.push(() => this.#addLateEvent(key, event));
       return;
     }
     this.#add(instance, event);
     // In any other order, a later line may be an earlier event.
     if (event.final !== true || !this.#isInLineOrder) return;
+    if (this.#isCleared(instance) && this.#deferred.length === 0) this.#close(instance, event);
+    else this.#deferred.push(() => this.#close(instance, event));
+  }
+
+  #close(instance: OpenInstance, final: TraceEvent): void {
+    const { key, run } = instance;
     this.#open.delete(key);
     this.#unchecked.delete(instance);
-    const { run } = instance;
     const conforms = this.#settle(instance);
-    this.#finished.add(event, key, conforms, Array.isArray(run) ? undefined : run.search.states(run));
+    this.#finished.add(final, key, conforms, Array.isArray(run) ? unknownFrontier : run.frontier);
   }
 
   /** While following: checks the instances that cannot be checked event by event. Call it when the log is idle. */
@@ -204,8 +231,16 @@ export class InstanceValidator {
       const message = `more than ${thousands(maxOpen)} instances are open, so the rest of the log was not checked. ${advice} "maxOpenInstances" in the mapping.`;
       throw limitError(message, place);
     }
-    const run = this.#currentSearch()?.start() ?? [];
-    const instance = { key, rank: this.events, run, length: 0, sequence: undefined, error: undefined };
+    const run = this.#search?.start() ?? [];
+    const instance = {
+      key,
+      rank: this.events,
+      run,
+      earlier: undefined,
+      length: 0,
+      sequence: undefined,
+      error: undefined,
+    };
     this.#open.set(key, instance);
     this.instances += 1;
     return instance;
@@ -215,24 +250,56 @@ export class InstanceValidator {
    * Undefined for a partial order, and for a validator that builds a state space for each run. Events that are sorted by
    * time are in one of the orders that they allow, so an instance that matches as it is conforms.
    */
-  #currentSearch(): SharedSearch | undefined {
-    const { model, needsGraph } = this.#request;
+  #openSearch(): SharedSearch | undefined {
+    const { model } = this.#request;
     if (
       (this.#header.order !== 'total' && this.#header.byTime !== true) ||
       'judge' in model ||
       isolatesRuns(model)
     )
       return undefined;
-    if (this.#search !== undefined && this.#search.size < maxSearchSize) return this.#search;
-    this.#summary.addUncompared(this.#search?.warnings ?? []);
-    this.#search = interruptible(this.#options.expired, () => {
+    return interruptible(this.#options.expired, () => {
       headerCheckOf(model)?.({ header: this.#header });
-      const { space, guards } = (needsGraph === true ? undefined : onDemandOf(model)) ?? model;
+      const { space } = this.#target();
       assertSameSpec({ header: this.#header }, space);
-      this.#target = { space, guards, constants: model.constants };
       return new SharedSearch(this.#header, space, this.#options);
     });
-    return this.#search;
+  }
+
+  #target(): SearchTarget {
+    const model = this.#request.model as Model<Vocabulary>;
+    const { space, guards } = (this.#request.needsGraph === true ? undefined : onDemandOf(model)) ?? model;
+    return { space, guards, constants: model.constants };
+  }
+
+  #createValidator(): RunValidator {
+    const { log } = this.#request;
+    // `finish` may replace the deadline.
+    const expired = Object.defineProperty(() => this.#options.expired?.() === true, 'at', {
+      get: () => (this.#options.expired as Partial<Deadline> | undefined)?.at,
+    });
+    return new RunValidator({
+      ...this.#request,
+      log: {
+        header: this.#header,
+        warnings: [],
+        get leftOut() {
+          return log.leftOut;
+        },
+      },
+      options: { ...this.#options, expired },
+    });
+  }
+
+  /** Frees the states that no instance is in. The events do not repeat enough to share their memory, so they go too. */
+  #renew(search: SharedSearch): void {
+    const open = [...this.#open.values()];
+    this.#summary.addUncompared(search.warnings);
+    this.#outcomes.clear();
+    interruptible(this.#options.expired, () =>
+      this.#finished.moveTo(search, search.renew(open.map(({ run }) => run as Run))),
+    );
+    for (const instance of open) this.#histories.compact(instance);
   }
 
   #add(instance: OpenInstance, event: TraceEvent): void {
@@ -244,15 +311,18 @@ export class InstanceValidator {
       if (isFollowing) this.#unchecked.add(instance);
       return;
     }
-    if (this.#isInLineOrder && (event.seq ?? instance.sequence) !== undefined)
-      checkNext(instance, run, event);
+    if (this.#isInLineOrder && (event.seq ?? instance.sequence) !== undefined) checkNext(instance, event);
     const [wasMatching, wasRejected] = [run.frontier >= 0, isRejected(run)];
     run.search.push(run, event);
+    // A validator that has timed out could not use the grace period of `finish`.
+    if (instance.length % blockEvents === 0 && this.#options.expired?.() !== true)
+      this.#deferred.push(() => this.#histories.limit(instance, this.#isCleared(instance)));
     if (isRejected(run) && (!wasRejected || (wasMatching && run.frontier < 0))) {
       instance.rank = this.events;
       // A violated invariant that is not enforced can only be a warning.
       const mayDiverge = run.frontier < 0 || this.#options.invariants === true;
-      if (isFollowing && (mayDiverge || this.#earlyWarnings < maxEarlyWarnings)) this.#checkEarly(instance);
+      if (isFollowing && (mayDiverge || this.#earlyWarnings < maxEarlyWarnings))
+        this.#deferred.push(() => this.#checkEarly(instance));
     }
     if (
       isFollowing &&
@@ -270,16 +340,18 @@ export class InstanceValidator {
       this.#request.onWarning?.(withInstance(problem.message, trace.key));
   }
 
+  /** Whether an instance conforms so far, and needs no validation of its own. */
+  #isCleared({ run, error }: OpenInstance): boolean {
+    return !Array.isArray(run) && run.isClean && error === undefined && this.#summary.hasCleanEvidence;
+  }
+
   /** Adds an instance to the totals, and returns whether it conforms. */
   #settle(instance: OpenInstance): boolean {
-    const { run, error, length } = instance;
-    if (!Array.isArray(run) && run.isClean && error === undefined && this.#summary.hasCleanEvidence) {
-      this.#summary.matched += length;
-      return true;
-    }
-    const outcome = this.#outcomeOf(instance);
-    this.#summary.count(outcome);
-    return outcome.verdict === 'conforms';
+    const outcome = this.#isCleared(instance) ? undefined : this.#outcomeOf(instance);
+    if (outcome === undefined) this.#summary.matched += instance.length;
+    else this.#summary.count(outcome);
+    this.#histories.release(instance);
+    return outcome === undefined || outcome.verdict === 'conforms';
   }
 
   #outcomeOf(instance: OpenInstance): InstanceOutcome {
@@ -289,10 +361,11 @@ export class InstanceValidator {
     const isShareable =
       !Array.isArray(run) &&
       error === undefined &&
+      instance.earlier === undefined &&
       (this.#request.log.leftOut ?? []).every(({ damaged }) => damaged === undefined);
     const signature = isShareable ? signatureOf(run) : undefined;
-    const outcomes = isShareable ? getOrCreate(this.#outcomes, run.search, () => new Map()) : undefined;
-    const known = signature === undefined ? undefined : outcomes?.get(signature);
+    const outcomes = this.#outcomes;
+    const known = signature === undefined ? undefined : outcomes.get(signature);
     if (known !== undefined && !summary.lists(known.verdict, rank)) return known;
     const trace = this.#traceOf(instance);
     const outcome = summary.record(
@@ -300,39 +373,40 @@ export class InstanceValidator {
       rank,
       this.#validate(instance, trace, summary.lists('diverges', rank)),
     );
-    if (signature !== undefined && outcomes !== undefined && outcomes.size < maxKnownOutcomes)
-      outcomes.set(signature, outcome);
+    if (signature !== undefined && outcomes.size < maxKnownOutcomes) outcomes.set(signature, outcome);
     return outcome;
   }
 
-  #traceOf({ key, run }: OpenInstance): InstanceTrace {
-    return instanceTrace(this.#request.log, key, Array.isArray(run) ? run : eventsOf(run));
+  /** It has no events if the instance is so long that a validator has taken them. */
+  #traceOf(instance: OpenInstance): InstanceTrace {
+    return instanceTrace(this.#request.log, instance.key, this.#histories.prepare(instance));
   }
 
-  #validate({ run, error }: OpenInstance, trace: Trace, explains: boolean): ReportedRun {
+  #validate(instance: OpenInstance, trace: Trace, explains: boolean): ReportedRun {
     const { model, files, needsGraph } = this.#request;
+    const { run, error, length, earlier } = instance;
+    const reportWith = (options: ReportOptions): ReportedRun =>
+      earlier?.report(options) ?? reportRun(trace, model, files, options, needsGraph, explains);
     const invalid = Array.isArray(run) ? errorOf(() => checkSequence(this.#request.log.header, run)) : error;
     const reported =
-      invalid === undefined
-        ? reportRun(trace, model, files, this.#options, needsGraph, explains)
-        : this.#inconclusive(trace, invalid);
+      invalid === undefined ? reportWith(this.#options) : this.#inconclusive(trace, invalid, length);
     const { report, result } = reported;
     this.#hasRejection ||=
       report.verdict === 'diverges' || result instanceof InputError || result.reason !== undefined;
     // This is the only effect of `strict` that belongs to a single instance.
     const isExcused =
-      report.verdict === 'diverges' && lineOrderReason(trace, this.#request.options) !== undefined;
-    return isExcused
-      ? reportRun(trace, model, files, { ...this.#options, strict: true }, needsGraph, explains)
-      : reported;
+      report.verdict === 'diverges' &&
+      !(result instanceof InputError) &&
+      lineOrderReason(result.validation.trace, this.#request.options) !== undefined;
+    return isExcused ? reportWith({ ...this.#options, strict: true }) : reported;
   }
 
-  #inconclusive(trace: Trace, error: InputError): ReportedRun {
+  #inconclusive(trace: Trace, error: InputError, events = 1): ReportedRun {
     const { model, files, options, needsGraph } = this.#request;
     const known = { ...traceReportFields(files, trace), against: model.name, warnings: [], seconds: 0 };
     const engine = engineOf(model, options, needsGraph);
     return {
-      report: concludeTrace({ ...known, engine, matched: 0, ...inconclusiveVerdict(error) }),
+      report: concludeTrace({ ...known, engine, events, matched: 0, ...inconclusiveVerdict(error) }),
       result: error,
     };
   }
@@ -340,7 +414,9 @@ export class InstanceValidator {
   /** An event after the final one diverges if the specification rejects it there. It never conforms. */
   #addLateEvent(key: string, event: TraceEvent): void {
     const { log, model, files } = this.#request;
-    const resumed = this.#finished.resume(key, model, this.#target);
+    const resumed = this.#finished.resume(key, model, this.#search, () =>
+      interruptible(this.#options.expired, () => this.#target()),
+    );
     if (resumed === 'failed') return;
     const summary = this.#summary;
     const trace = instanceTrace(log, key, [event]);
@@ -367,23 +443,6 @@ function isSameAction(name: string, action: string | undefined): boolean {
   return name.split('!').at(-1) === action?.split('!').at(-1);
 }
 
-/** Checks the `seq` of an instance's next event. Most logs have none, so the checker is created on demand. */
-function checkNext(instance: OpenInstance, run: Run, event: TraceEvent): void {
-  const events = instance.sequence === undefined ? [...eventsOf(run), event] : [event];
-  const sequence = (instance.sequence ??= createSequenceChecker('total'));
-  instance.error ??= errorOf(() => events.forEach((next) => sequence.add(next)));
-}
-
-function errorOf(work: () => void): InputError | undefined {
-  try {
-    work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof InputError) return error;
-    throw error;
-  }
-}
-
 /** Validates every instance of a partitioned trace that is in memory. */
 export function reportInstances(
   trace: Trace,
@@ -391,7 +450,11 @@ export function reportInstances(
   files: readonly string[],
   options: ReportOptions,
   needsGraph = false,
+  needsStates = true,
 ): ReportedRun {
-  const validator = new InstanceValidator({ log: trace, model, files, options, needsGraph });
-  return validator.finish(errorOf(() => trace.events.forEach((event) => validator.push(event))));
+  const validator = new InstanceValidator({ log: trace, model, files, options, needsGraph, needsStates });
+  const error = errorOf(() => {
+    for (const batch of inBatches(trace.events)) validator.push(batch);
+  });
+  return validator.finish(error);
 }

@@ -88,7 +88,7 @@ export class History {
   }
 }
 
-function arrayArchive(): EventArchive {
+export function arrayArchive(): EventArchive {
   const blocks: (readonly TraceEvent[])[] = [];
   return { add: (events) => void blocks.push(events), read: () => blocks.flat() };
 }

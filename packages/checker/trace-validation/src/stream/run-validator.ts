@@ -61,6 +61,8 @@ interface RunRequest {
 interface StreamedRun extends Omit<ReportedRun, 'result'> {
   /** Undefined if only a window of the run was kept. */
   readonly result: ReportedRun['result'] | undefined;
+  /** The result on that window. */
+  readonly windowResult?: ReportedRun['result'];
 }
 
 /**
@@ -163,8 +165,8 @@ export class RunValidator {
   }
 
   /** Returns the report on all events so far. More may follow if the run is totally ordered. */
-  finish(onWarning?: (message: string) => void): StreamedRun {
-    const { log, options } = this.#request;
+  finish(onWarning?: (message: string) => void, options: ReportOptions = this.#request.options): StreamedRun {
+    const { log } = this.#request;
     this.#causal?.release(this.#queue, log.header.loggedClocks);
     if (this.events > maxUnstreamedEvents && this.#failure === undefined) this.#guarded(() => this.#match(0));
     const setback = this.#setback();
@@ -321,6 +323,7 @@ export class RunValidator {
       ...run,
       report: { ...run.report, warnings, ...placed },
       result: run.result instanceof InputError ? run.result : undefined,
+      windowResult: run.result,
     };
   }
 
