@@ -105,8 +105,8 @@ export { anyStep, Matcher } from './search/matcher.js';
 export { searchOptionKinds } from './search/options.js';
 export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
+export { timeoutError } from './search/search.js';
 export { commutativity } from './search/stubborn-sets.js';
-export { TotalOrderSearch } from './search/total-order.js';
 export type { EventArchive } from './stream/history.js';
 export { canStream, RunValidator } from './stream/run-validator.js';
 export { maxUnstreamedEvents } from './stream/sizes.js';
@@ -130,4 +130,3 @@ export type {
   Trace,
   TraceEvent,
 } from './trace.js';
-export { bindHeader } from './validate.js';

@@ -110,8 +110,7 @@ function openRun({ trace, logs }: PaxosRun, { createMatcher, search, together }:
         place: { file = '' },
       },
     }) => names.get(file) ?? file,
-    match: (lanes, excused) =>
-      merge(lanes, createMatcher({ header, constants, hasRequests, search }), excused),
+    match: (lanes, excused) => merge(lanes, createMatcher({ constants, hasRequests, search }), excused),
   };
 }
 

@@ -87,14 +87,14 @@ function createFollower(
   const readLine = lineReader(constants);
   const lines: Line[] = [];
   let hasRequests = false;
-  let matcher = createMatcher({ header, constants, hasRequests, search });
+  let matcher = createMatcher({ constants, hasRequests, search });
   return (event) => {
     const line = readLine(event, lines.length);
     lines.push(line);
     if (hasRequests || line.action !== 'Request') return matcher.take(line);
     // Validity now applies to the earlier lines too.
     hasRequests = true;
-    matcher = createMatcher({ header, constants, hasRequests, search });
+    matcher = createMatcher({ constants, hasRequests, search });
     return lines.every((earlier) => matcher.take(earlier));
   };
 }

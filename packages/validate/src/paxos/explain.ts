@@ -45,9 +45,11 @@ const missingPromises: FindConflict = (line, before) => {
   const promises = before.promisesFor(line);
   if (promises.length > 0)
     return [`only ${nodesOf(promises).join(', ')} promised it, which is no quorum`, promises];
-  const mayBeFirst =
-    before.constants.firstBallot === undefined &&
-    !before.slots.some((slot) => before.promises(slot).some((other) => isBelow(other, line)));
+  const all = [
+    ...before.lines('PromiseAll'),
+    ...before.slots.flatMap((slot) => before.lines('Promise', slot)),
+  ];
+  const mayBeFirst = before.constants.firstBallot === undefined && !all.some((other) => isBelow(other, line));
   const advice = `. If the lowest ballot skips phase 1 by design, add "FirstBallot": ${line.ballot.text} to the constants`;
   return [`no acceptor has promised it${mayBeFirst ? advice : ''}`, []];
 };

@@ -1,5 +1,5 @@
 import { getOrCreate } from '@synod/state-space/internal';
-import { compareBallots } from './ballots.js';
+import { type Ballot, compareBallots } from './ballots.js';
 import { hasQuorum, type PaxosConstants } from './constants.js';
 import type { Action, Line } from './lines.js';
 
@@ -8,18 +8,23 @@ export class History {
   readonly constants: PaxosConstants;
   /** The lines that repeat an earlier one. They are not indexed. */
   readonly repeats: Line[] = [];
-  readonly #bySlot = new Map<Line['slot'], Map<Action, Line[]>>();
+  readonly #bySlot = new Map<Line['slot'], Line[]>();
+  readonly #promisesForAll = new Map<Ballot, Line[]>();
 
   constructor(lines: readonly Line[], constants: PaxosConstants) {
     this.constants = constants;
-    const seen = new Set<string>();
-    for (const line of lines) {
-      const { action, node, slot, ballot, value } = line;
-      const key = JSON.stringify([action, node, slot, ballot.text, value]);
-      const byAction = getOrCreate(this.#bySlot, slot, () => new Map<Action, Line[]>());
-      (seen.has(key) ? this.repeats : getOrCreate(byAction, action, () => [])).push(line);
-      seen.add(key);
+    for (const line of lines) getOrCreate(this.#bySlot, line.slot, () => []).push(line);
+    // Repeats are found slot by slot, because the keys of all lines would take more memory than the lines.
+    for (const [slot, all] of this.#bySlot) {
+      const distinct = new Map<string, Line>();
+      for (const line of all) {
+        const key = JSON.stringify([line.action, line.node, line.ballot.text, line.value]);
+        if (getOrCreate(distinct, key, () => line) !== line) this.repeats.push(line);
+      }
+      this.#bySlot.set(slot, [...distinct.values()]);
     }
+    for (const line of this.lines('PromiseAll'))
+      getOrCreate(this.#promisesForAll, line.ballot, () => []).push(line);
   }
 
   get slots(): readonly Line['slot'][] {
@@ -27,7 +32,7 @@ export class History {
   }
 
   lines(action: Action, slot?: Line['slot']): readonly Line[] {
-    return this.#bySlot.get(slot)?.get(action) ?? [];
+    return this.#bySlot.get(slot)?.filter((line) => line.action === action) ?? [];
   }
 
   /** The promises that cover a slot. */
@@ -36,7 +41,8 @@ export class History {
   }
 
   promisesFor({ slot, ballot }: Line): readonly Line[] {
-    return this.promises(slot).filter((promise) => promise.ballot === ballot);
+    const own = this.lines('Promise', slot).filter((promise) => promise.ballot === ballot);
+    return [...(this.#promisesForAll.get(ballot) ?? []), ...own];
   }
 
   /** The highest vote below a proposal's ballot, of each acceptor that promised that ballot and has one. */

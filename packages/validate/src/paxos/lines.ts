@@ -48,6 +48,7 @@ export function lineReader({
   firstBallot,
 }: PaxosConstants): (event: TraceEvent, index: number) => Line {
   const ballots = new Map<string, Ballot>();
+  const byJson = new Map<string, Ballot>();
   let sample = firstBallot;
   let hasSlots: boolean | undefined;
   const ballotOf = (json: Json, event: TraceEvent): Ballot => {
@@ -82,7 +83,10 @@ export function lineReader({
       action,
       node,
       slot: slot === undefined ? undefined : nameText(slot),
-      ballot: ballot === undefined ? noBallot : ballotOf(ballot, event),
+      ballot:
+        ballot === undefined
+          ? noBallot
+          : getOrCreate(byJson, JSON.stringify(ballot), () => ballotOf(ballot, event)),
       value: value === undefined ? '' : canonicalText(value),
       event,
       index,
@@ -102,13 +106,11 @@ function actionOf({ action, state, derived, place }: TraceEvent): Action {
 }
 
 function parametersOf(event: TraceEvent, action: Action): { readonly [name: string]: Json | undefined } {
-  const { parameters = { by: 'position', values: [] } } = event;
-  const count = parameters.by === 'name' ? parameters.values.size : parameters.values.length;
+  const logged = event.parameters?.values ?? [];
+  const count = 'size' in logged ? logged.size : logged.length;
   const all: readonly string[] = signatures[action];
   const formals = count === all.length ? all : all.filter((name) => name !== 'slot');
-  const values = formals.map((name, i) =>
-    parameters.by === 'name' ? parameters.values.get(name) : parameters.values[i],
-  );
+  const values = formals.map((name, i) => ('size' in logged ? logged.get(name) : logged[i]));
   if (count !== formals.length || values.includes(undefined)) {
     const list = all.join(', ').replace('slot', 'slot (unless there is a single decree)');
     fail(event, `${action} has exactly the parameters ${list}; put other data in "meta"`);

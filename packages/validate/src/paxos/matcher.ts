@@ -1,4 +1,4 @@
-// Runs ObservedPaxos.tla on the general validator.
+// Runs ObservedPaxos.tla on the general validator's state space.
 
 import { join } from 'node:path';
 import type { Project } from '@synod/models/internal';
@@ -6,28 +6,28 @@ import {
   type Conjunct,
   compiledEngine,
   getOrCreate,
+  isStressTest,
   namedValues,
   type OpenedEngine,
   openedModule,
+  type Pattern,
   type ResultCache,
+  renewalOf,
   specSpace,
-  type TraceHeader,
   withRelativePath,
 } from '@synod/state-space/internal';
 import { openModule } from '@synod/state-space/node/internal';
 import { interval, key, parseConfig, set, type TlaValue } from '@synod/tla';
 import { readText } from '@synod/tla/node';
-import {
-  bindHeader,
-  readPattern,
-  type SearchOptions,
-  TotalOrderSearch,
-} from '@synod/trace-validation/internal';
+import { readPattern, type SearchOptions, timeoutError } from '@synod/trace-validation/internal';
 import type { PaxosConstants, Quorums } from './constants.js';
 import { type Line, signatures } from './lines.js';
 import { type RuleName, rules } from './rules.js';
 
 const root = 'ObservedPaxosTrace';
+
+/** The number of steps after which their states are dropped. Most runs are shorter, and never need a second engine. */
+const maxSteps = isStressTest ? 2 : 2000;
 
 /** A line that the module does not allow. */
 export interface Violation {
@@ -45,7 +45,6 @@ export interface LineMatcher {
 }
 
 interface MatcherSettings {
-  readonly header: TraceHeader;
   readonly constants: PaxosConstants;
   readonly hasRequests: boolean;
   readonly search: SearchOptions;
@@ -94,11 +93,19 @@ function numbering(first: readonly string[]): (text: string | undefined) => numb
 
 function createMatcher(
   model: OpenedEngine,
-  { header, constants, search: limits }: MatcherSettings,
+  { constants, search: { expired } }: MatcherSettings,
 ): LineMatcher {
-  const space = specSpace(model);
-  const { binder, matcher, starts } = bindHeader(header, space, limits);
-  const search = new TotalOrderSearch(matcher, starts, limits);
+  let space = specSpace(model);
+  let renewal = renewalOf(space);
+  // Each line determines the next state, so there is nothing to search.
+  let state = space.initial[0] as number;
+  let matched = 0;
+  const renew = (): void => {
+    const saved = renewal.save(state);
+    space = renewal.renew();
+    renewal = renewalOf(space);
+    state = renewal.load(saved);
+  };
   const numbers = {
     node: numbering(constants.acceptors),
     slot: numbering([]),
@@ -108,13 +115,19 @@ function createMatcher(
     signatures[line.action].map((name) => (name === 'ballot' ? line.ballot.code : numbers[name](line[name])));
   return {
     take(line) {
-      const { event } = line;
-      const values = argumentsOf(line).map((json) => readPattern(json, 'params', event.place));
-      return search.push(binder.kind({ ...event, parameters: { by: 'position', values } }), event);
+      const { place } = line.event;
+      if (expired?.() === true) throw timeoutError(matched, place);
+      if (renewal.size() >= maxSteps) renew();
+      const parameters = argumentsOf(line).map((json): Pattern => readPattern(json, 'params', place));
+      const [step] = space.steps(state, { action: line.action, parameters, after: [] });
+      if (step === undefined) return false;
+      state = step.to;
+      matched += 1;
+      return true;
     },
     violationOf(line) {
-      const state = namedValues(space.variables, space.values(search.states[0] as number));
-      const [guard] = model.spec.text?.explainGuards(line.action, argumentsOf(line), state).conjuncts ?? [];
+      const values = namedValues(space.variables, space.values(state));
+      const [guard] = model.spec.text?.explainGuards(line.action, argumentsOf(line), values).conjuncts ?? [];
       const rule = /^Rule\("(\w+)"/.exec(guard?.text ?? '')?.[1] ?? '';
       if (guard === undefined || !Object.hasOwn(rules, rule))
         throw new Error(`expected a disabled ${line.action} to violate a named rule`);

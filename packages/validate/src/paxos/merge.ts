@@ -74,14 +74,17 @@ export function merge(lanes: readonly Lane[], matcher: LineMatcher, excused?: Li
     const isWaiting = needs?.(position).some((count, other) => count > (cut[other] as number));
     return isWaiting === true ? undefined : lines[position];
   };
+  // Every client may have a short lane of its own, which later rounds must not pay for.
+  const unfinished = new Set(lanes.keys());
   for (let before = -1; before < taken.length; ) {
     before = taken.length;
-    for (const lane of lanes.keys()) {
+    for (const lane of unfinished) {
       for (let line = nextOf(lane); line !== undefined; line = nextOf(lane)) {
         if (line !== excused && !matcher.take(line)) break;
         taken.push(line);
         cut[lane] = (cut[lane] as number) + 1;
       }
+      if (cut[lane] === lanes[lane]?.lines.length) unfinished.delete(lane);
     }
   }
   const violations = lanes.flatMap((_, lane) => nextOf(lane) ?? []).map((line) => matcher.violationOf(line));

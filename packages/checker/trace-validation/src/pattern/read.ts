@@ -190,6 +190,22 @@ export function rawPattern(json: Json): Pattern {
   return { type: 'resembles', json };
 }
 
+/** The readers of raw parameters keep every event, and the JSON takes a fraction of the memory of its patterns. */
+class RawParameters {
+  readonly by: EventParameters['by'];
+  readonly #json: object;
+
+  constructor(json: object) {
+    this.by = Array.isArray(json) ? 'position' : 'name';
+    this.#json = json;
+  }
+
+  get values(): EventParameters['values'] {
+    if (Array.isArray(this.#json)) return this.#json.map(rawPattern);
+    return new Map(Object.entries(this.#json).map(([name, json]) => [name, rawPattern(json as Json)]));
+  }
+}
+
 /** Many traces repeat the same values, parameters and observations. Each is then parsed once and shared. */
 export function createPatternReader(source: object = {}): PatternReader {
   const { rawParameters = false, patternReader }: ParameterOptions = source;
@@ -210,10 +226,13 @@ export function createPatternReader(source: object = {}): PatternReader {
     for (const name in values) patterns.set(name, member(values[name] as Json, field, name, place));
     return patterns;
   };
-  const readParameters: Read<Values | readonly unknown[], EventParameters> = (params, field, place) =>
-    Array.isArray(params)
+  const readParameters: Read<Values | readonly unknown[], EventParameters> = (params, field, place) => {
+    if (rawParameters && !nestsDeeper(params as Json, maxDepth))
+      return new RawParameters(params) as EventParameters;
+    return Array.isArray(params)
       ? { by: 'position', values: params.map((json: Json, index) => member(json, field, index, place)) }
       : { by: 'name', values: readObservation(params as Values, field, place) };
+  };
   const parameters = rawParameters
     ? readParameters
     : memoized(readParameters, fieldCache, (tables) => tables.parameters);
