@@ -36,6 +36,7 @@ export {
   isolatesRuns,
   onDemandOf,
   withDeprecatedFields,
+  withStableStateIds,
 } from './model/fields.js';
 export {
   engineModel,

@@ -4,6 +4,7 @@ import {
   type Model,
   onDemandOf,
   type Vocabulary,
+  withStableStateIds,
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -45,7 +46,7 @@ export function checkTrace(
   checkOptions<object>(options, reportOptionKinds, 'checkTrace');
   // Callers compute coverage from the result, so it must have the graph's state IDs.
   const needsGraph = interruptible(options.expired, () => hasGraph(model));
-  return decideTrace(trace, model, files, options, needsGraph);
+  return decideTrace(trace, withStableStateIds(model), files, options, needsGraph);
 }
 
 function hasGraph(model: Model<Vocabulary>): boolean {

@@ -1,6 +1,6 @@
 import { onDemandOf } from '@synod/state-space/internal';
 import { expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
+import { checkTrace, reportTrace } from '../src/check-trace.js';
 import { traced } from './mapping-log.js';
 import { modelOfText } from './text-model.js';
 
@@ -12,8 +12,10 @@ VARIABLES last, padding
 Init == last = 0 /\\ padding = <<>>
 Put(v) == v > last /\\ last' = v /\\ padding' = [i \\in 1..${size} |-> ${size} * v + i]
 Next == \\E v \\in Nat : Put(v)
+View == last
 ====`,
-    'INIT Init NEXT Next',
+    // With a view, `checkTrace` does not try to enumerate the states.
+    'INIT Init NEXT Next VIEW View',
   );
 const put = { action: 'Put', params: ['$.v'] };
 
@@ -24,6 +26,8 @@ it("keeps the state IDs of a model's own space when validation moves on from it"
   for (let v = 8; v < 200; v++) expect(await validate(v)).toBe('conforms');
   expect(onDemandOf(model)).not.toBe(model.onDemand);
   expect(model.onDemand?.space.values(1)[0]).toBe(7);
+  const { validation } = checkTrace(await traced({ lines: [put] }, { v: 7 }), model, []);
+  expect(validation.space).toBe(model.onDemand?.space);
 });
 
 it('does not pass a late event of an instance whose ending has been forgotten', async () => {

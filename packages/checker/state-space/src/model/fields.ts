@@ -65,6 +65,15 @@ export function onDemandOf(model: Marked): Model['onDemand'] {
   return (factories.get(onDemand) ?? replacements.get(onDemand))?.() ?? onDemand;
 }
 
+/** A copy whose runs all have the state IDs of the model's own on-demand space, however full it gets. */
+export function withStableStateIds<M extends Marked>(model: M): M {
+  const onDemand = current(model.onDemand, model.searched, model[original]?.onDemand);
+  if (onDemand === undefined || factories.has(onDemand) || equivalentSpaces.get(onDemand) !== model.space)
+    return model;
+  // A spread would lose the fields that the model inherits.
+  return Object.create(model, { onDemand: { value: Object.create(onDemand), enumerable: true } }) as M;
+}
+
 /** Whether `onDemandOf` returns a new state space each time. */
 export function isolatesRuns({ onDemand }: Marked): boolean {
   return onDemand !== undefined && factories.has(onDemand);

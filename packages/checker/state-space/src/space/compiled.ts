@@ -80,8 +80,7 @@ function createSpace(
   const stepsOf = createStepFinder(
     engine,
     states,
-    inherited,
-    { keepsExcluded: onExcluded !== undefined, isRenewed },
+    { keepsExcluded: onExcluded !== undefined, isRenewed, inherited },
     (query) => {
       const action = query.action === undefined ? undefined : actionIndices.get(query.action);
       return translateQuery(query, action, modelValue);
@@ -94,7 +93,7 @@ function createSpace(
     );
     for (const { label, excludedBy } of steps) {
       if (excludedBy !== undefined) onExcluded?.(excludedBy);
-      if (isRenewed && inherited.length < maxInheritedLabels) inherited.push(label);
+      if (isRenewed) remember(inherited, label);
     }
     return steps;
   };
@@ -205,11 +204,21 @@ interface StepFinder extends Pick<Renewal, 'size' | 'hasExcluded'> {
   labels(): readonly Label[];
 }
 
+interface FinderOptions {
+  readonly keepsExcluded: boolean;
+  readonly isRenewed: boolean;
+  readonly inherited: Label[];
+}
+
+function remember(inherited: Label[], label: Label): Label {
+  if (inherited.length < maxInheritedLabels) inherited.push(label);
+  return label;
+}
+
 function createStepFinder(
   engine: Engine,
   states: EngineStates,
-  inherited: Label[],
-  { keepsExcluded, isRenewed }: { readonly keepsExcluded: boolean; readonly isRenewed: boolean },
+  { keepsExcluded, isRenewed, inherited }: FinderOptions,
   toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
   const allStepsByState: (readonly SpaceStep[] | undefined)[] = [];
@@ -221,11 +230,7 @@ function createStepFinder(
   const heap = isRenewed ? heapOf(engine) : undefined;
   const labelOf = (labelId: number): Label =>
     heap?.labelAt(labelId, engine.actions) ??
-    getOrCreate(labels, labelId, () => {
-      const label = engine.label(labelId);
-      if (inherited.length < maxInheritedLabels) inherited.push(label);
-      return label;
-    });
+    getOrCreate(labels, labelId, () => remember(inherited, engine.label(labelId)));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: FoundStep[] = [];
     // Most queries have one step.
