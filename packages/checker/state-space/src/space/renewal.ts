@@ -61,7 +61,10 @@ export function renewalOf(space: ExtendedSpace): Renewal {
     takeSlowestScan: () => undefined,
     renew: () => space,
     save: (state) => ({ state }),
-    load: ({ state }) => state as number,
+    load({ state }) {
+      if (typeof state !== 'number') throw new Error('expected a state that this space has saved');
+      return state;
+    },
   };
 }
 

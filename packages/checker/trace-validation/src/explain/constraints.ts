@@ -1,4 +1,4 @@
-import { constraintNames, limitError } from '@synod/state-space/core/internal';
+import { constraintNames, limitError, renewalOf, withRenewal } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { SearchOptions } from '../search/search.js';
@@ -61,11 +61,12 @@ function rematch(
 /** Limits the number of states expanded, because an unconstrained model is often infinite. */
 function withBudget(space: StateSpace, budget: number): StateSpace {
   let expanded = 0;
-  return {
+  const limited: StateSpace = {
     ...space,
     steps(state, query) {
       if (++expanded > budget) throw limitError('there are too many to try', undefined);
       return space.steps(state, query);
     },
   };
+  return withRenewal(limited, { ...renewalOf(space), size: () => 0, renew: () => limited });
 }
