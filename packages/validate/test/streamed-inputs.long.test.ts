@@ -73,7 +73,10 @@ async function reportOf(files: readonly string[], options: ValidateTracesOptions
 }
 
 /** Validates logs, and checks that the report agrees with what is found by reading them whole. */
-async function verdictOf(logs: Logs, given: ValidateTracesOptions = {}): Promise<string | undefined> {
+async function verdictOf(
+  logs: Logs,
+  given: Pick<ValidateTracesOptions, 'onProgress'> & { readonly map?: string } = {},
+): Promise<string | undefined> {
   const files = Object.entries(logs).map(([name, lines]) => write(name, lines));
   const options = { ...given, together: files.length > 1 };
   const report = await reportOf(files, options);
