@@ -36,7 +36,7 @@ export function newNode(height: number, children: readonly Child[]): Tree {
   return { height, size, hash, scale, children, supersets: undefined };
 }
 
-export function subtree(tree: Tree, index: number): Tree {
+function subtree(tree: Tree, index: number): Tree {
   return tree.children[index] as Tree;
 }
 

@@ -53,7 +53,7 @@ export interface LargeValues {
 }
 
 /**
- * Holds one object for each distinct value. A state is encoded as one 32-bit word per variable (see {@link wordOf}).
+ * Holds one object for each distinct value. A state is encoded as one 32-bit word per variable (see `wordOf`).
  * Values live as long as the table, so a long search replaces its table (see `search/cache-budget.ts`).
  */
 export class InternTable {

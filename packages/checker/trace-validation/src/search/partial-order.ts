@@ -201,7 +201,9 @@ function searchInNewSpace(
   const outer = renewalOf(matcher.space);
   successors.matcher = matcher.restricted(outer.renew());
   const inner = renewalOf(successors.matcher.space);
-  const moved = starts.map((pair) => pair.with(-1, inner.load(outer.save(pair.at(-1) as number))));
+  const moved = starts.map((pair) =>
+    pair.with(successors.processCount, inner.load(outer.save(pair.at(-1) as number))),
+  );
   const result = searchDepthFirst(successors, moved, maxPairs);
   successors.matcher = matcher;
   const back = (state: number): number => outer.load(inner.save(state));

@@ -13,7 +13,7 @@ import { exactChecks, exactKind, hasWildcard } from '../pattern/empty-objects.js
 import type { SafetyEvaluator } from '../safety-evaluator.js';
 import { BestFirstSearch } from '../search/best-first.js';
 import { Binder, type EventKind, satisfiesChecks } from '../search/bind.js';
-import { Frontiers, noFrontier } from '../search/frontiers.js';
+import { noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import { searchDepthFirst } from '../search/partial-order.js';
 import { PartialOrderSuccessors } from '../search/partial-order-successors.js';
@@ -43,7 +43,8 @@ interface BoundBlock {
   readonly from: Checkpoint;
   readonly events: readonly TraceEvent[];
   readonly kinds: readonly number[];
-  readonly guess?: Guess | undefined;
+  readonly lookahead?: readonly number[];
+  readonly maxStates?: number | undefined;
 }
 
 /** How to choose among hidden steps that are too many to enumerate. */
@@ -149,7 +150,11 @@ export class BlockMatcher {
    */
   advance(from: Checkpoint, events: readonly TraceEvent[], guess?: Guess): Checkpoint | BlockFailure {
     const taken = new Set<string>();
-    const block = { ...this.#bind(from, events, taken), guess };
+    const block = {
+      ...this.#bind(from, events, taken),
+      lookahead: this.#bindLookahead(guess),
+      maxStates: guess?.maxStates,
+    };
     const { renewal, matcher } = this.#epoch;
     const before = renewal.size();
     const reached = this.#match(block, from.states, matcher);
@@ -212,6 +217,7 @@ export class BlockMatcher {
       );
     }
     const epoch = this.#epoch;
+    epoch.events += events.length;
     const markRepeat = epoch.binder.markRepeats(this.#header, {
       has: (step) => taken.has(step) || from.hasTaken(step),
       add: (step) => taken.add(step),
@@ -220,14 +226,13 @@ export class BlockMatcher {
   }
 
   #match(
-    { from, events, kinds, guess }: BoundBlock,
+    { from, events, kinds, lookahead = [], maxStates = Infinity }: BoundBlock,
     starts: readonly SavedState[],
     matcher: Matcher,
   ): Reached | MatchFailure {
     const epoch = this.#epoch;
     const { patience = defaultStrategyThreshold, expired } = this.#options;
-    const memoizes = epoch.memoizes && matcher === epoch.matcher;
-    const frontiers = memoizes ? epoch.frontiers : new Frontiers(matcher, [], this.#options);
+    const frontiers = epoch.frontiersOf(matcher);
     let states: readonly number[] = starts.map(epoch.renewal.load);
     let frontier = frontiers.intern(states);
     let index = 0;
@@ -235,7 +240,7 @@ export class BlockMatcher {
     frontiers.hiddenStates = 0;
     const step = (kind: number): readonly number[] | undefined => {
       const maxHiddenStates = budget();
-      if (!memoizes) return frontiers.after(states, kind, maxHiddenStates);
+      if (!epoch.memoizes) return frontiers.after(states, kind, maxHiddenStates);
       const cached = frontiers.cached(frontier, kind);
       if (cached === undefined) epoch.transitions += 1;
       const next = cached ?? frontiers.compute(frontier, kind, maxHiddenStates);
@@ -254,15 +259,12 @@ export class BlockMatcher {
       }
       if (index === kinds.length)
         return { states, isExhaustive: true, hiddenBudget: Math.min(budget(), 50 * patience) };
-      const maxFrontier = Math.min(
-        this.#options.maxFrontier ?? defaultMaxFrontier,
-        guess?.maxStates ?? Infinity,
-      );
+      const maxFrontier = Math.min(this.#options.maxFrontier ?? defaultMaxFrontier, maxStates);
       const search = new BestFirstSearch(matcher, states, { ...this.#options, maxFrontier });
       for (; index < kinds.length; index++)
         if (!search.push(kinds[index] as number)) return { event: events[index] };
       return {
-        states: this.#choose(search, guess?.lookahead ?? []),
+        states: promisingStates(search, lookahead),
         isExhaustive: false,
         hiddenBudget: -Infinity,
       };
@@ -271,18 +273,12 @@ export class BlockMatcher {
     }
   }
 
-  /** Of the states that a search has reached, or can reach, one that leads furthest through the next events. */
-  #choose(search: BestFirstSearch, lookahead: readonly TraceEvent[]): readonly number[] {
-    if (lookahead.length === 0) return search.states;
-    const { matched } = search;
+  #bindLookahead(guess: Guess | undefined): readonly number[] {
+    const epoch = this.#epoch;
+    if (guess === undefined || !epoch.matcher.hides) return [];
     // Any state is a sound choice, so it does no harm to take every repeatable event for a repetition.
-    const markRepeat = this.#epoch.binder.markRepeats(this.#header, {
-      has: () => true,
-      add: () => new Set(),
-    });
-    for (const event of lookahead)
-      if (!search.push(markRepeat(this.#epoch.kindOf(event), () => event))) break;
-    return search.walk().slice(matched, matched + 1);
+    const markRepeat = epoch.binder.markRepeats(this.#header, { has: () => true, add: () => new Set() });
+    return guess.lookahead.map((event) => markRepeat(epoch.kindOf(event), () => event));
   }
 
   /**
@@ -294,22 +290,19 @@ export class BlockMatcher {
     reached: Reached,
   ): Pick<Checkpoint, 'restricted' | 'violations' | 'firstWildcard'> | undefined {
     const { from, events, kinds } = block;
-    const { space, binder, matcher, evaluator } = this.#epoch;
-    const isLoose = (kind: EventKind): boolean => exactKind(kind) !== kind;
+    const epoch = this.#epoch;
+    const { binder, evaluator } = epoch;
     const firstWildcard =
       from.firstWildcard ??
-      events.find((_, index) => isLoose(binder.kinds[kinds[index] as number] as EventKind));
+      events.find((_, index) => usesWildcard(binder.kinds[kinds[index] as number] as EventKind));
     const restrictions = restrictionsOf(evaluator);
     // Whether a check may be violated depends on every behaviour, not on a sample.
     if (restrictions.length > 0 && !reached.isExhaustive) return undefined;
     const matchers = new Map(
-      restrictions.map(({ key, excludes }) => [
-        key,
-        () => matcher.restricted(evaluator.restrict(space, excludes)),
-      ]),
+      restrictions.map((restriction) => [restriction.key, epoch.restrictedMatcher(restriction)]),
     );
     if (firstWildcard !== undefined || from.restricted.has(exactMatching))
-      matchers.set(exactMatching, () => matcher.restricted(space, binder.kinds.map(exactKind)));
+      matchers.set(exactMatching, epoch.exactMatcher());
     try {
       const restricted = this.#matchRestricted(block, reached, matchers);
       const safe = restricted?.get(anyFailure.key);
@@ -327,14 +320,14 @@ export class BlockMatcher {
   #matchRestricted(
     block: BoundBlock,
     all: Reached,
-    matchers: ReadonlyMap<string, () => Matcher>,
+    matchers: ReadonlyMap<string, Matcher>,
   ): Checkpoint['restricted'] | undefined {
     const { from } = block;
     const restricted = new Map(from.restricted);
-    for (const [key, createMatcher] of matchers) {
+    for (const [key, matcher] of matchers) {
       const starts = restricted.get(key) ?? from.states;
       if ('event' in starts) continue;
-      const reached = this.#match(block, starts, createMatcher());
+      const reached = this.#match(block, starts, matcher);
       if ('event' in reached ? !from.isExhaustive : all.isExhaustive && !reached.isExhaustive)
         return undefined;
       restricted.set(key, 'event' in reached ? reached : reached.states.map(this.#epoch.renewal.save));
@@ -353,6 +346,18 @@ export class BlockMatcher {
     const inStates = propagate(from.violations.inStates, false);
     return { inStates, inSteps: evaluator.checksSteps ? propagate(from.violations.inSteps, true) : inStates };
   }
+}
+
+/** Of the states that a search has reached, or can reach, one that leads furthest through the next events. */
+function promisingStates(search: BestFirstSearch, lookahead: readonly number[]): readonly number[] {
+  if (lookahead.length === 0) return search.states;
+  const { matched } = search;
+  for (const kind of lookahead) if (!search.push(kind)) break;
+  return search.walk().slice(matched, matched + 1);
+}
+
+function usesWildcard(kind: EventKind): boolean {
+  return exactKind(kind) !== kind;
 }
 
 /** The restrictions that a report on the failures so far may ask about. */

@@ -1,14 +1,19 @@
-import { type Renewal, renewalOf } from '@synod/state-space/core/internal';
+import { getOrCreate, type Renewal, renewalOf } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
+import { exactKind } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
-import type { Binder } from '../search/bind.js';
+import type { Binder, EventKind } from '../search/bind.js';
 import { Frontiers } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import type { SearchOptions } from '../search/search.js';
 import type { TraceEvent } from '../trace.js';
+import { exactMatching, type Restriction } from './checkpoint.js';
 
-/** The number of event kinds and states that an epoch memoizes, besides those of this many frontiers. */
-const [maxEntries, maxFrontiers] = [10_000, 50];
+/** The number of event kinds and states that an epoch memoizes. */
+const maxEntries = 10_000;
+
+/** While events repeat, it has room for this many frontiers too, up to this many states. */
+const [maxFrontiers, maxFrontierStates] = [1000, 500_000];
 
 /** A finite model has far more transitions than states, and each takes less memory. */
 const transitionsPerEntry = 20;
@@ -35,11 +40,14 @@ export class Epoch {
   readonly memoizes: boolean;
   /** Evaluates the invariants and properties on every step that it considers, and excludes none. */
   readonly matcher: Matcher;
-  readonly frontiers: Frontiers;
   /** The number of events so far. */
   events = 0;
   /** The number of memoized transitions between frontiers. */
   transitions = 0;
+  readonly #options: SearchOptions;
+  readonly #restricted = new Map<string, Matcher>();
+  readonly #frontiers = new Map<Matcher, Frontiers>();
+  readonly #exactKinds: EventKind[] = [];
   /** Readers give equal lines the same objects, which are quicker to recognize than equal contents. */
   readonly #byIdentity = new Map<unknown, readonly [TraceEvent, number]>();
 
@@ -53,7 +61,7 @@ export class Epoch {
       evaluator.isEmpty ? space : evaluator.restrict(space, () => false),
       binder.kinds,
     );
-    this.frontiers = new Frontiers(this.matcher, [], options);
+    this.#options = options;
   }
 
   /** @param width the number of possible states */
@@ -61,7 +69,9 @@ export class Epoch {
     const { binder, renewal } = this;
     const transitions = renewal.size() + this.transitions * (1 + width / transitionsPerEntry);
     const entries = binder.kinds.length + renewal.stateCount() + transitions / transitionsPerEntry;
-    const limit = this.memoizes ? maxEntries + maxFrontiers * Math.min(width, maxEntries) : minEntries;
+    const room =
+      this.events > 2 * binder.kinds.length ? Math.min(maxFrontiers * width, maxFrontierStates) : 0;
+    const limit = this.memoizes ? maxEntries + room : minEntries;
     return this.events > 0 && (renewal.isFull() || entries > limit);
   }
 
@@ -74,9 +84,27 @@ export class Epoch {
     );
   }
 
+  frontiersOf(matcher: Matcher): Frontiers {
+    return getOrCreate(this.#frontiers, matcher, () => new Frontiers(matcher, [], this.#options));
+  }
+
+  restrictedMatcher({ key, excludes }: Restriction): Matcher {
+    return getOrCreate(this.#restricted, key, () =>
+      this.matcher.restricted(this.evaluator.restrict(this.space, excludes)),
+    );
+  }
+
+  /** A matcher for the events so far, for which `{}` matches only empty values. */
+  exactMatcher(): Matcher {
+    for (const kind of this.binder.kinds.slice(this.#exactKinds.length))
+      this.#exactKinds.push(exactKind(kind));
+    return getOrCreate(this.#restricted, exactMatching, () =>
+      this.matcher.restricted(this.space, this.#exactKinds),
+    );
+  }
+
   kindOf(event: TraceEvent): number {
     const { binder } = this;
-    this.events += 1;
     if (!this.memoizes) return binder.kinds.push(binder.resolve(event)) - 1;
     const identity = event.state.size > 0 ? event.state : (event.parameters ?? event.action);
     const known = this.#byIdentity.get(identity);

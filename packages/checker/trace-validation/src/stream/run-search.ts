@@ -48,7 +48,11 @@ export class RunSearch {
     const { head } = this.history;
     const events = queue.slice(0, this.#blockLength);
     const mayRetry = isPrecise && events.length > 1 && head.checkpoint.isExhaustive;
-    const lookahead = queue.slice(events.length, events.length + lookaheadEvents);
+    // An error in a later event must not hide the failure of this one.
+    const lookahead =
+      isPrecise && head.checkpoint.isExhaustive
+        ? []
+        : queue.slice(events.length, events.length + lookaheadEvents);
     const attempt = (): Continuation | BlockFailure => this.#try(head, events, { lookahead });
     const found = mayRetry || !head.checkpoint.isExhaustive ? orUndecided(attempt) : attempt();
     if (mayRetry && (typeof found === 'string' || (violationIn(found.to.checkpoint) && !this.violatedAt))) {

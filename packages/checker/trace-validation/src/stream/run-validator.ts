@@ -249,7 +249,8 @@ export class RunValidator {
   #match(reserve: number): void {
     const { log, options, isFollowed = false } = this.#request;
     const [search, queue] = [this.#search, this.#queue];
-    while (search !== undefined && this.#failure === undefined && queue.length > reserve) {
+    if (search === undefined) return;
+    while (this.#failure === undefined && queue.length > reserve) {
       this.#failure =
         this.#causal === undefined
           ? search.takeInOrder(queue, isFollowed)

@@ -9,8 +9,6 @@ import type { DivergenceReport, EventReport } from '../report.js';
 export function placeInRun(divergence: DivergenceReport, before: number, after: number): DivergenceReport {
   const { first, prefixes, lanes, suggestions, shrunk } = divergence;
   const moved = (event: EventReport): EventReport => ({ ...event, index: before + event.index });
-  const omitted = (name: 'earlier' | 'later', count: number): object =>
-    count === 0 ? {} : { [name]: count };
   return {
     ...divergence,
     first: moved(first),
@@ -41,4 +39,8 @@ export function placeInRun(divergence: DivergenceReport, before: number, after: 
     // The remaining events do not start in an initial state, so they are not a trace.
     ...(shrunk && before > 0 && { shrunk: { shortest: false, events: shrunk.events.map(moved), lines: [] } }),
   };
+}
+
+function omitted(name: 'earlier' | 'later', count: number): object {
+  return count === 0 ? {} : { [name]: count };
 }
