@@ -161,15 +161,18 @@ function rewriteTest(
       ...right.arguments.map((end) => operand(context, end)),
     );
   if (depthOf(context, right) === Infinity) return undefined;
+  const passing = constant(guard?.passing ?? 0, span);
+  if (name === '\\in' && isProjection(right) && right.name === 'DOMAIN')
+    return read(
+      context,
+      'inDomain',
+      rewrite(context, left),
+      operand(context, right.arguments[0] as Formula),
+      passing,
+    );
   if (name === '\\in' && right.op === 'set') {
     const items = right.elements.map((element) => builtin('=', [left, element], span));
     return rewrite(context, { op: 'or', items, span }, guard);
   }
-  return read(
-    context,
-    test,
-    rewrite(context, left),
-    operand(context, right),
-    constant(guard?.passing ?? 0, span),
-  );
+  return read(context, test, rewrite(context, left), operand(context, right), passing);
 }

@@ -27,6 +27,9 @@ const maxIdleUses = 1024;
 /** An update that affects no more elements than this never calls for another view. */
 const smallCost = isStressTest ? 4 : 16;
 
+/** Updating an element takes searches that building a view does not. */
+const updateWeight = 4;
+
 /** How much slower an element is in a view than in a plain scan. */
 const overhead = isStressTest ? 0 : 6;
 /** Views may cost this many scans more than they have saved. Then the loop pauses them. */
@@ -121,7 +124,7 @@ export class IncrementalLoop {
     if (view === undefined) return undefined;
     const affected = new Affected(false, maxCost);
     const isUpdated = view.update(set, values, affected);
-    if (affected.cost > smallCost) this.#debt += affected.cost;
+    if (affected.cost > smallCost) this.#debt += updateWeight * affected.cost;
     this.#charge(Math.min(affected.cost, maxCost), set);
     if (!isUpdated) views.splice(views.indexOf(view), 1);
     return isUpdated ? view : undefined;

@@ -116,6 +116,13 @@ export function member(run: Evaluation, key: Value, set: Operand, passing: Passi
   return between(run, key, low, high, span);
 }
 
+/** `key \in DOMAIN f`. For a sequence, it needs only the length. */
+function inDomain(run: Evaluation, key: Value, f: Operand, passing: Passing, span: Span): boolean {
+  const length = typeof key === 'number' && key >= 1 ? project(run, f, lengthOf) : undefined;
+  if (length !== undefined) return atMost(run, key, length, passing, span);
+  return member(run, key, domain(run, f, span), passing, span);
+}
+
 /** `key <= bound` */
 function atMost(run: Evaluation, key: Value, bound: Operand, passing: Passing, span: Span): boolean {
   const threshold = requireInteger('<=', key, span);
@@ -158,6 +165,7 @@ export type ReadOperator =
   | 'DOMAIN'
   | 'equals'
   | 'member'
+  | 'inDomain'
   | 'atMost'
   | 'below'
   | 'between'
@@ -171,10 +179,13 @@ function projecting(
   return (run, operand, span) => project(run, operand, projection) ?? general(whole(run, operand), span);
 }
 
+const domain = projecting('DOMAIN', keysOf);
+
 const operators: Readonly<Record<ReadOperator, (run: Evaluation, ...operands: never[]) => Operand>> = {
   input: (run, index: number) => run.input(index),
   Len: projecting('Len', lengthOf),
-  DOMAIN: projecting('DOMAIN', keysOf),
+  DOMAIN: domain,
+  inDomain,
   whole,
   entry,
   equals,

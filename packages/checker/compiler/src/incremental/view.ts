@@ -1,6 +1,6 @@
 import type { Span } from '../parse/syntax.js';
 import { diffSets } from '../trees/diff.js';
-import { searchTree } from '../trees/tree.js';
+import { intervalStart, searchTree } from '../trees/tree.js';
 import { shareNodes, withChanges } from '../trees/updates.js';
 import { totalOrder } from '../values/compare.js';
 import { bytesPerEntry, internTable, sortedSet } from '../values/intern-table.js';
@@ -64,9 +64,8 @@ export class View {
     });
     if (!isWithinLimit || affected.isDryRun) return isWithinLimit;
     // An element that has left the set may still be on a watch list.
-    for (const element of affected.elements)
-      if (!added.has(element) && searchTree(set.tree as Tree, element, totalOrder, undefined) >= 0)
-        added.add(element);
+    const has = membershipTest(set.tree as Tree);
+    for (const element of affected.elements) if (!added.has(element) && has(element)) added.add(element);
     this.#set = set;
     const watches = this.#evaluate(added, removed, values);
     internTable.bytes += bytesPerEntry * (watches + added.size);
@@ -130,6 +129,12 @@ export class View {
     this.#counts.set(image, count);
     return count;
   }
+}
+
+function membershipTest(tree: Tree): (value: ConcreteValue) => boolean {
+  const low = intervalStart(tree);
+  if (low === undefined) return (value) => searchTree(tree, value, totalOrder, undefined) >= 0;
+  return (value) => typeof value === 'number' && value >= low && value < low + tree.size;
 }
 
 function newInput(value: Value | undefined): Input {

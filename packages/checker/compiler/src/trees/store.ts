@@ -18,7 +18,16 @@ import {
   type Shape,
   type Tree,
 } from '../values/types.js';
-import { buildTree, commonLength, concatTrees, flatten, searchTree, sliceTree, treeItem } from './tree.js';
+import {
+  buildTree,
+  commonLength,
+  concatTrees,
+  flatten,
+  intervalStart,
+  searchTree,
+  sliceTree,
+  treeItem,
+} from './tree.js';
 
 /** In a table that has trees, a set or function is a tree if and only if it has more items than this. */
 export const maxFlatSize: number = isStressTest ? 1 : 64;
@@ -132,11 +141,11 @@ export class TreeStore implements LargeValues {
 
   shapeOn(domain: InternedValue): Shape {
     const tree = domain.tree as Tree;
-    // The elements are sorted by kind first, so the two ends speak for all.
-    const [first, last] = [treeItem(tree, 0), treeItem(tree, tree.size - 1)];
-    const low = typeof first === 'number' && last === first + tree.size - 1 ? first : undefined;
+    const low = intervalStart(tree);
     if (low === 1) return this.tupleShape(tree.size);
-    const kind = isString(first) && isString(last) ? 'record' : 'general';
+    // The elements are sorted by kind first, so the two ends speak for all.
+    const kind =
+      isString(treeItem(tree, 0)) && isString(treeItem(tree, tree.size - 1)) ? 'record' : 'general';
     return getOrCompute(internTable.shapes, domain.id, () => new TreeShape(kind, tree.size, low, domain));
   }
 

@@ -101,6 +101,14 @@ export function searchTree<Context>(
   return -1 - low;
 }
 
+/** The first item of a sorted tree, if its items are consecutive integers. */
+export function intervalStart(tree: Tree): number | undefined {
+  const first = treeItem(tree, 0);
+  return typeof first === 'number' && treeItem(tree, tree.size - 1) === first + tree.size - 1
+    ? first
+    : undefined;
+}
+
 /** Puts children into at most two nodes. */
 function pack(height: number, children: readonly Child[]): readonly Tree[] {
   if (children.length <= maxChildren) return children.length === 0 ? [] : [newNode(height, children)];
