@@ -78,7 +78,12 @@ export function argumentsCode(
 ): readonly string[] {
   return operands.flatMap((operand, index) => {
     const parameter = definition.parameters[index] as Local;
-    if (operand.op === 'lambda') return [writeLambda(w, operand)];
+    if (operand.op === 'lambda') {
+      const writers = w.analysis.isPrimed(parameter)
+        ? [w, w.states.next === undefined ? w : w.primed()]
+        : [w];
+      return writers.map((writer) => writeLambda(writer, operand));
+    }
     const text = w.analysis.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
     if (!w.analysis.isPrimed(parameter)) return [text];
     if (w.states.next === undefined) return [text, text];
@@ -139,7 +144,7 @@ export function bindParameters(w: CodeWriter, definition: Definition): readonly 
   return definition.parameters.flatMap((local) => {
     const mayBeThunk = local.arity === 0 && !w.analysis.isStrict(definition, local);
     const name = declareLocal(w, local, mayBeThunk);
-    if (local.arity > 0 || !w.analysis.isPrimed(local)) return [{ name, mayBeThunk }];
+    if (!w.analysis.isPrimed(local)) return [{ name, mayBeThunk }];
     const primed = w.fresh(`${local.name}_next`);
     w.locals.set(local, { name, mayBeThunk: true, primed: { name: primed, now: w.states.next ?? '' } });
     return [name, primed].map((variable) => ({ name: variable, mayBeThunk: true }));

@@ -42,9 +42,6 @@ export function inlineBody(
     if (formula.op === 'unchanged') return visit(expandUnchanged(formula, lowering), isPrimed);
     if (formula.op === 'call') {
       const { definition, arguments: operands } = formula;
-      // The generated call passes an operator in the current state only, and the copy must agree with it.
-      if (definition.parameters.some((local) => local.arity > 0 && analysis.isPrimed(local)))
-        nodes = Infinity;
       if (!analysis.isRecursive(definition))
         return visit(asValue(inlineCall(definition, operands.map(asValue), copier)), isPrimed);
       const isClosed =
