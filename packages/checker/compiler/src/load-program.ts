@@ -59,10 +59,14 @@ interface GeneratedEngine
  * Creates the evaluation engine for a generated program. Each engine has its own intern table, which is freed with it.
  *
  * @param shared makes the engine use the same state encoding as a search in another thread
- * @param previous the table of an engine that this one replaces, whose evaluated constants it takes over
  * @throws EvaluationError from any of the engine's functions, if an expression cannot be evaluated
  */
-export function loadProgram(program: Program, shared?: SharedEncoding, previous?: InternTable): Engine {
+export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
+  return instantiate(program, shared);
+}
+
+/** @param previous the table of an engine that this one replaces, whose evaluated constants it takes over */
+function instantiate(program: Program, shared?: SharedEncoding, previous?: InternTable): Engine {
   const data = program.data as ProgramData;
   const table = createTable(data);
   const withTable = bindInternTable(table);
@@ -71,7 +75,7 @@ export function loadProgram(program: Program, shared?: SharedEncoding, previous?
   const layout = unpackedLayout(data.engine.variables.length);
   const plainMemoizer = lazily(() => new Memoizer(layout));
   const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
-  attachHeap(engine, table, () => loadProgram(program, undefined, table));
+  attachHeap(engine, table, () => instantiate(program, undefined, table));
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));

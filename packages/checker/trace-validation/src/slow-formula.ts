@@ -2,7 +2,7 @@ import { renewalOf, type Scan } from '@synod/state-space/core/internal';
 import { type StateSpace, withRelativePath } from '@synod/state-space/internal';
 
 /** A formula is slow if it visits this many elements in all, and for each event. Unlike time, counts are reproducible. */
-const [minElements, minElementsPerEvent] = [5_000_000, 300];
+const [minElements, minElementsPerEvent] = [5_000_000, 100];
 
 const maxTextLength = 80;
 

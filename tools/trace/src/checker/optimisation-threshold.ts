@@ -17,3 +17,13 @@ export function raiseOptimisationThreshold(): void {
   setFlagsFromString(thresholdFlag);
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 }
+
+/**
+ * Tunes the garbage collector for a stream of short-lived events. By default, V8 lets the heap grow to four times its
+ * live size, and takes the first events, which are all kept, as a sign that later ones belong in the old generation.
+ */
+export function tuneHeapForStreaming(): void {
+  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
+  setFlagsFromString('--heap-growing-percent=120');
+  setFlagsFromString('--no-allocation-site-pretenuring');
+}

@@ -23,9 +23,9 @@ import { Affected } from './watch-lists.js';
 
 /** A loop such as that over `log[n]` needs a view for each n. */
 const maxViews = 32;
-const maxIdleUses = 1024;
+const maxIdleUses = 256;
 /** An update that affects no more elements than this never calls for another view. */
-const smallCost = isStressTest ? 4 : 16;
+const smallCost = isStressTest ? 4 : 64;
 
 /** Updating an element takes searches that building a view does not. */
 const updateWeight = 4;
@@ -131,7 +131,7 @@ export class IncrementalLoop {
   }
 
   #nearest(views: View[], set: InternedValue, values: InputValues, maxCost: number): View | undefined {
-    views.sort((a, b) => a.distance(set, values) - b.distance(set, values));
+    views.sort((a, b) => a.distance(set, values) - b.distance(set, values) || b.lastUse - a.lastUse);
     for (let limit = smallCost; limit <= maxCost; limit *= 4) {
       // The total cost of the dry runs stays near that of a scan.
       for (const view of views.slice(0, Math.ceil(countOf(set) / limit))) {

@@ -120,7 +120,7 @@ function sharedOnDemand(opened: OpenedEngine, checks: ExtendedSpace['checks']): 
     lazyOnDemand(opened.spec, () => {
       // A spread would evaluate `lowered`, which may be lazy.
       const reopened = Object.create(opened, { engine: { value: createEngine() } }) as OpenedEngine;
-      const space = { ...specSpace(reopened, undefined, labels), checks };
+      const space = { ...createSpecSpace(reopened, undefined, labels), checks };
       renewal = renewalOf(space);
       return space;
     });
@@ -202,9 +202,13 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
  * The state space of a compiled specification, explored on demand.
  *
  * @param onExcluded if given, the constraints exclude nothing, and it is called with each one that would
- * @param labels shared with the spaces that it replaces
  */
-export function specSpace(
+export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
+  return createSpecSpace(opened, onExcluded);
+}
+
+/** @param labels shared with the spaces that it replaces */
+function createSpecSpace(
   opened: OpenedEngine,
   onExcluded?: (by: string) => void,
   labels?: Label[],

@@ -130,7 +130,7 @@ export class RunValidator {
     if (this.#failure !== 'undecided' || this.#position < maxUnstreamedEvents || place === undefined)
       return undefined;
     const choices = this.#causal ? 'order of the earlier events' : 'choice of the earlier hidden steps';
-    return `${place.file}:${place.line}: the run may fail shortly after this line; trying every ${choices}`;
+    return `${place.file}:${place.line}: the run may fail within ${2 * blockEvents} events after this line; trying every ${choices}`;
   }
 
   /** Throws the error that has ended the validation, if there is one. */

@@ -9,7 +9,7 @@ import { colours } from '../../terminal/display.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
-import { raiseOptimisationThreshold } from '../optimisation-threshold.js';
+import { raiseOptimisationThreshold, tuneHeapForStreaming } from '../optimisation-threshold.js';
 import type { ValidateOptions } from './command.js';
 import { printReports } from './print-reports.js';
 
@@ -35,6 +35,7 @@ export async function validateCommand(
       // from early optimisation.
       beforeReading(files) {
         if (areSmall(files)) raiseOptimisationThreshold();
+        else tuneHeapForStreaming();
       },
       beforeMatching: raiseOptimisationThreshold,
       onValidated:

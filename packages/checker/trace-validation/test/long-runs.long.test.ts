@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { reportTrace } from '../src/check-trace.js';
+import { modelOfText, traceOfLines } from './text-model.js';
+
+const length = 10_500;
+
+async function reportOf(body: string, header: object, events: readonly object[], checks = '') {
+  const model = await modelOfText(
+    `---- MODULE M ----\nEXTENDS Integers\n${body}\n====`,
+    `INIT Init NEXT Next ${checks}`,
+  );
+  return reportTrace(traceOfLines({ trace: 1, spec: 'M', ...header }, events), model, ['run'], {
+    invariants: true,
+  });
+}
+
+const eventsOf = (create: (index: number) => object) => Array.from({ length }, (_, index) => create(index));
+
+describe('a run that is longer than its window', () => {
+  it('may nest its state as deeply as it is long', async () => {
+    const body = `VARIABLE head
+Init == head = [n |-> 0]
+Add(k) == k = head.n + 1 /\\ head' = [n |-> k, prev |-> head]
+Next == \\E k \\in Nat : Add(k)`;
+    const events = eventsOf((i) => ({ action: 'Add', params: [i + 1] }));
+    expect(await reportOf(body, {}, events)).toMatchObject({ verdict: 'conforms', matched: length });
+  });
+
+  it('revises a guess of endless hidden steps, also where {} must be exact', async () => {
+    const body = `VARIABLES t, b, c, f
+Init == t = 0 /\\ b = 0 /\\ c = 0 /\\ f = <<>>
+Tick == t' = t + 1 /\\ UNCHANGED <<b, c, f>>
+Flip == b' = 1 - b /\\ UNCHANGED <<t, c, f>>
+Read == c' = b /\\ UNCHANGED <<t, b, f>>
+Reply(v) == c = v % 2 /\\ UNCHANGED <<t, b, c, f>>
+Next == Tick \\/ Flip \\/ Read \\/ \\E v \\in Nat : Reply(v)`;
+    const events = eventsOf((i) =>
+      i % 3 === 0 ? { action: 'Read', state: { f: {} } } : { action: 'Reply', params: [Math.floor(i / 3)] },
+    );
+    expect(await reportOf(body, { hidden: ['Tick', 'Flip'] }, events)).toMatchObject({
+      verdict: 'conforms',
+      warnings: [],
+    });
+  });
+
+  const table = `VARIABLES f, n
+Init == f = [k \\in 1..1000 |-> 0] /\\ n = 0
+Next == f' = [f EXCEPT ![1 + (n % 1000)] = n] /\\ n' = n + 1
+Local == \\A k \\in 1..1000 : f[k] >= 0
+Global == \\A k \\in 1..1000 : (f[k] * n) % 2 < 2`;
+
+  it.each([
+    ['Local', []],
+    ['Global', [expect.stringMatching(/^M\.tla:7: validation is slow/)]],
+  ])('names only an invariant that scans the state: %s', async (name, warnings) => {
+    const events = eventsOf(() => ({ action: 'Next' }));
+    expect(await reportOf(table, {}, events, `INVARIANT ${name}`)).toMatchObject({
+      verdict: 'conforms',
+      warnings,
+    });
+  });
+});
+
+it.each([
+  [1, 'conforms'],
+  [0, 'diverges'],
+])('applies a primed operator argument in the next state: a change of %i %s', async (change, verdict) => {
+  const body = `VARIABLE n
+Init == n = 0
+Next == n' = n + 1
+Level(x) == n + x
+Primed(Op(_)) == Op(0)'
+Change(Op(_)) == Primed(Op) - Op(0)
+Steady == [][Change(Level) = ${change}]_n`;
+  expect(await reportOf(body, {}, [{ action: 'Next' }], 'PROPERTY Steady')).toMatchObject({ verdict });
+});
