@@ -5,12 +5,12 @@ import { itemAt } from './builtins/functions.js';
 import { getOrCompute } from './cache.js';
 import { bindInternTable } from './codegen/run.js';
 import type { Engine } from './engine.js';
+import type { Span } from './parse/syntax.js';
 import { fromTla, toTla } from './values/convert.js';
 import { copierFrom } from './values/copy.js';
 import { unknownSpan } from './values/errors.js';
 import { type InternTable, positionIn, type WithTable, wordOf } from './values/intern-table.js';
 import { isIn } from './values/primitives.js';
-import { slowestScan } from './values/scans.js';
 import { type ConcreteValue, type InternedValue, isEnumerated, isFunction } from './values/types.js';
 
 /** By `Engine.successor`, which copies of an engine share. */
@@ -44,10 +44,11 @@ export class EngineHeap {
     return this.#table.bytes;
   }
 
-  takeSlowestScan(): ReturnType<typeof slowestScan> {
-    const scan = this.enter(slowestScan);
+  /** Returns how many elements of large collections each formula has visited, and starts a new count. */
+  takeScans(): readonly { readonly span: Span; readonly elements: number }[] {
+    const scans = Array.from(this.#table.scans, ([span, elements]) => ({ span, elements }));
     this.#table.scans.clear();
-    return scan;
+    return scans.filter(({ span }) => span.file !== '');
   }
 
   valueAt(word: number): ConcreteValue {

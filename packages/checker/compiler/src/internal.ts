@@ -32,5 +32,4 @@ export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successo
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
 export { type Probe, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
-export { slowestScan } from './values/scans.js';
 export type { ConcreteValue } from './values/types.js';

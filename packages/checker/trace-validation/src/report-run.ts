@@ -23,7 +23,7 @@ import { lineOrderReason } from './line-order.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
-import { ScanTally } from './slow-formula.js';
+import { namingSlowFormula, ScanTally } from './slow-formula.js';
 import { checkpointOf, runOf } from './stream/checkpoint.js';
 import type { Trace } from './trace.js';
 import { validateTrace } from './validate.js';
@@ -59,7 +59,9 @@ export function validateAgainstSpace(
   const { space, guards, constants } = model;
   const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
   const search = searchOptionsOf(options);
-  const result = interruptible(search.expired, () => validateTrace(trace, space, search));
+  const result = namingSlowFormula(space, () =>
+    interruptible(search.expired, () => validateTrace(trace, space, search)),
+  );
   const warn = (warning: string): void => void warnings.push(warning);
   const cause = inconclusiveCause({ validation: result, guards, constants }, search, warn, advice);
   const validation = { ...result, warnings: [...result.warnings, ...warnings] };

@@ -1,5 +1,6 @@
 import { renewalOf, type Scan } from '@synod/state-space/core/internal';
 import { type StateSpace, withRelativePath } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
 
 /** A formula is slow if it visits this many elements in all, and for each event. Unlike time, counts are reproducible. */
 const [minElements, minElementsPerEvent] = [5_000_000, 100];
@@ -12,11 +13,10 @@ export class ScanTally {
 
   /** Adds what a space has evaluated since the last call. */
   add(space: StateSpace): this {
-    const scan = renewalOf(space).takeSlowestScan();
-    if (scan === undefined) return this;
-    const { span } = scan;
-    const place = `${span.file}:${span.line}:${span.text}`;
-    this.#byPlace.set(place, { span, elements: scan.elements + (this.#byPlace.get(place)?.elements ?? 0) });
+    for (const { span, elements } of renewalOf(space).takeScans()) {
+      const place = `${span.file}:${span.line}:${span.text}`;
+      this.#byPlace.set(place, { span, elements: elements + (this.#byPlace.get(place)?.elements ?? 0) });
+    }
     return this;
   }
 
@@ -33,5 +33,17 @@ export class ScanTally {
     return [
       `${file}:${line}: validation is slow because this formula keeps visiting every element of a large value: ${formula}`,
     ];
+  }
+}
+
+/** Runs a search. If it reaches a limit, the error also names a formula that has made it slow. */
+export function namingSlowFormula<T>(space: StateSpace, search: () => T): T {
+  try {
+    return search();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    const [slow] = new ScanTally().add(space).warnings(0);
+    if (slow === undefined) throw error;
+    throw new InputError(error.code, `${error.message} (${slow})`, error.place, { cause: error });
   }
 }

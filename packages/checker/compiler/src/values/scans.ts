@@ -13,11 +13,3 @@ export function scanItems(value: InternedValue, span: Span): readonly ConcreteVa
   if (value.tree !== undefined) recordScan(span, value.tree.size);
   return value.items;
 }
-
-/** The formula that has visited the most elements of large collections, in the life of the current intern table. */
-export function slowestScan(): { readonly span: Span; readonly elements: number } | undefined {
-  let slowest: ReturnType<typeof slowestScan>;
-  for (const [span, elements] of internTable.scans)
-    if (span.file !== '' && elements > (slowest?.elements ?? 0)) slowest = { span, elements };
-  return slowest;
-}

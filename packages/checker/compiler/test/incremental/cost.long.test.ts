@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { slowestScan } from '../../src/values/scans.js';
 import { type Follower, follow } from './follower.js';
 
 const steps = 1000;
@@ -41,7 +40,7 @@ const cases = String.raw`{} ; i \notin x /\ x' = (x \cup {i, -i}) \ {1 - i} ; x 
 
 it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) => {
   const { heap } = await run(...(line.split(' ; ') as [string, string, string]));
-  const scan = heap.enter(slowestScan);
+  const [scan] = heap.takeScans().toSorted((a, b) => b.elements - a.elements);
   expect(scan?.elements ?? 0, scan?.span.text).toBeLessThan(10 * steps);
   expect(heap.bytes).toBeLessThan(10_000 * steps);
 });
@@ -49,7 +48,7 @@ it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) 
 it('names a formula that does scan', async () => {
   const formula = String.raw`\A k \in x : k + n > 0`;
   const { heap } = await run('{}', String.raw`x' = x \cup {i}`, formula);
-  const scan = heap.enter(slowestScan);
+  const [scan] = heap.takeScans().toSorted((a, b) => b.elements - a.elements);
   expect(scan?.span.text).toBe(formula);
   expect(scan?.elements).toBeGreaterThan(400 * steps);
 });

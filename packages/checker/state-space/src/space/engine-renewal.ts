@@ -32,7 +32,7 @@ export function engineRenewal(
   return {
     isFull,
     stateCount: () => states.size,
-    takeSlowestScan: () => heap.takeSlowestScan(),
+    takeScans: () => heap.takeScans(),
     // The model outlives the run, and so would any garbage in its engine.
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),
     save: (state) => ({ state: { heap, words: states.words(state).slice() } }),

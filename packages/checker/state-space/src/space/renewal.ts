@@ -26,8 +26,8 @@ export interface Renewal {
   readonly isFull: () => boolean;
   /** Whether a constraint has excluded an initial state or, in a renewed space, a transition. */
   readonly hasExcluded: () => boolean;
-  /** The formula that has visited the most since the last call. */
-  readonly takeSlowestScan: () => Scan | undefined;
+  /** The scans since the last call. */
+  readonly takeScans: () => readonly Scan[];
   /** Returns a space with the same transitions, which knows no states. Its `initial` is meaningless. */
   readonly renew: () => ExtendedSpace;
   readonly save: (state: number) => SavedState;
@@ -58,7 +58,7 @@ export function renewalOf(space: ExtendedSpace): Renewal {
     stateCount: () => 0,
     isFull: () => false,
     hasExcluded: () => false,
-    takeSlowestScan: () => undefined,
+    takeScans: () => [],
     renew: () => space,
     save: (state) => ({ state }),
     load({ state }) {

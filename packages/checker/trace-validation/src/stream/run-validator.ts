@@ -280,7 +280,16 @@ export class RunValidator {
     const events = [...matched, ...unmatched];
     if (this.#causal === undefined && events.length < this.events)
       return this.#reportWindow(checkpoint, events, options);
-    return reportRun(this.#traceOf(this.#causal ? this.#inLineOrder(events) : events), model, files, options);
+    if (this.#causal !== undefined)
+      return reportRun(this.#traceOf(this.#inLineOrder(events)), model, files, options);
+    const run = reportRun(this.#traceOf(events), model, files, options);
+    if (this.#request.isFollowed !== true || !(run.result instanceof InputError)) return run;
+    // A followed run ends at its divergence, even if an invalid event was read before that was found.
+    const { line } = run.result.place;
+    const invalid = events.findIndex(({ place }) => place.line === line);
+    const prefix =
+      invalid > 0 ? reportRun(this.#traceOf(events.slice(0, invalid)), model, files, options) : run;
+    return prefix.report.verdict === 'diverges' ? prefix : run;
   }
 
   #reportWindow(
