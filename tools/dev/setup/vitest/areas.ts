@@ -6,8 +6,7 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\.long\./],
   selfcheck: [/^tools\/selfcheck\/(?:mutants|specrefs)\//, /^tools\/trace\/test\/selfcheck\//],
   cluster: [
-    /^(?:packages\/cluster|tools\/selfcheck\/trials)\//,
-    /^tools\/dev\/bench\/(?!.*\/long-traces\.)/,
+    /^(?:packages\/cluster|tools\/selfcheck\/trials|tools\/dev\/bench)\//,
     /^tools\/trace\/(?:src|test)\/(?:cluster\/|pid-1\.)/,
     // These validate the traces of a running store.
     /\/validate\/(?:(?:copied|rotating|served)-traces|late-trace|trace-writer|seeded-store-bugs)\./,
@@ -16,7 +15,6 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   prover: [/^packages\/checker\/prover\//, /^tools\/trace\/test\/checker\/prove\./],
   study: [/^(?:packages\/course|tools\/page|tools\/trace\/test\/paxos)\//],
   traces: [
-    /\/long-traces\./,
     /^packages\/(?:models|monitors|validate)\//,
     /^packages\/checker\/(?:conformance|linearizable|model-testing|schedules|trace-validation)\//,
     /^tools\/trace\/test\/checker\//,

@@ -58,6 +58,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'lock/processes',
     'measure/process.long',
     'storage/descriptors.long',
+    'streamed-inputs.long',
     'storage/free-space',
     'storage/make-folder',
     'storage/real-files',

@@ -138,6 +138,8 @@ export class IncrementalLoop {
         const affected = new Affected(true, limit);
         if (view.update(set, values, affected)) return view;
         this.#charge(Math.min(affected.cost, limit) / 4, set);
+        // Each dry run is too short to count as a scan, but many of them make a loop slow.
+        recordScan(this.#loop.span, overhead * Math.min(affected.cost, limit));
       }
     }
     return undefined;

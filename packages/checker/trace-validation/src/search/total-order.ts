@@ -86,7 +86,11 @@ export class TotalOrderSearch {
   push(kind: number, event: Pick<TraceEvent, 'place'>): boolean {
     if (this.#bestFirst !== undefined) return this.#pushBestFirst(this.#bestFirst, kind, event);
     const cached = this.#frontiers.cached(this.#current, kind);
-    if (cached === undefined || this.matched % deadlineCheckInterval === deadlineCheckInterval - 1)
+    // The matcher checks the deadline while it takes hidden steps.
+    if (
+      (cached === undefined && !this.#matcher.hides) ||
+      this.matched % deadlineCheckInterval === deadlineCheckInterval - 1
+    )
       this.#checkTime(event);
     const next = cached ?? this.#computeNextFrontier(kind, event);
     if (next === undefined) {
