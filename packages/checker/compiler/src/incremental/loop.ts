@@ -23,9 +23,9 @@ import { Affected } from './watch-lists.js';
 
 /** A loop such as that over `log[n]` needs a view for each n. */
 const maxViews = 32;
-const maxIdleUses = 256;
+const maxIdleUses = 1024;
 /** An update that affects no more elements than this never calls for another view. */
-const smallCost = isStressTest ? 4 : 64;
+const smallCost = isStressTest ? 4 : 16;
 
 /** Updating an element takes searches that building a view does not. */
 const updateWeight = 4;
@@ -131,15 +131,15 @@ export class IncrementalLoop {
   }
 
   #nearest(views: View[], set: InternedValue, values: InputValues, maxCost: number): View | undefined {
-    views.sort((a, b) => a.distance(set, values) - b.distance(set, values) || b.lastUse - a.lastUse);
-    for (let limit = smallCost; limit <= maxCost; limit *= 4) {
+    views.sort((a, b) => a.distance(set, values) - b.distance(set, values));
+    for (let limit = smallCost, misses = 0; limit <= maxCost; limit *= 4) {
       // The total cost of the dry runs stays near that of a scan.
       for (const view of views.slice(0, Math.ceil(countOf(set) / limit))) {
         const affected = new Affected(true, limit);
         if (view.update(set, values, affected)) return view;
         this.#charge(Math.min(affected.cost, limit) / 4, set);
         // Each dry run is too short to count as a scan, but many of them make a loop slow.
-        recordScan(this.#loop.span, overhead * Math.min(affected.cost, limit));
+        if (++misses > maxViews / 4) recordScan(this.#loop.span, overhead * Math.min(affected.cost, limit));
       }
     }
     return undefined;
