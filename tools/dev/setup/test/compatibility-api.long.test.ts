@@ -15,8 +15,15 @@ it.each(baselines)('the API of %s keeps its exports and the members of their typ
 /** The baselines before 1.1.0. What was added up to that release can no longer be taken back. */
 const superseded: ReadonlySet<string> = new Set(['4f5dd073', '817fec1b', '16bca250']);
 
+const unimplementable = 'the class has private fields and is not exported, so only Synod creates it';
+
 /** Additions to what users implement, each with the reason why existing implementations still compile and run. */
-const acceptedAdditions: Readonly<Record<string, string>> = {};
+const acceptedAdditions: Readonly<Record<string, string>> = {
+  'Binder.resolve': unimplementable,
+  'Matcher.space': unimplementable,
+  '@synod/conformance: beyondModel(argument 1).search.binder.markRepeats(argument 2)': unimplementable,
+  'Check.source': 'it is optional, and a check without it is read as before',
+};
 
 it.each(baselines.filter(([release]) => !superseded.has(release)))(
   'the interfaces that users of %s implement gain only accepted members and parameters',

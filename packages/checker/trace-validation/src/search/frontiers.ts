@@ -74,7 +74,7 @@ export class Frontiers {
       return result && [...result.after];
     }
     // The frontier's own transition is memoized, so that of its only state need not be.
-    if (states.length === 1) return this.#matcher.directly(kind, states[0] as number);
+    if (states.length === 1) return [...this.#matcher.directly(kind, states[0] as number)];
     const reached = new Set<number>();
     for (const state of states) {
       for (const next of this.#matcher.after(kind, state)) reached.add(next);

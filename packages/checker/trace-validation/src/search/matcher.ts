@@ -118,7 +118,7 @@ export class Matcher {
     this.#checkTime();
     const successors = this.hides
       ? [...this.#matchingSuccessors(this.#kinds[kind] as EventKind, this.closure(state))]
-      : this.directly(kind, state);
+      : this.#successorsOf(this.#kinds[kind] as EventKind, state);
     cache.set(state, successors);
     return successors;
   }
@@ -144,7 +144,7 @@ export class Matcher {
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
-  directly(kind: number, state: number): readonly number[] {
+  directly(kind: number, state: number): Iterable<number> {
     return this.#successorsOf(this.#kinds[kind] as EventKind, state);
   }
 
