@@ -21,6 +21,9 @@ const transitionsPerEntry = 20;
 /** Without memoization, nothing in an epoch is worth keeping, but starting one takes as long as a few events. */
 const minEntries = 200;
 
+/** Different events share their parameters or their state too. This many of them are told apart by identity. */
+const maxSharing = 32;
+
 interface EpochParts {
   readonly space: StateSpace;
   readonly binder: Binder;
@@ -49,7 +52,7 @@ export class Epoch {
   readonly #frontiers = new Map<Matcher, Frontiers>();
   readonly #exactKinds: EventKind[] = [];
   /** Readers give equal lines the same objects, which are quicker to recognize than equal contents. */
-  readonly #byIdentity = new Map<unknown, readonly [TraceEvent, number]>();
+  readonly #byIdentity = new Map<unknown, readonly (readonly [TraceEvent, number])[]>();
 
   constructor({ space, binder, evaluator, prototype, memoizes }: EpochParts, options: SearchOptions) {
     this.space = space;
@@ -107,11 +110,11 @@ export class Epoch {
     const { binder } = this;
     if (!this.memoizes) return binder.kinds.push(binder.resolve(event)) - 1;
     const identity = event.state.size > 0 ? event.state : (event.parameters ?? event.action);
-    const known = this.#byIdentity.get(identity);
-    if (known !== undefined && isSamePayload(known[0], event)) return known[1];
+    const known = this.#byIdentity.get(identity) ?? [];
+    for (const entry of known) if (isSamePayload(entry[0], event)) return entry[1];
     if (this.#byIdentity.size > 100 + 2 * binder.kinds.length) this.#byIdentity.clear();
     const kind = binder.kind(event);
-    this.#byIdentity.set(identity, [event, kind]);
+    this.#byIdentity.set(identity, [[event, kind], ...known.slice(0, maxSharing)]);
     return kind;
   }
 }
