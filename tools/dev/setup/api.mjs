@@ -1,4 +1,4 @@
-// `pnpm api` writes a report of each entry point's declarations to its package's `api/` directory, so that a change to the
+// `pnpm api` writes a report of each public entry point's declarations to its package's `api/` directory, so that a change to the
 // API is visible in code review. It also updates the fields of the root package.json that are derived from the packages.
 // With --check it writes nothing, and exits with 1 if a report is out of date.
 import {
@@ -22,7 +22,7 @@ import {
 import { entryPoints, publishedPackages, rootManifest } from './packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
-const conformancePackages = ['@synod/{state-space,tlc-comparison,trace-validation,model-testing}'];
+const internalPackages = publishedPackages(root).flatMap(({ manifest }) => ('.' in manifest.exports ? [] : [manifest.name]));
 let cachedCompilerState;
 
 process.exitCode = process.argv.includes('--check') ? check() : write();
@@ -43,7 +43,7 @@ function check() {
       ...describeDifference(join(entry.dir, 'api', `${entry.report}.api.md`), dir),
     ]);
     const stale = staleReports().map(
-      (file) => `${file} does not belong to any entry point; run "npm run api" to delete it`,
+      (file) => `${file} does not belong to any public entry point; run "npm run api" to delete it`,
     );
     return printErrors([...problems, ...stale]);
   } finally {
@@ -71,9 +71,9 @@ function lines(path) {
   return existsSync(path) ? readFileSync(path, 'utf8').split('\n') : [];
 }
 
-/** The entry points with the names of their reports: the report for `synod/tla/node` is tla-node.api.md. */
+/** The public entry points with the names of their reports: the report for `synod/tla/node` is tla-node.api.md. */
 function reports() {
-  return entryPoints(root).map(({ name, dir, types }) => ({
+  return entryPoints(root).filter(({ name }) => !name.endsWith('/internal')).map(({ name, dir, types }) => ({
     dir,
     declarations: join(root, dir, types),
     report: name.split('/').slice(1).join('-'),
@@ -87,11 +87,24 @@ function compilerState(config) {
   return cachedCompilerState;
 }
 
-/** Writes the report of an entry point to a directory, and returns the problems in its declarations. */
-function writeReport({ dir, declarations, report }, outputDir) {
+/**
+ * Writes the report of an entry point to a directory, and returns the problems in its declarations. Internal entry points
+ * have no reports, so a type that comes from one is shown in full, by bundling its package.
+ */
+function writeReport(entry, outputDir, bundled = internalPackages) {
+  const problems = extract(entry, outputDir, bundled);
+  const text = readFileSync(join(outputDir, `${entry.report}.api.md`), 'utf8');
+  const hidden = text.match(/(?<=['"])@synod\/[\w-]+(?=[\w/-]*\/internal['"])/g) ?? [];
+  if (hidden.length === 0) return problems;
+  if (hidden.every((name) => bundled.includes(name)))
+    return [...problems, `${entry.report}.api.md does not show the internal types of ${hidden[0]}`];
+  return writeReport(entry, outputDir, [...bundled, ...hidden]);
+}
+
+function extract(entry, outputDir, bundledPackages) {
   mkdirSync(outputDir, { recursive: true });
   const problems = [];
-  const config = configuration({ dir, declarations, report }, outputDir);
+  const config = configuration(entry, outputDir, bundledPackages);
   Extractor.invoke(config, {
     localBuild: true,
     compilerState: compilerState(config),
@@ -107,7 +120,7 @@ function writeReport({ dir, declarations, report }, outputDir) {
   return problems;
 }
 
-function configuration({ dir, declarations, report }, outputDir) {
+function configuration({ dir, declarations, report }, outputDir, bundledPackages) {
   const projectDir = join(root, dir);
   const options = {
     target: 'ES2023',
@@ -125,8 +138,7 @@ function configuration({ dir, declarations, report }, outputDir) {
       projectFolder: projectDir,
       mainEntryPointFilePath: declarations,
       newlineKind: 'lf',
-      // The public types of `synod/conformance` are declared in internal packages, and its reports must show them.
-      bundledPackages: /^conformance(?!-internal)/.test(report) ? conformancePackages : [],
+      bundledPackages,
       // API Extractor bundles TypeScript 6, which may not support every option in tsconfig.base.json.
       compiler: { overrideTsconfig: { compilerOptions: options } },
       apiReport: {
