@@ -10,6 +10,7 @@ allowBuilds:
 autoInstallPeers: false
 # The development tools are dependencies of tools/dev/setup and tools/trace, hoisted to the root. As devDependencies of the
 # root package, npm would install them for everyone who installs it from a git URL.
+# pnpm itself is not hoisted: under `pnpm exec`, Turborepo would find it by a relative path, and fail to start it in a package.
 publicHoistPattern:
   - '@biomejs/biome'
   - '@changesets/cli'
@@ -20,7 +21,6 @@ publicHoistPattern:
   - knip
   - oxlint
   - oxlint-tsgolint
-  - pnpm
   - puppeteer-core
   - publint
   - tsx

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
+import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { areaOf, areasOfMode, isLongTest } from './tools/dev/setup/vitest/areas.js';
 import { filesToIsolate } from './tools/dev/setup/vitest/isolation.js';
@@ -29,6 +30,13 @@ for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete pro
 const { values } = parseArgs({ strict: false, options: { exclude: { type: 'string', multiple: true } } });
 const excluded = (values.exclude ?? []).map(String);
 
+/** Vitest's module graph ends at `dist`, so watch mode and `--changed` cannot tell which tests these files affect. */
+const buildInputs = [
+  '{packages,tools}/{*,*/*}/{src,library,exercises,models}/**/!(*.test.ts)',
+  '{packages,tools}/{*,*/*}/*.{mjs,cjs,json}',
+  '{specs,traces,docs/learn}/**',
+].map((glob) => `${root.replaceAll('\\', '/').replaceAll(/[()[\]{}*?!+@]/g, '\\$&')}/${glob}`);
+
 const testFiles = findTestFiles(root);
 
 // A `*.long.test.ts` file runs if it is named on the command line, with `--mode all`, or with `--mode long`, which skips the quick tests.
@@ -43,7 +51,9 @@ export default defineConfig(({ mode }) => {
     isLongTest(file) ? runsLongTests && !inOtherAreas.includes(file) : !skipsQuickTests;
   const isolated = [...filesToIsolate(root, testFiles.filter(isSelected))];
   const common = {
-    setupFiles: [`${support}/seed.mjs`, `${support}/restore-process.ts`, `${support}/extra-certificates.ts`],
+    setupFiles: ['require-build.ts', 'seed.mjs', 'restore-process.ts', 'extra-certificates.ts'].map(
+      (name) => `${support}/${name}`,
+    ),
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
@@ -54,9 +64,18 @@ export default defineConfig(({ mode }) => {
     hookTimeout: 300_000,
   };
   return {
+    root,
+    server: {
+      watch: {
+        ignored: [(path: string) => /(?:^|[/\\])(?:dist|\.turbo)(?:[/\\]|$)/.test(relative(root, path))],
+      },
+    },
     test: {
       reporters: ['default', `${support}/summary-reporter.ts`],
-      globalSetup: runsLongTests ? [`${support}/quick-java.mjs`] : [],
+      globalSetup: [`${support}/fresh-build.ts`, ...(runsLongTests ? [`${support}/quick-java.mjs`] : [])],
+      // Long tests also use the single package `synod`.
+      provide: { buildTasks: runsLongTests ? ['build', 'assemble'] : ['build'] },
+      forceRerunTriggers: [...configDefaults.forceRerunTriggers, ...buildInputs],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },

@@ -117,7 +117,9 @@ start_job() {
     # Not `"$@" || …`, which would turn off `set -e` inside the command.
     set +e
     (set -e && "$@")
-    echo "$? $SECONDS" >"$job_directory/$name.result"
+    status=$?
+    times >"$job_directory/$name.cpu"
+    echo "$status $SECONDS" >"$job_directory/$name.result"
   ) </dev/null &
   set +m
   echo $! >"$job_directory/$name.pid"
@@ -222,17 +224,25 @@ print_stages_not_run() {
   if [ -n "$unreached" ]; then echo "not run, because the run ended early:$unreached"; fi
 }
 
+# Adds up the output of `times`, such as 1m2.5s. It omits processes for which their parent did not wait.
+cpu_seconds() {
+  awk '{ for (i = 1; i <= NF; i++) { split($i, time, "m"); sum += time[1] * 60 + time[2] } } END { printf "%.0f", sum }' "$1"
+}
+
 print_times() {
-  local name status seconds verdict
+  local name status seconds cpu verdict
   heading 'times'
+  printf '%-12s %7s %7s\n' stage wall CPU
   while read -r name; do
-    status=stopped seconds=-
+    status=stopped seconds=- cpu=-
     if [ -f "$job_directory/$name.result" ]; then read -r status seconds <"$job_directory/$name.result"; fi
+    if [ -f "$job_directory/$name.cpu" ]; then cpu=$(cpu_seconds "$job_directory/$name.cpu"); fi
     case $status in 0) verdict=passed ;; stopped) verdict=stopped ;; *) verdict=FAILED ;; esac
     if [ "$name" = install ]; then verdict=''; fi
-    printf '%-12s %5s s  %s\n' "$name" "$seconds" "$verdict"
+    printf '%-12s %5s s %5s s  %s\n' "$name" "$seconds" "$cpu" "$verdict"
   done <"$job_directory/started"
-  printf '%-12s %5s s\n' total "$SECONDS"
+  times >"$job_directory/total.cpu"
+  printf '%-12s %5s s %5s s\n' total "$SECONDS" "$(cpu_seconds "$job_directory/total.cpu")"
   if [ -n "$missing" ]; then echo "missing: ${missing% }"; fi
 }
 

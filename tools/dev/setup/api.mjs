@@ -22,7 +22,9 @@ import {
 import { entryPoints, publishedPackages, rootManifest } from './packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
-const internalPackages = publishedPackages(root).flatMap(({ manifest }) => ('.' in manifest.exports ? [] : [manifest.name]));
+const internalPackages = publishedPackages(root).flatMap(({ manifest }) =>
+  '.' in manifest.exports ? [] : [manifest.name],
+);
 let cachedCompilerState;
 
 process.exitCode = process.argv.includes('--check') ? check() : write();
@@ -73,11 +75,13 @@ function lines(path) {
 
 /** The public entry points with the names of their reports: the report for `synod/tla/node` is tla-node.api.md. */
 function reports() {
-  return entryPoints(root).filter(({ name }) => !name.endsWith('/internal')).map(({ name, dir, types }) => ({
-    dir,
-    declarations: join(root, dir, types),
-    report: name.split('/').slice(1).join('-'),
-  }));
+  return entryPoints(root)
+    .filter(({ name }) => !name.endsWith('/internal'))
+    .map(({ name, dir, types }) => ({
+      dir,
+      declarations: join(root, dir, types),
+      report: name.split('/').slice(1).join('-'),
+    }));
 }
 
 /** Parses the declarations of all entry points once. Parsing them for each report would take most of the time. */

@@ -2,16 +2,15 @@
 // Plain JavaScript without dependencies, because it runs before any are installed.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { withLock } from './lock.mjs';
 import { removeStaleOutputs } from './stale-outputs.mjs';
-import { beginBuild, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
+import { beginBuild, changedPackages, isBuilt, isInstalled, markInstalled } from './stamps.mjs';
 
 export const root = resolve(import.meta.dirname, '../../..');
-const binaries = join(root, 'node_modules/.bin');
 
-// On Windows, the commands `tsc`, `turbo` and `npm` are `.cmd` files, which need a shell. Node can run their scripts directly.
+// On Windows, the commands `tsc` and `npm` are `.cmd` files, which need a shell. Node can run their scripts directly.
 const tsc = [process.execPath, join(root, 'node_modules/typescript/bin/tsc')];
-const turbo = [process.execPath, join(root, 'node_modules/turbo/bin/turbo')];
 const npm = process.platform === 'win32' ? [process.execPath, npmScriptOnWindows()] : ['npm'];
 
 /** The npm that started this process, or else the one that comes with Node. */
@@ -60,30 +59,36 @@ export function installSolver() {
   return { NODE_PATH: join(dir, 'node_modules') };
 }
 
-/** @param {import('./stamps.mjs').Scope} scope */
-export function build(scope) {
+/**
+ * Brings every `dist` up to date. After an edit, this takes a fraction of Turborepo's time, because it starts one
+ * compiler, which skips a package's dependents unless its declarations have changed.
+ *
+ * @param {import('./stamps.mjs').Scope} scope
+ */
+export async function build(scope) {
   install(scope);
   if (isBuilt(root, scope)) return;
+  await withLock(root, 'build', () => {
+    if (!isBuilt(root, scope)) rebuild(isInstalled(root, 'workspace') ? 'workspace' : 'cli');
+  });
+}
+
+function rebuild(scope) {
   console.error('synod: building …');
-  const hasTurbo = isInstalled(root, 'workspace');
-  const markBuilt = beginBuild(root, hasTurbo ? 'workspace' : 'cli');
-  removeStaleOutputs(root);
-  if (hasTurbo) runQuietly('the build', [...turbo, 'run', 'build', '--output-logs=errors-only']);
-  else buildCli();
+  const changed = changedPackages(root);
+  const markBuilt = beginBuild(root, scope);
+  removeStaleOutputs(root, changed);
+  for (const args of compilations[scope]) runQuietly('the build', [...tsc, '-b', ...args]);
+  for (const script of buildScripts) runQuietly('the build', [process.execPath, script]);
   markBuilt();
 }
 
-/**
- * Builds the CLI without the development tools, which users do not install. This takes a quarter of the CPU time of a first Turborepo build,
- * because it starts the compiler only twice and skips most type checking.
- */
-function buildCli() {
-  // The TypeScript specifications are type-checked, because users edit them.
-  runQuietly('the build', [...tsc, '-b', 'packages/paxos']);
-  // The tarball also needs the one package that no command imports.
-  runQuietly('the build', [...tsc, '-b', '--noCheck', 'tools/trace', 'packages/checker/schedules']);
-  for (const script of buildScripts) runQuietly('the build', [process.execPath, script]);
-}
+const compilations = {
+  workspace: [['.']],
+  // Only the TypeScript specifications are type-checked, because users edit them. No command imports `schedules`, but the
+  // tarball needs it.
+  cli: [['packages/paxos'], ['--noCheck', 'tools/trace', 'packages/checker/schedules']],
+};
 
 /** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */
 const buildScripts = [
@@ -97,12 +102,7 @@ const buildScripts = [
 /** Runs a command, and prints its output only if it fails. */
 function runQuietly(step, [command, ...args]) {
   // npm exports its configuration to scripts, which would change the behaviour of a nested npm or pnpm.
-  const inherited = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
-  const env = {
-    ...Object.fromEntries(inherited),
-    PATH: binaries + delimiter + process.env.PATH,
-    TURBO_TELEMETRY_DISABLED: '1',
-  };
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
   const result = spawnSync(command, args, { cwd: root, env, encoding: 'utf8', maxBuffer: 1 << 28 });
   if (result.status === 0) return;
   process.stderr.write([result.stdout, result.stderr].join(''));

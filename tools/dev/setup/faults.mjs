@@ -92,6 +92,8 @@ function copyRepository(dir) {
   for (const name of installed) {
     if (existsSync(join(root, name))) symlinkSync(join(root, name), join(dir, name));
   }
+  // `verdictOf` compiles the one package, even if the bug is a type error. A whole build would also write to node_modules.
+  writeFileSync(join(dir, 'tools/dev/setup/run.cjs'), '');
 }
 
 function fail(message) {

@@ -1,8 +1,8 @@
 // The tasks behind `./synod` and the root scripts that must work in a fresh clone with nothing but Node and npm.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { isatty } from 'node:tty';
 import { assemble } from './assemble.mjs';
 import { BootstrapError, build, install, installSolver, root } from './bootstrap.mjs';
@@ -11,24 +11,30 @@ import { removeStaleOutputs } from './stale-outputs.mjs';
 const cli = 'tools/trace/dist/bundle/main.js';
 
 const tasks = {
-  /** Prepares the workspace for running Turborepo directly. */
-  install() {
+  turbo(args) {
     install('workspace');
     removeStaleOutputs(root);
+    // Turborepo starts each task with pnpm, which someone who uses npm may not have.
+    const PATH = [join(import.meta.dirname, 'node_modules/.bin'), process.env.PATH].join(delimiter);
+    return runScript('node_modules/turbo/bin/turbo', args, root, { PATH });
   },
   build: () => build('workspace'),
-  assemble() {
-    build('cli');
+  async assemble() {
+    await build('cli');
     return assemble(root);
   },
   // npm runs `prepare` when it installs from a git URL. pnpm runs it after every installation, when nothing needs building yet.
-  prepare: () => (process.env.npm_config_user_agent?.startsWith('pnpm') ? 0 : tasks.assemble()),
-  synod(args) {
-    build('cli');
+  prepare() {
+    if (!process.env.npm_config_user_agent?.startsWith('pnpm')) return tasks.assemble();
+    // pnpm leaves this link in a clone that once hoisted it; pnpm-workspace.yaml says why it must go.
+    return rmSync(join(root, 'node_modules/.bin/pnpm'), { force: true });
+  },
+  async synod(args) {
+    await build('cli');
     return runScript(cli, args, process.env.INIT_CWD, needsSolver(args) ? installSolver() : {});
   },
-  bench(args) {
-    build('workspace');
+  async bench(args) {
+    await build('workspace');
     return runScript('tools/dev/bench/dist/bench-main.js', args, process.env.INIT_CWD);
   },
   conform,
@@ -51,7 +57,7 @@ const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct
 
 /** Runs `synod check` on the named models. The default is the small models; `--all` selects every model with a committed TLC export. */
 async function conform(args) {
-  build('cli');
+  await build('cli');
   const { models } = JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8'));
   const options = args.filter((argument) => argument !== '--all');
   if (models.some(({ name }) => options.includes(name))) return runScript(cli, ['check', ...options]);

@@ -1,1 +1,1 @@
-export declare function removeStaleOutputs(root: string): void;
+export declare function removeStaleOutputs(root: string, changed?: readonly string[]): void;

@@ -1,19 +1,21 @@
 // The compiler never deletes the output of a renamed source file, so Turborepo would cache it and `npm pack` would ship it.
-// The compiler also trusts its .tsbuildinfo even if an output is missing or a source was restored with an old mtime.
-import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
+// The compiler also trusts its .tsbuildinfo even if an output is missing, and `tsc -b` skips a source that is older than
+// that file: one that was saved during the last compilation, or restored with its old mtime.
+import { existsSync, readdirSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageDirs } from './packages.mjs';
 
 const outputSuffixes = ['.js', '.js.map', '.d.ts', '.d.ts.map'];
 
-export function removeStaleOutputs(root) {
+/** @param changed the packages in which the compiler must compare the sources' contents instead of their times */
+export function removeStaleOutputs(root, changed = []) {
   for (const dir of packageDirs(root)) {
     const [src, dist] = [join(root, dir, 'src'), join(root, dir, 'dist')];
-    if (existsSync(dist)) cleanPackage(src, dist);
+    if (existsSync(dist)) cleanPackage(src, dist, changed.includes(dir));
   }
 }
 
-function cleanPackage(src, dist) {
+function cleanPackage(src, dist, isChanged) {
   const outputs = readdirSync(dist, { recursive: true });
   const sources = readdirSync(src, { recursive: true }).filter((file) => /(?<!\.test|\.d)\.tsx?$/.test(file));
   const modules = new Set(sources.map((file) => file.replace(/\.tsx?$/, '')));
@@ -26,12 +28,8 @@ function cleanPackage(src, dist) {
   }
 
   const isIncomplete = [...modules].some((module) => !existsSync(join(dist, `${module}.js`)));
-  const sourceStats = sources.map((file) => statSync(join(src, file)));
   for (const file of outputs.filter((name) => name.endsWith('.tsbuildinfo'))) {
-    const builtAt = statSync(join(dist, file)).mtimeMs;
-    const hasRestoredSource = sourceStats.some(
-      ({ mtimeMs, ctimeMs }) => mtimeMs < builtAt && ctimeMs > builtAt,
-    );
-    if (isIncomplete || hasRestoredSource) rmSync(join(dist, file));
+    if (isIncomplete) rmSync(join(dist, file));
+    else if (isChanged) utimesSync(join(dist, file), 1, 1);
   }
 }

@@ -1,5 +1,5 @@
 // Checks whether the installation, the build and the assembled package are up to date. It uses stamp files, because
-// running pnpm and Turborepo would add seconds to every start of `./synod`.
+// running pnpm and the build would add seconds to every start of `./synod`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -30,8 +30,19 @@ export function isBuilt(root, scope) {
 /** Returns the function to call when the build has succeeded. A source that is edited during the build does not count as built. */
 export function beginBuild(root, scope) {
   const sources = sourceFingerprint(root);
+  const packages = packageDirs(root).map((dir) => [dir, inputsOf(root, dir)]);
   rmSync(stampFile(root, 'built'), { force: true });
-  return () => writeStamp(root, 'built', `${sources} ${outputFingerprint(root)} ${scope}`);
+  return () => {
+    const lines = packages.map(([dir, inputs]) => `${inputs} ${outputsOf(root, dir)}`);
+    writeStamp(root, 'packages', lines.join('\n'));
+    writeStamp(root, 'built', `${sources} ${outputFingerprint(root)} ${scope}`);
+  };
+}
+
+/** The packages that were edited since the last successful build began, or that something else has compiled since. */
+export function changedPackages(root) {
+  const built = read(stampFile(root, 'packages')).split('\n');
+  return packageDirs(root).filter((dir) => !built.includes(`${inputsOf(root, dir)} ${outputsOf(root, dir)}`));
 }
 
 export const isAssembled = (root) =>
@@ -67,21 +78,24 @@ const nonInputs = /^(?:node_modules|dist|\.turbo|\.cache|test|fixtures|api|LICEN
 
 /**
  * Hashes every file of every package, except known non-inputs, and the other inputs that Turborepo is told of. The rest of
- * the clone is left out, because users write traces and data there. A spurious change costs one fully cached Turborepo run.
+ * the clone is left out, because users write traces and data there.
  */
 function sourceFingerprint(root) {
   const dirs = packageDirs(root);
-  const inPackages = dirs.flatMap((dir) =>
-    readdirSync(join(root, dir))
-      .filter((name) => !nonInputs.test(name))
-      .map((name) => join(dir, name)),
-  );
-  const manifests = ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', 'turbo.json'];
+  const manifests = ['package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml', 'tsconfig.json', 'turbo.json'];
   const declared = ['.', ...dirs].flatMap((dir) => declaredInputs(join(root, dir, 'turbo.json')));
-  const paths = [...new Set([...manifests, ...declared, ...inPackages])].map((path) => join(root, path));
-  return statDigest(
-    paths.filter((path) => existsSync(path)).flatMap((path) => filesUnder(path, /\.test\.ts$/)),
-  );
+  const shared = sourceDigest(root, [...new Set([...manifests, ...declared])]);
+  return digest([shared, ...dirs.map((dir) => inputsOf(root, dir))]);
+}
+
+function inputsOf(root, dir) {
+  const names = readdirSync(join(root, dir)).filter((name) => !nonInputs.test(name));
+  return sourceDigest(root, ['tsconfig.base.json', ...names.map((name) => join(dir, name))]);
+}
+
+function sourceDigest(root, paths) {
+  const existing = paths.map((path) => join(root, path)).filter((path) => existsSync(path));
+  return statDigest(existing.flatMap((path) => filesUnder(path, /\.test\.ts$/)));
 }
 
 /** The files and directories that a turbo.json names from the root. A glob stands for the whole directory that it starts in. */
@@ -96,9 +110,13 @@ function declaredInputs(file) {
 
 /** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */
 function outputFingerprint(root) {
-  const buildInfo = packageDirs(root).map((dir) => join(root, dir, 'dist/.tsbuildinfo'));
-  return statDigest([join(root, 'tools/trace/dist/bundle/main.js'), ...buildInfo]);
+  const bundle = statDigest([join(root, 'tools/trace/dist/bundle/main.js')]);
+  return digest([bundle, ...packageDirs(root).map((dir) => outputsOf(root, dir))]);
 }
+
+/** `tla` compiles `src/node` as a second project. */
+const outputsOf = (root, dir) =>
+  statDigest(['dist', 'dist/node'].map((out) => join(root, dir, out, '.tsbuildinfo')));
 
 /** Uses ctime, because restoring an old file can preserve its mtime. */
 function statDigest(files) {

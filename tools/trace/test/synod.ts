@@ -12,6 +12,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { url as inspectorUrl } from 'node:inspector';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -36,8 +37,13 @@ export interface RunOptions {
   readonly main?: string;
 }
 
-/** The bundled CLI, as users run it. */
-export const main: string = join(root, 'tools/trace/dist/bundle/main.js');
+/** The bundled CLI, as users run it. A debugger gets the unbundled one, which has source maps. */
+export const main: string = join(
+  root,
+  'tools/trace/dist',
+  inspectorUrl() === undefined ? 'bundle' : '',
+  'main.js',
+);
 
 /** Environment overrides that disable colours and CI detection, wherever the tests run. */
 export const baseEnv: NodeJS.ProcessEnv = {

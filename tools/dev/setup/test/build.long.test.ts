@@ -8,7 +8,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,6 +31,12 @@ it("the bootstrap runs the same scripts as the packages' build tasks", () => {
   const bootstrap = readFileSync(join(root, 'tools/dev/setup/bootstrap.mjs'), 'utf8');
   expect(scripts).not.toEqual([]);
   expect(scripts.filter((script) => !bootstrap.includes(`'${script}'`))).toEqual([]);
+});
+
+it('the root tsconfig.json, which the bootstrap compiles, lists every package with a build task', () => {
+  const { references } = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8'));
+  const built = packageDirs(root).filter((dir) => manifestOf(dir).scripts.build !== undefined);
+  expect(references.map(({ path }: { path: string }) => path).toSorted()).toEqual(built);
 });
 
 it('Turborepo uses the pinned pnpm when npm starts it', () => {
@@ -93,10 +98,7 @@ describe('in a copy of the repository', () => {
   });
 
   it('stale outputs are removed, and so is build info that would hide a change', () => {
-    const [src, dist] = [
-      join(copy, 'packages/shared/signals/src'),
-      join(copy, 'packages/shared/signals/dist'),
-    ];
+    const dist = join(copy, 'packages/shared/signals/dist');
     const buildInfo = join(dist, '.tsbuildinfo');
     mkdirSync(dist);
     for (const file of ['index.js', 'index.d.ts', 'old.js', 'old.d.ts', 'bundle.js', '.tsbuildinfo'])
@@ -104,12 +106,6 @@ describe('in a copy of the repository', () => {
     removeStaleOutputs(copy);
     expect(readdirSync(dist).toSorted()).toEqual(['.tsbuildinfo', 'bundle.js', 'index.d.ts', 'index.js']);
 
-    utimesSync(buildInfo, 2000, 2000);
-    utimesSync(join(src, 'index.ts'), 1000, 1000);
-    removeStaleOutputs(copy);
-    expect(existsSync(buildInfo), 'after a source was restored').toBe(false);
-
-    writeFileSync(buildInfo, '');
     rmSync(join(dist, 'index.js'));
     removeStaleOutputs(copy);
     expect(existsSync(buildInfo), 'after an output was deleted').toBe(false);

@@ -71,7 +71,7 @@ describe('the stages', () => {
       0,
       ['first, missing []', 'second, missing []', 'group a,b', 'last', 'side'],
     ]);
-    expect(result.output.match(/^\w+(?= +\d+ s {2}passed$)/gm)).toEqual([
+    expect(result.output.match(/^\w+(?= +\d+ s +\d+ s {2}passed$)/gm)).toEqual([
       'prepare',
       'first',
       'second',
@@ -79,6 +79,15 @@ describe('the stages', () => {
       'side',
       'last',
     ]);
+  });
+
+  it('are charged the CPU time of their own processes', async () => {
+    write('side.sh', `node -e 'while (process.cpuUsage().user + process.cpuUsage().system < 1e6);'`);
+    write('last.sh', 'sleep 1');
+    const { output } = await ci('side', 'last');
+    expect(output).toMatch(
+      /^side +\d+ s +[1-9] s {2}passed\nlast +\d+ s +0 s {2}passed\ntotal +\d+ s +[1-9] s$/m,
+    );
   });
 
   it.each([

@@ -17,6 +17,7 @@ function project(files: Readonly<Record<string, string>>): (...args: string[]) =
   }
   for (const path of ['.', 'packages/sample']) write(`${path}/package.json`, '{ "type": "module" }');
   write('tools/dev/setup/vitest/quick-java.mjs', 'export default () => {};');
+  write('tools/dev/setup/run.cjs', '');
   mkdirSync(join(dir, 'node_modules'));
   for (const name of ['vitest', 'fast-check']) {
     symlinkSync(join(root, 'node_modules', name), join(dir, 'node_modules', name));

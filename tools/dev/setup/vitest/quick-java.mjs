@@ -5,13 +5,17 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { findTlc } from '@synod/tlc';
+import { pathToFileURL } from 'node:url';
 
 const root = resolve(import.meta.dirname, '../../../..');
+const tlcPackage = pathToFileURL(join(root, 'packages/checker/tlc/dist/index.js')).href;
 
 /** Vitest calls this before it starts the test processes, which inherit the environment. */
 export default async function setup() {
-  const tlc = await findTlc({ offline: true }).catch(() => undefined);
+  // Vitest loads this file before the build, which may also fail in watch mode.
+  const tlc = await import(tlcPackage)
+    .then(({ findTlc }) => findTlc({ offline: true }))
+    .catch(() => undefined);
   if (tlc === undefined || process.platform === 'win32') return;
   const { stderr: version } = spawnSync(tlc.java, ['-version'], { encoding: 'utf8' });
   const digest = createHash('sha256')

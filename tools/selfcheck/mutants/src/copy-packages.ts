@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { packageDir } from './compiled-source.js';
@@ -19,11 +19,7 @@ export async function copyPackages(
   const scope = join(modules, '@synod');
   for (const name of names) {
     const from = packageDir(name);
-    // Keep the source maps, which are needed to report the TypeScript line of a failed guard.
-    await cp(join(from, 'dist'), join(scope, name, 'dist'), {
-      recursive: true,
-      filter: (file) => !/\.d\.ts(?:\.map)?$|\.tsbuildinfo$/.test(file),
-    });
+    copyCompiledFiles(join(from, 'dist'), join(scope, name, 'dist'));
     const manifest = await readFile(join(from, 'package.json'), 'utf8');
     await writeFile(join(scope, name, 'package.json'), manifest);
     const { dependencies = {} } = JSON.parse(manifest) as { readonly dependencies?: object };
@@ -36,6 +32,16 @@ export async function copyPackages(
   }
   await linkSiblings(names, scope);
   return { dir, scope };
+}
+
+/** Keeps the source maps, which give the TypeScript line of a failed guard. `fs.cp` takes several times as long. */
+function copyCompiledFiles(from: string, to: string): void {
+  mkdirSync(to, { recursive: true });
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    if (/\.d\.ts(?:\.map)?$|\.tsbuildinfo$/.test(entry.name)) continue;
+    const copy = entry.isDirectory() ? copyCompiledFiles : copyFileSync;
+    copy(join(from, entry.name), join(to, entry.name));
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Project } from '@synod/models/internal';
 import type { Kill, Mutant, Report, Result } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
+import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
 import { type Colours, colours } from '../../terminal/display.js';
 import { printResult, resultJson } from '../../terminal/json-result.js';
 import { terminalProgress } from '../../terminal/progress.js';
@@ -16,6 +17,7 @@ import { protocolMutantsCommand } from './protocol.js';
  * @returns the exit code: 1 if a mutant survives
  */
 export async function mutantsCommand(project: Project, options: MutantsOptions): Promise<number> {
+  raiseOptimisationThreshold();
   if (options.protocol === true) return protocolMutantsCommand(project, options);
   for (const option of ['seeds', 'markdown'] as const) {
     if (options[option] === undefined) continue;
