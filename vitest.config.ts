@@ -11,7 +11,7 @@ const root = import.meta.dirname;
 const support = './tools/dev/setup/vitest';
 
 /** The slowest test files. Vitest runs the largest files first, so by default some of these would start last. */
-const slowest = /\/(?:install|installed|publish|example-pages|pages|check|models)\.long\.test\.ts$/;
+const slowest = /\/(?:install|install-methods|installed|example-pages|pages|check|models)\.long\.test\.ts$/;
 
 /** Isolated files come first, because a worker is reused only while the next file is not isolated. */
 const rank = ({ moduleId, project }: TestSpecification): number =>
@@ -37,6 +37,11 @@ const buildInputs = [
   '{specs,traces,docs/learn}/**',
 ].map((glob) => `${root.replaceAll('\\', '/').replaceAll(/[()[\]{}*?!+@]/g, '\\$&')}/${glob}`);
 
+/** With V8's defaults, tests spend a third of their CPU time optimising code that is about to finish. */
+const optimisationThreshold = process.versions.node.startsWith('20.')
+  ? '--interrupt-budget=1000000'
+  : '--invocation-count-for-turbofan=20000';
+
 const testFiles = findTestFiles(root);
 
 // A `*.long.test.ts` file runs if it is named on the command line, with `--mode all`, or with `--mode long`, which skips the quick tests.
@@ -54,6 +59,7 @@ export default defineConfig(({ mode }) => {
     setupFiles: ['require-build.ts', 'seed.mjs', 'restore-process.ts', 'extra-certificates.ts'].map(
       (name) => `${support}/${name}`,
     ),
+    execArgv: [optimisationThreshold, '--max-inlined-bytecode-size-cumulative=300'],
     restoreMocks: true,
     unstubEnvs: true,
     unstubGlobals: true,
@@ -77,7 +83,7 @@ export default defineConfig(({ mode }) => {
       provide: { buildTasks: runsLongTests ? ['build', 'assemble'] : ['build'] },
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, ...buildInputs],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
-      maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
+      maxWorkers: availableParallelism() + (runsLongTests ? 2 : 0),
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
       projects: [
         { test: { ...common, name: 'isolated', include: isolated, exclude: excluded } },

@@ -76,14 +76,24 @@ const testCommands = (seed) => [
     'ObservedRaft, by simulation',
     `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
   ],
-  ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
+  [
+    'installations',
+    'SYNOD_INSTALL=all npx vitest run --mode all install.long install-methods.long publish.long',
+  ],
   ...['20.19.0', '22', '24', '26'].map((node) => [
     `package managers, node@${node}`,
     `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,
   ]),
-  ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
-  ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
-  ['Node 24', '.ci/run node24'],
+  // CI runs the quick tests on the Node on PATH, and the long ones on Node 22.
+  ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm run test:all'"],
+  ['Node 20.19, services', `.ci/under-node 20.19.0 ${synod} cluster --services --rounds 8 --seed ${seed}`],
+  ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && npm test'"],
+  ['Node 24', '.ci/under-node 24 npm run conform -- --fresh'],
+  // Without the packages that test JSON.parse with random field names, which Node 24 once parsed incorrectly.
+  [
+    'Node 24, tests',
+    `.ci/under-node 24 bash -c 'npm test -- packages/{consensus,voting,paxos} packages/checker/{spec,compiler,liveness,explorer,schedules} && npm test -- async-code.long.test.ts'`,
+  ],
 ];
 
 const verdicts = new Map([

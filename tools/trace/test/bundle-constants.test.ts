@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-// @ts-expect-error -- The build scripts have no type declarations.
 import { withConstantBindings } from '../bundle-constants.mjs';
 
 const urlOf = (code: string) => `data:text/javascript;base64,${btoa(code)}`;

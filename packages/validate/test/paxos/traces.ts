@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { type TraceReport, type ValidateTracesOptions, validateTraces } from '../../src/index.js';
+import * as matcher from '../../src/paxos/matcher.js';
 
 /** An action, its node and its other parameters. */
 export type Line = readonly [action: string, node: unknown, ...unknown[]];
@@ -45,7 +46,14 @@ export function parse(text: string): readonly Line[] {
   });
 }
 
+const { loadObservedPaxos } = matcher;
+let loaded: Promise<matcher.CreateMatcher> | undefined;
+
 export async function check(input: string | Record<string, string>, options: ValidateTracesOptions = {}) {
+  // Compiling the module takes far longer than a check, so the calls share it, as the runs of one call do.
+  vi.spyOn(matcher, 'loadObservedPaxos').mockImplementation(
+    (project) => (loaded ??= loadObservedPaxos(project)),
+  );
   const files = typeof input === 'string' ? { 'run.ndjson': input } : input;
   const dir = writeFiles(files);
   const { executions } = await validateTraces([dir], {

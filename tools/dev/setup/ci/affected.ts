@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { areaOf, isLongTest } from '../vitest/areas.js';
-import { exclusions, repeatedTests } from './exclusions.js';
+import { exclusions } from './exclusions.js';
 
 /**
  * Returns whether a change to a path can affect a stage. It can, unless the stage excludes the path. The stage's tests
@@ -14,8 +14,7 @@ export function affectsStage(
   testFiles: readonly string[],
   stage: string,
 ): (path: string) => boolean {
-  const runsInStage = (file: string): boolean =>
-    repeatedTests.get(stage)?.test(file) ?? (isLongTest(file) && stage === `long:${areaOf(file)}`);
+  const runsInStage = (file: string): boolean => isLongTest(file) && stage === `long:${areaOf(file)}`;
   const { files, code } = readTests(root, testFiles.filter(runsInStage));
   const excluded = (exclusions[stage] ?? [])
     .filter(({ unlessUsed }) => unlessUsed === undefined || !unlessUsed.test(code))

@@ -74,15 +74,4 @@ export const exclusions: Readonly<Record<string, readonly Exclusion[]>> = {
   exports: [...outsideChecker, prover],
   node20: outsideCluster,
   node24: outsideCluster,
-  node22: outsideCluster,
 };
-
-/** The test files that stages run again with other releases of Node. */
-export const repeatedTests: ReadonlyMap<string, RegExp> = new Map([
-  ['node20', /^packages\/(?:paxos\/|checker\/schedules\/(?!.*\.long\.))|\/async-code\.long\./],
-  ['node22', /^packages\/cluster\//],
-  [
-    'node24',
-    /^packages\/(?:consensus|voting|paxos|checker\/(?:spec|compiler|liveness|explorer|schedules))\/(?!.*\.long\.)|\/async-code\.long\./,
-  ],
-]);

@@ -59,12 +59,12 @@ it.each([
 });
 
 it.each([
-  ['packages/cluster/services/src/etcd/kv.ts', 'long:cluster long:docs cluster mutants node22', 'proofs'],
+  ['packages/cluster/services/src/etcd/kv.ts', 'long:cluster long:docs cluster mutants', 'proofs'],
   ['packages/checker/prover/src/prove.ts', 'long:prover long:study long:other proofs', 'cluster'],
   ['packages/monitors/src/store/run.ts', 'long:traces long:cluster cluster simulation', 'proofs'],
   ['examples/two-phase-commit/TwoPhase.tla', 'long:docs long:traces long:packaging', 'simulation'],
   ['docs/learn/README.md', 'long:study long:docs', 'mutants'],
-  ['docs/store/deployment.md', 'long:docs long:cluster node22', 'long:checker'],
+  ['docs/store/deployment.md', 'long:docs long:cluster', 'long:checker'],
 ])('%s selects %s', (path, expected, unaffected) => {
   expect(selectedBy(path)).toEqual(expect.arrayContaining(expected.split(' ')));
   expect(selectedBy(path)).not.toContain(unaffected);

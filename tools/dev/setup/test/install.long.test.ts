@@ -1,4 +1,4 @@
-// Installs `synod` as users do: in an empty directory with an empty home directory, from a tarball or a git URL.
+// Installs the tarball with npm, and uses every part of it.
 import {
   copyFileSync,
   existsSync,
@@ -13,23 +13,18 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { synod as synodInProcess } from '../../../trace/test/synod.js';
-import type { Api } from '../compatibility/api.js';
-import { readCommands } from '../compatibility/commands.js';
-import { missingNames, type Names, recorded } from '../compatibility/releases.js';
 import { bin, type RunResult, root, run } from './run.js';
 import { packRootPackage } from './tarballs.js';
+import { countConforming, missingIn, npmExec, projectWith, runWithEmptyHome } from './user-projects.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
-const home = join(dir, 'home');
 const slow = { timeout: 900_000 };
-/** `pnpm trials` sets `SYNOD_INSTALL=all`, which also tests yarn and `nodenext` module resolution. */
+/** `pnpm trials` sets `SYNOD_INSTALL=all`, which also tests `nodenext` module resolution. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
-const { version, packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+const { version, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   version: string;
-  packageManager: string;
   exports: Record<string, unknown>;
 };
 let tarball = '';
@@ -37,41 +32,12 @@ let tarball = '';
 let newerNode = '';
 
 beforeAll(async () => {
-  mkdirSync(home);
   tarball = await packRootPackage(dir);
   const { status, output } = await run('npm', npmExec('node@24', '-p', 'process.execPath'));
   if (status !== 0) throw new Error(output);
   newerNode = output.trim();
 }, slow.timeout);
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
-
-const runWithEmptyHome = (program: string, args: readonly string[], cwd: string): Promise<RunResult> =>
-  run(program, args, cwd, { HOME: home });
-
-/** Creates an empty project and installs the package in it. It retries once, because a registry may fail or hang. */
-async function projectWith(name: string, program: string, args: readonly string[]): Promise<string> {
-  const project = join(dir, name);
-  for (let attempt = 1; ; attempt += 1) {
-    rmSync(project, { recursive: true, force: true });
-    mkdirSync(project);
-    writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
-    const { status, output } = await runWithEmptyHome(program, args, project);
-    if (status === 0) return project;
-    if (attempt === 2) throw new Error(output);
-    console.warn(`${program} ${args.join(' ')} failed; retrying:\n${output}`);
-  }
-}
-
-const npmExec = (program: string, ...args: string[]): string[] => [
-  'exec',
-  '--yes',
-  `--package=${program}`,
-  '--',
-  program.replace(/@.*/, ''),
-  ...args,
-];
-
-const countConforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
 
 /** The small models whose TLC state graph is committed. Other tests check the larger ones in the repository. */
 const models = (
@@ -85,23 +51,6 @@ const models = (
 const filesIn = (dir: string): readonly string[] =>
   readdirSync(dir, { recursive: true, encoding: 'utf8' }).toSorted();
 
-/** The exported values, commands and options of earlier releases that an installation lacks. */
-async function missingIn(project: string): Promise<readonly string[]> {
-  const commands = await readCommands(join(project, 'node_modules/synod'));
-  const missing = recorded<Names>('commands.json').flatMap(([, names]) => missingNames(names, commands));
-  // The entry points for test tools need their peer dependencies; the consumer test covers them.
-  const entries = recorded<Api>('api.json')
-    .flatMap(([, api]) => Object.entries(api.exports))
-    .filter(([entry]) => !/vitest|fast-check/.test(entry));
-  const imports = entries.map(([entry, names], index) => {
-    const values = Object.keys(names).filter((name) => !name.startsWith('type '));
-    return `import { ${values.map((name) => `${name} as ${name}$${index}`).join(', ')} } from '${entry.slice(1)}';`;
-  });
-  writeFileSync(join(project, 'released.mjs'), imports.join('\n'));
-  const { status, output } = await runWithEmptyHome(process.execPath, ['released.mjs'], project);
-  return status === 0 ? missing : [...missing, output];
-}
-
 describe('from the tarball, with npm,', () => {
   let project = '';
   const synod = (...args: string[]): Promise<RunResult> =>
@@ -110,7 +59,13 @@ describe('from the tarball, with npm,', () => {
   beforeAll(async () => {
     // installed.long.test.ts covers version 4 of both peer dependencies.
     const peers = ['vitest@5', 'fast-check@5'];
-    project = await projectWith('npm', 'npm', ['install', '--no-audit', '--no-fund', tarball, ...peers]);
+    project = await projectWith(join(dir, 'npm'), 'npm', [
+      'install',
+      '--no-audit',
+      '--no-fund',
+      tarball,
+      ...peers,
+    ]);
     for (const name of ['typescript', '@types/node']) {
       const target = join(project, 'node_modules', name);
       mkdirSync(dirname(target), { recursive: true });
@@ -300,7 +255,13 @@ describe('from the tarball, beside older versions of the optional peer dependenc
 
   beforeAll(async () => {
     const peers = ['vitest@3', 'fast-check@3', 'z3-solver@4'];
-    project = await projectWith('older', 'npm', ['install', '--no-audit', '--no-fund', ...peers, tarball]);
+    project = await projectWith(join(dir, 'older'), 'npm', [
+      'install',
+      '--no-audit',
+      '--no-fund',
+      ...peers,
+      tarball,
+    ]);
   }, slow.timeout);
 
   it('synod prove names the version of Z3 that it needs', slow, async () => {
@@ -370,43 +331,3 @@ function copyConsumer(project: string): void {
     writeFileSync(join(project, file), text.replaceAll("'@synod/", "'synod/"));
   }
 }
-
-const installMethods: [string, string, () => string[]][] = [
-  ['the tarball, with pnpm,', 'pnpm', () => npmExec(packageManager, 'add', tarball)],
-  ['the tarball, with yarn,', 'yarn', () => npmExec('yarn', 'add', tarball)],
-  [
-    'a git URL, with npm,',
-    'git',
-    () => ['install', '--no-audit', '--no-fund', `git+${pathToFileURL(root).href}`],
-  ],
-];
-
-describe.each(installMethods.filter(([, name]) => isFullRun || name !== 'yarn'))(
-  'from %s',
-  (_, name, args) => {
-    // Two models suffice: the npm tarball test above checks all of them with the same files.
-    it(
-      'synod check finds that the models conform, and no released export, command or option is missing',
-      slow,
-      async () => {
-        const project = await projectWith(name, 'npm', args());
-        const synod = join(project, 'node_modules/.bin/synod');
-        const { status, output } = await runWithEmptyHome(
-          synod,
-          ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
-          project,
-        );
-        expect(countConforming(output), output).toBe(2);
-        expect(status).toBe(0);
-        expect(await missingIn(project)).toEqual([]);
-        expect(readFileSync(join(project, 'node_modules/synod/dist/api-docs/explorer.md'), 'utf8')).toContain(
-          'function checkModel(',
-        );
-        const size = await run('du', ['-sm', join(project, 'node_modules')]);
-        // Z3 or the development tools would exceed this.
-        expect(Number.parseInt(size.output, 10)).toBeLessThan(72);
-        expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
-      },
-    );
-  },
-);

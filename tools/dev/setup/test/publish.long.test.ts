@@ -1,30 +1,20 @@
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
-import { publint } from 'publint';
-import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageDir, packageDirs, publishedPackages } from '../packages.mjs';
+import { attwProblems, publintProblems } from './package-linters.js';
 import { bin, root, run } from './run.js';
 import { packAll, tarballs } from './tarballs.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
 const packed = tarballs(dir);
 const slow = { timeout: 300_000 };
-/** `pnpm trials` sets `SYNOD_INSTALL=all`, which installs the packages with npm and checks the types of each. */
+/** `pnpm trials` sets `SYNOD_INSTALL=all`, because users get the single package instead of these. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
 
 beforeAll(async () => {
+  if (!isFullRun) return;
   const { status, output } = await packAll(dir);
   if (status !== 0) throw new Error(output);
 }, 300_000);
@@ -44,7 +34,9 @@ describe('the published packages', () => {
     expect(names).toContain('@synod/paxos');
     expect(names).not.toContain('@synod/setup');
   });
+});
 
+describe.runIf(isFullRun)('packed separately,', () => {
   it.each(packed)('$name contains the required files and no tests', slow, async ({ file }) => {
     const { output } = await run('tar', ['tzf', file]);
     const files = output.trimEnd().split('\n');
@@ -66,38 +58,20 @@ describe('the published packages', () => {
     expect(JSON.parse(manifest.output)).toMatchObject({ license: 'MIT', type: 'module', engines: {} });
   });
 
-  it.each(packed)('$name passes publint', slow, async ({ file }) => {
-    const bytes = readFileSync(file);
-    const tarball = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength);
-    const { messages, pkg } = await publint({ pack: { tarball }, strict: true });
-    expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
-  });
-
-  // The other packages have one entry point each, all declared in the same way.
-  const multiEntryPackages = new Set(
-    published.flatMap(({ manifest: { name, exports } }) => (Object.keys(exports).length > 2 ? [name] : [])),
-  );
-  const typed = packed.filter(({ name }) => isFullRun || multiEntryPackages.has(name));
-  it.each(typed)('$name has types under every module resolution', slow, async ({ file }) => {
-    const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
-    if (!analysis.types) throw new Error(`${file} has no types`);
-    // The packages are ESM-only and need a resolver that reads "exports".
-    const problems = analysis.problems.filter(
-      (problem) =>
-        !('resolutionKind' in problem) || !['node10', 'node16-cjs'].includes(problem.resolutionKind),
-    );
-    expect(problems).toEqual([]);
+  it.each(packed)('$name passes publint and attw', slow, async ({ file }) => {
+    expect(await publintProblems(file)).toEqual([]);
+    expect(await attwProblems(file)).toEqual([]);
   });
 });
 
-describe('in an empty project', () => {
+describe.runIf(isFullRun)('packed separately, in an empty project', () => {
   const project = join(dir, 'project');
   const program = join(project, 'node_modules/@synod/trace/dist/bundle/synod.cjs');
   const synod = (...args: string[]) => run(process.execPath, [program, ...args], project);
 
   beforeAll(async () => {
     cpSync(join(root, 'tools/dev/setup/consumer'), project, { recursive: true });
-    await (isFullRun ? installWithNpm(project) : install(project));
+    await installWithNpm(project);
   }, 300_000);
 
   it(
@@ -168,33 +142,6 @@ describe('in an empty project', () => {
 
 /** The development dependencies of the consumer project. */
 const tools = ['@types/node', 'fast-check', 'vitest', 'z3-solver'];
-
-/** Imitates npm: unpacks the tarballs into node_modules, and links the external dependencies that they declare. */
-async function install(project: string): Promise<void> {
-  const modules = join(project, 'node_modules');
-  writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
-  for (const { name, file } of packed) {
-    mkdirSync(join(modules, name), { recursive: true });
-    const { status, output } = await run('tar', [
-      'xzf',
-      file,
-      '--strip-components=1',
-      '-C',
-      join(modules, name),
-    ]);
-    if (status !== 0) throw new Error(output);
-  }
-  const needed = new Map(tools.map((name) => [name, join(root, 'node_modules', name)]));
-  for (const { dir: packageDir, manifest } of publishedPackages(root)) {
-    for (const name of Object.keys(manifest.dependencies ?? {})) {
-      if (!name.startsWith('@synod/')) needed.set(name, join(root, packageDir, 'node_modules', name));
-    }
-  }
-  for (const [name, location] of needed) {
-    mkdirSync(dirname(join(modules, name)), { recursive: true });
-    symlinkSync(realpathSync(location), join(modules, name), 'dir');
-  }
-}
 
 async function installWithNpm(project: string): Promise<void> {
   const tarballSpecs = Object.fromEntries(packed.map(({ name, file }) => [name, `file:${file}`]));

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { packageDirs } from '../packages.mjs';
 import { isFileNamed, listedSkips, skipsWithout } from '../vitest/expected-skips.js';
 import { repositoryFiles } from './repository-files.js';
-import { root, run } from './run.js';
+import { bin, root, run } from './run.js';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const testFiles = repositoryFiles(/^(?:packages|tools)\/(?:[^/]+\/){1,2}(?:src|test)\/.*\.test\.ts$/);
@@ -20,6 +20,16 @@ it('in every package with a seeded bug, a quick test detects one', () => {
   const faults = JSON.parse(read('tools/dev/setup/faults.json')) as readonly { readonly test: string }[];
   const tests = faults.map(({ test }) => test);
   expect(packagesWithout(tests.filter(isQuick))).toEqual(packagesWithout(tests));
+});
+
+// Vitest ignores types, so such an assertion cannot fail elsewhere.
+it('tsconfig.tests.json includes every test that asserts a type', async () => {
+  const { output } = await run(bin('tsc'), ['-p', 'tsconfig.tests.json', '--listFilesOnly']);
+  const asserting = repositoryFiles(/^(?:packages|tools)\/.*(?:\/test\/.*|\.test)\.ts$/).filter((file) =>
+    /\b(?:expectTypeOf|assertType)[(<]|^ *\/\/ @ts-expect-error/m.test(read(file)),
+  );
+  expect(asserting).not.toEqual([]);
+  expect(asserting.filter((file) => !output.includes(file))).toEqual([]);
 });
 
 const listedFiles = [...Object.values(skipsWithout).flat(), ...listedSkips.map(({ file }) => file)];
