@@ -1,34 +1,45 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { areaOf, isLongTest } from '../vitest/areas.js';
-import { exclusions } from './exclusions.js';
+import { type Exclusion, exclusions, testExclusions } from './exclusions.js';
 
-/**
- * Returns whether a change to a path can affect a stage. It can, unless the stage excludes the path. The stage's tests
- * override its exclusions, so that a new test which reads a page or starts a store needs no change to them.
- *
- * @param testFiles all test files; like the path, they are relative to `root`
- */
-export function affectsStage(
-  root: string,
-  testFiles: readonly string[],
-  stage: string,
-): (path: string) => boolean {
-  const runsInStage = (file: string): boolean => isLongTest(file) && stage === `long:${areaOf(file)}`;
-  const { files, code } = readTests(root, testFiles.filter(runsInStage));
-  const excluded = (exclusions[stage] ?? [])
-    .filter(({ unlessUsed }) => unlessUsed === undefined || !unlessUsed.test(code))
-    .flatMap(({ paths }) => paths);
+/** Whether a change to a path can affect a stage or a test. All paths are relative to the root. */
+type IsAffectedBy = (path: string) => boolean;
+
+const isExcluded = (path: string, list: readonly Exclusion[]): boolean =>
+  list.some(({ paths }) => paths.some((pattern) => pattern.test(path)));
+
+/** A stage is affected by every path that it does not exclude, and by whatever affects one of its tests. */
+export function affectsStage(root: string, testFiles: readonly string[], stage: string): IsAffectedBy {
+  const tests = testFiles
+    .filter((file) => isLongTest(file) && stage === `long:${areaOf(file)}`)
+    .map((file) => affectsTest(root, file));
   return (path) =>
-    !excluded.some((pattern) => pattern.test(path)) || files.has(path) || code.includes(posix.basename(path));
+    !isExcluded(path, exclusions[stage] ?? []) || tests.some((isAffectedBy) => isAffectedBy(path));
 }
 
-/** The files that tests and their helpers import by path, and the code of the tests and helpers without comments. */
-function readTests(
+/**
+ * A long test has the exclusions of its stage, but what it uses overrides them, so that a new test which reads a page or
+ * starts a store needs no change to them.
+ */
+export function affectsTest(root: string, test: string): IsAffectedBy {
+  const { files, code } = readTest(root, test);
+  const own = testExclusions.flatMap(([pattern, list]) => (pattern.test(test) ? list : []));
+  const excluded = [...(exclusions[`long:${areaOf(test)}`] ?? []), ...own].filter(
+    ({ unlessUsed }) => unlessUsed?.test(code) !== true,
+  );
+  return (path) => !isExcluded(path, excluded) || files.has(path) || code.includes(posix.basename(path));
+}
+
+/**
+ * The files that a test and its helpers import by path, and their code without comments. It includes the names of those
+ * files' packages, and the code blocks of the pages that it names, which the test may run.
+ */
+function readTest(
   root: string,
-  tests: readonly string[],
+  test: string,
 ): { readonly files: ReadonlySet<string>; readonly code: string } {
-  const files = new Set(tests);
+  const files = new Set([test]);
   let code = '';
   // Iterating a set also visits the elements added meanwhile.
   for (const file of files) {
@@ -38,5 +49,12 @@ function readTests(
     for (const [, path = ''] of text.matchAll(/(?:from |import\(?\s*)'(\.[^']*)'/g))
       files.add(posix.join(posix.dirname(file), path.replace(/\.js$/, '.ts')));
   }
+  for (const file of files) code += `\n@synod/${posix.basename(file.replace(/\/(?:src|test|dist)\/.*/, ''))}`;
+  for (const page of new Set(code.match(/\b(?:docs|examples)\/[\w/-]+\.md|(?<=')README\.md/g)))
+    if (existsSync(join(root, page)))
+      code +=
+        readFileSync(join(root, page), 'utf8')
+          .match(/^```.*?^```/gms)
+          ?.join('\n') ?? '';
   return { files, code };
 }

@@ -2,7 +2,7 @@
 
 export interface Exclusion {
   readonly paths: readonly RegExp[];
-  /** The exclusion is void for a stage if the code of one of its tests matches this. */
+  /** The exclusion is void for a test whose code matches this. */
   readonly unlessUsed?: RegExp;
 }
 
@@ -10,7 +10,14 @@ export interface Exclusion {
 const handlers = (directories: string): RegExp =>
   new RegExp(`^tools/trace/src/(?:${directories})/(?!command\\.ts$)`);
 
-const metadata: Exclusion = { paths: [/^\.(?:github|changeset)\//] };
+/** Only lint and the quick tests read these. */
+const metadata: Exclusion = {
+  paths: [
+    /^\.(?:github|changeset)\//,
+    /^(?:knip\.jsonc|biome\.json|\.oxlintrc\.json)$/,
+    /\/api\/[\w-]+\.api\.md$/,
+  ],
+};
 /** The course's chapters are not prose in this sense, because the build embeds them. */
 const prose: Exclusion = {
   paths: [/^(?:docs\/(?!learn\/).+|[^/]+)\.(?:md|png)$/, /^(?!docs\/).*\/README\.md$/],
@@ -35,11 +42,19 @@ const protocol: Exclusion = {
 };
 const prover: Exclusion = {
   paths: [/^packages\/checker\/prover\//, handlers('checker/prove')],
-  unlessUsed: /synod\/(?:prover|course)\b|['`]prove[' ]/,
+  unlessUsed: /synod\/(?:prover|course)\b|(?:['`]|synod )(?:prove|learn)\b/,
 };
 const course: Exclusion = {
   paths: [/^(?:packages\/course|docs\/learn)\//, handlers('paxos/learn')],
-  unlessUsed: /synod\/course\b|'learn'/,
+  unlessUsed: /synod\/course\b|(?:['`#]|synod )learn\b/,
+};
+const schedules: Exclusion = {
+  paths: [/^packages\/checker\/schedules\//],
+  unlessUsed: /synod\/schedules\b|examples\/async-/,
+};
+const equivalence: Exclusion = {
+  paths: [/^packages\/checker\/tlc-comparison\/src\/equivalence\//],
+  unlessUsed: /synod\/tlc-comparison\b|assertEquivalent/,
 };
 const page: Exclusion = { paths: [/^tools\/page\//], unlessUsed: /synod\/page\b|--html|'page'/ };
 const validation: Exclusion = {
@@ -51,27 +66,48 @@ const validation: Exclusion = {
     /synod\/(?:conformance|model-testing|monitors|trace-validation|validate)\b|'(?:coverage|drive|generate|validate)'/,
 };
 
+/** Packages on which little else depends. */
+const leaves = [prover, course, schedules];
 const nonProduct = [metadata, prose, tests, examples, bench];
-const outsideChecker = [...nonProduct, store, protocol, course, page, validation];
-const outsideCluster = [...nonProduct, prover, course, page];
+const outsideChecker = [...nonProduct, store, protocol, course, page, validation, schedules, equivalence];
+const outsideCluster = [...nonProduct, ...leaves, page, equivalence];
 
 /** A stage without an entry always runs. */
 export const exclusions: Readonly<Record<string, readonly Exclusion[]>> = {
   'long:checker': [...outsideChecker, prover],
-  'long:traces': [...nonProduct, store, prover, course],
+  'long:traces': [...nonProduct, store, ...leaves],
   'long:prover': outsideChecker,
-  'long:cluster': [metadata, prose, tests, examples, prover, course, page],
-  'long:study': [...nonProduct, store],
+  'long:cluster': [metadata, prose, tests, examples, ...leaves, page, equivalence],
+  'long:study': [...nonProduct, store, prover, schedules],
   'long:selfcheck': outsideCluster,
-  'long:docs': [metadata, tests],
+  'long:docs': [metadata, tests, ...leaves],
   'long:packaging': [metadata, tests],
-  'long:other': [metadata, prose, tests],
+  'long:other': [metadata, prose, tests, schedules],
   cluster: outsideCluster,
   models: [...outsideChecker, prover],
   proofs: outsideChecker,
   mutants: outsideCluster,
   simulation: [...outsideCluster, store],
   exports: [...outsideChecker, prover],
-  node20: outsideCluster,
-  node24: outsideCluster,
+  // .ci/check-package runs `schedules`, which depends on Node's internals.
+  node20: [...nonProduct, prover, course, page],
+  node24: [...nonProduct, prover, course, page],
 };
+
+/** Further exclusions for some tests of a stage. */
+export const testExclusions: readonly (readonly [tests: RegExp, exclusions: readonly Exclusion[]])[] = [
+  // These test the build tools and the package managers. install.long.test.ts tests what the package contains.
+  [
+    /^tools\/dev\/setup\/test\/(?:ci-run|install-methods|tarball|vitest-config|workspace)\./,
+    [
+      prose,
+      {
+        paths: [
+          /^packages\/(?:checker\/(?:prover|schedules)|course)\/(?:src|test|exercises|models)\//,
+          /^docs\/learn\//,
+        ],
+      },
+    ],
+  ],
+  [/^tools\/trace\/test\/paxos\//, [course]],
+];

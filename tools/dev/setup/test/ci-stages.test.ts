@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { affectsStage } from '../ci/affected.js';
+import { affectsStage, affectsTest } from '../ci/affected.js';
 import { exclusions } from '../ci/exclusions.js';
 import { areaOf, areas, areasOfMode, isLongTest } from '../vitest/areas.js';
 import { isFileNamed, skipsWithout } from '../vitest/expected-skips.js';
@@ -70,15 +70,41 @@ it.each([
   expect(selectedBy(path)).not.toContain(unaffected);
 });
 
-it('every seeded bug selects the stage of the test that detects it', () => {
-  const faults = JSON.parse(read('tools/dev/setup/faults.json')) as readonly { file: string; test: string }[];
-  expect(faults.filter(({ file, test }) => !affects.get(stageOf(test))?.(file))).toEqual([]);
+it.each(['knip.jsonc', 'packages/paxos/api/paxos.api.md'])(
+  '%s selects only the stages that always run',
+  (path) => {
+    expect(selectedBy(path).filter((stage) => stage in exclusions)).toEqual([]);
+  },
+);
+
+it.each([
+  [
+    'packages/checker/schedules/src/events.ts',
+    'lock-schedules docs/async-code verdict-table test/install compatibility-api',
+    'test/recovery-point',
+  ],
+  [
+    'packages/checker/prover/src/module.ts',
+    'docs/pages checker/prove verdict-table test/install',
+    'install-methods',
+  ],
+  ['packages/course/exercises/consensus.ts', 'page/test/learn mutants/test/course', 'paxos/check'],
+  ['docs/start/install.md', 'docs/pages install-methods', 'test/workspace'],
+])('%s selects the long tests %s', (path, expected, unaffected) => {
+  const isSelected = (name: string) =>
+    affectsTest(root, testFiles.find((file) => isFileNamed(file, `${name}.long`)) as string)(path);
+  expect([...expected.split(' '), unaffected].filter(isSelected)).toEqual(expected.split(' '));
 });
 
-it("a test's stage is selected by the test, and by the source of its package", () => {
+it('every seeded bug selects the test that detects it', () => {
+  const faults = JSON.parse(read('tools/dev/setup/faults.json')) as readonly { file: string; test: string }[];
+  expect(faults.filter(({ file, test }) => isLongTest(test) && !affectsTest(root, test)(file))).toEqual([]);
+});
+
+it('a long test is selected by itself, and by the source of its package', () => {
   for (const test of testFiles.filter(isLongTest)) {
-    for (const path of [test, test.replace(/\/(?:src|test)\/.*/, '/src/new-module.ts')])
-      expect(affects.get(stageOf(test))?.(path), `${path} and ${test}`).toBe(true);
+    const paths = [test, test.replace(/\/(?:src|test)\/.*/, '/src/new-module.ts')];
+    expect(paths.filter(affectsTest(root, test))).toEqual(paths);
   }
 });
 

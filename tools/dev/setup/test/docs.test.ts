@@ -75,7 +75,8 @@ it('pages for users name no workspace package, because only the workspace can im
     (page) =>
       page !== 'CONTRIBUTING.md' && !/^(?:tools\/(?:dev|trace)|packages\/shared\/testing)\//.test(page),
   );
-  expect(forUsers.filter((page) => /@synod\/\w/.test(read(page)))).toEqual([]);
+  const linking = /^## Link the packages of a clone$.*?^## /ms;
+  expect(forUsers.filter((page) => /@synod\/\w/.test(read(page).replace(linking, '')))).toEqual([]);
 });
 
 it('docs/internals/replication.md refers to and quotes only code that exists', () => {
