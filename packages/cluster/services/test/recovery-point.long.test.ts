@@ -249,26 +249,33 @@ test('a new counter starts at the deployment, however much of the log a member h
   await expectServing('20+30=0');
 });
 
-test('a recovery leaves earlier deployments alone, and can itself be undone', async () => {
-  const { member, deploy, fill, expectServing, recovery } = await production(shop());
-  const current = shop({ factor: 10 });
-  await fill();
-  await deploy(current);
-  await member('a1').execute(1);
-  for (let start = 0; start < 5; start += 1) {
-    await deploy(shop({ ...truncating, factor: 10 }));
+test.each(['at once', 'after its snapshot'])(
+  'a recovery leaves earlier deployments alone, and can itself be undone %s',
+  async (when) => {
+    const { member, deploy, fill, expectServing, recovery } = await production(shop());
+    const current = shop({ factor: 10 });
+    await fill();
+    await deploy(current);
+    await member('a1').execute(1);
+    for (let start = 0; start < 5; start += 1) {
+      await deploy(shop({ ...truncating, factor: 10 }));
+      await member('a1').execute(0);
+    }
+    await deploy(current, one, fromLog);
     await member('a1').execute(0);
-  }
-  await deploy(current, one, fromLog);
-  await member('a1').execute(0);
-  await expectServing('20+30+1=60');
-  const startFrom = member('a1').status().index + 1000;
-  await deploy(current, one, { startFrom: 0 });
-  await expectServing('20+30+1=510');
-  await deploy(current, one, { startFrom });
-  await expectServing('20+30+1=60');
-  expect(readdirSync(recovery).length).toBeLessThanOrEqual(7);
-});
+    await expectServing('20+30+1=60');
+    const startFrom = member('a1').status().index + 1000;
+    const { snapshot } = member('a1').status();
+    await deploy(current, one, { startFrom: 0 });
+    await expectServing('20+30+1=510');
+    if (when !== 'at once') await until(() => member('a1').status().snapshot > snapshot);
+    await deploy(current, one, { startFrom });
+    await expectServing('20+30+1=60');
+    await deploy(current);
+    await expectServing('20+30+1=60');
+    expect(readdirSync(recovery).length).toBeLessThanOrEqual(7);
+  },
+);
 
 test('the last instance from the factory is the live one, after a switch too', async () => {
   let last = shop()();

@@ -136,7 +136,11 @@ export class RecoveryPoint {
 
   /** Reads the snapshot at `latest`, or one that is kept. */
   async *read(index: number): AsyncGenerator<Uint8Array, void, undefined> {
-    const own = index === this.#compacted ? await findLogSnapshot(this.#dataDir) : undefined;
+    // If no command has followed a deployment or a rollback, the log's next snapshot has the same index as the kept one.
+    const isRetained =
+      this.notes.deployments?.some((deployment) => deployment.index === index) === true &&
+      (await nodeDisk.list(this.folder)).includes(stateName(index));
+    const own = index === this.#compacted && !isRetained ? await findLogSnapshot(this.#dataDir) : undefined;
     yield* own === undefined ? this.#readOwn(stateName(index)) : readChunks(own.path);
   }
 
