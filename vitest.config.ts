@@ -83,7 +83,7 @@ export default defineConfig(({ mode }) => {
       provide: { buildTasks: runsLongTests ? ['build', 'assemble'] : ['build'] },
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, ...buildInputs],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
-      maxWorkers: availableParallelism() + (runsLongTests ? 2 : 0),
+      maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
       projects: [
         { test: { ...common, name: 'isolated', include: isolated, exclude: excluded } },

@@ -76,6 +76,10 @@ const testCommands = (seed) => [
     'ObservedRaft, by simulation',
     `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
   ],
+  ...platformCommands(seed),
+];
+
+const platformCommands = (seed) => [
   [
     'installations',
     'SYNOD_INSTALL=all npx vitest run --mode all install.long install-methods.long publish.long',

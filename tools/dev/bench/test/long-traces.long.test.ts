@@ -33,7 +33,8 @@ function write(name: string, lines: readonly string[]): string {
 function reportOf(heapMb: number, args: readonly string[], input?: Buffer): TraceReport | undefined {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [`--max-old-space-size=${heapMb}`, ...args],
+    // A young generation that is large for the heap makes V8 collect the whole heap more often.
+    [`--max-old-space-size=${heapMb}`, '--max-semi-space-size=4', ...args],
     {
       cwd: bench,
       input,

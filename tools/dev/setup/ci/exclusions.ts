@@ -109,5 +109,6 @@ export const testExclusions: readonly (readonly [tests: RegExp, exclusions: read
       },
     ],
   ],
+  [/\/reducer-examples\./, [prose, ...leaves]],
   [/^tools\/trace\/test\/paxos\//, [course]],
 ];

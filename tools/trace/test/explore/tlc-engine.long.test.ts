@@ -254,7 +254,8 @@ describe.skipIf(!hasTlc)('with TLC', () => {
         readdirSync(`/proc/${pid}/task`).flatMap(
           (task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').match(/\d+/g) ?? [],
         );
-      write(cwd, "Init == n = 1\nNext == n' \\in {2 * n, 2 * n + 1}", 'INIT Init NEXT Next');
+      // A long queue has pool files, and the next checkpoint may keep arriving before they are complete.
+      write(cwd, "Init == n = 1\nNext == n' = n + 1 /\\ \\A i \\in 1..999 : i > -n", 'INIT Init NEXT Next');
       const run = start(cwd, [...onTlc, '--checkpoint', 'saved', '--checkpoint-every', '0.001']);
       await run.until('stderr', /checkpoint written/);
       const [search] = childrenOf(run.child.pid);
