@@ -1,7 +1,7 @@
 // The compiler never deletes the output of a renamed source file, so Turborepo would cache it and `npm pack` would ship it.
 // The compiler also trusts its .tsbuildinfo even if an output is missing, and `tsc -b` skips a source that is older than
 // that file: one that was saved during the last compilation, or restored with its old mtime.
-import { existsSync, readdirSync, rmSync, utimesSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageDirs } from './packages.mjs';
 
@@ -28,8 +28,19 @@ function cleanPackage(src, dist, isChanged) {
   }
 
   const isIncomplete = [...modules].some((module) => !existsSync(join(dist, `${module}.js`)));
-  for (const file of outputs.filter((name) => name.endsWith('.tsbuildinfo'))) {
-    if (isIncomplete) rmSync(join(dist, file));
+  const buildInfo = outputs.filter((name) => name.endsWith('.tsbuildinfo'));
+  const isUnreliable = isIncomplete || (isChanged && wasInterrupted(dist, modules, buildInfo));
+  for (const file of buildInfo) {
+    if (isUnreliable) rmSync(join(dist, file));
     else if (isChanged) utimesSync(join(dist, file), 1, 1);
   }
+}
+
+/** The compiler writes its build info last. A module without a source map is one that a build script has replaced. */
+function wasInterrupted(dist, modules, buildInfo) {
+  const changedAt = (file) => statSync(join(dist, file)).ctimeMs;
+  const finishedAt = Math.max(...buildInfo.map(changedAt));
+  return [...modules].some(
+    (module) => changedAt(`${module}.js`) > finishedAt && existsSync(join(dist, `${module}.js.map`)),
+  );
 }

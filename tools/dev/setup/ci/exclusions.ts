@@ -98,7 +98,7 @@ export const exclusions: Readonly<Record<string, readonly Exclusion[]>> = {
 export const testExclusions: readonly (readonly [tests: RegExp, exclusions: readonly Exclusion[]])[] = [
   // These test the build tools and the package managers. install.long.test.ts tests what the package contains.
   [
-    /^tools\/dev\/setup\/test\/(?:ci-run|install-methods|tarball|vitest-config|workspace)\./,
+    /^tools\/dev\/setup\/test\/(?:ci-run|install-methods|vitest-config|workspace)\./,
     [
       prose,
       {

@@ -232,6 +232,20 @@ describe('from the tarball, with npm,', () => {
     },
   );
 
+  it("the platform-independent entry points compile without Node's types", slow, async () => {
+    copyConsumer(project);
+    const configs = ['tsconfig.json', 'tsconfig.portable.json'];
+    for (const file of configs)
+      copyFileSync(join(root, 'tools/dev/setup/consumer', file), join(project, file));
+    const { status, output } = await runWithEmptyHome(
+      bin('tsc'),
+      ['-p', 'tsconfig.portable.json', '--noEmit'],
+      project,
+    );
+    for (const file of configs) rmSync(join(project, file));
+    expect(status, output).toBe(0);
+  });
+
   it('every entry point can be imported, and the vitest matchers work', slow, async () => {
     copyConsumer(project);
     const imports = Object.keys(exports)

@@ -98,6 +98,14 @@ it('an edit counts even if it is older than the build, as when it is saved durin
   expect((await pnpm('vitest run answer')).output).toContain('expected 43 to be 42');
 });
 
+it('the output of a killed build is replaced, even if its edit was undone', async () => {
+  await run(process.execPath, ['tools/dev/setup/run.cjs', 'build'], dir);
+  write(`${library}/dist/index.js`, 'export const answer = 43;');
+  setAnswer('42');
+  await run(process.execPath, ['tools/dev/setup/run.cjs', 'build'], dir);
+  expect(readFileSync(join(dir, library, 'dist/index.js'), 'utf8')).toContain('answer = 42');
+});
+
 it('concurrent commands share one build, even after an earlier one was killed', async () => {
   const { output: deadProcess } = await run('sh', ['-c', 'printf $$']);
   write(`node_modules/.synod/build.lock/${deadProcess}`, '');
