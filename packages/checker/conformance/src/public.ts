@@ -43,6 +43,7 @@ export {
   type ActionName,
   type ActionSignature,
   type AnyVocabulary,
+  type AssertionFailure,
   type Behaviour,
   behaviourTo,
   type Conjunct,
@@ -87,6 +88,7 @@ export {
 } from '@synod/state-space/internal';
 export {
   type EngineFiles,
+  type ModelOptions,
   type OpenGraphOptions,
   type OpenModelOptions,
   openGraph,

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { type AssertionFailure, divergenceError, withEvents } from './assertion-error.js';
 export { type Conjunct, shownConjuncts, withRelativePath } from './conjunct.js';
 export * from './core-internal.js';
 export { assertNoViewOrSymmetry, type StepGraph, stepGraphOf } from './engine/state-graph.js';

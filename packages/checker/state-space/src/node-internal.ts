@@ -10,6 +10,14 @@ export * from './files-internal.js';
 export { openExportDirectory, type TlcExportSource } from './graph/read/export-directory.js';
 export { type OpenModelOptions, openGraphModel } from './model/from-graph.js';
 export {
+  type EventsOption,
+  type ModelOptions,
+  type ModelSettings,
+  modelOptionKinds,
+  modelSettings,
+} from './model/model-options.js';
+export {
+  isModel,
   openSpecification,
   resolveModel,
   type SpecificationSource,

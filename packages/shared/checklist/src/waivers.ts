@@ -55,6 +55,19 @@ export const waivers = {
     'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
   /** `drive`, `assertEquivalent`: The program was not shown to reject a step that no state enables. */
   'no-transition': 'no transition of the model has this action',
+  /** All that take `events`: These steps of Next belong to none of the [named events](events-and-values.md#naming-the-events), so the model omits them. */
+  'unnamed-steps': 'they belong to none of the named events',
+  /**
+   * All that take `events`: A guard reads a parameter that [the event lacks](events-and-values.md#what-is-listed), so a program that
+   * ignores the guard would pass.
+   */
+  'dropped-parameter': 'the event lacks a parameter that the guard reads',
+  /** `drive`, `assertEquivalent`: No state enables the action, or it changes nothing that is compared. */
+  'uncompared-action': 'no step of this action was compared',
+  /** `drive`, `assertEquivalent`: The option `hiddenVariables` names this variable, or a step depends on a choice that only such a variable records. */
+  'hidden-by-option': 'the program does not have this variable',
+  /** `validate`, `coverage`, the matchers: The program recorded a value that [JSON cannot hold](events-and-values.md#values), such as `undefined`. */
+  'dropped-value': 'it is not a TLA+ value, so it was left out and matches anything',
   /** `coverage`: A trace matches too many behaviours to examine them all. */
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',
   /**

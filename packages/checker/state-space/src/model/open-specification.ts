@@ -1,12 +1,13 @@
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, rejectOptions } from '@synod/tla/internal';
 import { type EngineFiles, openEngine } from '../engine/open.js';
 import { whileOpening } from '../interrupt.js';
 import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
+import type { ModelSettings } from './model-options.js';
 import { checkFileOptions } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -46,10 +47,26 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
 }
 
-/** Returns a model as it is, and opens the path of a TLA+ module with the cfg file of the same name. */
-export async function resolveModel<V extends Vocabulary>(model: Model<V> | FileReference): Promise<Model<V>> {
-  if (typeof model === 'object' && 'space' in model) return model;
-  return openSpecification<V>(toSpecOptions(model));
+/**
+ * Opens the path of a TLA+ module, and returns a model as it is.
+ *
+ * @throws InputError `options` if a model that is already open comes with options for opening it
+ */
+export async function resolveModel<V extends Vocabulary>(
+  model: Model<V> | FileReference,
+  settings: Partial<ModelSettings> = {},
+): Promise<Model<V>> {
+  if (!isModel(model)) return openSpecification<V>({ ...toSpecOptions(model), ...settings });
+  const given = (['cfg', 'library', 'events'] as const).find((name) => settings[name] !== undefined);
+  if (given !== undefined)
+    rejectOptions(
+      `the model is already open: pass "${given === 'library' ? 'libraries' : given}" to openSpecification, or pass the path of the module here`,
+    );
+  return model;
+}
+
+export function isModel<V extends Vocabulary>(model: Model<V> | FileReference): model is Model<V> {
+  return 'space' in Object(model);
 }
 
 /** Expands a path to the options that it stands for. */
