@@ -25,3 +25,8 @@ export {
   toSpecOptions,
 } from './model/open-specification.js';
 export { checkFileOptions } from './model/source-options.js';
+export { eventLines, inOneLine } from './program/event-text.js';
+export { describeGrowth } from './program/growth.js';
+export { UnreadableValue } from './program/object-contents.js';
+export { ProgramStates } from './program/program-states.js';
+export { type Identity, isObject, type Part, StateInterner } from './program/state-interner.js';

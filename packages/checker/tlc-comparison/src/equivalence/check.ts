@@ -3,15 +3,13 @@
 import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
 import { constraintNames, type NativeEvent, noColours } from '@synod/state-space/internal';
-import { type FileReference, pathOf } from '@synod/state-space/node/internal';
+import { describeGrowth, type FileReference, inOneLine, pathOf } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla';
 import { exploredChecklist, graphComparison } from '../checklist.js';
 import { compareProjection, type StepDifference, targetsOf } from '../compare-graphs.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { differenceText, tlcSideNames } from '../explain/format.js';
 import { type Explored, explainInitial, explainStep } from './explain.js';
-import { describeGrowth } from './growth.js';
-import { inOneLine } from './native-text.js';
 import { acceptedOutsideRanges } from './outside-ranges.js';
 import {
   checkArguments,
@@ -55,11 +53,14 @@ export async function checkEquivalence<State, Event>(
   checklist.add(graphComparison);
   if (difference !== undefined) checklist.fail(graphComparison);
   else if (explored.projection.expanded < search.states.length)
-    checklist.leaveUndecided(graphComparison, describeGrowth(explored));
+    checklist.leaveUndecided(
+      graphComparison,
+      describeGrowth(search.found, runner.interner, (state) => runner.dataOf(search.states[state])),
+    );
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
   else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
   if (difference === undefined) waiveOutsideRanges(checklist, explored);
-  if (search.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
+  if (search.found.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
   const conclusion = checklist.conclude({ deny: options.deny });
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
@@ -67,7 +68,7 @@ export async function checkEquivalence<State, Event>(
   const report = {
     states: graph.size,
     transitions: graph.targets.length,
-    programStates: search.distinct,
+    programStates: search.found.distinct,
     invariants: passed('invariant'),
     properties: passed('property', 'refinement'),
     untaken,

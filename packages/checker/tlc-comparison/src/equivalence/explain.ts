@@ -9,10 +9,11 @@ import {
   stateValues,
   withRelativePath,
 } from '@synod/state-space/internal';
+import { eventLines } from '@synod/state-space/node/internal';
 import { conjunctText } from '@synod/state-space/text/internal';
 import { SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { type ProjectedGraph, type StepDifference, targetsOf } from '../compare-graphs.js';
-import { diffLines, eventLines, stateLines } from './native-text.js';
+import { diffLines, stateLines } from './native-text.js';
 import type { Reference } from './reference.js';
 import type { ProgramRunner } from './runner.js';
 import type { ProgramSearch } from './search.js';

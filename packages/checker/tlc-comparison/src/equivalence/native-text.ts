@@ -1,28 +1,12 @@
-// Prints events, states and their differences in JavaScript syntax.
+// Prints states and their differences in JavaScript syntax.
 import { inspect } from 'node:util';
-import { entriesOf, type NativeEvent, type ValueLayout } from '@synod/state-space/internal';
-import { counted, key, TlaSet, type TlaValue } from '@synod/tla';
-
-export function inOneLine(value: unknown): string {
-  return inspect(value, { depth: 12, breakLength: Infinity, compact: true, maxArrayLength: 30 });
-}
+import { entriesOf, type ValueLayout } from '@synod/state-space/internal';
+import { inOneLine } from '@synod/state-space/node/internal';
+import { key, TlaSet, type TlaValue } from '@synod/tla';
 
 export function stateLines(title: string, state: unknown): readonly string[] {
   const lines = inspect(state, { depth: 8, breakLength: 100, compact: 5 }).split('\n');
   return ['', `${title}:`, ...lines.map((line) => `  ${line}`)];
-}
-
-const maxEventLines = 100;
-
-export function eventLines(events: readonly NativeEvent[]): readonly string[] {
-  if (events.length === 0) return [];
-  const omitted = Math.max(0, events.length - maxEventLines);
-  return [
-    '',
-    'events:',
-    ...(omitted === 0 ? [] : [`  … ${counted(omitted, 'earlier event')}`]),
-    ...events.slice(omitted).map((event, i) => `  ${omitted + i + 1}. ${inOneLine(event)}`),
-  ];
 }
 
 /** A differing value is split into its parts if it is longer than this. */

@@ -1,9 +1,9 @@
 // In `\E u \in Admin : Approve(u)`, the range is the guard, and no event tests it. But a range may also be just the type
 // of a parameter, which a program need not check. A step outside it is therefore a doubt, and not a difference.
 import { getOrCreate, type NativeEvent } from '@synod/state-space/internal';
+import { isObject, type StateInterner } from '@synod/state-space/node/internal';
 import type { Explored } from './explain.js';
 import { type Observed, ProgramError, type ProgramRunner } from './runner.js';
-import { isObject, type StateInterner } from './state-interner.js';
 
 const maxCandidates = 20_000;
 const maxCalls = 50_000;

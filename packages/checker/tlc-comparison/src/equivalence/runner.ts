@@ -2,11 +2,16 @@
 
 import { types } from 'node:util';
 import type { NativeEvent } from '@synod/state-space/internal';
+import {
+  type Identity,
+  inOneLine,
+  isObject,
+  type Part,
+  StateInterner,
+  UnreadableValue,
+} from '@synod/state-space/node/internal';
 import { SynodError } from '@synod/tla';
-import { inOneLine } from './native-text.js';
-import { UnreadableValue } from './object-contents.js';
 import { isIterable, type Program } from './program.js';
-import { type Identity, isObject, type Part, StateInterner } from './state-interner.js';
 
 /** A program that cannot be explored. The search adds the events that led to it. */
 export class ProgramError extends SynodError {}

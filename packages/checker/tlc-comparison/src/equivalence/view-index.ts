@@ -2,10 +2,10 @@
 import { forEachSuccessor } from '@synod/compiler/internal';
 import { GraphBuilder } from '@synod/spec';
 import { getOrCreate, namedValues, stateValues, ValueLayout } from '@synod/state-space/internal';
+import type { Part, StateInterner } from '@synod/state-space/node/internal';
 import { key, type TlaValue } from '@synod/tla';
 import { assertUnambiguous, type Reference } from './reference.js';
 import type { Observed } from './runner.js';
-import type { Part, StateInterner } from './state-interner.js';
 
 export class ViewIndex {
   /** The layout of a state, as a record of its variables. */

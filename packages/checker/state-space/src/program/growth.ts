@@ -1,25 +1,34 @@
 // Names the field that keeps a program's state space from ending.
 import { thousands } from '@synod/tla';
-import type { Explored } from './explain.js';
-import { inOneLine } from './native-text.js';
+import { inOneLine } from './event-text.js';
 import { kindOf } from './object-contents.js';
-import { isObject } from './state-interner.js';
+import type { ProgramStates } from './program-states.js';
+import { isObject, type StateInterner } from './state-interner.js';
 
 const maxSamples = 2000;
 
-/** States with the same view differ only in hidden data, so the field that varies most among them is the cause. */
-export function describeGrowth({ search, runner, projection: { views } }: Explored): string {
+/**
+ * States with the same view differ only in hidden data, so the field that varies most among them is the cause.
+ *
+ * @param dataOf returns the data that identifies the state with an ID
+ */
+export function describeGrowth(
+  states: Pick<ProgramStates<never>, 'views'>,
+  interner: StateInterner,
+  dataOf: (state: number) => unknown,
+): string {
+  const views = states.views();
   const counts = new Map<number, number>();
   for (const view of views) counts.set(view, (counts.get(view) ?? 0) + 1);
   const [commonest] = [...counts].reduce((best, entry) => (entry[1] > best[1] ? entry : best));
   const countDistinct = (list: readonly unknown[]): number =>
-    new Set(list.map((value) => runner.interner.identify(value).content)).size;
+    new Set(list.map((value) => interner.identify(value).content)).size;
 
   let path = 'state';
-  let values = search.states
-    .filter((_, state) => views[state] === commonest)
+  let values = [...views.keys()]
+    .filter((state) => views[state] === commonest)
     .slice(-maxSamples)
-    .map((state) => runner.dataOf(state));
+    .map((state) => dataOf(state));
   const stopped = `the search stopped after ${thousands(views.length)} states of the program`;
   if (countDistinct(values) === 1) return `${stopped}. Raise "limit", or lower "variants"`;
   for (let names = commonKeys(values); names.length > 0; names = commonKeys(values)) {
