@@ -26,6 +26,7 @@ export {
   type MissingStep,
   missedThresholds,
   type NativeAdapter,
+  type NativeValuesAdapter,
   type ObservationMode,
   type ProcessAdapter,
   type ProcessAdapterOptions,

@@ -237,6 +237,8 @@ describe('an action that the generated types omit', () => {
       /accepted Purge.*must return false/,
     );
     const guarded = body.replace('purge', '(() => false)').replace(" && u === 'guest'", '');
-    expect(await untestedSteps(withoutPurge, adapterOf(guarded))).toEqual([]);
+    expect(await untestedSteps(withoutPurge, adapterOf(guarded))).toEqual([
+      'the effect of Purge: no state enables it',
+    ]);
   });
 });

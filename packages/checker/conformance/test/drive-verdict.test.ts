@@ -50,7 +50,7 @@ afterEach(() => void vi.restoreAllMocks());
 const always = ['Low', 'Still', 'Done', 'deadlock'].map((name) => `${name}: needs-search`);
 
 it('lists the checks of the cfg file', async () => {
-  expect(await unchecked(stairs())).toEqual(always);
+  expect(await unchecked(stairs())).toEqual([...always, 'the effect of Fly: uncompared-action']);
 });
 
 it('lists what the behaviours, the options and the adapter leave out', async () => {

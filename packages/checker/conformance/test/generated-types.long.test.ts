@@ -44,11 +44,11 @@ it('infers the type of each variable from the states', () => {
 const states = Array.from({ length: model.graph().size }, (_, state) => stateJson(model.space, state));
 
 const program = `
-import type { Adapter, EncodedState, Model, NativeAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import type { Adapter, EncodedState, Model, NativeAdapter, NativeValuesAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
 import { assertConforms, driveBehaviours } from 'synod/conformance';
 import { assertDriven, driven } from 'synod/conformance/fast-check';
 import type { Json } from 'synod/tla';
-import type { Desk } from './desk.js';
+import type { Desk, DeskEvent, DeskState } from './desk.js';
 
 const encoded: EncodedState<Desk>[] = ${JSON.stringify(states)};
 const observed: ObservedState<Desk>[] = encoded;
@@ -156,9 +156,38 @@ const observe = async <V extends Vocabulary>(inner: Adapter<V>): Promise<Observe
 // @ts-expect-error a Set is not JSON
 const notJson: Adapter = untyped;
 
+let current: DeskState;
+const native: NativeValuesAdapter<DeskState, DeskEvent> = {
+  nativeValues: true,
+  reset: (initial) => void (current = initial),
+  step: (action, params, expected) => action === 'Sit' && expected?.seated.has(params.u) && current.height[0],
+  observe: () => current,
+};
+const nativeSteps: (typeof native)['step'][] = [
+  (action) => action === 'Sit',
+  (action, params) => action === 'Raise' && params.n > 0,
+  // @ts-expect-error Sit has no parameter n
+  (action, params) => action === 'Sit' && params.n === 0,
+];
+// @ts-expect-error a number is not a set
+const wrongNative: typeof native = { ...native, observe: () => ({ seated: 42 }) };
+// @ts-expect-error it would not get the trace format
+const mixed: NativeAdapter<Desk> = { ...adapter, nativeValues: true };
+assertConforms('Desk.tla', {
+  nativeValues: true,
+  reset: (initial) => void (initial.seated as Set<string>),
+  step: (action, { chosen }) => (chosen as Set<number>).has(action.length),
+  observe: () => ({ seated: new Set<string>() }),
+});
+assertConforms('Desk.tla', {
+  reset: (initial) => void (initial.seated satisfies Json | undefined),
+  step: (action, { chosen }) => action === (chosen satisfies Json),
+  observe: () => ({ seated: new Set<string>() }),
+});
+
 declare const model: Model<Desk>;
 declare const json: Adapter<Desk>;
-${['json', 'adapter']
+${['json', 'adapter', 'native']
   .map(
     (name) => `driveBehaviours(model, ${name}, []);
 driven(model, ${name});

@@ -4,7 +4,13 @@
  * @packageDocumentation
  */
 
-export type { Adapter, Awaitable, NativeAdapter, StepCall } from '@synod/model-testing/internal';
+export type {
+  Adapter,
+  Awaitable,
+  NativeAdapter,
+  NativeValuesAdapter,
+  StepCall,
+} from '@synod/model-testing/internal';
 export * from '../models.js';
 // Model-based testing: `driven` is the property that an implementation conforms, and `assertDriven` checks it.
 export { type AssertDrivenOptions, assertDriven, type DrivenOptions, driven } from './assert-driven.js';

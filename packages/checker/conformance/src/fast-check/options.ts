@@ -38,6 +38,7 @@ const kinds = {
   maxLength: length,
   size: oneOf(sizes),
   strict: 'boolean',
+  hiddenVariables: 'strings',
   deny: denyKind,
   refusals: 'boolean',
   ...runnerKinds,
@@ -47,8 +48,9 @@ const kinds = {
  * Validates the options of `behaviours`, `driven` or `assertDriven`. Each accepts those of the others, because the types
  * allow `fc.assert(driven(model, adapter, options), options)`.
  *
+ * @param ownKinds the options that only `owner` has
  * @throws InputError `unknown-option`, `options`
  */
-export function checkPropertyOptions(options: object, owner: string): void {
-  checkOptions<object>(options, kinds, owner);
+export function checkPropertyOptions(options: object, owner: string, ownKinds: object = {}): void {
+  checkOptions<object>(options, { ...kinds, ...ownKinds }, owner);
 }

@@ -45,7 +45,7 @@ export function waiveUntested(
   { taken, probed, abandoned, refusals, canProbe }: Evidence,
   { limit }: BehaviourChoice,
 ): void {
-  const { model, observer, constraints } = context;
+  const { model, observer, constraints, hiddenVariables } = context;
   const { space } = model;
   waiveExcludedSteps(checklist, space);
   const cause: Reason = limit ?? [abandoned > 0 ? 'nondeterminism' : 'unobserved'];
@@ -68,7 +68,8 @@ export function waiveUntested(
       waive(checklist, 'transitions', 'the disabled steps of some states', cause);
   }
   if (refusals && canProbe) waiveUnrequested(checklist, context);
-  waiveUnobserved(checklist, observer);
+  waiveNeverEnabled(checklist, context);
+  waiveUnobserved(checklist, observer, hiddenVariables);
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
@@ -86,13 +87,35 @@ export function waiveUnrequested(checklist: Checklist, { unenumerated, unsupport
     ]);
 }
 
+/** Lists the actions that no state enables, unless `waiveUnrequested` already names them. */
+export function waiveNeverEnabled(
+  checklist: Checklist,
+  { model, labels, neverEnabled, unenumerated = [], unsupported }: DriveContext,
+): void {
+  const { unbounded }: ExtendedSpace = model.space;
+  // A state outside the sample may enable them.
+  if (unbounded !== undefined) return;
+  const actions = new Set(Array.from(neverEnabled, ({ action }) => action));
+  const enabled = labels.filter((label) => !neverEnabled.has(label));
+  for (const { action } of [...enabled, ...unenumerated, ...unsupported.keys()]) actions.delete(action);
+  for (const action of actions)
+    waive(checklist, 'transitions', `the effect of ${action}`, ['uncompared-action', 'no state enables it']);
+}
+
 export const partlyObserved = 'missing from a state that the implementation reported';
 
 /** Lists the variables, and the parts of their values, that some observation left out. */
-export function waiveUnobserved(checklist: Checklist, { variables, uncompared, omitted }: Observer): void {
+export function waiveUnobserved(
+  checklist: Checklist,
+  { variables, uncompared, omitted }: Observer,
+  hiddenVariables: readonly string[] = [],
+): void {
+  for (const variable of hiddenVariables)
+    waive(checklist, 'comparison', `the value of ${variable}`, ['hidden-by-option']);
   for (const variable of uncompared)
     waive(checklist, 'comparison', `the value of ${variable}`, ['unobserved']);
   for (const [variable, paths] of omitted) {
+    if (hiddenVariables.includes(variable)) continue;
     const reason: Reason = variables.has(variable) ? ['unobserved', partlyObserved] : ['unobserved'];
     for (const path of paths)
       if (!uncompared.has(path)) waive(checklist, 'comparison', `the value of ${path}`, reason);

@@ -1,15 +1,16 @@
 import { denyKind } from '@synod/checklist/internal';
-import type { AnyVocabulary, Model, Vocabulary } from '@synod/state-space/internal';
+import type { AnyVocabulary, Model, NativeEvent, Vocabulary } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
-import type { Adapter, NativeAdapter } from './adapter.js';
+import type { AnyAdapter, AnyState } from './adapter.js';
 import { driveAll } from './driver.js';
 import type { DriveOptions, DriveReport } from './report.js';
 
 export const driveOptionKinds: OptionKinds<DriveOptions> = {
   refusals: 'boolean',
   strict: 'boolean',
+  hiddenVariables: 'strings',
   deny: denyKind,
   shrink: 'boolean',
   onProgress: 'function',
@@ -25,9 +26,13 @@ export const driveOptionKinds: OptionKinds<DriveOptions> = {
  *
  * @throws InputError if `observe` returns an invalid value, or the result is inconclusive, as it is without a behaviour
  */
-export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
+export async function driveBehaviours<
+  V extends Vocabulary = AnyVocabulary,
+  State = AnyState,
+  Event extends { readonly type: string } = NativeEvent,
+>(
   model: Model<V>,
-  adapter: Adapter<V> | NativeAdapter<V>,
+  adapter: AnyAdapter<V, State, Event>,
   behaviours: Iterable<SpaceBehaviour>,
   options: DriveOptions = {},
 ): Promise<DriveReport> {

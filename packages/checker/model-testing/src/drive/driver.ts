@@ -1,26 +1,40 @@
 import { Checklist, type Conclusion, type Unchecked } from '@synod/checklist/internal';
-import { type Model, modelChecklist, type SpaceStep, type Vocabulary } from '@synod/state-space/internal';
+import {
+  type Deadline,
+  type Model,
+  modelChecklist,
+  type NativeEvent,
+  type SpaceStep,
+  type Vocabulary,
+} from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { emptyObjectWarningText } from '@synod/trace-validation/internal';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { stepLookup } from '../behaviour/by-labels.js';
 import { constraintsOf, drivePolicy } from '../graph-policy.js';
-import type { Adapter, NativeAdapter } from './adapter.js';
+import type { Awaitable, UntypedAdapter } from './adapter.js';
 import {
   type BehaviourChoice,
   transitionKey,
+  waiveNeverEnabled,
   waiveUnobserved,
   waiveUnrequested,
   waiveUntested,
 } from './checklist.js';
+import { connect } from './connection.js';
 import { failureReport } from './failure.js';
 import { fallsThrough } from './fall-through.js';
+import { assertVariables } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
 import { type DriveContext, knowsDisabledSteps, type RunOutcome, runPlan } from './run.js';
-import { reproduceAndShrink } from './shrink.js';
+import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink.js';
 import { openUnconstrained } from './unconstrained.js';
+
+export interface DriverOptions extends DriveOptions {
+  readonly expired?: Deadline | undefined;
+}
 
 /** The result of a model-based test. The report's verdict holds only if the conclusion is not inconclusive. */
 export interface DriveResult {
@@ -28,95 +42,130 @@ export interface DriveResult {
   readonly report: DriveReport;
   /** The number of distinct transitions that the implementation is known to have taken. */
   readonly covered: number;
+  /** The requests that reproduce the failure, as a reducer would receive them. */
+  readonly events: readonly NativeEvent[];
 }
 
+const steps = { kind: 'transitions', name: 'the steps of the implementation' } as const;
+
 /** Drives an implementation through behaviours, and keeps the evidence for a verdict. */
-export interface Driver {
+export class Driver {
+  /** The latest failure, and the requests that reproduce it. */
+  failure: DriveFailure | undefined;
+  events: readonly NativeEvent[] = [];
+  /** Whether a run has taken a step that may or may not be allowed. */
+  isUndecided: boolean = false;
+
+  readonly #options: DriverOptions;
+  readonly #context: DriveContext;
+  readonly #checklist: Checklist;
+  readonly #refusals: boolean;
+  readonly #canProbe: boolean;
+  readonly #taken = new Set<string>();
+  readonly #probed = new Set<number>();
+  /** `refusals` counts rejected disabled steps, and `left` counts abandoned behaviours. */
+  readonly #total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
+
+  /** @throws InputError if the model's transitions lack action names or parameters */
+  constructor(model: Model<Vocabulary>, adapter: UntypedAdapter, options: DriverOptions) {
+    this.#options = options;
+    this.#context = createContext(model as Model, adapter, options, (from, step) => {
+      this.#taken.add(transitionKey(from, step));
+      options.onStep?.(from, step);
+    });
+    this.#checklist = modelChecklist(model, drivePolicy);
+    this.#checklist.add(steps);
+    this.#refusals = options.refusals ?? true;
+    this.#canProbe = knowsDisabledSteps(this.#context);
+  }
+
   /**
    * Drives it through one behaviour.
    *
    * @param probed the states whose disabled steps need not be attempted again; by default, those of earlier runs
    * @throws InputError if the adapter violates its contract
    */
-  run(behaviour: SpaceBehaviour, probed?: Set<number>): Promise<DriveFailure | undefined>;
-  /** Whether a run has taken a step that may or may not be allowed. */
-  isUndecided(): boolean;
+  async run(
+    behaviour: SpaceBehaviour,
+    probed: Set<number> = this.#probed,
+  ): Promise<DriveFailure | undefined> {
+    const context = this.#context;
+    const run = await runBehaviour(context, behaviour, this.#refusals && this.#canProbe ? probed : undefined);
+    if (probed !== this.#probed) for (const state of probed) this.#probed.add(state);
+    this.#count(run);
+    const { failed } = run;
+    if (failed === undefined) return undefined;
+    const failedRun = { ...run, failed };
+    const { shrink = true } = this.#options;
+    return this.#fail(failedRun, behaviour.steps.length, () =>
+      reproduceAndShrink({ ...context, onStep: () => {} }, failedRun, shrink),
+    );
+  }
+
   /** The values that were not compared and the steps that were not requested, so far. It is cheaper than `conclude`. */
-  omitted(): readonly Unchecked[];
-  conclude(choice: BehaviourChoice): DriveResult;
-}
+  omitted(): readonly Unchecked[] {
+    const context = this.#context;
+    const omitted = new Checklist();
+    waiveUnobserved(omitted, context.observer, context.hiddenVariables);
+    waiveNeverEnabled(omitted, context);
+    if (this.#refusals) waiveUnrequested(omitted, context);
+    return omitted.conclude({ deny: this.#options.deny }).unchecked;
+  }
 
-const steps = { kind: 'transitions', name: 'the steps of the implementation' } as const;
-
-/** @throws InputError if the model's transitions lack action names or parameters */
-export function createDriver<V extends Vocabulary>(
-  model: Model<V>,
-  adapter: Adapter<V> | NativeAdapter<V>,
-  { refusals = true, shrink = true, strict = false, onProgress, onFailure, onStep, deny }: DriveOptions,
-): Driver {
-  const taken = new Set<string>();
-  const context = createContext(model as Model, adapter as unknown as NativeAdapter, strict, (from, step) => {
-    taken.add(transitionKey(from, step));
-    onStep?.(from, step);
-  });
-  const checklist = modelChecklist(model, drivePolicy);
-  checklist.add(steps);
-  const canProbe = knowsDisabledSteps(context);
-  const allProbed = new Set<number>();
-  // `refusals` counts rejected disabled steps, and `left` counts abandoned behaviours.
-  const total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
-  let failure: DriveFailure | undefined;
-  let isUndecided = false;
-  return {
-    isUndecided: () => isUndecided,
-    async run(behaviour, probed = allProbed) {
-      const run = await runBehaviour(context, behaviour, refusals && canProbe ? probed : undefined);
-      if (probed !== allProbed) for (const state of probed) allProbed.add(state);
-      total.behaviours += 1;
-      total.steps += run.steps;
-      total.refusals += run.rejections;
-      if (run.abandoned) total.left += 1;
-      onProgress?.(total);
-      const { failed, undecided } = run;
-      isUndecided ||= undecided !== undefined;
-      if (undecided !== undefined) checklist.leaveUndecided(steps, undecided);
-      if (failed === undefined) return undefined;
-      assertAritiesKnown(model.space, failed.message);
-      checklist.fail(steps);
-      onFailure?.(failed.message);
-      const failedRun = { ...run, failed };
-      const shrunk = await reproduceAndShrink({ ...context, onStep: () => {} }, failedRun, shrink);
-      failure = await failureReport(context.model, failedRun, shrunk, behaviour.steps.length);
-      return failure;
-    },
-    omitted() {
-      const omitted = new Checklist();
-      waiveUnobserved(omitted, context.observer);
-      if (refusals) waiveUnrequested(omitted, context);
-      return omitted.conclude({ deny }).unchecked;
-    },
-    conclude(choice) {
-      const examined = choice.isReplay === true ? total.behaviours : total.steps;
-      const unit = choice.isReplay === true ? 'runs' : 'requested steps';
-      if (examined > 0) checklist.pass(steps, { unit, count: examined });
-      else checklist.leaveUndecided(steps, 'no step was executed');
-      if (failure === undefined) {
-        const evidence = { taken, probed: allProbed, abandoned: total.left, refusals, canProbe };
-        waiveUntested(checklist, context, evidence, choice);
-      }
-      const conclusion = checklist.conclude({ deny });
-      const report: DriveReport = {
-        spec: model.spec,
-        against: model.name,
-        verdict: conclusion.verdict === 'violated' ? 'diverges' : 'conforms',
-        ...total,
-        ...(failure === undefined ? {} : { failure }),
-        warnings: [...model.warnings, ...observationWarnings(context)],
-        unchecked: conclusion.unchecked,
+  conclude(choice: BehaviourChoice): DriveResult {
+    const [context, checklist, total] = [this.#context, this.#checklist, this.#total];
+    const { failure, events } = this;
+    const { model } = context;
+    const examined = choice.isReplay === true ? total.behaviours : total.steps;
+    const unit = choice.isReplay === true ? 'runs' : 'requested steps';
+    if (examined > 0) checklist.pass(steps, { unit, count: examined });
+    else checklist.leaveUndecided(steps, 'no step was executed');
+    if (failure === undefined) {
+      const evidence = {
+        taken: this.#taken,
+        probed: this.#probed,
+        abandoned: total.left,
+        refusals: this.#refusals,
+        canProbe: this.#canProbe,
       };
-      return { conclusion, report, covered: taken.size };
-    },
-  };
+      waiveUntested(checklist, context, evidence, choice);
+    }
+    const conclusion = checklist.conclude({ deny: this.#options.deny });
+    const report: DriveReport = {
+      spec: model.spec,
+      against: model.name,
+      verdict: conclusion.verdict === 'violated' ? 'diverges' : 'conforms',
+      ...total,
+      ...(failure === undefined ? {} : { failure }),
+      warnings: [...model.warnings, ...observationWarnings(context)],
+      unchecked: conclusion.unchecked,
+    };
+    return { conclusion, report, covered: this.#taken.size, events };
+  }
+
+  #count(run: RunOutcome): void {
+    const total = this.#total;
+    total.behaviours += 1;
+    total.steps += run.steps;
+    total.refusals += run.rejections;
+    if (run.abandoned) total.left += 1;
+    this.#options.onProgress?.(total);
+    if (run.undecided === undefined) return;
+    this.isUndecided = true;
+    this.#checklist.leaveUndecided(steps, run.undecided);
+  }
+
+  /** Builds the report of every failure. */
+  async #fail(run: FailedRun, length: number, shrink: () => Awaitable<ShrunkFailure>): Promise<DriveFailure> {
+    const { model, connection } = this.#context;
+    assertAritiesKnown(model.space, run.failed.message);
+    this.#checklist.fail(steps);
+    this.#options.onFailure?.(run.failed.message);
+    const shrunk = await shrink();
+    this.failure = await failureReport(model, run, shrunk, length);
+    this.events = shrunk.run.requests.map((label) => connection.eventOf(label));
+    return this.failure;
+  }
 }
 
 /**
@@ -126,11 +175,11 @@ export function createDriver<V extends Vocabulary>(
  */
 export async function driveAll<V extends Vocabulary>(
   model: Model<V>,
-  adapter: Adapter<V> | NativeAdapter<V>,
+  adapter: UntypedAdapter,
   choice: BehaviourChoice & { readonly behaviours: Iterable<SpaceBehaviour> },
-  options: DriveOptions,
+  options: DriverOptions,
 ): Promise<DriveResult> {
-  const driver = createDriver(model, adapter, options);
+  const driver = new Driver(model, adapter, options);
   for (const behaviour of choice.behaviours) if ((await driver.run(behaviour)) !== undefined) break;
   const result = driver.conclude(choice);
   if (result.report.behaviours > 0) return result;
@@ -170,18 +219,21 @@ async function runBehaviour(
 
 function createContext(
   model: Model,
-  adapter: NativeAdapter,
-  strict: boolean,
+  adapter: UntypedAdapter,
+  { strict = false, hiddenVariables = [], expired }: DriverOptions,
   onStep: (from: number, step: SpaceStep) => void,
 ): DriveContext {
   const { space } = model;
+  assertVariables(hiddenVariables, space);
   const requests = requestsOf(model);
   const constraints = constraintsOf(space);
   return {
     model,
     adapter,
+    connection: connect(adapter, space, requests, expired),
     ...requests,
     strict,
+    hiddenVariables,
     unsupported: new Map(),
     stepsOf: stepLookup(space),
     observer: createObserver(space),
@@ -195,9 +247,12 @@ function createContext(
 function observationWarnings({
   observer: { variables, uncompared },
   model,
+  hiddenVariables,
 }: DriveContext): readonly string[] {
   const partial = Array.from(uncompared, (name) => emptyObjectWarningText([`observe().${name}`]));
-  const missing = model.space.variables.filter((name) => !variables.has(name));
+  const missing = model.space.variables.filter(
+    (name) => !variables.has(name) && !hiddenVariables.includes(name),
+  );
   if (missing.length === 0) return partial;
   if (variables.size === 0) return ['no state was compared: observe() never returned a variable.'];
   return [`not compared, because observe() never returned a value for: ${missing.join(', ')}.`, ...partial];

@@ -18,6 +18,8 @@ export interface Requests {
   readonly neverEnabled: ReadonlySet<Label>;
   /** Undefined if the model is only a graph, which does not show what Next ranges over. */
   readonly unenumerated: NextLabels['unenumerated'] | undefined;
+  /** All states of the model, or a sample. */
+  readonly states: () => LabelledStates;
 }
 
 /**
@@ -30,7 +32,8 @@ export function requestsOf(model: Model): Requests {
   assertFullyLabelled(space);
   const sample = space.unbounded && sampleGraph(space);
   const enabled = sample?.labels ?? graphLabels(space);
-  const next = space.nextLabels?.(sample ?? model.graph());
+  const states = (): LabelledStates => sample ?? model.graph();
+  const next = space.nextLabels?.(states());
   const keys = new Set(enabled.map(({ key }) => key));
   // A part of Next without a name of its own is no operation that a program could be asked to reject.
   const unnamed = new Set([space.checks?.nextName ?? 'Next', space.checks?.config?.specification]);
@@ -41,6 +44,7 @@ export function requestsOf(model: Model): Requests {
     ),
     neverEnabled: new Set(others),
     unenumerated: next?.unenumerated,
+    states,
   };
 }
 

@@ -2,6 +2,7 @@ import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_p
 import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { InputError, type Json } from '@synod/tla';
+import { maxDelayMs } from './time-limit.js';
 
 /** Options for running an implementation as a child process. */
 export interface ProcessAdapterOptions {
@@ -30,8 +31,6 @@ export interface LineProtocolClient {
 const maxResponseLength = 16_000_000;
 /** How long the process may take to exit after its standard input is closed. */
 const exitGraceMs = 500;
-/** A timer with a longer delay fires at once. */
-const maxDelayMs = 2 ** 31 - 1;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 interface PendingRequest {

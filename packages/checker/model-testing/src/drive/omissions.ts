@@ -6,6 +6,7 @@ import {
   traceKey,
 } from '@synod/state-space/internal';
 import type { Check } from '@synod/trace-validation/internal';
+import { withoutHidden } from './hidden-variables.js';
 
 export interface Omission extends OmittedPart {
   readonly variable: string;
@@ -20,6 +21,22 @@ export function omissions(checks: readonly Check[], space: StateSpace, state: nu
       pattern === undefined ? [{ path: variable, value }] : omittedParts(pattern, value, variable);
     return parts.map((part) => ({ ...part, variable }));
   });
+}
+
+/** What an observation must contain. */
+export interface Strictness {
+  readonly strict: boolean;
+  readonly hiddenVariables: readonly string[];
+}
+
+/** Whether a matching observation has all that the test requires of it. */
+export function isComplete(
+  checks: readonly Check[],
+  space: StateSpace,
+  state: number,
+  { strict, hiddenVariables }: Strictness,
+): boolean {
+  return !strict || omissions(checks, withoutHidden(space, hiddenVariables), state).length === 0;
 }
 
 /** Collects what observations omit, except for the parts of a variable that never change and are never reported. */

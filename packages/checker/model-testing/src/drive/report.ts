@@ -11,6 +11,8 @@ export interface DriveOptions extends DenyOption {
    * By default, these are listed as not checked.
    */
   readonly strict?: boolean;
+  /** The variables that the program lacks, such as history variables. `strict` does not require them. They are listed as not checked. */
+  readonly hiddenVariables?: readonly string[] | undefined;
   /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
   /** Called after each behaviour with the running totals. */

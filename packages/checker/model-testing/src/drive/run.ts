@@ -4,19 +4,21 @@ import { InputError, type Json } from '@synod/tla';
 import { satisfiesChecks } from '@synod/trace-validation/internal';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
 import type { StepLookup } from '../behaviour/by-labels.js';
-import { eventLine, headerLine, type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
-import type { NativeAdapter } from './adapter.js';
+import { eventLine, headerLine, type JsonValues, stateJson } from '../behaviour/to-trace.js';
+import type { UntypedAdapter } from './adapter.js';
+import type { Connection } from './connection.js';
+import { hidingAdvice, withoutHidden } from './hidden-variables.js';
 import type { Requests } from './labels.js';
 import { mismatchText, type Observation, type Observer } from './observer.js';
-import { omissions } from './omissions.js';
+import { isComplete, type Strictness } from './omissions.js';
 import type { DriveFailure } from './report.js';
 import type { UnconstrainedStates } from './unconstrained.js';
 
 /** The model, adapter and caches that all runs share. */
-export interface DriveContext extends Requests {
+export interface DriveContext extends Requests, Strictness {
   readonly model: Model;
-  readonly adapter: NativeAdapter;
-  readonly strict: boolean;
+  readonly adapter: UntypedAdapter;
+  readonly connection: Connection;
   /** The never-enabled steps that are no longer requested, each with the reason. */
   readonly unsupported: Map<Label, string>;
   readonly stepsOf: StepLookup;
@@ -58,6 +60,8 @@ export interface RunOutcome {
   readonly rejections: number;
   /** The events of the run, as lines of a trace. */
   readonly trace: readonly string[];
+  /** Every step that was requested, including the rejected ones. */
+  readonly requests: readonly Label[];
 }
 
 /** The mutable state of a run in progress. */
@@ -70,6 +74,7 @@ export interface RunState {
   observation: Observation;
   init: JsonValues;
   readonly lines: string[];
+  readonly requests: Label[];
   steps: number;
   rejections: number;
 }
@@ -90,8 +95,15 @@ function isEnabled({ context }: RunState, state: number, label: Label): boolean 
 }
 
 function matchesObservation({ context, observation: { checks } }: RunState, state: number): boolean {
-  if (!satisfiesChecks(checks, state)) return false;
-  return !context.strict || omissions(checks, context.model.space, state).length === 0;
+  return satisfiesChecks(checks, state) && isComplete(checks, context.model.space, state, context);
+}
+
+/** Describes why the last observation matches none of the states. */
+function describeMismatch({ context, observation: { checks } }: RunState, states: readonly number[]): string {
+  const { model, hiddenVariables, observer } = context;
+  const text = mismatchText(checks, withoutHidden(model.space, hiddenVariables), states);
+  const isOmission = states.some((state) => satisfiesChecks(checks, state));
+  return isOmission ? text + hidingAdvice(model.space, hiddenVariables, observer.variables) : text;
 }
 
 /** The return value of an adapter method, or the error that it threw. */
@@ -99,16 +111,16 @@ export type Attempt<T> = { readonly value: T } | { readonly error: unknown };
 
 /** Asks the implementation to take a step. `expected` is the target state, or undefined for a disabled step. */
 function requestStep(
-  { context }: RunState,
+  { context, requests }: RunState,
   label: Label,
-  expected: JsonValues | undefined,
+  expected: number | undefined,
 ): Promise<Attempt<boolean | void>> {
-  const params = paramsJson(context.model.space, label) as JsonValues;
-  return attempt(() => context.adapter.step(label.action, params, expected));
+  requests.push(label);
+  return attempt(() => context.connection.step(label, expected));
 }
 
 async function observe({ context }: RunState): Promise<Attempt<Observation>> {
-  const result = await attempt(() => context.adapter.observe());
+  const result = await attempt(() => context.connection.observe());
   return 'error' in result ? result : { value: context.observer.read(result.value) };
 }
 
@@ -159,6 +171,7 @@ export async function runPlan(
     observation: { json: {}, checks: [], text: () => '' },
     init,
     lines: [],
+    requests: [],
     steps: 0,
     rejections: 0,
   };
@@ -169,6 +182,7 @@ export async function runPlan(
     steps: run.steps,
     rejections: run.rejections,
     trace: [headerLine(context.model, run.init), ...run.lines],
+    requests: run.requests,
   };
 }
 
@@ -214,9 +228,8 @@ function isDisabled(run: RunState, label: Label): boolean {
 }
 
 async function reset(run: RunState, start: number): Promise<StopReason> {
-  const { adapter } = run.context;
   const plan: Plan = { behaviour: { start, steps: [] } };
-  const result = await attempt(() => adapter.reset(run.init));
+  const result = await attempt(() => run.context.connection.reset(start));
   if ('error' in result) return { kind: 'threw', plan, ...describeThrow('reset', result.error) };
   const observation = await observe(run);
   if ('error' in observation)
@@ -228,7 +241,7 @@ async function reset(run: RunState, start: number): Promise<StopReason> {
   }
   run.init = run.observation.json;
   run.lines.push(JSON.stringify({ state: run.observation.json }));
-  const message = `after reset, the implementation is not in the initial state: ${mismatchText(run.observation.checks, run.context.model.space, [start])}`;
+  const message = `after reset, the implementation is not in the initial state: ${describeMismatch(run, [start])}`;
   return { kind: 'observation', plan, message };
 }
 
@@ -309,7 +322,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
   const intended = possible.find(({ state }) => state === planned.to) ?? possible[0];
   if (intended === undefined) return 'abandoned';
   const failureFields = { label, plan: { behaviour: behaviourReaching(intended) } };
-  const response = await requestStep(run, label, stateJson(space, intended.state));
+  const response = await requestStep(run, label, intended.state);
   if ('error' in response) {
     run.lines.push(eventLine(space, label, undefined));
     return { kind: 'threw', ...failureFields, ...describeThrow(label.key, response.error) };
@@ -348,7 +361,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
   }
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
-    const message = `after ${label.key}, the implementation's state does not match the specification: ${mismatchText(run.observation.checks, space, states)}`;
+    const message = `after ${label.key}, the implementation's state does not match the specification: ${describeMismatch(run, states)}`;
     return unlessExcluded(context, { kind: 'observation', ...failureFields, message });
   }
   recordStep(run, candidates);
@@ -358,7 +371,7 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
 /** Follows a step without the constraints. Returns whether the run cannot continue, because the step may have crossed one. */
 function hasLeftModel(run: RunState, label: Label): boolean {
   if (run.unconstrained === undefined) return false;
-  run.unconstrained = run.unconstrained.after(label, run.observation, run.context.strict);
+  run.unconstrained = run.unconstrained.after(label, run.observation, run.context);
   if (run.unconstrained === undefined) return true;
   const beyond = run.unconstrained.size - run.candidates.length;
   return beyond > (run.candidates.length === 0 ? 0 : maxStatesBeyond);

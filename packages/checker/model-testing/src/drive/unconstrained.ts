@@ -5,7 +5,7 @@ import { type ExtendedSpace, getOrCreate, matches, type StateSpace } from '@syno
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { stepLookup } from '../behaviour/by-labels.js';
 import type { Observation } from './observer.js';
-import { omissions } from './omissions.js';
+import { isComplete, type Strictness } from './omissions.js';
 
 /** The states of the specification without its constraints that are consistent with a run so far. */
 export interface UnconstrainedStates {
@@ -15,7 +15,7 @@ export interface UnconstrainedStates {
   /** Whether a step is disabled in some of the states. Also true if that cannot be evaluated. */
   mayReject(label: Label): boolean;
   /** The states after a step that match an observation. Undefined if they cannot be evaluated. */
-  after(label: Label, observation: Observation, strict: boolean): UnconstrainedStates | undefined;
+  after(label: Label, observation: Observation, strictness: Strictness): UnconstrainedStates | undefined;
 }
 
 /**
@@ -50,11 +50,11 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
     size: states.length,
     mayAccept: (label) => successors(label)?.some((targets) => targets.length > 0) ?? true,
     mayReject: (label) => successors(label)?.some((targets) => targets.length === 0) ?? true,
-    after(label, { checks }, strict) {
+    after(label, { checks }, strictness) {
       const targets = successors(label)?.flat();
       const isMatch = (state: number): boolean =>
         checks.every(({ name, pattern }) => matches(pattern, valueOf(space, state, name))) &&
-        (!strict || omissions(checks, space, state).length === 0);
+        isComplete(checks, space, state, strictness);
       return targets && statesOf(space, [...new Set(targets)].filter(isMatch));
     },
   };

@@ -12,6 +12,11 @@ import type { SpecificationOptions } from '../open/specification.js';
 
 const positiveInteger = (option: Option): Option => option.argParser(parsePositiveInteger);
 
+const parseNames = (text: string, previous: readonly string[] = []): readonly string[] => [
+  ...previous,
+  ...text.split(',').map((name) => name.trim()),
+];
+
 export const addDrive: CommandDefinition = defineCheckingCommand(
   `
 Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges (a shrunk counterexample is printed), 2 inconclusive or error.
@@ -25,6 +30,7 @@ Test a program against a specification (model-based testing): the program must p
 --length <n>         with --random: steps per behaviour (default: 40)
 --replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
 --strict             fail if the program omits a part of its state, or responds with an error to a step that no state enables
+--hidden-variables <names>  comma-separated variables that the program lacks, such as history variables; --strict does not require them
 --no-refusals        do not test that disabled actions are rejected
 --no-shrink          do not shrink the counterexample
 --timeout <seconds>  timeout for each response (default: 10)
@@ -38,6 +44,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
     'max-length': positiveInteger,
     random: positiveInteger,
     length: positiveInteger,
+    'hidden-variables': (option) => option.argParser(parseNames),
   },
   addSpecification,
 );
@@ -60,6 +67,7 @@ export interface DriveCommandOptions extends DenyOption, SpecificationOptions {
   /** Whether to test that disabled actions are rejected. */
   readonly refusals: boolean;
   readonly strict?: boolean;
+  readonly hiddenVariables?: readonly string[];
   readonly shrink: boolean;
   /** Response timeout, in seconds. */
   readonly timeout?: number;

@@ -72,7 +72,7 @@ async function run(
   model: Model,
   implementation: Implementation,
   selection: BehaviourSelection,
-  { refusals, shrink, strict = false, deny }: DriveCommandOptions,
+  { refusals, shrink, strict = false, hiddenVariables, deny }: DriveCommandOptions,
   progress: Progress,
 ): Promise<DriveResult> {
   try {
@@ -80,6 +80,7 @@ async function run(
       refusals,
       shrink,
       strict,
+      hiddenVariables,
       deny,
       onProgress: (counts) =>
         progress(`behaviour ${counts.behaviours} of ${selection.count}, ${counts.steps} steps`),
@@ -101,6 +102,8 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
     );
   if (options.replay !== undefined && options.strict === true)
     rejectOptions('--strict cannot be used with --replay');
+  if (options.replay !== undefined && options.hiddenVariables !== undefined)
+    rejectOptions('--hidden-variables cannot be used with --replay');
   if (random !== undefined && (cover ?? maxLength) !== undefined)
     rejectOptions('--cover and --max-length cannot be used with --random');
   if (random === undefined && (seed ?? length) !== undefined)
