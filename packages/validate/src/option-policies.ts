@@ -35,6 +35,8 @@ const everyMonitor = {
   ...everyEngine,
   cfg: 'ignore',
   library: 'ignore',
+  // It requires `spec`, which no monitor takes.
+  events: 'ignore',
   tlcOutput: 'ignore',
   variables: 'ignore',
   maxFrontier: 'ignore',
@@ -88,6 +90,7 @@ export const searchPolicy: OptionPolicy = {
   invariants: 'apply',
   cfg: 'apply',
   library: 'apply',
+  events: 'apply',
   tlcOutput: 'apply',
   variables: 'apply',
   maxFrontier: 'apply',

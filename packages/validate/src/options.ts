@@ -1,18 +1,24 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { oneOf } from '@synod/state-space/internal';
-import { type FileReference, pathOf } from '@synod/state-space/node/internal';
+import {
+  type FileReference,
+  type ModelOptions,
+  modelOptionKinds,
+  modelSettings,
+  pathOf,
+} from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
 import type { Shard } from './result.js';
 
 const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** The options of `validateTraces`. Most have the meaning of the `synod validate` option of the same name. */
-export interface ValidateTracesOptions extends DenyOption {
+export interface ValidateTracesOptions extends DenyOption, ModelOptions {
   /** The TLA+ module to compile, or the module that `graph` was exported from. */
   readonly spec?: FileReference | undefined;
   /** The module's cfg file. Default: the file of the same name beside it. */
   readonly cfg?: FileReference | undefined;
-  /** Additional directories and archives to search for modules. */
+  /** An alias of `libraries`. */
   readonly library?: readonly string[] | undefined;
   /** A state graph that TLC exported. */
   readonly graph?: FileReference | undefined;
@@ -48,6 +54,8 @@ export interface ValidateTracesOptions extends DenyOption {
   readonly shrink?: boolean | undefined;
   /** Gives up on a trace when more states than this match it so far. */
   readonly maxFrontier?: number | undefined;
+  /** The default of `maxFrontier`, which counts the only states that validation keeps. */
+  readonly maxStates?: number | undefined;
   /** The time limit for the whole validation. Default: none. */
   readonly timeoutMs?: number | undefined;
   /** Keeps reading as one trace, or a store's trace directories, grow: until a divergence, `signal` or `timeoutMs`. */
@@ -62,8 +70,7 @@ export interface ValidateTracesOptions extends DenyOption {
 
 const optionKinds: OptionKinds<ValidateTracesOptions> = {
   spec: 'path',
-  cfg: 'path',
-  library: 'strings',
+  ...modelOptionKinds,
   graph: 'path',
   tlcOutput: 'path',
   variables: 'strings',
@@ -82,7 +89,6 @@ const optionKinds: OptionKinds<ValidateTracesOptions> = {
   suggestHidden: 'boolean',
   shrink: 'boolean',
   maxFrontier: 'count',
-  timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
   follow: 'boolean',
   signal: 'signal',
   onProgress: 'function',
@@ -98,18 +104,23 @@ const fileOptions = ['spec', 'cfg', 'graph', 'tlcOutput', 'project', 'map'] as c
 
 type FileOption = (typeof fileOptions)[number];
 
-/** Checked options: each file is a path, and an omitted option is absent. */
+/** Checked options: each file is a path, and an omitted option or an alias is absent. */
 export type Settings = {
-  readonly [Name in keyof ValidateTracesOptions]?: Name extends FileOption
-    ? string
-    : NonNullable<ValidateTracesOptions[Name]>;
+  readonly [Name in Exclude<
+    keyof ValidateTracesOptions,
+    'libraries' | 'maxStates' | 'limit'
+  >]?: Name extends FileOption ? string : NonNullable<ValidateTracesOptions[Name]>;
 };
 
 /** @throws InputError `unknown-option`, `options` */
 export function settingsOf(options: ValidateTracesOptions): Settings {
   checkOptions(options, optionKinds, 'validateTraces');
   // JavaScript callers may pass null for an omitted option, or for no options.
-  const given = Object.entries<unknown>({ ...options }).filter(
+  const all = { ...options };
+  const { library, limit } = modelSettings(all);
+  const aliases = { libraries: undefined, maxStates: undefined, limit: undefined };
+  const resolved = { ...aliases, library, maxFrontier: all.maxFrontier ?? limit };
+  const given = Object.entries<unknown>({ ...all, ...resolved }).filter(
     ([, value]) => value !== undefined && value !== null,
   );
   const settings: Settings = Object.fromEntries(
@@ -146,6 +157,8 @@ export function assertValidOptions(files: readonly string[], options: Settings):
     rejectOptions('--spec cannot be used with --model: a bundled model has its own module');
   if (spec === undefined && cfg !== undefined && graph === undefined)
     rejectOptions('--cfg requires --spec or --graph');
+  if (options.events !== undefined && (spec === undefined || graph !== undefined || engine === 'tlc'))
+    rejectOptions('--events requires --spec without --graph or --engine tlc, because TLC has its own labels');
   if (graph === undefined && (tlcOutput ?? variables) !== undefined)
     rejectOptions('--tlc-output and --variables require --graph');
   if (ballots !== undefined && ((graph ?? spec) !== undefined || (engine ?? 'model') !== 'model'))

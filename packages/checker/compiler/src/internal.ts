@@ -8,6 +8,16 @@ export { assumptionEvaluator } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
 export { type EngineHeap, heapOf, internedValues } from './engine-heap.js';
+export {
+  type Call,
+  type CallPath,
+  callPaths,
+  eventsOption,
+  withCallPathLabels,
+} from './events/call-paths.js';
+export { type DroppedGuards, droppedGuards } from './events/dropped-guards.js';
+export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
+export type { ConfigWithEvents } from './events/signature.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
 export { contains } from './ir/analysis.js';
@@ -20,7 +30,6 @@ export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
 export { syntaxWarnings } from './parse/syntax.js';
-export { withEventLabels } from './plan/event-labels.js';
 export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
+import { type LoadedModel, librariesOf, loadModel } from '@synod/compiler/node/internal';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
 import type { Phases, StopCause } from './phases.js';
 import type { CheckResult } from './result.js';
@@ -56,10 +56,10 @@ export async function runCheck(
   const startTime = performance.now();
   validateOptions(options, host);
   const deadline = options.timeoutMs === undefined ? undefined : startTime + options.timeoutMs;
-  const { cfg, libraries, signal } = options;
+  const { cfg, signal } = options;
   const source = await loadModel(spec, {
     cfg,
-    libraries,
+    libraries: librariesOf(options),
     signal,
     deadline,
     translate: true,

@@ -1,9 +1,14 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import {
+  type SpecificationOptions,
+  specificationOptionKinds,
+  timeoutKind,
+} from '@synod/compiler/node/internal';
 import type { OptionKinds, OptionRule } from '@synod/options/internal';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 
 /** The options of `checkModel`. Unknown options are rejected. */
-export interface CheckModelOptions extends DenyOption {
+export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   /** The cfg file, as a path or a `file:` URL. Default: `NAME.cfg` next to `NAME.tla`. */
   readonly cfg?: string | URL | undefined;
   /** Directories or jar files to search for modules that are not next to the specification. */
@@ -126,12 +131,11 @@ export interface Host {
 const boolean: OptionRule = ['true or false', (value) => typeof value === 'boolean'];
 
 const kinds: OptionKinds<CheckModelOptions> = {
-  cfg: 'path',
+  ...specificationOptionKinds,
   deny: denyKind,
-  libraries: 'paths',
   check: 'object',
   maxStates: 'count',
-  timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
+  timeoutMs: timeoutKind,
   signal: 'signal',
   workers: 'count',
   depthFirst: boolean,

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { type Checklist, type Conclusion, describeCheck } from '@synod/checklist/internal';
 import { checklistFor, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
-import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
+import { librariesOf, loadConfig, loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, counted, InputError } from '@synod/tla';
 import { provePolicy, theoremCheck } from './checklist.js';
 import { CrossChecker, type CrossCheckResult, type ProvableClaim } from './cross-check.js';
@@ -44,7 +44,10 @@ export async function proveModule(
   validateOptions(options);
   const deadline = createDeadline(options);
   const limits = { signal: options.signal, deadline: deadline.at };
-  const { file, root, modules } = await loadSpecification(spec, { libraries: options.libraries, ...limits });
+  const { file, root, modules } = await loadSpecification(spec, {
+    libraries: librariesOf(options),
+    ...limits,
+  });
   const source = { modules, root, theory: lowerTheory(modules, root) };
   const tasks = await selectTasks(source, options);
   const model = await findConfig(file, options);

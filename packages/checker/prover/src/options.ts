@@ -1,11 +1,12 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
+import { type SpecificationOptions, specificationOptionKinds } from '@synod/compiler/node/internal';
 import type { OptionKinds } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { TheoremResult } from './result.js';
 
 /** The options of `prove`. Unknown options are rejected. */
-export interface ProveOptions extends DenyOption {
+export interface ProveOptions extends DenyOption, SpecificationOptions {
   /** Proves these invariants of the specification, in this order, instead of the module's theorems. */
   readonly invariants?: readonly string[] | undefined;
   /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`, or else `Init` and `Next`. */
@@ -52,9 +53,8 @@ const optionKinds: OptionKinds<ProveOptions> = {
     (value) => Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === 'string'),
   ],
   infer: 'boolean',
-  cfg: 'path',
+  ...specificationOptionKinds,
   deny: denyKind,
-  libraries: 'paths',
   rounds: ['an integer from 1 to 5', (value) => [1, 2, 3, 4, 5].includes(value as number)],
   record: 'boolean',
   timeoutMs: [

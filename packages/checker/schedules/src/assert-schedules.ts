@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import { printUnchecked } from '@synod/model-testing/drive/internal';
-import { type FileReference, pathOf } from '@synod/state-space/node/internal';
+import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
 import { InputError, SynodError } from '@synod/tla';
 import { checklistOf, schedulesCheck } from './conclude.js';
 import type { LoggedEvent } from './events.js';
@@ -52,14 +52,15 @@ export async function assertSchedules(
   if (Sandbox.active !== undefined)
     throw new InputError('options', 'a scenario cannot call assertSchedules.');
   const { replay, seed, saveTrace } = options;
-  const { model, actions } = await openModel(module, options);
-  const validator = new Validator(model, actions);
+  const settings = modelSettings(options);
+  const model = await openModel(module, settings);
+  const validator = new Validator(model);
   const { table, space } = validator;
   const logsIdle = options.idle !== false && space.actions.get('Idle')?.arity === 0;
   const idle = logsIdle ? (table.intern('Idle') as LoggedEvent) : undefined;
   const bounds = boundsOf(options);
   const search = new Search({ scenario, bounds, table, idle, doubts: {}, turns: new Turns() }, validator);
-  await withGlobals(() => (replay === undefined ? search.explore(options) : search.replay(replay)));
+  await withGlobals(() => (replay === undefined ? search.explore(options, settings) : search.replay(replay)));
 
   const conclusion = checklistOf(search, options).conclude({ deny: options.deny });
   if (conclusion.verdict === 'inconclusive')

@@ -1,5 +1,5 @@
 import { type Check, type Checklist, type Waiver, waivers } from '@synod/checklist/internal';
-import { modelChecklist } from '@synod/state-space/internal';
+import { modelChecklist, waiveDroppedGuards } from '@synod/state-space/internal';
 import { validatePolicy } from '@synod/trace-validation/internal';
 import type { ScheduleOptions } from './options.js';
 import { locationText } from './run/location.js';
@@ -29,6 +29,7 @@ export function checklistOf(search: Search, options: ScheduleOptions): Checklist
       checklist.pass(check, { unit: 'states', count: validator.sample?.matched ?? 0 });
     waiveUnexplored(checklist, search, options);
     waiveActions(checklist, search, options);
+    waiveDroppedGuards(checklist, validator.space, 'any', validator.isLogged);
   }
   return checklist;
 }

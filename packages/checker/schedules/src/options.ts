@@ -1,5 +1,5 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
-import type { FileReference } from '@synod/state-space/node/internal';
+import { type FileReference, type ModelOptions, modelOptionKinds } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
 
 /** The bounds within which a search is exhaustive. */
@@ -15,10 +15,8 @@ export interface ScheduleBounds {
 }
 
 /** Options for `assertSchedules`. */
-export interface ScheduleOptions extends DenyOption, Partial<ScheduleBounds> {
-  /** The cfg file. Default: the one beside the module, with the same name. */
-  readonly cfg?: FileReference | undefined;
-  /** Directories and archives to search for modules that are not in the module's directory. */
+export interface ScheduleOptions extends DenyOption, ModelOptions, Partial<ScheduleBounds> {
+  /** An alias of `libraries`. */
   readonly library?: readonly string[] | undefined;
   /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
   readonly idle?: boolean | undefined;
@@ -41,8 +39,7 @@ function integerUpTo(max: number): readonly [string, (value: unknown) => boolean
 
 const optionKinds: OptionKinds<ScheduleOptions> = {
   deny: denyKind,
-  cfg: 'path',
-  library: 'strings',
+  ...modelOptionKinds,
   idle: 'boolean',
   maxOverlaps: 'count',
   maxMicrotasks: 'count',

@@ -1,9 +1,9 @@
 import {
+  type ExtendedSpace,
   getOrCreate,
   isolatesRuns,
   type Model,
   onDemandOf,
-  type StateSpace,
 } from '@synod/state-space/internal';
 import { reportTrace, SharedSearch, type TraceReport } from '@synod/trace-validation/internal';
 import { EventTable, type LoggedEvent } from './events.js';
@@ -20,7 +20,7 @@ const maxSearchSize = 200_000;
 /** Validates the runs of one search. They pass through the same states, so most events cost one lookup. */
 export class Validator {
   readonly table: EventTable;
-  readonly space: StateSpace;
+  readonly space: ExtendedSpace;
   /** The states that some run is known to have reached. */
   readonly #states = new Set<number>();
   /** The actions that some run has logged. */
@@ -28,12 +28,10 @@ export class Validator {
   /** The full report on a conforming run, which says what validation leaves unchecked. */
   sample: TraceReport | undefined;
   readonly #model: Model;
-  readonly #modelActions: readonly string[];
   readonly #positions = new Map<string, Position>();
   #start: Position;
 
-  constructor(model: Model, modelActions: readonly string[]) {
-    this.#modelActions = modelActions;
+  constructor(model: Model) {
     this.#model = model;
     this.table = new EventTable(model.spec);
     this.space = (onDemandOf(model) ?? model).space;
@@ -58,16 +56,26 @@ export class Validator {
     return undefined;
   }
 
+  get stateCount(): number {
+    return this.#states.size;
+  }
+
+  /** An event may omit the prefix of an instance. */
+  readonly isLogged = (action: string): boolean =>
+    this.#actions.has(action) || this.#actions.has(action.split('!').at(-1));
+
+  /** A step answers to every definition on its call path, so any of them covers it. Next covers only its own parts. */
   coverage(): { states: number; actions: readonly string[]; missedActions: readonly string[] } {
-    const all = this.#modelActions;
-    // An event may omit the prefix of an instance.
-    const actions = all.filter(
-      (name) => this.#actions.has(name) || this.#actions.has(name.split('!').at(-1)),
-    );
+    const paths = (this.space.checks?.events?.paths() ?? []).map(({ calls, event }) => ({
+      event: event.action,
+      logged: [...calls.slice(0, -1), event].map(({ action }) => action).filter(this.isLogged),
+    }));
     return {
-      states: this.#states.size,
-      actions,
-      missedActions: all.filter((name) => !actions.includes(name)),
+      states: this.stateCount,
+      actions: [...new Set(paths.flatMap(({ logged }) => logged))],
+      missedActions: [
+        ...new Set(paths.filter(({ logged }) => logged.length === 0).map(({ event }) => event)),
+      ],
     };
   }
 

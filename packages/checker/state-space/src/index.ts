@@ -32,6 +32,12 @@ export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { infinityIn, stateLimitError } from './model/enumeration.js';
 export {
+  eventsFlagText,
+  eventsOptionText,
+  waiveDroppedGuards,
+  waiveUnnamedSteps,
+} from './model/event-checks.js';
+export {
   headerCheckOf,
   isCompiledModel,
   isolatesRuns,
@@ -58,6 +64,7 @@ export {
   writesRegisters,
 } from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
+export { eventsWithChoices, suggestEvents, type Trial, type TrialStep } from './model/suggest-events.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {
   ActionName,

@@ -10,6 +10,7 @@ export interface SpecificationSelection {
   readonly spec?: string | undefined;
   readonly cfg?: string | undefined;
   readonly library?: readonly string[] | undefined;
+  readonly events?: readonly string[] | undefined;
   readonly tlcOutput?: string | undefined;
   readonly variables?: readonly string[] | undefined;
 }
@@ -27,14 +28,14 @@ export interface ModelCatalogue extends BundledModelHooks {
  */
 export async function openSelected(
   catalogue: ModelCatalogue,
-  { model, graph, spec, cfg, library, tlcOutput, variables }: SpecificationSelection,
+  { model, graph, spec, cfg, library, events, tlcOutput, variables }: SpecificationSelection,
   expired?: () => boolean,
 ): Promise<Model> {
   if (model !== undefined) return openBundled(await catalogue.openProject(), model, catalogue);
   const { openSpecification } = await import('@synod/conformance');
-  if (graph !== undefined)
-    return openSpecification({ graph, spec, cfg, library, log: tlcOutput, variables, expired });
-  if (spec !== undefined) return openSpecification({ spec, cfg, library, expired });
+  const common = { cfg, library, events, expired };
+  if (graph !== undefined) return openSpecification({ ...common, graph, spec, log: tlcOutput, variables });
+  if (spec !== undefined) return openSpecification({ ...common, spec });
   throw noSpecificationError('given');
 }
 

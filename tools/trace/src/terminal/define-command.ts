@@ -97,6 +97,8 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   actions: parseList,
   constants: parseList,
   waivers: (text, previous = []) => [...(previous as DenyList), ...parseWaivers(text)],
+  // A comma between parentheses separates parameters.
+  events: (text, previous = []) => [...(previous as readonly string[]), ...text.split(/,(?![^(]*\))/)],
   path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
@@ -120,6 +122,7 @@ const specificationHelp = `
 --fresh              with --model: reload the model instead of using the cache
 --cfg <file>         TLC cfg file (default: NAME.cfg next to NAME.tla; no default for a TLC dump)
 --library <path>     additional directory or jar to search for modules; can be repeated
+--events <events>    the actions that the program knows, such as 'Fail, Assign(ticket, agent)'; can be repeated
 --graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file
 --tlc-output <file>  with --graph: TLC's console output, used to determine whether the graph is complete (formerly --log)
 --variables <names>  with --graph: comma-separated variable names, in order, if the graph does not name them`;

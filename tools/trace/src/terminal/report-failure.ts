@@ -31,7 +31,7 @@ export function reportFailure(error: unknown, hasPrintedJson: boolean): number {
     return fail(error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' '));
   }
   if (error instanceof InputError || error instanceof EvaluationError)
-    return fail(formatError(error), error.place);
+    return fail(formatError(error).replace('or in "libraries"', 'or in a --library'), error.place);
   if (error instanceof SynodError) return fail(error.message);
   const { code, path, syscall } = error as NodeJS.ErrnoException;
   if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());

@@ -108,6 +108,8 @@ export interface PlanLabel {
   readonly within?: PlanLabel | undefined;
   /** Whether the enclosing action calls this one outside any `\/` or `\E`, so that the call adds no choice. */
   readonly isHelper?: boolean;
+  /** The ids of the names that the `\E`s around the call bind. */
+  readonly around?: readonly number[];
   /** The body of the action's definition. */
   readonly span?: Span;
 }

@@ -1,6 +1,7 @@
 import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { assignmentWarnings } from '../diagnose/actions.js';
 import { configNameRemedy, similarName } from '../diagnose/names.js';
+import { type ConfigWithEvents, parseEvents } from '../events/signature.js';
 import { contains } from '../ir/analysis.js';
 import { constant, type Formula } from '../ir/formula.js';
 import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
@@ -57,7 +58,9 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     for (const formula of [...behaviour.fairness, ...properties.flatMap(({ temporal }) => temporal)])
       rejectRecursiveTemporal(formula, lowering);
     const init = buildPlan(behaviour.init, { lowering, variables }, undefined);
-    const next = behaviour.next && buildPlan(behaviour.next, { lowering, variables }, behaviour.nextName);
+    const { events: named }: ConfigWithEvents = config;
+    const input = { lowering, variables, events: named && parseEvents(named) };
+    const next = behaviour.next && buildPlan(behaviour.next, input, behaviour.nextName);
     const labels = next === undefined ? [] : labelsIn(next);
     const actions = labels.map(({ action, formals }) => [action, { name: action, formals }] as const);
     return {

@@ -141,6 +141,12 @@ export async function loadConfig(
 }
 
 function modulePath(spec: string | URL): string {
+  // JavaScript callers may pass anything, such as a model that is already open.
+  if (typeof spec !== 'string' && !('href' in Object(spec)))
+    throw new InputError(
+      'no-file',
+      'expected the path or URL of a .tla file, not an opened model or another value',
+    );
   const file = toPath(spec);
   if (!file.endsWith('.tla')) throw new InputError('no-file', 'expected the path of a .tla file', { file });
   return file;

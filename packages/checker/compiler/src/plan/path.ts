@@ -1,3 +1,4 @@
+import type { EventSignature } from '../events/signature.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import type { Plan, PlanLabel, SharedPlan } from '../ir/plan.js';
@@ -6,7 +7,10 @@ import type { Span } from '../parse/syntax.js';
 import type { Effects } from '../plan/effects.js';
 import { withCheckedReads } from './checked-reads.js';
 
-export type PlannerInput = Pick<Lowered, 'lowering' | 'variables'>;
+export interface PlannerInput extends Pick<Lowered, 'lowering' | 'variables'> {
+  /** The events that the user has named. The plan keeps their calls and their choices visible in its labels. */
+  readonly events?: readonly EventSignature[] | undefined;
+}
 
 /** The context for compiling Init or an action into a plan: the ordered tests and assignments that generate its states. */
 export interface Planner extends PlannerInput {
@@ -28,6 +32,8 @@ export interface Planner extends PlannerInput {
   >;
   /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
   readonly terminals: WeakSet<Continuation>;
+  /** The ids of the names that the enclosing `\E`s bind. */
+  readonly around: readonly number[];
   /** The procedures whose bodies are being planned, outermost first. */
   readonly procedures: readonly Procedure[];
 }

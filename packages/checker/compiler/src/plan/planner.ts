@@ -1,3 +1,4 @@
+import { contains } from '../ir/analysis.js';
 import {
   builtin,
   constant,
@@ -57,6 +58,7 @@ export function buildPlan(
     joins: new WeakMap(),
     terminals: new WeakSet<Continuation>(),
     procedures: [],
+    around: [],
   };
   const optional = new Set(defaultLabel === '\\cdot' ? input.variables.keys() : []);
   const planner: Planner = { ...input, primed, inEnabled, optional, effects, isLarge, ...tables };
@@ -90,7 +92,8 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
   const { span } = formula;
   lowering.count(formula);
   if (formula.op === 'and') return planConjunction(planner, formula, path, then);
-  if (isGuard(planner, formula, path)) return planGuard(planner, formula, path, then);
+  if (isGuard(planner, formula, path) && !choosesParameter(planner, formula))
+    return planGuard(planner, formula, path, then);
   // A call nested in `\A`, `\cdot`, a built-in operator or a function application is only part of an action, so it does not label the step.
   const unnamed = { ...path, labelDepth: undefined };
   switch (formula.op) {
@@ -162,6 +165,7 @@ function planAlternatives(
   then: Continuation,
 ): Plan {
   const { span } = formula;
+  const isParameter = choosesParameter(planner, formula);
   const search = (continuation: Continuation): Plan => {
     if ('items' in formula) {
       return planJoin(planner, path, continuation, span, (next) => ({
@@ -171,15 +175,19 @@ function planAlternatives(
       }));
     }
     const { bound, inner } = outermost(formula);
-    return withReads(planner, [bound.set], path, bound.span, (current, [set]) => ({
+    const inside = { ...planner, around: [...planner.around, ...bound.locals.map(({ id }) => id)] };
+    // With a label of its own, the path is not merged with others, so the choice stays in scope.
+    const start = isParameter ? { ...path, label: path.label && { ...path.label } } : path;
+    return withReads(planner, [bound.set], start, bound.span, (current, [set]) => ({
       step: 'each',
       bound: { ...bound, set },
-      next: planStep(planner, inner, current, continuation),
+      next: planStep(inside, inner, current, continuation),
       span,
     }));
   };
   const pending = unassigned(planner, path);
-  if (planner.inEnabled || pending.some((index) => !path.flags.has(index))) return search(then);
+  if (planner.inEnabled || isParameter || pending.some((index) => !path.flags.has(index)))
+    return search(then);
   return planJoin(planner, path, then, span, (next) => ({
     step: 'branch',
     condition: { op: 'and', items: [...path.flags.values()], span },
@@ -189,6 +197,22 @@ function planAlternatives(
   }));
 }
 
+/** Whether a formula is an `\E` that binds a parameter of a named event. */
+function choosesParameter({ events = [] }: Planner, formula: Formula): boolean {
+  return (
+    formula.op === 'exists' &&
+    formula.bounds.some(({ locals }) =>
+      locals.some(({ name }) => events.some(({ parameters }) => parameters?.includes(name))),
+    )
+  );
+}
+
+function callsEvent({ events }: Planner, formula: Formula): boolean {
+  const isEvent = (part: Formula): boolean =>
+    part.op === 'call' && events?.some(({ action }) => action === part.definition.action) === true;
+  return events !== undefined && contains(formula, isEvent);
+}
+
 /** Whether a formula may assign a variable that is still unassigned. */
 function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPath): boolean {
   return [...effects(formula)].some((effect) => effect !== 'branches' && !assigned.has(effect));
@@ -196,7 +220,8 @@ function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPat
 
 /**
  * A conjunct labels the step if the other conjuncts are guards. If several conjuncts contain primed variables, each is
- * only part of the enclosing action; outside any named action, the first of them labels the step.
+ * only part of the enclosing action; outside any named action, the first of them labels the step. A conjunct that calls a
+ * named event comes before these rules.
  */
 function planConjunction(
   planner: Planner,
@@ -207,7 +232,8 @@ function planConjunction(
   const { labelDepth } = path;
   const actions = items.filter((item) => planner.lowering.facts.reads(item).next.size > 0);
   const named =
-    labelDepth !== undefined && (labelDepth <= 0 || actions.length === 1) ? actions[0] : undefined;
+    actions.find((item) => callsEvent(planner, item)) ??
+    (labelDepth !== undefined && (labelDepth <= 0 || actions.length === 1) ? actions[0] : undefined);
   const planFrom = (index: number, current: PlanPath): Plan => {
     const item = items[index];
     if (item === undefined) return then(current);
@@ -301,6 +327,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
           formals,
           parameters: [...values.values()],
           within: label,
+          around: planner.around,
           span: body.span,
           isHelper: labelDepth > 0 && path.isInChoice !== true,
         },

@@ -88,7 +88,7 @@ export async function loadModulesWith(
       if (standardModules.has(name)) return;
       if (name === '_Possible')
         throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
-      const hint = `: it is not built in, and ${name}.tla is not in the specification's directory or in a --library`;
+      const hint = `: it is not built in, and ${name}.tla is not in the specification's directory or in "libraries"`;
       const similar = /^Sets?$/.test(name) ? 'FiniteSets' : similarName(name, standardModules.keys());
       const suggestion = similar === undefined ? '' : ` (did you mean ${similar}?)`;
       const message = `cannot find module ${name}${place.line === undefined ? '' : hint + suggestion}`;

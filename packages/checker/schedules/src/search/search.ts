@@ -1,3 +1,4 @@
+import type { ModelSettings } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import type { ScheduleOptions } from '../options.js';
@@ -38,10 +39,10 @@ export class Search {
       this.undecided ??= { reason: 'the token is for other code or other bounds. Remove "replay"', run };
   }
 
-  async explore({
-    seed,
-    maxSchedules = seed === undefined ? 100_000 : 1000,
-  }: ScheduleOptions): Promise<void> {
+  async explore(
+    { seed, maxSchedules = seed === undefined ? 100_000 : 1000 }: ScheduleOptions,
+    limits: ModelSettings,
+  ): Promise<void> {
     const runs =
       seed === undefined
         ? allSchedules(this.#execute, this.#isStopped)
@@ -49,8 +50,8 @@ export class Search {
     let first: Run | undefined;
     for await (const run of runs) {
       first ??= run;
-      if (this.schedules === maxSchedules) {
-        const reason = `there are more than ${thousands(maxSchedules)}. Use a smaller scenario, raise "maxSchedules", or set "seed" for a random sample`;
+      const reason = this.#exceededLimit(maxSchedules, limits);
+      if (reason !== undefined) {
         this.undecided ??= { reason };
         break;
       }
@@ -61,6 +62,16 @@ export class Search {
     // State that has built up over the runs may have hidden a failure, or caused one.
     if (first !== undefined) await this.#rerun(first);
     if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
+  }
+
+  #exceededLimit(maxSchedules: number, { limit = Infinity, expired }: ModelSettings): string | undefined {
+    if (this.schedules === maxSchedules)
+      return `there are more than ${thousands(maxSchedules)}. Use a smaller scenario, raise "maxSchedules", or set "seed" for a random sample`;
+    if (this.validator.stateCount > limit)
+      return `they reach more than ${thousands(limit)} states of the specification. Raise "maxStates"`;
+    return expired?.() === true
+      ? `timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`
+      : undefined;
   }
 
   get #hasEscaped(): boolean {

@@ -1,24 +1,31 @@
 import { basename } from 'node:path';
 import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
-import { loadSpecification, withStarterConfig } from '@synod/compiler/node/internal';
+import {
+  librariesOf,
+  loadSpecification,
+  type SpecificationOptions,
+  withStarterConfig,
+} from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
 import { whileOpening } from '../interrupt.js';
 import { once } from '../memoize.js';
+import { eventFacts } from '../model/event-checks.js';
 import { type FileReference, pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
+import type { EventsOption } from '../model/model-options.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 import { checkFileOptions } from '../model/source-options.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
-export interface EngineFiles {
+export interface EngineFiles extends EventsOption, Pick<SpecificationOptions, 'libraries'> {
   /** The TLA+ module. */
   readonly spec: FileReference;
   /** The cfg file. Default: `<module>.cfg` in the module's directory. */
   readonly config?: FileReference | undefined;
   /** An alias of `config`. */
   readonly cfg?: FileReference | undefined;
-  /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
+  /** An alias of `libraries`. */
   readonly library?: readonly string[] | undefined;
   /** @deprecated Has no effect: there is only one state representation. */
   readonly tier?: 'best' | 'packed' | 'values' | undefined;
@@ -50,11 +57,12 @@ function missingCfgError(file: string, error: InputError): InputError {
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   checkFileOptions(files, 'openEngine');
-  const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, library, keep: cache } = files;
-  const { expired } = files;
+  const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, keep: cache } = files;
+  const { expired, events } = files;
+  const library = librariesOf(files);
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library, cache, expired).catch((error: unknown) => {
+  const opened = await openModule(file, cfg, library, cache, expired, events).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg
       ? missingCfgError(file, error)
@@ -89,6 +97,7 @@ export async function openModule(
   library?: readonly string[],
   cache?: ResultCache,
   expired?: () => boolean,
+  events?: readonly string[],
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
@@ -98,12 +107,13 @@ export async function openModule(
     deadline: (expired as Partial<Deadline> | undefined)?.at,
     parse: cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
   });
-  const config =
+  const parsed =
     cfg === undefined
       ? undefined
       : await readConfig(cfg).catch((error: unknown) => {
           throw withStarterConfig(error, { root, modules });
         });
+  const config = parsed && events ? { ...parsed, events } : parsed;
   return cache === undefined || readsEnvironment(modules)
     ? whileOpening(expired, () => openedModule(root, modules, config))
     : cachedModule(root, modules, config, cache);
@@ -128,15 +138,21 @@ async function cachedModule(
   cache: ResultCache,
 ): Promise<OpenedModule> {
   const analysed = once(() => openedModule(root, modules, config));
-  const { values, ...names } = await cache(['names', cacheKey({ root, modules, config })], () => {
+  const events = eventFacts({ modules, root, config });
+  const { values, logged, ...names } = await cache(['names', cacheKey({ root, modules, config })], () => {
     const { variables, constants, nextName, actions, operators, ignoredConjuncts = [] } = analysed().formulas;
     const texts = constantTexts(analysed());
-    return { variables, constants, nextName, actions, operators, ignoredConjuncts, values: texts };
+    const facts = { values: texts, logged: events.droppedGuards('any') };
+    return { variables, constants, nextName, actions, operators, ignoredConjuncts, ...facts };
   });
   return {
     root,
     modules,
     config,
+    events: {
+      ...events,
+      droppedGuards: (naming) => (naming === 'any' ? logged : events.droppedGuards(naming)),
+    },
     formulas: {
       ...names,
       get init() {

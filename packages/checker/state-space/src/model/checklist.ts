@@ -2,6 +2,7 @@ import { type Check, Checklist } from '@synod/checklist/internal';
 import { checklistFor, type Policy } from '@synod/compiler/internal';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { engineAssumptions } from './assumptions.js';
+import { waiveUnnamedSteps } from './event-checks.js';
 import type { OpenedEngine, OpenedModule } from './module.js';
 
 /** A state space, or only its checks. */
@@ -9,10 +10,10 @@ export type CheckedSpace = ExtendedSpace | Pick<ExtendedSpace, 'checks'>;
 
 /** What a module and its cfg file ask for. */
 export function spaceChecks(
-  { modules, root, config, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
+  { modules, root, config, events, formulas: { ignoredConjuncts, nextName } }: OpenedModule,
   assumptions: SpaceChecks['assumptions'],
 ): SpaceChecks {
-  return { modules, root, config, assumptions, ignoredConjuncts, nextName };
+  return { modules, root, config, events, assumptions, ignoredConjuncts, nextName };
 }
 
 /** The conjuncts of the specification that a behaviour of the state space need not satisfy. */
@@ -44,6 +45,7 @@ export function modelChecklist(
     checklist.add(check);
     checklist.waive(check, 'not-applied', ignoredConjunctReason);
   }
+  waiveUnnamedSteps(checklist, { checks });
   if (checks?.config === undefined) {
     const check = { kind: 'cfg', name: 'the assumptions, invariants and properties' } as const;
     checklist.add(check);

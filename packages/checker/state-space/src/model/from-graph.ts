@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { librariesOf, type SpecificationOptions } from '@synod/compiler/node/internal';
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
@@ -26,7 +27,7 @@ import type { TraceHeader } from './trace-header.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** The inputs with which `openSpecification` opens a state graph, as paths or file URLs. */
-export interface OpenModelOptions {
+export interface OpenModelOptions extends Pick<SpecificationOptions, 'libraries'> {
   /** The output of TLC's `-dump dot,actionlabels`, a `synod export` directory, or a state graph file. */
   readonly graph: FileReference;
   /** The TLA+ module. It provides parameter names and is used to explain divergences. */
@@ -36,7 +37,7 @@ export interface OpenModelOptions {
    * by `synod export`. A plain TLC dump does not record its cfg file.
    */
   readonly cfg?: FileReference | undefined;
-  /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
+  /** An alias of `libraries`. */
   readonly library?: readonly string[] | undefined;
   /** The console output of the TLC run that wrote the graph, used to check that the graph is complete. */
   readonly log?: FileReference | undefined;
@@ -72,7 +73,7 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
   const spec = specFile === undefined ? undefined : await openSpec(specFile, cfg, exportCfg, options);
   if (spec !== undefined) assertSameVariables(exported, spec, file);
   if (specFile !== undefined && exportCfg !== undefined && cfg !== undefined)
-    await assertSameConstants(specFile, cfg, spec?.constants, exportCfg, options.library);
+    await assertSameConstants(specFile, cfg, spec?.constants, exportCfg, librariesOf(options));
   const { graph, known } = exported;
   const operators = spec?.constants && operatorsOf(spec, graph.variables, (state) => graph.values(state));
   // If the module is available, clear the graph's name: `checkHeader` below checks the trace's module name more accurately.
@@ -111,8 +112,10 @@ async function openSpec(
   specFile: string,
   cfg: string | undefined,
   exportCfg: string | undefined,
-  { library, keep: cache, expired }: OpenModelOptions,
+  options: OpenModelOptions,
 ): Promise<OpenedModule> {
+  const { keep: cache, expired } = options;
+  const library = librariesOf(options);
   if (cfg === undefined && exportCfg !== undefined && existsSync(exportCfg)) {
     try {
       const spec = await openModule(specFile, exportCfg, library, cache, expired);

@@ -1,14 +1,15 @@
 import {
   type CompiledModel,
-  compileModel,
   type Engine,
   type Evaluator,
   evaluator,
   type Lowered,
+  lower,
   type Modules,
   type StepFormulas,
   stepFormulas,
 } from '@synod/compiler';
+import { type ConfigWithEvents, compileLowered, withEventLabels } from '@synod/compiler/internal';
 import type { Constants } from '@synod/spec';
 import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';
@@ -16,6 +17,7 @@ import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../space/guards.js';
 import type { StateSpace } from '../space/state-space.js';
 import { assertConstantsMatch } from './config.js';
+import { type EventFacts, eventFacts } from './event-checks.js';
 import type { TraceHeader } from './trace-header.js';
 
 /** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
@@ -24,7 +26,8 @@ export interface OpenedModule {
   readonly modules: Modules;
   /** Its variables, actions and operators. */
   readonly formulas: StepFormulas;
-  readonly config: Config | undefined;
+  readonly config: ConfigWithEvents | undefined;
+  readonly events?: EventFacts | undefined;
   /**
    * The values of its constants and of the sets that the cfg file overrides. Infinite sets are omitted. Undefined
    * if there is no cfg file for this module.
@@ -42,7 +45,8 @@ export interface OpenedModule {
 export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
   const formulas = stepFormulas(modules, root, config);
   const evaluated = config && evaluateConstants(modules, root, config, formulas.constants);
-  return { root, modules, config, formulas, constants: evaluated?.constants, text: evaluated?.text };
+  const events = eventFacts({ modules, root, config });
+  return { root, modules, config, events, formulas, constants: evaluated?.constants, text: evaluated?.text };
 }
 
 /**
@@ -118,7 +122,8 @@ export function writesRegisters(modules: Modules): boolean {
 /** Evaluates guards in the TLA+ module, if its constants are known. */
 export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
   if (spec.constants === undefined) return undefined;
-  const guards = once(() => guardsOf(spec.text as Evaluator, space));
+  const arityOf = spec.config?.events && ((action: string) => spec.formulas.actions.get(action)?.length);
+  const guards = once(() => guardsOf(spec.text as Evaluator, space, arityOf));
   return (...query) => {
     const result = guards()(...query);
     return result && { ...result, conjuncts: result.conjuncts.map(withRelativePath) };
@@ -149,7 +154,8 @@ export function compiledEngine(
 ): OpenedEngine & Pick<CompiledModel, 'programs'> {
   const { modules, root, config, formulas } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file });
-  const { engine, lowered, programs } = compileModel({
+  const labelled = withEventLabels(lower(modules, root, config), config.events ?? 'innermost');
+  const { engine, lowered, programs } = compileLowered(labelled, {
     modules,
     root,
     config,

@@ -1,3 +1,4 @@
+import { eitherOption } from '@synod/compiler/node/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
@@ -7,7 +8,7 @@ import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
-import type { ModelSettings } from './model-options.js';
+import type { EventsOption, ModelSettings } from './model-options.js';
 import { checkFileOptions } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -38,10 +39,15 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
     return modelOf(source.model, source.constants, { limit: source.limit });
   }
   checkFileOptions(source, 'openSpecification');
+  if (source.graph !== undefined && (source as EventsOption).events !== undefined)
+    rejectOptions(
+      'the steps of a graph have the labels that TLC gave them, so they cannot be named: with "events" (--events), pass the module without the graph',
+    );
   if (source.graph !== undefined) return (await import('./from-graph.js')).openGraphModel<V>(source);
   if ((source as Partial<EngineFiles>).spec === undefined)
     throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
-  const { limit, name, ...files }: SpecModelOptions = source;
+  const { name, ...files }: SpecModelOptions = source;
+  const limit = eitherOption<SpecModelOptions, 'maxStates' | 'limit'>(source, 'maxStates', 'limit');
   // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
   const opened = await openEngine({ ...files, asked: true });
   return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
@@ -76,6 +82,8 @@ export function toSpecOptions(model: FileReference | SpecModelOptions): SpecMode
 
 /** The files and options with which {@link openSpecification} compiles a TLA+ module. */
 export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
+  /** The same as `limit`, under the name that `checkModel` has for it. */
+  readonly maxStates?: number | undefined;
   /** The model's name in reports. Default: the path of the module. */
   readonly name?: string | undefined;
 }

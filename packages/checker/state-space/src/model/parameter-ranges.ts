@@ -11,14 +11,15 @@ import { compiledEngine, type OpenedModule } from './module.js';
  * ignored. A range that depends on the state, such as `\E m \in msgs`, is the union over the graph's states.
  */
 export function labelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
-  return withRanges(graph, rangesOf(spec, graph));
+  const relabel = (lowered: Lowered): Lowered => withEventLabels(lowered, spec.config?.events ?? 'innermost');
+  return withRanges(graph, rangesOf(spec, graph, relabel));
 }
 
 /** Like `labelsOfNext`, with the labels of `withEventLabels`. The graph may have those or the default ones. */
 export function eventLabelsOfNext(spec: OpenedModule, graph: LabelledStates): NextLabels {
   let { labels } = graph;
   const ranges = rangesOf(spec, graph, (lowered) => {
-    const relabelled = withEventLabels(lowered);
+    const relabelled = withEventLabels(lowered, spec.config?.events);
     labels = labels.filter(({ action }) => relabelled.actions.some(({ name }) => name === action));
     return relabelled;
   });
@@ -89,7 +90,7 @@ function withRanges(graph: LabelledStates, ranges: readonly ParameterRange[]): N
 function rangesOf(
   { modules, root, config, formulas }: OpenedModule,
   graph: LabelledStates,
-  relabel: (lowered: Lowered) => Lowered = (lowered) => lowered,
+  relabel: (lowered: Lowered) => Lowered,
 ): readonly ParameterRange[] {
   const unknown = (problem: string): readonly ParameterRange[] =>
     [...formulas.actions.keys()]

@@ -30,7 +30,11 @@ export type ExplainGuards = (
  * Creates a guard explainer from a module's evaluator. It returns undefined for anything that it cannot evaluate, such
  * as an unknown action.
  */
-export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGuards {
+export function guardsOf(
+  specEvaluator: Evaluator,
+  space: StateSpace,
+  arityOf?: (action: string) => number | undefined,
+): ExplainGuards {
   return (action, parameters, state, logged = []) => {
     // A variable that the step leaves unassigned cannot confirm the event's observation.
     const countMismatches = (next: readonly (TlaValue | undefined)[]): number =>
@@ -43,7 +47,8 @@ export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGu
       const values = namedValues(space.variables, space.values(state));
       const { holds, satisfied, conjuncts, mismatches } = specEvaluator.explainEvent(
         action,
-        parameters,
+        // The option `events` may have added choices, which the explanation makes itself.
+        parameters.slice(0, arityOf?.(action)),
         values,
         countMismatches,
       );

@@ -1,8 +1,9 @@
 import type { Waiver } from '@synod/checklist/internal';
-import type { ModelChecks } from '@synod/compiler/internal';
+import type { ConfigWithEvents, ModelChecks } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
+import type { EventFacts } from '../model/event-checks.js';
 import type { Pattern } from './pattern.js';
 
 /** Explains why a query found no matching transition, or may have missed some. */
@@ -137,6 +138,9 @@ export interface Unbounded {
 
 /** The checks of a model. Its ASSUMEs were evaluated when it was opened, and none is false. */
 export interface SpaceChecks extends ModelChecks {
+  readonly config: ConfigWithEvents | undefined;
+  /** Undefined without a TLA+ module. */
+  readonly events?: EventFacts | undefined;
   readonly assumptions: readonly {
     readonly name: string;
     /** Why it could not be evaluated. */

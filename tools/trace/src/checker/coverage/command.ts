@@ -16,6 +16,7 @@ export interface CoverageOptions
       | 'spec'
       | 'cfg'
       | 'config'
+      | 'events'
       | 'tlcOutput'
       | 'variables'
       | 'map'

@@ -163,7 +163,8 @@ function excludedTraceLines(
 function validateCommandLine(files: readonly string[], options: CoverageOptions): string {
   const { model, graph, spec, tlcOutput, variables, map, together } = options;
   const cfg = cfgOf(options);
-  const flags = Object.entries({ model, graph, spec, cfg, 'tlc-output': tlcOutput, variables, map });
+  const events = options.events?.join();
+  const flags = Object.entries({ model, graph, spec, cfg, events, 'tlc-output': tlcOutput, variables, map });
   const flagArgs = flags.flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}`, shellQuote(value)],
   );

@@ -7,6 +7,7 @@ import type {
   UncoveredGoal,
 } from '@synod/conformance';
 import { drivePolicy, modelChecklist, waiveExcludedSteps } from '@synod/conformance/internal';
+import { waiveDroppedGuards } from '@synod/state-space/internal';
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { successJson } from '../../terminal/json-result.js';
@@ -145,6 +146,7 @@ export interface GenerationStatistics {
 function uncheckedOf(model: Model): readonly Unchecked[] {
   const checklist = modelChecklist(model, drivePolicy);
   waiveExcludedSteps(checklist, model.space);
+  waiveDroppedGuards(checklist, model.space, 'innermost');
   return checklist
     .conclude()
     .unchecked.filter(({ kind }) => ['assumption', 'translation', 'transitions'].includes(kind));

@@ -124,8 +124,10 @@ const adapter = {
 
 const spec = join(import.meta.dirname, 'Tickets.tla');
 
-// With strict, a variable or an entry that observe() omits is a failure.
-test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter, { strict: true }));
+// events names the actions that the program knows. With strict, a variable or an entry that observe() omits is a failure.
+const options = { events: ['Hold', 'Expire', 'Pay'], strict: true };
+
+test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter, options));
 `;
 
 /** `run.mjs`: a sample scenario. It includes a late payment, which exposes the bug that users are invited to add. */

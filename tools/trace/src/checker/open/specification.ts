@@ -19,6 +19,7 @@ export interface SpecificationOptions {
   /** Alias of `cfg`. */
   readonly config?: string;
   readonly library?: readonly string[];
+  readonly events?: readonly string[];
   readonly tlcOutput?: string;
   readonly variables?: string;
   /** Ignore cached data for a bundled model. */
@@ -39,9 +40,9 @@ export function catalogueOf(
 }
 
 export function selectionOf(options: SpecificationOptions): SpecificationSelection {
-  const { model, graph, spec, library, tlcOutput } = options;
+  const { model, graph, spec, library, events, tlcOutput } = options;
   const variables = options.variables?.split(',').map((name) => name.trim());
-  return { model, graph, spec, cfg: cfgOf(options), library, tlcOutput, variables };
+  return { model, graph, spec, cfg: cfgOf(options), library, events, tlcOutput, variables };
 }
 
 /**
@@ -79,6 +80,8 @@ export function assertSpecificationOptions(options: SpecificationOptions): void 
     rejectOptions('--spec and --cfg cannot be used with --model: a bundled model has its own module');
   if (graph === undefined && spec === undefined && cfg !== undefined)
     rejectOptions('--cfg requires --spec or --graph');
+  if (options.events !== undefined && (spec === undefined || graph !== undefined))
+    rejectOptions('--events requires --spec without --graph, because TLC has its own labels');
   if (graph === undefined && (tlcOutput ?? variables) !== undefined)
     rejectOptions('--tlc-output and --variables require --graph');
 }

@@ -1,5 +1,7 @@
-import { generateTypes } from '@synod/conformance';
+import { Checklist, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import { generateTypes, type Model } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
+import { waiveDroppedGuards, waiveUnnamedSteps } from '@synod/state-space/internal';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import {
   assertSpecificationOptions,
@@ -25,7 +27,16 @@ export async function typesCommand(
   const model = await openFromOptions(openProject, options);
   const text = [generateTypes(model, interfaceName(model.spec))];
   await (options.out === undefined ? writeToStandardOutput(text) : writeToFile(options.out, text));
+  for (const line of uncheckedLines(eventDoubts(model))) console.error(`synod: ${line}`);
   return 0;
+}
+
+/** What a program that follows the generated types would leave unchecked. */
+function eventDoubts({ space }: Model): readonly Unchecked[] {
+  const checklist = new Checklist();
+  waiveUnnamedSteps(checklist, space);
+  waiveDroppedGuards(checklist, space, 'innermost');
+  return checklist.conclude().unchecked.filter(({ status }) => status === 'waived');
 }
 
 /** Uses the module's name unless it is not a TypeScript identifier, for example because it starts with a digit. */

@@ -21,6 +21,7 @@ export interface ValidateOptions extends DenyOption {
   readonly config?: string;
   /** Additional directories and archives to search for modules. */
   readonly library?: readonly string[];
+  readonly events?: readonly string[];
   /** TLC's console output from the run that exported the graph. */
   readonly tlcOutput?: string;
   /** Comma-separated variable names, for a graph that does not include them. */

@@ -2,8 +2,9 @@ import { builtin, constant, type Formula, type FormulaBound, type Local } from '
 import type { Lowered } from '../../ir/model.js';
 import { type ActionName, enclosingLabels, type Plan } from '../../ir/plan.js';
 import { inlineCall, substitute } from '../../ir/substitute.js';
-import { labelsIn, type Name, subplans, withSubplans } from '../../ir/traverse.js';
+import { labelsIn, type Name, withSubplans } from '../../ir/traverse.js';
 import type { Lowering } from '../../lower/environment.js';
+import { relabel } from '../relabel.js';
 import { type QueryOperator, queryOperatorName } from './operators.js';
 
 /**
@@ -23,16 +24,12 @@ export function specializeForQueries(
   if (next === undefined) return lowered;
   const { span } = next;
   const actions = actionsOf(next, lowered.actions, formals);
-  const plans = [next, ...actions.map(({ name }) => sliceToAction(next, name, new Set()) ?? emptyPlan(next))];
+  const plans = [next, ...actions.map(({ name }) => sliceToAction(next, name))];
   const branches = plans.map((plan, index): Plan => {
     const condition = queryCall('isQueriedAction', constant(index - 1, span));
     return { step: 'when', condition, next: restrictLoops(plan, lowering), span };
   });
   return { ...lowered, actions, next: { step: 'either', branches, span } };
-}
-
-function emptyPlan({ span }: Plan): Plan {
-  return { step: 'either', branches: [], span };
 }
 
 /** The actions that label steps and those that enclose them, except the next-state relation itself. */
@@ -53,33 +50,9 @@ function actionsOf(
   return [...actions.values()];
 }
 
-/**
- * Slices a plan down to the steps of one action, and labels them with that action. Undefined if there are no such steps.
- *
- * @param dead the jump targets that lead to no such step
- */
-function sliceToAction(plan: Plan, action: string, dead: ReadonlySet<number>): Plan | undefined {
-  if (plan.step === 'successor' || plan.step === 'incomplete') {
-    const label = enclosingLabels(plan.label).find((item) => item.action === action);
-    return label && { ...plan, label };
-  }
-  if (plan.step === 'procedure') {
-    // Its body ends no step: it returns to the first call.
-    const next = sliceToAction(plan.next, action, dead);
-    return next && { ...plan, next };
-  }
-  if (plan.step === 'goto') return dead.has(plan.id) ? undefined : plan;
-  const rest = plan.step === 'join' ? plan.rest : plan.step === 'every' ? plan.next : undefined;
-  const slicedRest = rest && sliceToAction(rest, action, dead);
-  const deadInside = rest && !slicedRest && 'id' in plan ? new Set([...dead, plan.id]) : dead;
-  const parts = new Map(
-    subplans(plan).map((part) => [
-      part,
-      part === rest ? slicedRest : sliceToAction(part, action, deadInside),
-    ]),
-  );
-  const hasSteps = [...parts.values()].some((part) => part !== undefined);
-  return hasSteps ? withSubplans(plan, (part) => parts.get(part) ?? emptyPlan(part)) : undefined;
+/** Slices a plan down to the steps of one action, and labels them with that action. */
+function sliceToAction(plan: Plan, action: string): Plan {
+  return relabel(plan, ({ label }) => enclosingLabels(label).find((item) => item.action === action));
 }
 
 /** Restricts each loop of a plan to the elements that the query allows. */
