@@ -12,7 +12,7 @@ export interface EventSignature {
   readonly parameters: readonly string[] | undefined;
 }
 
-const signaturePattern = /^\s*([\w!]+)\s*(?:\(\s*(\w+(?:\s*,\s*\w+)*)?\s*\)\s*)?$/;
+const signaturePattern = /^\s*([\w!]+)\s*(?:\(\s*([\w!]+(?:\s*,\s*[\w!]+)*)?\s*\)\s*)?$/;
 
 /** @throws InputError `events` */
 export function parseEvents(events: readonly string[]): readonly EventSignature[] {
