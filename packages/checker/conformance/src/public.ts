@@ -32,6 +32,7 @@ export {
   type ProcessAdapterOptions,
   processAdapter,
   randomBehaviour,
+  type SnapshotAdapter,
   type SpaceBehaviour,
   type StepCall,
   type Thresholds,

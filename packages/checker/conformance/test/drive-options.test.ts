@@ -94,6 +94,13 @@ describe.each([
     expect(error.events).toEqual([{ type: 'Turn' }, { type: 'Turn' }, { type: 'Turn' }]);
   });
 
+  it('names the steps by the option events', async () => {
+    const { spec, ...files } = dialFiles();
+    writeFileSync(spec, dialText.replace('Next == Turn', 'Press == Turn\nNext == Press'));
+    const { events } = await errorOf(assert(spec, dial(1), { ...files, events: ['Press'] }));
+    expect(events).toEqual([{ type: 'Press' }]);
+  });
+
   it('rejects them for an opened model', async () => {
     expect((await errorOf(assert(lamps, lampsAdapter(), { cfg: 'Other.cfg' }))).code).toBe('options');
   });

@@ -44,7 +44,7 @@ it('infers the type of each variable from the states', () => {
 const states = Array.from({ length: model.graph().size }, (_, state) => stateJson(model.space, state));
 
 const program = `
-import type { Adapter, EncodedState, Model, NativeAdapter, NativeValuesAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import type { Adapter, EncodedState, Model, NativeAdapter, NativeValuesAdapter, Observed, ObservedState, SnapshotAdapter, StepCall, Vocabulary } from 'synod/conformance';
 import { assertConforms, driveBehaviours } from 'synod/conformance';
 import { assertDriven, driven } from 'synod/conformance/fast-check';
 import type { Json } from 'synod/tla';
@@ -185,9 +185,28 @@ assertConforms('Desk.tla', {
   observe: () => ({ seated: new Set<string>() }),
 });
 
+const searched: SnapshotAdapter<Desk> = { ...adapter, snapshot: async () => current };
+assertConforms<Desk>('Desk.tla', {
+  reset() {},
+  step: (action, params) => action === 'Sit' && params.u === 'ann',
+  observe: () => ({}),
+  snapshot: () => current,
+});
+// A class that was written before snapshots may use the name for something else.
+class Compacting implements Adapter<Desk> {
+  reset() {}
+  step() {}
+  observe() {
+    return this.snapshot(0);
+  }
+  private snapshot(index: number) {
+    return {};
+  }
+}
+
 declare const model: Model<Desk>;
 declare const json: Adapter<Desk>;
-${['json', 'adapter', 'native']
+${['json', 'adapter', 'native', 'searched', 'new Compacting()']
   .map(
     (name) => `driveBehaviours(model, ${name}, []);
 driven(model, ${name});

@@ -24,7 +24,14 @@ export {
   type TraceOutcome,
 } from './coverage/suite.js';
 export { missedThresholds, rateText, type Thresholds, thresholdKinds } from './coverage/thresholds.js';
-export type { Adapter, Awaitable, NativeAdapter, NativeValuesAdapter, StepCall } from './drive/adapter.js';
+export type {
+  Adapter,
+  Awaitable,
+  NativeAdapter,
+  NativeValuesAdapter,
+  SnapshotAdapter,
+  StepCall,
+} from './drive/adapter.js';
 export { assertConforms } from './drive/assert-conforms.js';
 export { driveBehaviours } from './drive/drive.js';
 export type { ProcessAdapterOptions } from './drive/line-protocol.js';

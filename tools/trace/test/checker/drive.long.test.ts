@@ -67,6 +67,8 @@ describe('synod drive', () => {
 
   it.each([
     [['--model', 'MCPaxosTiny', '--graph', 'x'], 'specify either --model or --graph, not both'],
+    [['--model', 'MCPaxosTiny', '--max-states', '9'], '--max-states requires --snapshot'],
+    [['--model', 'MCPaxosTiny', '--snapshot', '--random', '1'], 'cannot be used with --snapshot'],
     [['--model', 'MCPaxosTiny', '--seed', '1'], '--seed and --length require --random'],
     [
       ['--model', 'MCPaxosTiny', '--random', '1', '--cover', 'steps'],

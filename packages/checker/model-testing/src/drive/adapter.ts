@@ -76,6 +76,15 @@ export interface Adapter<V extends Vocabulary = AnyVocabulary> extends NativeAda
   observe(): Awaitable<Observed<V>>;
 }
 
+/** An adapter with which `assertConforms` makes every request in every state of the implementation, even a hidden one. */
+export interface SnapshotAdapter<V extends Vocabulary = AnyVocabulary> extends NativeAdapter<V> {
+  /**
+   * Returns all the data that can affect a later step, or a promise of it. The same requests after a reset must give
+   * the same data, so it must omit times and random IDs.
+   */
+  snapshot(): unknown;
+}
+
 /** The actions and variables that a reducer's types describe. */
 interface VocabularyOf<State, Event extends { readonly type: string }> {
   readonly actions: { readonly [E in Event as E['type']]: Omit<E, 'type'> };
@@ -106,12 +115,15 @@ export interface NativeValuesAdapter<
     | ShorterStep<VocabularyOf<State, Event>, State>['step'];
   /** Returns the current values of all or some variables. */
   observe(): Awaitable<NoInfer<Partial<State> | ObservedState<VocabularyOf<State, Event>>>>;
+  /** See `SnapshotAdapter`. */
+  snapshot?(): unknown;
 }
 
 /** Every kind of adapter. */
 export type AnyAdapter<V extends Vocabulary, State, Event extends { readonly type: string }> =
   | Adapter<V>
   | NativeAdapter<V>
+  | SnapshotAdapter<V>
   | NativeValuesAdapter<State, Event>;
 
 /** Any adapter, as the driver sees it. */

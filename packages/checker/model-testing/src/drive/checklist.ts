@@ -102,6 +102,13 @@ export function waiveNeverEnabled(
     waive(checklist, 'transitions', `the effect of ${action}`, ['uncompared-action', 'no state enables it']);
 }
 
+/** Records that a search of the program's states has skipped some. */
+export function waiveVariants(checklist: Checklist): void {
+  const reason =
+    'some snapshots also occur with another order of a Set, a Map or keys. Sort them if no step can depend on that';
+  waive(checklist, 'transitions', 'the other variants of the states', ['state-variants', reason]);
+}
+
 export const partlyObserved = 'missing from a state that the implementation reported';
 
 /** Lists the variables, and the parts of their values, that some observation left out. */

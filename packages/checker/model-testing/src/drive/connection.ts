@@ -11,7 +11,7 @@ import {
   ValueLayout,
 } from '@synod/state-space/internal';
 import { paramsJson, stateJson } from '../behaviour/to-trace.js';
-import type { UntypedAdapter } from './adapter.js';
+import type { SnapshotAdapter, UntypedAdapter } from './adapter.js';
 import type { Requests } from './labels.js';
 import { callInTime } from './time-limit.js';
 
@@ -21,6 +21,7 @@ export interface Connection {
   /** @param expected undefined for a disabled step */
   step(label: Label, expected: number | undefined): Promise<boolean | void>;
   observe(): Promise<unknown>;
+  snapshot(): Promise<unknown>;
   /** A step as a reducer would receive it. */
   eventOf(label: Label): NativeEvent;
 }
@@ -47,6 +48,7 @@ export function connect(
         adapter.step(label.action, paramsOf(label), expected === undefined ? undefined : stateOf(expected)),
       ),
     observe: () => callInTime(expired, 'observe', () => adapter.observe()),
+    snapshot: () => callInTime(expired, 'snapshot', () => (adapter as SnapshotAdapter).snapshot()),
   };
 }
 

@@ -20,17 +20,19 @@ import {
   waiveUnobserved,
   waiveUnrequested,
   waiveUntested,
+  waiveVariants,
 } from './checklist.js';
 import { connect } from './connection.js';
 import { failureReport } from './failure.js';
-import { fallsThrough } from './fall-through.js';
 import { assertVariables } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
 import { type DriveContext, knowsDisabledSteps, type RunOutcome, runPlan } from './run.js';
+import { type SearchOptions, SnapshotSearch } from './search.js';
 import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink.js';
 import { openUnconstrained } from './unconstrained.js';
+import { excuseUnsupported } from './unsupported.js';
 
 export interface DriverOptions extends DriveOptions {
   readonly expired?: Deadline | undefined;
@@ -99,6 +101,26 @@ export class Driver {
     const { shrink = true } = this.#options;
     return this.#fail(failedRun, behaviour.steps.length, () =>
       reproduceAndShrink({ ...context, onStep: () => {} }, failedRun, shrink),
+    );
+  }
+
+  /**
+   * Makes every request in every state of an implementation that has a snapshot, up to the first failure.
+   *
+   * @throws InputError if the adapter violates its contract, or is not deterministic
+   */
+  async search(limits: Pick<SearchOptions, 'limit' | 'limitName'>): Promise<DriveResult> {
+    const search = new SnapshotSearch(this.#context, {
+      ...limits,
+      probed: this.#refusals && this.#canProbe ? this.#probed : undefined,
+      onRun: (run) => this.#count(run),
+    });
+    const { failure, undecided, skippedVariants } = await search.run();
+    if (failure !== undefined) await this.#fail(failure.run, failure.run.requests.length, () => failure);
+    if (undecided !== undefined) this.#checklist.leaveUndecided(steps, undecided);
+    if (skippedVariants === true) waiveVariants(this.#checklist);
+    return this.conclude(
+      undecided === undefined ? {} : { limit: ['option', 'the search stopped at its limit'] },
     );
   }
 
@@ -186,34 +208,17 @@ export async function driveAll<V extends Vocabulary>(
   throw new InputError('no-behaviours', 'there are no behaviours to run, so nothing would be checked.');
 }
 
-/** Each one may cost a restart or a timeout. After this many, no never-enabled step of the action is requested. */
-const maxUnsupportedPerAction = 10;
-
-/**
- * An adapter may have no code for a step that the model never takes. Unless the test is strict, an error or a fall-through
- * there is neither a failure nor a rejection: the behaviour starts again without that request.
- */
+/** After an unsupported request, the behaviour starts again without it. */
 async function runBehaviour(
   context: DriveContext,
   behaviour: SpaceBehaviour,
   probed: Set<number> | undefined,
 ): Promise<RunOutcome> {
-  const { strict, neverEnabled, unsupported } = context;
   let rejections = 0;
   for (;;) {
     const run = await runPlan(context, { behaviour }, probed);
     rejections += run.rejections;
-    const label = run.failed?.label;
-    if (strict || label === undefined) return { ...run, rejections };
-    const hasThrown = run.failed?.isUnsupported === true;
-    if (!hasThrown && !fallsThrough(context, run)) return { ...run, rejections };
-    const reason = hasThrown
-      ? `the implementation threw instead of rejecting ${label.key}`
-      : `the adapter has no branch for ${label.action}; return false for an action that it does not know`;
-    unsupported.set(label, reason);
-    const siblings = [...neverEnabled].filter(({ action }) => action === label.action);
-    if (siblings.filter((sibling) => unsupported.has(sibling)).length >= maxUnsupportedPerAction)
-      for (const sibling of siblings) unsupported.set(sibling, unsupported.get(sibling) ?? reason);
+    if (!excuseUnsupported(context, run)) return { ...run, rejections };
   }
 }
 

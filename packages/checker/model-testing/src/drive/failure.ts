@@ -18,7 +18,7 @@ export function formatDriveFailure({ message, report, thrown }: DriveFailure): s
 export async function failureReport(
   model: Model,
   failedRun: FailedRun,
-  { run, remark }: ShrunkFailure,
+  { run, remark, labels: requested }: ShrunkFailure,
   originalLength: number,
 ): Promise<DriveFailure> {
   const { kind, message, label, thrown, plan } = run.failed;
@@ -29,7 +29,7 @@ export async function failureReport(
   return {
     kind,
     message: remark === undefined ? message : `${message}. ${remark}`,
-    labels: endsInDisabledStep ? [...labels, label.key] : labels,
+    labels: requested?.map(({ key }) => key) ?? (endsInDisabledStep ? [...labels, label.key] : labels),
     foundIn: Math.max(originalLength, failedRun.failed.plan.behaviour.steps.length),
     trace: run.trace,
     ...(report === undefined ? {} : { report }),

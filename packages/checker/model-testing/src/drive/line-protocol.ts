@@ -10,6 +10,8 @@ export interface ProcessAdapterOptions {
   readonly timeout?: number;
   /** The working directory of the process. */
   readonly cwd?: string;
+  /** Whether the process responds to `{"snapshot":true}`, so that `assertConforms` can search its own states. */
+  readonly snapshot?: boolean;
 }
 
 /** A client for a child process that responds to each line of JSON with one line of JSON. */

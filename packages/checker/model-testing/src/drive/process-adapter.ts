@@ -21,6 +21,7 @@ export interface ProcessAdapter extends Adapter {
  *     {"reset":{…}}                                          {"ok":true}
  *     {"step":"Phase1b","params":{"a":"a1"},"expected":{…}}  {"ok":true}, or {"ok":false} to reject
  *     {"observe":true}                                       {"state":{…}}
+ *     {"snapshot":true}                                      {"snapshot":…}, only with the option `snapshot`
  *
  * Values are encoded as in traces (docs/reference/trace-format.md). A step without `expected` must be rejected. Any response may
  * be `{"error":"…"}`. If the process exits or times out, the current step fails and the next `reset` starts a new
@@ -33,26 +34,30 @@ export function processAdapter(
   args: readonly string[] = [],
   options: ProcessAdapterOptions = {},
 ): ProcessAdapter {
-  checkOptions(options, { timeout: 'number', cwd: 'path' }, 'processAdapter');
+  checkOptions(options, { timeout: 'number', cwd: 'path', snapshot: 'boolean' }, 'processAdapter');
   let client: LineProtocolClient | undefined;
   let hasResponded = false;
   const send = async (request: Json): Promise<{ readonly [field: string]: Json }> => {
     client ??= startLineProtocol(command, args, options);
     const response = await client.request(request);
     hasResponded = true;
-    if (typeof response !== 'object' || response === null || Array.isArray(response)) {
-      throw unexpected(request, response, 'an object');
-    }
-    const fields = response as { readonly [field: string]: Json };
-    const { error } = fields;
+    if (!isRecord(response)) throw unexpected(request, response, 'an object');
+    const { error } = response;
     if (error !== undefined) throw new Error(typeof error === 'string' ? error : JSON.stringify(error));
-    return fields;
+    return response;
   };
   const unexpected = (request: Json, response: Json, expectedForm: string): InputError => {
     const message = `${command} replied to ${truncate(JSON.stringify(request))} with ${truncate(JSON.stringify(response))}; expected ${expectedForm}.`;
     return new InputError('process', message);
   };
+  const snapshot = async (): Promise<Json> => {
+    const request = { snapshot: true };
+    const response = await send(request);
+    if (response['snapshot'] === undefined) throw unexpected(request, response, '{"snapshot":…}');
+    return response['snapshot'];
+  };
   return {
+    ...(options.snapshot === true && { snapshot }),
     async reset(initial) {
       if (client?.hasEnded === true && hasResponded) client = undefined;
       const request = { reset: initial as Json };
@@ -75,13 +80,15 @@ export function processAdapter(
       const request = { observe: true };
       const response = await send(request);
       const { state } = response;
-      if (typeof state !== 'object' || state === null || Array.isArray(state)) {
-        throw unexpected(request, response, '{"state":{…}}');
-      }
-      return state as { readonly [variable: string]: Json };
+      if (!isRecord(state)) throw unexpected(request, response, '{"state":{…}}');
+      return state;
     },
     async close() {
       await client?.close();
     },
   };
+}
+
+function isRecord(value: Json | undefined): value is { readonly [field: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -162,26 +162,32 @@ export async function runPlan(
   { behaviour, disabledStep }: Plan,
   probed: Set<number> | undefined,
 ): Promise<RunOutcome> {
-  const { space } = context.model;
-  const init = stateJson(space, behaviour.start);
-  const run: RunState = {
+  const run = startRun(context, behaviour.start);
+  return outcomeOf(run, await runSteps(run, behaviour, disabledStep, probed));
+}
+
+/** A run before its `reset`. */
+export function startRun(context: DriveContext, start: number): RunState {
+  return {
     context,
-    candidates: [{ state: behaviour.start }],
-    unconstrained: context.unconstrained?.(behaviour.start),
+    candidates: [{ state: start }],
+    unconstrained: context.unconstrained?.(start),
     observation: { json: {}, checks: [], text: () => '' },
-    init,
+    init: stateJson(context.model.space, start),
     lines: [],
     requests: [],
     steps: 0,
     rejections: 0,
   };
-  const stop = await runSteps(run, behaviour, disabledStep, probed);
+}
+
+export function outcomeOf(run: RunState, stop: StopReason): RunOutcome {
   return {
     ...(stop === undefined || stop === 'abandoned' ? {} : 'undecided' in stop ? stop : { failed: stop }),
     abandoned: stop === 'abandoned',
     steps: run.steps,
     rejections: run.rejections,
-    trace: [headerLine(context.model, run.init), ...run.lines],
+    trace: [headerLine(run.context.model, run.init), ...run.lines],
     requests: run.requests,
   };
 }
@@ -220,14 +226,14 @@ function labelsAt(
 }
 
 /** Whether the specification itself, and not just a constraint, rules out a step in every possible state. */
-function isDisabled(run: RunState, label: Label): boolean {
+export function isDisabled(run: RunState, label: Label): boolean {
   return (
     run.candidates.every(({ state }) => !isEnabled(run, state, label)) &&
     run.unconstrained?.mayAccept(label) !== true
   );
 }
 
-async function reset(run: RunState, start: number): Promise<StopReason> {
+export async function reset(run: RunState, start: number): Promise<StopReason> {
   const plan: Plan = { behaviour: { start, steps: [] } };
   const result = await attempt(() => run.context.connection.reset(start));
   if ('error' in result) return { kind: 'threw', plan, ...describeThrow('reset', result.error) };
@@ -260,12 +266,9 @@ async function probeState(run: RunState, probed: Set<number>, labels: readonly L
 }
 
 /** Attempts a disabled step, which the implementation must reject. */
-async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
+export async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
   const { space } = run.context.model;
-  const failureFields = {
-    label,
-    plan: { behaviour: behaviourReaching(run.candidates[0] as Candidate), disabledStep: label },
-  };
+  const failureFields = disabledStepFields(run, label);
   const response = await requestStep(run, label, undefined);
   if ('error' in response) {
     return {
@@ -275,27 +278,35 @@ async function attemptDisabledStep(run: RunState, label: Label): Promise<StopRea
       ...describeThrow(`the disabled step ${label.key}`, response.error),
     };
   }
+  if (response.value === false) return observeRejection(run, label);
   const observation = await observe(run);
-  if (response.value !== false) {
-    run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
-    const advice = run.context.neverEnabled.has(label)
-      ? '. The adapter must return false for it, even if the generated types omit it'
-      : '';
-    const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
-    return { kind: 'not-allowed', ...failureFields, message };
-  }
+  run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
+  const advice = run.context.neverEnabled.has(label)
+    ? '. The adapter must return false for it, even if the generated types omit it'
+    : '';
+  const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
+  return { kind: 'not-allowed', ...failureFields, message };
+}
+
+function disabledStepFields({ candidates }: RunState, label: Label): Pick<RunFailure, 'label' | 'plan'> {
+  return { label, plan: { behaviour: behaviourReaching(candidates[0] as Candidate), disabledStep: label } };
+}
+
+/** Checks that a rejected step has not changed the observed state. */
+export async function observeRejection(run: RunState, label: Label): Promise<StopReason> {
+  const observation = await observe(run);
   const operation = `rejecting ${label.key}`;
   if ('error' in observation)
     return {
       kind: 'threw',
-      ...failureFields,
+      ...disabledStepFields(run, label),
       ...describeThrow(`observe after ${operation}`, observation.error),
     };
   const before = run.observation;
   if (observation.value !== before && observation.value.text() !== before.text()) {
     run.lines.push(JSON.stringify({ state: observation.value.json }));
     const message = `the implementation correctly rejected ${label.key}, but its state changed: ${changeText(before, observation.value)}`;
-    return { kind: 'changed', ...failureFields, message };
+    return { kind: 'changed', ...disabledStepFields(run, label), message };
   }
   run.rejections += 1;
   return undefined;
@@ -314,7 +325,7 @@ function valueText(value: Json | undefined): string {
 }
 
 /** Performs a step that the specification allows. */
-async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> {
+export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> {
   const { context, candidates } = run;
   const { space } = context.model;
   const { label } = planned;

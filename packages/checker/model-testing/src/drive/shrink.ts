@@ -1,3 +1,4 @@
+import type { Label } from '@synod/spec';
 import { shrinkCandidates } from '../behaviour/shrink.js';
 import type { DriveContext, Plan, RunFailure, RunOutcome } from './run.js';
 import { knowsDisabledSteps, runPlan } from './run.js';
@@ -14,6 +15,8 @@ export interface ShrunkFailure {
   readonly run: FailedRun;
   /** A remark about reproducing the failure; undefined if it reproduces normally. */
   readonly remark?: string;
+  /** The steps to report, if those of the run's plan do not reproduce the failure by themselves. */
+  readonly labels?: readonly Label[];
 }
 
 const needsProbesRemark =

@@ -10,6 +10,7 @@ import { isComplete, type Strictness } from './omissions.js';
 /** The states of the specification without its constraints that are consistent with a run so far. */
 export interface UnconstrainedStates {
   readonly size: number;
+  readonly states: readonly number[];
   /** Whether a step is enabled in some of the states. Also true if that cannot be evaluated. */
   mayAccept(label: Label): boolean;
   /** Whether a step is disabled in some of the states. Also true if that cannot be evaluated. */
@@ -48,6 +49,7 @@ function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedSt
     );
   return {
     size: states.length,
+    states,
     mayAccept: (label) => successors(label)?.some((targets) => targets.length > 0) ?? true,
     mayReject: (label) => successors(label)?.some((targets) => targets.length === 0) ?? true,
     after(label, { checks }, strictness) {

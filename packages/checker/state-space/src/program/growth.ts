@@ -11,11 +11,13 @@ const maxSamples = 2000;
  * States with the same view differ only in hidden data, so the field that varies most among them is the cause.
  *
  * @param dataOf returns the data that identifies the state with an ID
+ * @param terms what the user calls that data and the limit, if the program is not a reducer
  */
 export function describeGrowth(
   states: Pick<ProgramStates<never>, 'views'>,
   interner: StateInterner,
   dataOf: (state: number) => unknown,
+  terms?: { readonly data: string; readonly limit: string },
 ): string {
   const views = states.views();
   const counts = new Map<number, number>();
@@ -24,13 +26,15 @@ export function describeGrowth(
   const countDistinct = (list: readonly unknown[]): number =>
     new Set(list.map((value) => interner.identify(value).content)).size;
 
-  let path = 'state';
+  const limit = terms?.limit ?? '"limit"';
+  let path = terms?.data ?? 'state';
   let values = [...views.keys()]
     .filter((state) => views[state] === commonest)
     .slice(-maxSamples)
     .map((state) => dataOf(state));
   const stopped = `the search stopped after ${thousands(views.length)} states of the program`;
-  if (countDistinct(values) === 1) return `${stopped}. Raise "limit", or lower "variants"`;
+  if (countDistinct(values) === 1)
+    return `${stopped}. Raise ${limit}${terms === undefined ? ', or lower "variants"' : ''}`;
   for (let names = commonKeys(values); names.length > 0; names = commonKeys(values)) {
     const records = values as readonly Record<string, unknown>[];
     const fields = names.map((name) => {
@@ -42,7 +46,7 @@ export function describeGrowth(
     values = widest.column;
   }
   const example = inOneLine(values.at(-1)).replace(/(?<=^.{80}).+/su, '…');
-  return `${stopped}, because ${path} keeps growing or taking new values, such as ${example}. Bound it, or raise "limit". If it cannot affect a step, leave it out of a "snapshot"`;
+  return `${stopped}, because ${path} keeps growing or taking new values, such as ${example}. Bound it, or raise ${limit}. If it cannot affect a step, leave it out of a "snapshot"`;
 }
 
 /** The keys of objects that all have the same ones. Otherwise, the collection itself is what grows. */

@@ -28,6 +28,8 @@ Test a program against a specification (model-based testing): the program must p
 --random <n>         run n random behaviours instead of covering the state graph; the model need not be finite
 --seed <n>           with --random: random seed; the same seed gives the same behaviours
 --length <n>         with --random: steps per behaviour (default: 40)
+--snapshot           request every step in every state of the program, even a hidden one; the program must respond to {"snapshot":true}
+--max-states <n>     with --snapshot: the maximum number of the program's states (default: 1,000, plus 10 for each state of the model)
 --replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
 --strict             fail if the program omits a part of its state, or responds with an error to a step that no state enables
 --hidden-variables <names>  comma-separated variables that the program lacks, such as history variables; --strict does not require them
@@ -43,6 +45,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
     cover: (option) => option.choices(coverKinds),
     'max-length': positiveInteger,
     random: positiveInteger,
+    'max-states': positiveInteger,
     length: positiveInteger,
     'hidden-variables': (option) => option.argParser(parseNames),
   },
@@ -62,6 +65,9 @@ export interface DriveCommandOptions extends DenyOption, SpecificationOptions {
   readonly seed?: number;
   /** The number of steps in each random behaviour. */
   readonly length?: number;
+  /** Whether to search the program's own states. */
+  readonly snapshot?: boolean;
+  readonly maxStates?: number;
   /** The file of a counterexample to replay. */
   readonly replay?: string;
   /** Whether to test that disabled actions are rejected. */

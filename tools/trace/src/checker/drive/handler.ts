@@ -1,9 +1,16 @@
 import { randomInt } from 'node:crypto';
 import type { Conclusion } from '@synod/checklist/internal';
-import { generateBehaviours, type Model, randomBehaviour, type SpaceBehaviour } from '@synod/conformance';
+import {
+  type DriveOptions,
+  generateBehaviours,
+  type Model,
+  randomBehaviour,
+  type SpaceBehaviour,
+} from '@synod/conformance';
 import {
   type BehaviourChoice,
   type DriveResult,
+  Driver,
   driveAll,
   type ExtendedSpace,
   infinityIn,
@@ -72,20 +79,24 @@ async function run(
   model: Model,
   implementation: Implementation,
   selection: BehaviourSelection,
-  { refusals, shrink, strict = false, hiddenVariables, deny }: DriveCommandOptions,
+  { refusals, shrink, strict = false, hiddenVariables, snapshot, maxStates, deny }: DriveCommandOptions,
   progress: Progress,
 ): Promise<DriveResult> {
+  const { adapter } = implementation;
+  const total = snapshot === true ? '' : ` of ${selection.count}`;
+  const options: DriveOptions = {
+    refusals,
+    shrink,
+    strict,
+    hiddenVariables,
+    deny,
+    onProgress: (counts) => progress(`behaviour ${counts.behaviours}${total}, ${counts.steps} steps`),
+    onFailure: (message) => progress(`shrinking: ${message}`),
+  };
   try {
-    return await driveAll(model, implementation.adapter, selection, {
-      refusals,
-      shrink,
-      strict,
-      hiddenVariables,
-      deny,
-      onProgress: (counts) =>
-        progress(`behaviour ${counts.behaviours} of ${selection.count}, ${counts.steps} steps`),
-      onFailure: (message) => progress(`shrinking: ${message}`),
-    });
+    return await (snapshot === true
+      ? new Driver(model, adapter, options).search({ limit: maxStates, limitName: '--max-states' })
+      : driveAll(model, adapter, selection, options));
   } finally {
     await implementation.close();
   }
@@ -93,6 +104,7 @@ async function run(
 
 function assertValidOptions(command: readonly string[], options: DriveCommandOptions): void {
   assertValidImplementation(command, options);
+  assertValidSnapshot(options);
   const { cover, maxLength, random, seed, length } = options;
   assertSpecificationOptions(options);
   const choosesSteps = (cover ?? maxLength ?? random) !== undefined || !options.refusals || !options.shrink;
@@ -108,6 +120,13 @@ function assertValidOptions(command: readonly string[], options: DriveCommandOpt
     rejectOptions('--cover and --max-length cannot be used with --random');
   if (random === undefined && (seed ?? length) !== undefined)
     rejectOptions('--seed and --length require --random');
+}
+
+function assertValidSnapshot(options: DriveCommandOptions): void {
+  const { snapshot, maxStates, cover, maxLength, random, replay, roles } = options;
+  if (snapshot !== true && maxStates !== undefined) rejectOptions('--max-states requires --snapshot');
+  if (snapshot === true && (cover ?? maxLength ?? random ?? replay ?? roles) !== undefined)
+    rejectOptions('--cover, --max-length, --random, --replay and --roles cannot be used with --snapshot');
 }
 
 function assertValidImplementation(command: readonly string[], options: DriveCommandOptions): void {
@@ -139,6 +158,11 @@ interface BehaviourSelection extends BehaviourChoice {
 /** Generates behaviours that cover the graph, or random ones with `--random`. */
 function chooseBehaviours(model: Model, options: DriveCommandOptions): BehaviourSelection {
   const { random, cover = 'steps', maxLength } = options;
+  if (options.snapshot === true) {
+    // The search chooses its own behaviours, but needs the complete graph.
+    graphToCover(model);
+    return { behaviours: [], count: 0, description: "replayed to search the program's states" };
+  }
   if (random === undefined) {
     const generated = generateBehaviours(graphToCover(model), { cover, maxLength });
     const { behaviours, covered, total } = generated;

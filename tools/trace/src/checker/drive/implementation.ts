@@ -20,10 +20,10 @@ export interface Implementation {
 export async function openImplementation(
   openProject: () => Promise<Project>,
   [program = '', ...args]: readonly string[],
-  { roles, restart = false, model = '', timeout }: DriveCommandOptions,
+  { roles, restart = false, model = '', timeout, snapshot = false }: DriveCommandOptions,
 ): Promise<Implementation> {
   if (roles !== true) {
-    const adapter = processAdapter(program, args, timeout === undefined ? {} : { timeout });
+    const adapter = processAdapter(program, args, { snapshot, ...(timeout !== undefined && { timeout }) });
     return { adapter, close: () => adapter.close() };
   }
   const project = await openProject();
