@@ -198,7 +198,7 @@ describe('the limit', () => {
     const error = await errorOf(assertConforms(login, adapter));
     expect(error.code).toBe('inconclusive');
     expect(error.message).toMatch(/snapshot\(\)\.db\.lastId keeps growing.*"maxStates"/);
-    expect(step.mock.calls.length).toBeLessThan(3000);
+    expect(step.mock.calls.length).toBeLessThan(3500);
   });
 
   it('ends the search of a log that is changed in place', async () => {
@@ -207,6 +207,16 @@ describe('the limit', () => {
       (state, action) => state.log.push(action) > 0,
     );
     await expect(assertConforms(login, adapter)).rejects.toThrow('snapshot().log keeps growing');
+  });
+
+  it('allows for the replays that a long model needs', async () => {
+    const model = await modelOf('Long', "VARIABLE n\nInit == n = 0\nNext == n < 100 /\\ n' = n + 1");
+    const adapter = adapterOf(
+      () => ({ n: 0 }),
+      (service) => service.n < 100 && ++service.n > 0,
+      'n',
+    );
+    await assertConforms(model, adapter, { deny: ['all'] });
   });
 
   it('is set by maxStates', async () => {

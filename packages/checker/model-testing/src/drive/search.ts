@@ -28,10 +28,11 @@ import { excuseUnsupported } from './unsupported.js';
 const baseLimit = 1000;
 
 /**
- * The cost of a path is quadratic in its length. Without a given limit, the search therefore also stops once a path has
- * returned to a state of the model this often, with a new snapshot each time, as an auto-increment ID causes.
+ * The cost of a path is quadratic in its length, so an auto-increment ID would keep a database busy for minutes before
+ * that limit. Unless a limit is given, the states that differ only in hidden data therefore get this many requests, plus
+ * a multiple of those that the other states took.
  */
-const maxReturns = 25;
+const [baseRequests, requestFactor] = [2500, 50];
 
 /** Enough for every order of three elements. */
 const variantsPerState = 6;
@@ -64,7 +65,6 @@ interface SearchState extends Identity, Route {
   /** The ID of the observation and the possible states of the model, on which the judgement of later steps depends. */
   readonly view: number;
   readonly observed: string;
-  readonly parent: SearchState | undefined;
 }
 
 export class SnapshotSearch {
@@ -74,6 +74,9 @@ export class SnapshotSearch {
   readonly #interner = new StateInterner();
   readonly #states: ProgramStates<SearchState>;
   readonly #found: SearchState[] = [];
+  /** The requests so far, and those that expanded the first state with each view. */
+  #requests = 0;
+  #requestsForViews = 0;
 
   constructor(context: DriveContext, options: SearchOptions) {
     const modelStates = context.states().size;
@@ -95,16 +98,20 @@ export class SnapshotSearch {
       const run = startRun(this.#context, start);
       const route = { start, path: [] };
       const stop = await reset(run, start);
-      if (stop === undefined) this.#add(await this.#read(run, route, undefined));
+      if (stop === undefined) this.#add(await this.#read(run, route));
       const outcome = this.#finish(run, stop);
       if (outcome.failed !== undefined)
         return { failure: await this.#confirm(outcome, route, this.#found[0]) };
     }
+    const views = new Set<number>();
     for (let expanded = 0; expanded < this.#found.length; expanded++) {
       const state = this.#states.dequeue()?.state;
-      if (state === undefined || this.#isBeyondLimit(state)) return { undecided: this.#describeGrowth() };
+      if (state === undefined || this.#isBeyondLimit()) return { undecided: this.#describeGrowth() };
+      const before = this.#requests;
       const failure = await this.#expand(state);
       if (failure !== undefined) return { failure };
+      if (!views.has(state.view)) this.#requestsForViews += this.#requests - before;
+      views.add(state.view);
     }
     return { skippedVariants: this.#states.skippedVariants };
   }
@@ -121,7 +128,7 @@ export class SnapshotSearch {
       const route = { start: state.start, path: [...state.path, request] };
       const stop = await perform(run, request);
       // If the request changed nothing, the next one needs no replay.
-      if (stop === undefined && this.#add(await this.#read(run, route, state)).exact === exact) continue;
+      if (stop === undefined && this.#add(await this.#read(run, route)).exact === exact) continue;
       current = undefined;
       const isOffCourse = run.candidates.every((candidate) => candidate.state !== request.step?.to);
       const outcome = this.#finish(run, stop ?? (request.step && isOffCourse ? 'abandoned' : undefined));
@@ -141,7 +148,7 @@ export class SnapshotSearch {
       const { failed, undecided = 'the implementation took another step' } = outcomeOf(run, stop);
       throw this.#nondeterministic(`the second time, ${failed?.message ?? undecided}`, run.requests);
     }
-    const again = await this.#read(run, state, state.parent);
+    const again = await this.#read(run, state);
     if (again.content === state.content) return { run, exact: again.exact };
     const difference =
       again.snapshot.content === state.snapshot.content
@@ -178,7 +185,7 @@ export class SnapshotSearch {
     return { run: { ...outcome, failed }, labels: requests, ...(rejections > 0 && { remark }) };
   }
 
-  async #read(run: RunState, { start, path }: Route, parent: SearchState | undefined): Promise<SearchState> {
+  async #read(run: RunState, { start, path }: Route): Promise<SearchState> {
     const interner = this.#interner;
     const snapshot = await takeSnapshot(this.#context.connection, interner).catch((error: unknown) => {
       throw error instanceof InputError ? this.#located(error, run.requests) : error;
@@ -189,7 +196,7 @@ export class SnapshotSearch {
     const view = interner.identify(JSON.stringify([observation.text(), sorted])).content;
     const [content, exact] = [interner.pair(snapshot.content, view), interner.pair(snapshot.exact, view)];
     const observed = JSON.stringify(observation.json);
-    return { start, path, parent, snapshot, view, observed, content, exact, root: snapshot.root };
+    return { start, path, snapshot, view, observed, content, exact, root: snapshot.root };
   }
 
   #add(state: SearchState): SearchState {
@@ -199,15 +206,18 @@ export class SnapshotSearch {
 
   #finish(run: RunState, stop: StopReason): RunOutcome {
     const outcome = outcomeOf(run, stop);
+    this.#requests += outcome.requests.length;
     this.#options.onRun(outcome);
     return outcome;
   }
 
-  #isBeyondLimit(state: SearchState): boolean {
-    let returns = 0;
-    for (let earlier = state.parent; earlier !== undefined; earlier = earlier.parent)
-      if (earlier.view === state.view) returns++;
-    return this.#states.distinct > this.#limit || (this.#options.limit === undefined && returns > maxReturns);
+  #isBeyondLimit(): boolean {
+    if (this.#states.distinct > this.#limit) return true;
+    const forHiddenData = this.#requests - this.#requestsForViews;
+    return (
+      this.#options.limit === undefined &&
+      forHiddenData > baseRequests + requestFactor * this.#requestsForViews
+    );
   }
 
   #describeGrowth(): string {

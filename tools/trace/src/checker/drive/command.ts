@@ -29,7 +29,7 @@ Test a program against a specification (model-based testing): the program must p
 --seed <n>           with --random: random seed; the same seed gives the same behaviours
 --length <n>         with --random: steps per behaviour (default: 40)
 --snapshot           request every step in every state of the program, even a hidden one; the program must respond to {"snapshot":true}
---max-states <n>     with --snapshot: the maximum number of the program's states (default: 1,000, plus 10 for each state of the model)
+--max-states <n>     with --snapshot: the maximum number of the program's states (by default, the search stops after a number of requests that suits the model)
 --replay <trace>     replay a counterexample from "synod explore --save-trace"; exit with 1 if the program reproduces it, 0 if it rejects a step, 2 otherwise
 --strict             fail if the program omits a part of its state, or responds with an error to a step that no state enables
 --hidden-variables <names>  comma-separated variables that the program lacks, such as history variables; --strict does not require them
