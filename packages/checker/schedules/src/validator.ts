@@ -66,7 +66,7 @@ export class Validator {
 
   /** A step answers to every definition on its call path, so any of them covers it. Next covers only its own parts. */
   coverage(): { states: number; actions: readonly string[]; missedActions: readonly string[] } {
-    const paths = (this.space.checks?.events?.paths() ?? []).map(({ calls, event }) => ({
+    const paths = (this.space.checks?.events?.paths('no-helpers') ?? []).map(({ calls, event }) => ({
       event: event.action,
       logged: [...calls.slice(0, -1), event].map(({ action }) => action).filter(this.isLogged),
     }));

@@ -64,7 +64,14 @@ export {
   writesRegisters,
 } from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
-export { eventsWithChoices, suggestEvents, type Trial, type TrialStep } from './model/suggest-events.js';
+export {
+  eventsWithChoices,
+  otherEventsText,
+  suggestEvents,
+  type Trial,
+  type TrialStep,
+  trialEvent,
+} from './model/suggest-events.js';
 export type { Observation, Partition, TraceHeader, TraceOrder } from './model/trace-header.js';
 export type {
   ActionName,

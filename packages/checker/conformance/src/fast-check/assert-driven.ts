@@ -82,7 +82,9 @@ export async function assertDriven<
   const { examples = [], path = '' } = options;
   // A custom reporter takes precedence over our message.
   const hasReporter = reporter !== undefined || asyncReporter !== undefined;
-  await (hasReporter ? fc.assert(property, parameters) : runProperty(property, parameters, throwIfFailed));
+  await (hasReporter
+    ? fc.assert(property, parameters)
+    : runProperty(property, parameters, (details) => throwIfFailed(details, driver)));
   const { conclusion, report } = driver.conclude({
     limit: ['simulation'],
     isReplay: examples.length > 0 || path !== '',
@@ -96,11 +98,13 @@ export async function assertDriven<
 
 async function throwIfFailed<V extends Vocabulary>(
   details: fc.RunDetails<[ModelBehaviour<V>]>,
+  driver: Driver,
 ): Promise<void> {
   const { errorInstance: cause } = details;
   if (cause instanceof InputError) throw cause;
   if (!details.failed) return;
-  const message = await formatRunFailure(details);
+  await driver.suggestEvents();
+  const message = await formatRunFailure(details, isDivergence(cause) ? driver.failure : undefined);
   // The message includes the report, so a divergence is not attached as the cause: a test runner would print the
   // report twice.
   throw isDivergence(cause)
@@ -122,6 +126,7 @@ function isInconclusive(error: unknown): boolean {
 
 async function formatRunFailure<V extends Vocabulary>(
   details: fc.RunDetails<[ModelBehaviour<V>]>,
+  failure: DriveFailure | undefined,
 ): Promise<string> {
   const { counterexample, errorInstance, numRuns, numShrinks, seed, counterexamplePath } = details;
   const full = await defaultReport(details);
@@ -131,7 +136,7 @@ async function formatRunFailure<V extends Vocabulary>(
   const shrunk = numShrinks === 0 ? '' : `, shrunk ${numShrinks === 1 ? 'once' : `${numShrinks} times`}`;
   const replay = `{ seed: ${seed}, path: ${JSON.stringify(counterexamplePath)}, endOnFailure: true }`;
   return [
-    reason,
+    failure?.suggestedEvents === undefined ? reason : formatDriveFailure(failure),
     `behaviour (test ${numRuns}${shrunk}): ${fc.stringify(counterexample[0])}`,
     `to reproduce, pass to assertDriven: ${replay}`,
     ...(details.verbose !== fc.VerbosityLevel.None && full !== undefined ? [full] : []),

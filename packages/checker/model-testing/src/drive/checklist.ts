@@ -1,6 +1,12 @@
 // What a model-based test without a failure has left untested.
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
-import type { ExtendedSpace, SpaceStep, StateSpace } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  isCompiledModel,
+  type SpaceStep,
+  type StateSpace,
+  waiveDroppedGuards,
+} from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
 import type { Observer } from './observer.js';
@@ -69,6 +75,7 @@ export function waiveUntested(
   }
   if (refusals && canProbe) waiveUnrequested(checklist, context);
   waiveNeverEnabled(checklist, context);
+  waiveDroppedGuards(checklist, space, 'innermost');
   waiveUnobserved(checklist, observer, hiddenVariables);
 }
 
@@ -92,10 +99,13 @@ export function waiveNeverEnabled(
   checklist: Checklist,
   { model, labels, neverEnabled, unenumerated = [], unsupported }: DriveContext,
 ): void {
-  const { unbounded }: ExtendedSpace = model.space;
+  const { unbounded, checks }: ExtendedSpace = model.space;
   // A state outside the sample may enable them.
   if (unbounded !== undefined) return;
-  const actions = new Set(Array.from(neverEnabled, ({ action }) => action));
+  // An action has no label at all if its range is always empty. The last call of a path is Next.
+  const paths = isCompiledModel(model) ? (checks?.events?.paths('innermost') ?? []) : [];
+  const named = paths.filter(({ calls, event }) => event.action !== calls.at(-1)?.action);
+  const actions = new Set([...neverEnabled, ...named.map(({ event }) => event)].map(({ action }) => action));
   const enabled = labels.filter((label) => !neverEnabled.has(label));
   for (const { action } of [...enabled, ...unenumerated, ...unsupported.keys()]) actions.delete(action);
   for (const action of actions)

@@ -1,11 +1,15 @@
 import { Checklist, type Conclusion, type Unchecked } from '@synod/checklist/internal';
 import {
   type Deadline,
+  type ExtendedSpace,
+  isCompiledModel,
   type Model,
   modelChecklist,
   type NativeEvent,
   type SpaceStep,
+  suggestEvents,
   type Vocabulary,
+  waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { emptyObjectWarningText } from '@synod/trace-validation/internal';
@@ -23,6 +27,7 @@ import {
   waiveVariants,
 } from './checklist.js';
 import { connect } from './connection.js';
+import { adapterTrial } from './event-trial.js';
 import { failureReport } from './failure.js';
 import { assertVariables } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
@@ -58,6 +63,7 @@ export class Driver {
   /** Whether a run has taken a step that may or may not be allowed. */
   isUndecided: boolean = false;
 
+  #failedAction: string | undefined;
   readonly #options: DriverOptions;
   readonly #context: DriveContext;
   readonly #checklist: Checklist;
@@ -124,12 +130,23 @@ export class Driver {
     );
   }
 
+  /** Adds the option `events` to the latest failure, if the implementation knows its steps by other names. */
+  async suggestEvents(): Promise<void> {
+    const { model, adapter } = this.#context;
+    if (this.failure === undefined || this.#failedAction === undefined || !isCompiledModel(model)) return;
+    const space: ExtendedSpace = model.space;
+    const trial = adapterTrial(adapter, space, this.#options.expired);
+    const suggestedEvents = await suggestEvents(space.checks, 'innermost', this.#failedAction, trial);
+    if (suggestedEvents !== undefined) this.failure = { ...this.failure, suggestedEvents };
+  }
+
   /** The values that were not compared and the steps that were not requested, so far. It is cheaper than `conclude`. */
   omitted(): readonly Unchecked[] {
     const context = this.#context;
     const omitted = new Checklist();
     waiveUnobserved(omitted, context.observer, context.hiddenVariables);
     waiveNeverEnabled(omitted, context);
+    waiveDroppedGuards(omitted, context.model.space, 'innermost');
     if (this.#refusals) waiveUnrequested(omitted, context);
     return omitted.conclude({ deny: this.#options.deny }).unchecked;
   }
@@ -186,6 +203,9 @@ export class Driver {
     const shrunk = await shrink();
     this.failure = await failureReport(model, run, shrunk, length);
     this.events = shrunk.run.requests.map((label) => connection.eventOf(label));
+    this.#failedAction = shrunk.run.failed.label?.action;
+    // Without shrinking, the caller may cause many more failures before it reports one.
+    if (this.#options.shrink !== false) await this.suggestEvents();
     return this.failure;
   }
 }

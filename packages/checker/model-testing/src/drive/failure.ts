@@ -1,4 +1,4 @@
-import type { Model } from '@synod/state-space/internal';
+import { eventsOptionText, type Model, otherEventsText } from '@synod/state-space/internal';
 import {
   checkTrace,
   divergenceText,
@@ -10,9 +10,10 @@ import type { DriveFailure } from './report.js';
 import type { FailedRun, ShrunkFailure } from './shrink.js';
 
 /** The cause of a failure, and the point at which the run diverges from the specification. */
-export function formatDriveFailure({ message, report, thrown }: DriveFailure): string {
+export function formatDriveFailure({ message, report, thrown, suggestedEvents }: DriveFailure): string {
   const divergence = report === undefined ? undefined : divergenceText(report);
-  return [message, divergence, thrown].filter((text) => text !== undefined).join('\n\n');
+  const hint = suggestedEvents && `${otherEventsText} ${eventsOptionText(suggestedEvents)}`;
+  return [message, divergence, thrown, hint].filter((text) => text !== undefined).join('\n\n');
 }
 
 export async function failureReport(

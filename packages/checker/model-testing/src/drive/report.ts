@@ -71,6 +71,8 @@ export interface DriveFailure {
    */
   readonly trace: readonly string[];
   readonly report?: TraceReport;
+  /** The option `events` under which the implementation takes steps that it does not take under the present ones. */
+  readonly suggestedEvents?: readonly string[];
   /** The error that was thrown, with its stack. */
   readonly thrown?: string;
 }

@@ -23,8 +23,8 @@ export interface EventFacts {
   /** The definitions whose steps the option `events` leaves out of the model. */
   readonly unnamedSteps: () => readonly string[];
   readonly droppedGuards: (naming: DefaultNaming) => DroppedGuards;
-  /** The ways through Next, each with the event that a reducer receives for it. */
-  readonly paths: () => readonly CallPath[];
+  /** The ways through Next, each with its event. */
+  readonly paths: (naming: Exclude<DefaultNaming, 'any'>) => readonly CallPath[];
   /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
   readonly lowered: () => Lowered | undefined;
 }
@@ -46,10 +46,10 @@ export function eventFacts({
   const guards = new Map<DefaultNaming, DroppedGuards>();
   return {
     lowered,
-    paths: once(() => {
+    paths(naming) {
       const model = lowered();
-      return model === undefined ? [] : callPaths(model, events ?? 'no-helpers');
-    }),
+      return model === undefined ? [] : callPaths(model, events ?? naming);
+    },
     unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
     droppedGuards: (naming) =>
       getOrCreate(guards, naming, () => {

@@ -14,11 +14,16 @@ import { stepGraphOf } from '../engine/state-graph.js';
 import { getOrCreate } from '../memoize.js';
 import type { SpaceChecks } from '../space/state-space.js';
 import { type StateValues, stateValues } from '../state-values.js';
+import { type NativeEvent, nativeEvents } from '../value-layout.js';
 
 /** A step as a program would receive it, and the state that it leads to. */
 export interface TrialStep extends Label {
   readonly formals: readonly string[];
   readonly after: StateValues;
+}
+
+export function trialEvent(step: TrialStep): NativeEvent {
+  return nativeEvents([step], () => step.formals)[0] as NativeEvent;
 }
 
 /** Whether a program that starts in a state takes these steps. It must not throw for the program's errors. */
@@ -64,13 +69,17 @@ export async function suggestEvents(
   return search.isExpired || found.join() === eventsOption(paths).join() ? undefined : found;
 }
 
+/** Introduces the result of `suggestEvents`. */
+export const otherEventsText =
+  'The program takes steps under other names, or with other parameters, than it was sent. Pass';
+
 /** The option `events` that adds the names to an action, or all of its choices. Undefined if that changes nothing. */
 export function eventsWithChoices(
   checks: SpaceChecks | undefined,
   action: string,
   names?: readonly string[],
 ): readonly string[] | undefined {
-  const paths = checks?.events?.paths() ?? [];
+  const paths = checks?.events?.paths('no-helpers') ?? [];
   const extend = (added: (call: Call) => readonly string[]): readonly string[] =>
     eventsOption(
       paths.map((path) => {

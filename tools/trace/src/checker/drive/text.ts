@@ -1,6 +1,7 @@
 import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { DriveFailure, DriveReport } from '@synod/conformance';
 import { type Colours, divergenceText } from '@synod/conformance/text';
+import { eventsFlagText, otherEventsText } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla';
 
 /** How many of the graph's transitions the implementation definitely took. */
@@ -55,7 +56,7 @@ function coverageText({ reached, total }: TransitionCoverage): string {
 
 /** Formats a failure: the message, the shrunk counterexample, and why the specification does not allow it. */
 function failureText(failure: DriveFailure, colours: Colours): string {
-  const { message, labels, foundIn: originalLength, report } = failure;
+  const { message, labels, foundIn: originalLength, report, suggestedEvents } = failure;
   const divergence = report && divergenceText(report, colours);
   const counterexample =
     labels.length === 0
@@ -67,5 +68,6 @@ function failureText(failure: DriveFailure, colours: Colours): string {
     `Counterexample (found in a behaviour of ${thousands(originalLength)} ${originalLength === 1 ? 'step' : 'steps'}):`,
     ...counterexample,
     ...(divergence === undefined ? [] : ['', divergence]),
+    ...(suggestedEvents === undefined ? [] : ['', `${otherEventsText} ${eventsFlagText(suggestedEvents)}`]),
   ].join('\n');
 }
