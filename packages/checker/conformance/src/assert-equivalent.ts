@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { assertDecided, printUnchecked } from '@synod/model-testing/drive/internal';
+import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
-import { SynodError } from '@synod/tla';
 import {
   checkEquivalence,
   type EquivalenceOptions,
@@ -15,7 +15,7 @@ import {
  * that the program reaches, and prints what it did not check.
  *
  * @param module the path or URL of the TLA+ module
- * @throws SynodError `diverges` for a difference or a violation, with a shortest list of events
+ * @throws SynodError `diverges` for a difference or a violation, with a shortest list of events in `events`
  * @throws InputError if the model or the program is invalid, or the result is `inconclusive`
  */
 export async function assertEquivalent<
@@ -26,10 +26,9 @@ export async function assertEquivalent<
   program: Program<State, Event>,
   options: EquivalenceOptions = {},
 ): Promise<EquivalenceReport> {
-  const { conclusion, report, failures } = await checkEquivalence(module, program, options);
+  const { conclusion, report, failures, events } = await checkEquivalence(module, program, options);
   const name = relative('.', pathOf(module));
-  if (conclusion.verdict === 'violated')
-    throw new SynodError('diverges', `${name}: ${failures.join('\n\n')}`);
+  if (conclusion.verdict === 'violated') throw divergenceError(`${name}: ${failures.join('\n\n')}`, events);
   assertDecided(conclusion);
   // A user who has set `variants` needs no reminder of it.
   const news = report.unchecked.filter(

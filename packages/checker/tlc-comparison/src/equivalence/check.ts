@@ -2,14 +2,22 @@
 
 import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
-import { constraintNames, type NativeEvent, noColours } from '@synod/state-space/internal';
-import { describeGrowth, type FileReference, inOneLine, pathOf } from '@synod/state-space/node/internal';
-import { thousands } from '@synod/tla';
+import { constraintNames, interruptible, type NativeEvent, noColours } from '@synod/state-space/internal';
+import {
+  describeGrowth,
+  type FileReference,
+  inOneLine,
+  type ModelSettings,
+  modelSettings,
+  pathOf,
+} from '@synod/state-space/node/internal';
+import { InputError, thousands } from '@synod/tla';
 import { exploredChecklist, graphComparison } from '../checklist.js';
-import { compareProjection, type StepDifference, targetsOf } from '../compare-graphs.js';
+import type { Divergence } from '../divergence.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { differenceText, tlcSideNames } from '../explain/format.js';
-import { type Explored, explainInitial, explainStep } from './explain.js';
+import type { Explored, Failure } from './explain.js';
+import { firstDifference } from './first-difference.js';
 import { acceptedOutsideRanges } from './outside-ranges.js';
 import {
   checkArguments,
@@ -21,6 +29,7 @@ import {
 import { openReference, type Reference } from './reference.js';
 import { ProgramRunner } from './runner.js';
 import { ProgramSearch } from './search.js';
+import { uncomparedActions } from './uncompared-actions.js';
 import { countUntaken } from './untaken.js';
 
 export interface EquivalenceResult {
@@ -28,6 +37,8 @@ export interface EquivalenceResult {
   readonly report: EquivalenceReport;
   /** A description of each violated check. */
   readonly failures: readonly string[];
+  /** The events that lead to the program's difference, or else to the first violation in the model. */
+  readonly events: readonly NativeEvent[];
 }
 
 /** @throws SynodError if an argument is invalid, or the model or the program cannot be explored */
@@ -36,85 +47,99 @@ export async function checkEquivalence<State, Event>(
   program: Program<State, Event>,
   options: EquivalenceOptions,
 ): Promise<EquivalenceResult> {
-  checkArguments(program, options);
-  const reference = await openReference(pathOf(module), options);
-  const { spec, compiled, graph } = reference;
+  checkArguments(module, program, options);
+  const settings = modelSettings(options);
+  try {
+    const reference = await openReference(pathOf(module), settings, options);
+    return await compare(reference, program as Program<unknown, NativeEvent>, settings, options);
+  } catch (error) {
+    // Each phase reports the deadline as a limit, in the words of the command line.
+    if (!(error instanceof InputError && error.code === 'limit' && settings.expired?.() === true))
+      throw error;
+    throw new InputError('inconclusive', `the result is inconclusive: ${timedOut}`, {}, { cause: error });
+  }
+}
+
+const timedOut = 'the check timed out. Raise "timeoutMs", or use smaller constants';
+
+async function compare(
+  reference: Reference,
+  program: Program<unknown, NativeEvent>,
+  { limit, expired }: ModelSettings,
+  options: EquivalenceOptions,
+): Promise<EquivalenceResult> {
+  const { spec, compiled } = reference;
   const checklist = exploredChecklist(spec, compiled, undefined, { waivesLiveness: true });
   decideExport(checklist, reference);
   waiveOutsideModel(checklist, reference);
 
-  const runner = new ProgramRunner(program as Program<unknown, NativeEvent>);
-  const search = new ProgramSearch(reference, runner, options);
-  const explored = { reference, runner, search, projection: search.run() };
+  const runner = new ProgramRunner(program);
+  const search = new ProgramSearch(reference, runner, { limit, variants: options.variants });
+  const explored = {
+    reference,
+    runner,
+    search,
+    projection: interruptible(expired, () => search.run(expired)),
+  };
   const isRefinement = options.mode === 'refinement';
-  const difference = firstDifference(explored, isRefinement);
+  const { difference, doubtful } = firstDifference(explored, isRefinement);
   if (difference === undefined && search.failure !== undefined) throw search.failure;
   let untaken: readonly UntakenSteps[] = [];
   checklist.add(graphComparison);
   if (difference !== undefined) checklist.fail(graphComparison);
   else if (explored.projection.expanded < search.states.length)
-    checklist.leaveUndecided(
-      graphComparison,
-      describeGrowth(search.found, runner.interner, (state) => runner.dataOf(search.states[state])),
-    );
+    checklist.leaveUndecided(graphComparison, expired?.() === true ? timedOut : growthText(explored));
   else if (isRefinement) untaken = decideRefinement(checklist, explored);
-  else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
-  if (difference === undefined) waiveOutsideRanges(checklist, explored);
+  else decideEquivalence(checklist, explored, doubtful);
+  if (difference === undefined) interruptible(expired, () => waiveOutsideRanges(checklist, explored));
   if (search.found.skippedVariants) waive(checklist, 'the other variants of the states', 'state-variants');
 
   const conclusion = checklist.conclude({ deny: options.deny });
   const passed = (...kinds: readonly Check['kind'][]): readonly string[] =>
     conclusion.passed.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   const report = {
-    states: graph.size,
-    transitions: graph.targets.length,
-    programStates: search.found.distinct,
+    states: compiled.graph.size,
+    transitions: compiled.graph.targets.length,
+    programStates: search.distinct,
     invariants: passed('invariant'),
     properties: passed('property', 'refinement'),
     untaken,
     unchecked: conclusion.unchecked,
   };
   const failures = [...(await modelFailures(reference)), ...(difference === undefined ? [] : [difference])];
-  return { conclusion, report, failures };
+  const events = (difference ?? failures.find((failure) => failure.events.length > 0))?.events ?? [];
+  return { conclusion, report, failures: failures.map(({ text }) => text), events };
 }
 
-function firstDifference(explored: Explored, isRefinement: boolean): string | undefined {
-  const { initial, steps } = compareProjection(explored.reference.graph, explored.projection, (difference) =>
-    isTolerated(explored, difference, isRefinement),
-  );
-  const wrongStart = initial.find(({ onlyIn }) => onlyIn === 'actual' || !isRefinement);
-  if (wrongStart !== undefined) return explainInitial(explored, wrongStart);
-  // A wrong step is also a missing one, but only its own target has a false conjunct.
-  const step = steps.find(({ onlyIn }) => onlyIn === 'actual') ?? steps[0];
-  return step && explainStep(explored, step);
+function growthText({ search, runner }: Explored): string {
+  return describeGrowth(search.found, runner.interner, (state) => runner.dataOf(search.states[state]));
 }
 
-/** A stuttering step on one side matches a disabled step on the other. A refinement may also stutter or omit any step. */
-function isTolerated(
-  { reference: { graph: expected }, projection: { graph: actual, views } }: Explored,
-  { onlyIn, state, step }: StepDifference,
-  isRefinement: boolean,
-): boolean {
-  const from = views[state] as number;
-  if (onlyIn === 'expected') {
-    const label = expected.labels[expected.stepLabels[step] as number] as Label;
-    return (
-      isRefinement || (expected.targets[step] === from && targetsOf(actual, state, label.key).length === 0)
-    );
-  }
-  const label = actual.labels[actual.stepLabels[step] as number] as Label;
-  const isStuttering = views[actual.targets[step] as number] === from;
-  return isStuttering && (isRefinement || targetsOf(expected, from, label.key).length === 0);
+const noStep = 'the program takes no step of the specification';
+
+function countTaken(actions: readonly UntakenSteps[]): number {
+  return actions.reduce((sum, { total, count }) => sum + total - count, 0);
 }
 
-function decideRefinement(
+function decideEquivalence(
   checklist: Checklist,
-  { reference, projection }: Explored,
-): readonly UntakenSteps[] {
-  const actions = countUntaken(reference.graph, projection);
-  const taken = actions.reduce((sum, { total, count }) => sum + total - count, 0);
+  explored: Explored,
+  doubtful: ReadonlyMap<string, string>,
+): void {
+  const { graph } = explored.reference;
+  if (graph.targets.length === 0) checklist.leaveUndecided(graphComparison, 'the model has no transitions');
+  else if (graph.hidden.length > 0 && countTaken(countUntaken(explored)) === 0)
+    checklist.leaveUndecided(graphComparison, `${noStep} that changes a compared variable`);
+  else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
+  for (const [name, reason] of doubtful) waive(checklist, name, 'hidden-by-option', reason);
+}
+
+function decideRefinement(checklist: Checklist, explored: Explored): readonly UntakenSteps[] {
+  const { reference, projection } = explored;
+  const actions = countUntaken(explored);
+  const taken = countTaken(actions);
   if (taken > 0) checklist.pass(graphComparison, { unit: 'transitions', count: taken });
-  else checklist.leaveUndecided(graphComparison, 'the program takes no step of the specification');
+  else checklist.leaveUndecided(graphComparison, noStep);
   const untaken = actions.filter(({ count }) => count > 0);
   for (const { action, count, total, example } of untaken) {
     const reason = `${thousands(count)} of ${thousands(total)}, such as the last of ${example.join(', ')}`;
@@ -133,7 +158,7 @@ function decideRefinement(
   return untaken;
 }
 
-function decideExport(checklist: Checklist, { tlc, graph }: Reference): void {
+function decideExport(checklist: Checklist, { tlc, compiled: { graph } }: Reference): void {
   if (tlc === undefined) return;
   const check: Check = { kind: 'comparison', name: 'the export' };
   checklist.add(check);
@@ -148,7 +173,11 @@ function decideExport(checklist: Checklist, { tlc, graph }: Reference): void {
     );
 }
 
-function waiveOutsideModel(checklist: Checklist, { spec, engine, events, unenumerated }: Reference): void {
+function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
+  const { spec, engine, graph, events, unenumerated } = reference;
+  for (const name of graph.hidden) waive(checklist, `the variable ${name}`, 'hidden-by-option');
+  for (const { name, reason } of uncomparedActions(reference))
+    waive(checklist, name, 'uncompared-action', reason);
   for (const { name } of engine.actions)
     if (!events.some(({ type }) => type === name)) waive(checklist, `the steps of ${name}`, 'no-transition');
   for (const { action, reason } of unenumerated)
@@ -176,7 +205,12 @@ function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
 }
 
 /** The violations that do not depend on the program. */
-async function modelFailures({ spec: { text }, compiled, tlc }: Reference): Promise<readonly string[]> {
+async function modelFailures({
+  spec: { text },
+  compiled,
+  tlc,
+  eventsOf,
+}: Reference): Promise<readonly Failure[]> {
   const violations = [
     ...compiled.broken,
     ...(compiled.instances ?? []).flatMap(({ divergence }) => divergence ?? []),
@@ -190,5 +224,14 @@ async function modelFailures({ spec: { text }, compiled, tlc }: Reference): Prom
           guard: () => Promise.resolve(undefined),
         });
   const stale = (tlc?.divergences ?? []).slice(0, 1).map((divergence) => ({ divergence, conjuncts: [] }));
-  return [...stale, ...explained].map((failure) => differenceText(failure, noColours, tlcSideNames));
+  return [...stale, ...explained].map((failure, i) => ({
+    text: differenceText(failure, noColours, tlcSideNames),
+    // An export's labels need not be events.
+    events: i < stale.length ? [] : eventsOf(labelsOf(failure.divergence)),
+  }));
+}
+
+function labelsOf(divergence: Divergence): readonly Label[] {
+  const path = 'path' in divergence ? divergence.path.steps.map(({ label }) => label) : [];
+  return 'label' in divergence ? [...path, divergence.label] : path;
 }

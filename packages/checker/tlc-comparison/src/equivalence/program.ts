@@ -1,7 +1,12 @@
 import { type DenyOption, denyKind, type Unchecked } from '@synod/checklist/internal';
-import type { FileReference } from '@synod/state-space/node/internal';
+import {
+  type FileReference,
+  isModel,
+  type ModelOptions,
+  modelOptionKinds,
+} from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, rejectOptions } from '@synod/tla/internal';
 
 /** A program as a pure function of a state and an event. An event is `{ type: ACTION, PARAMETER: value, … }`. */
 export interface Program<State, Event> {
@@ -13,7 +18,7 @@ export interface Program<State, Event> {
   readonly reduce?: (state: State, event: Event) => State;
   /** In place of `reduce`: returns every possible next state, and none for an event that is not allowed. */
   readonly successors?: (state: State, event: Event) => Iterable<State>;
-  /** Maps a state to an object with the variables of the specification. Default: the state itself. */
+  /** Maps a state to an object with the variables of the specification, except hidden ones. Default: the state itself. */
   readonly view?: (state: State) => object;
   /**
    * Returns all the data of a state that can affect later steps, for a state that cannot be read directly, such as one
@@ -23,9 +28,7 @@ export interface Program<State, Event> {
 }
 
 /** Options for `assertEquivalent`. */
-export interface EquivalenceOptions extends DenyOption {
-  /** The cfg file. Default: the file with the module's name, in the same directory. */
-  readonly cfg?: FileReference | undefined;
+export interface EquivalenceOptions extends ModelOptions, DenyOption {
   /** A state graph from TLC, as `synod export` writes it. Without it, the compiled module is the only reference. */
   readonly graph?: FileReference | undefined;
   /** Instances that the module must refine, such as `V` or `V!C`, besides the properties of the cfg file. */
@@ -36,7 +39,9 @@ export interface EquivalenceOptions extends DenyOption {
    * The maximum number of states. Default: 1,000,000 for the model; for the program, 100,000 plus ten for each state of
    * the model.
    */
-  readonly limit?: number | undefined;
+  readonly maxStates?: number | undefined;
+  /** The variables that the program lacks, such as history variables. The view omits them, and they are not compared. */
+  readonly hiddenVariables?: readonly string[] | undefined;
   /**
    * How many variants of each state to explore. Variants have equal contents, but differ in the order of a Set, a Map
    * or an object's keys, or in which objects are shared. Default: as many as about 200,000 more calls allow.
@@ -76,9 +81,14 @@ export function isIterable(value: unknown): value is Iterable<unknown> {
 
 /** @throws InputError `unknown-option` or `options` */
 export function checkArguments<State, Event>(
+  module: FileReference,
   program: Program<State, Event>,
   options: EquivalenceOptions,
 ): void {
+  if (isModel(module))
+    rejectOptions(
+      'assertEquivalent cannot use an opened model. Pass the path of the .tla file, with the options "cfg" and "libraries" if it needs them.',
+    );
   const subject = 'the program of assertEquivalent';
   checkOptions(
     program,
@@ -102,17 +112,16 @@ export function checkArguments<State, Event>(
         `${subject} needs exactly one of "${one}" and "${other}", with a value other than undefined.`,
       );
   }
-  const positive = ['at least 1', (value: unknown) => typeof value === 'number' && value >= 1] as const;
   checkOptions(
     options,
     {
-      cfg: 'path',
+      ...modelOptionKinds,
       deny: denyKind,
       graph: 'path',
       refines: 'strings',
       mode: ['"equivalence" or "refinement"', (value) => value === 'equivalence' || value === 'refinement'],
-      limit: positive,
-      variants: positive,
+      variants: modelOptionKinds.maxStates,
+      hiddenVariables: 'strings',
     },
     'assertEquivalent',
   );

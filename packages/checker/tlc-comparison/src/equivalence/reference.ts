@@ -1,74 +1,116 @@
 // The model that a program is compared with: its state graph, its own checks, and the events to send.
 import { type Engine, lower, withSearchEngine } from '@synod/compiler';
-import { compileLowered, withEventLabels } from '@synod/compiler/internal';
-import type { Label, StateGraph } from '@synod/spec';
+import { compileLowered, forEachSuccessor, withEventLabels } from '@synod/compiler/internal';
+import type { Label } from '@synod/spec';
 import {
   eventLabelsOfNext,
   growthOf,
+  interruptible,
   type NativeEvent,
   type NextLabels,
+  namedValues,
   nativeEvents,
   type OpenedEngine,
   type OpenedModule,
+  type StateValues,
   stateLimitError,
   stepGraphOf,
   ValueLayout,
 } from '@synod/state-space/internal';
-import { openModule, openSpecification, pathOf } from '@synod/state-space/node/internal';
+import { type ModelSettings, openModule, openSpecification, pathOf } from '@synod/state-space/node/internal';
 import { type Config, InputError } from '@synod/tla';
 import { type EvaluatedResult, evaluateChecks } from '../checklist.js';
 import { compareWithTlc, type TlcComparison } from '../compare-with-tlc.js';
 import { compileWithRefinements } from '../instance-refinement.js';
 import { exploreCompiled } from '../sides/compiled.js';
 import type { EquivalenceOptions } from './program.js';
+import { checkHiddenVariables, type VisibleGraph, visibleGraph } from './visible-graph.js';
 
 export interface Reference {
   readonly spec: OpenedModule & { readonly config: Config };
   readonly engine: Engine;
   readonly compiled: EvaluatedResult;
-  readonly graph: StateGraph;
-  /** The comparison of `graph` with TLC's export, if one was given. */
+  /** The graph that the program must have: that of `compiled`, without the hidden variables. */
+  readonly graph: VisibleGraph;
+  /** The comparison of `compiled` with TLC's export, if one was given. */
   readonly tlc: TlcComparison | undefined;
   /** Every label that Next ranges over, starting with those of `graph` in their order, and the event of each. */
   readonly labels: readonly Label[];
   readonly events: readonly NativeEvent[];
+  readonly eventsOf: (labels: readonly Label[]) => readonly NativeEvent[];
   readonly unenumerated: NextLabels['unenumerated'];
 }
 
 /** @throws SynodError if the model cannot be read or explored */
-export async function openReference(file: string, options: EquivalenceOptions): Promise<Reference> {
-  const { limit = 1_000_000, refines = [] } = options;
-  const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
-  const opened = await openModule(file, cfg);
+export async function openReference(
+  file: string,
+  settings: ModelSettings,
+  options: EquivalenceOptions,
+): Promise<Reference> {
+  const { library, expired } = settings;
+  const cfg = settings.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(settings.cfg);
+  const opened = await openModule(file, cfg, library, undefined, expired);
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
+  const model = interruptible(expired, () => exploreModel(file, spec, settings, options));
+  const exported =
+    options.graph === undefined
+      ? undefined
+      : await openSpecification({ graph: options.graph, spec: file, cfg, library, expired });
+  return interruptible(expired, () => {
+    const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, model.compiled));
+    const { labels, unenumerated } = eventLabelsOfNext(spec, model.compiled.graph);
+    const formals = new Map(model.engine.actions.map((action) => [action.name, action.formals]));
+    const layout = new ValueLayout();
+    const eventsOf: Reference['eventsOf'] = (some) =>
+      nativeEvents(some, (action) => formals.get(action) ?? spec.formulas.actions.get(action), layout);
+    const events = eventsOf(labels);
+    assertUnambiguous(layout);
+    return { ...model, spec, tlc, labels, events, eventsOf, unenumerated };
+  });
+}
+
+function exploreModel(
+  file: string,
+  spec: Reference['spec'],
+  settings: ModelSettings,
+  { refines = [], hiddenVariables: hidden = [], mode }: EquivalenceOptions,
+): Pick<Reference, 'engine' | 'compiled' | 'graph'> {
+  const { limit = 1_000_000 } = settings;
   const { modules, root, config } = spec;
   const { engine, lowered, instances } = compileWithRefinements(
     { modules, root, config, labels: true },
     refines.map((name) => ({ name })),
     (model) => compileLowered(withEventLabels(lower(model.modules, root, model.config)), model),
   );
+  checkHiddenVariables(hidden, engine.variables);
   const compiled = evaluateChecks({ engine, lowered, spec }, () => {
-    if (options.limit === undefined) assertBounded({ engine, lowered, spec, config, file, asked: false });
+    if (settings.limit === undefined) assertBounded({ engine, lowered, spec, config, file, asked: false });
     return exploreCompiled(engine, { expected: 0, limit, operators: [], domain: () => [], instances });
   });
-  const { graph } = compiled;
-  if (compiled.expanded < graph.size) throw stateLimitError(file, limit);
-  const exported =
-    options.graph === undefined
-      ? undefined
-      : await openSpecification({ graph: options.graph, spec: file, cfg });
-  const tlc = exported && compareWithTlc(exported.graph(), withExportLabels(spec, compiled));
-  const { labels, unenumerated } = eventLabelsOfNext(spec, graph);
-  const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
-  const layout = new ValueLayout();
-  const events = nativeEvents(
-    labels,
-    (action) => formals.get(action) ?? spec.formulas.actions.get(action),
-    layout,
-  );
-  assertUnambiguous(layout);
-  return { spec, engine, compiled, graph, tlc, labels, events, unenumerated };
+  if (compiled.expanded < compiled.graph.size) throw stateLimitError(file, limit);
+  const graph = visibleGraph(compiled.graph, { hidden, isRefinement: mode === 'refinement', limit });
+  return { engine, compiled, graph };
+}
+
+/**
+ * The steps from a state of the full model that only a constraint keeps out of its graph, with the keys of their labels.
+ *
+ * @param from undefined for the initial states, whose label is empty
+ */
+export function excludedSteps(
+  { engine, compiled: { graph } }: Reference,
+  from: number | undefined,
+): readonly { readonly label: string; readonly target: StateValues }[] {
+  if (from !== undefined) engine.encode(graph.values(from));
+  const words = from === undefined ? undefined : engine.successor.slice(0, engine.width);
+  const steps: { label: string; target: StateValues }[] = [];
+  forEachSuccessor(engine, words, (label, excludedBy) => {
+    if (excludedBy === undefined) return;
+    const target = namedValues(graph.variables, engine.decode(engine.successor, 0));
+    steps.push({ label: from === undefined ? '' : engine.label(label).key, target });
+  });
+  return steps;
 }
 
 /** A growing collection would exhaust memory long before the state limit. */

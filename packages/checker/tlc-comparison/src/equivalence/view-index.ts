@@ -1,19 +1,27 @@
 // Finds the state of the model that a program's view denotes.
-import { forEachSuccessor } from '@synod/compiler/internal';
-import { GraphBuilder } from '@synod/spec';
-import { getOrCreate, namedValues, stateValues, ValueLayout } from '@synod/state-space/internal';
+import { GraphBuilder, type Label } from '@synod/spec';
+import { getOrCreate, stateValues, ValueLayout } from '@synod/state-space/internal';
 import type { Part, StateInterner } from '@synod/state-space/node/internal';
 import { key, type TlaValue } from '@synod/tla';
-import { assertUnambiguous, type Reference } from './reference.js';
+import { targetsOf } from '../compare-graphs.js';
+import { assertUnambiguous, excludedSteps, type Reference } from './reference.js';
 import type { Observed } from './runner.js';
+
+/** An event in a node of the graph. */
+export interface Attempt {
+  readonly from: number;
+  readonly label: number;
+}
 
 export class ViewIndex {
   /** The layout of a state, as a record of its variables. */
   readonly layout: ValueLayout = new ValueLayout();
   readonly #reference: Reference;
   readonly #interner: StateInterner;
-  /** The model's states with their IDs. Unlike the engine, it can look up values of any type. */
+  /** The model's views. Unlike the engine, it can look up values of any type. */
   readonly #states: GraphBuilder;
+  /** By ID in `#states`, the first node with that view. */
+  readonly #nodes: number[] = [];
   /** For each variable, the model's ID of a value by the interner's. States share most of their values. */
   readonly #valueIds: readonly Map<number, number>[];
   /** The views that the model lacks. Their IDs follow those of the model. */
@@ -30,9 +38,10 @@ export class ViewIndex {
     const layouts = graph.variables.map((name) => this.layout.at(name));
     for (const name of graph.variables) this.layout.arguments.add(name);
     for (let state = 0; state < graph.size; state++) {
-      if (this.#states.state(graph.values(state)) !== state)
-        throw new Error('two states have the same values');
-      for (const [i, value] of this.#states.values(state).entries()) layouts[i]?.add(value);
+      if (graph.viewOf(state) !== state) continue;
+      const id = this.#nodes.push(state) - 1;
+      if (this.#states.state(graph.values(state)) !== id) throw new Error('two states have the same values');
+      for (const [i, value] of this.#states.values(id).entries()) layouts[i]?.add(value);
     }
     assertUnambiguous(this.layout);
     // A wrong state may have a model value that no state of the model has.
@@ -43,15 +52,30 @@ export class ViewIndex {
     return this.#unknown.length > 0;
   }
 
-  /** The ID of a view in the model's graph, or a new, larger ID. */
-  find({ view, viewRoot }: Observed): number {
-    const { variables, size } = this.#reference.graph;
-    const isRecord =
-      viewRoot?.kind.identity === 'object' && Object.keys(viewRoot.value).length === variables.length;
-    const id = isRecord
-      ? this.#states.find(variables.map((name, i) => this.#valueId(viewRoot, name, i)))
-      : -1;
-    return id >= 0 ? id : size + this.#unknown.push(this.layout.fromNative(view)) - 1;
+  /** The first node with a view, or a new, larger ID. */
+  find(observed: Observed): number {
+    const { size } = this.#reference.graph;
+    return this.#lookUp(observed) ?? size + this.#unknown.push(this.layout.fromNative(observed.view)) - 1;
+  }
+
+  /**
+   * The node with a view that a step of the graph leads to.
+   *
+   * @param step undefined for an initial state
+   */
+  targetOf(step: Attempt | undefined, observed: Observed): number | undefined {
+    const { graph, labels } = this.#reference;
+    const view = this.#lookUp(observed);
+    const targets = step ? targetsOf(graph, step.from, (labels[step.label] as Label).key) : graph.initial;
+    return targets.find((node) => graph.viewOf(node) === view);
+  }
+
+  /** Like `targetOf`. An ignored event stays at its node, and a wrong step gets any node with its view. */
+  follow(step: Attempt | undefined, observed: Observed): number {
+    const node = this.targetOf(step, observed);
+    if (node !== undefined) return node;
+    const view = this.find(observed);
+    return step !== undefined && this.#reference.graph.viewOf(step.from) === view ? step.from : view;
   }
 
   /** The view with an ID. It is a record of the variables, unless the program got even that wrong. */
@@ -66,7 +90,7 @@ export class ViewIndex {
    *
    * @param step undefined for an initial state
    */
-  isExcluded(step: { readonly from: number; readonly label: number } | undefined, view: unknown): boolean {
+  isExcluded(step: Attempt | undefined, view: unknown): boolean {
     const { engine, labels } = this.#reference;
     if (engine.constraints.length + engine.actionConstraints.length === 0) return false;
     if (this.#excluded === undefined || this.#excluded.from !== step?.from)
@@ -76,18 +100,23 @@ export class ViewIndex {
   }
 
   #excludedTargets(from: number | undefined): Map<string, Set<string>> {
-    const { engine, graph } = this.#reference;
-    if (from !== undefined) engine.encode(graph.values(from));
-    const words = from === undefined ? undefined : engine.successor.slice(0, engine.width);
+    const { graph } = this.#reference;
     const targets = new Map<string, Set<string>>();
-    forEachSuccessor(engine, words, (label, excludedBy) => {
-      if (excludedBy === undefined) return;
-      const target = namedValues(graph.variables, engine.decode(engine.successor, 0));
-      this.layout.add(target);
-      const name = from === undefined ? '' : engine.label(label).key;
-      getOrCreate(targets, name, () => new Set<string>()).add(key(target));
-    });
+    for (const state of from === undefined ? [undefined] : graph.members(from)) {
+      for (const { label, target } of excludedSteps(this.#reference, state)) {
+        const view = Object.fromEntries(graph.variables.map((name) => [name, target[name] as TlaValue]));
+        this.layout.add(view);
+        getOrCreate(targets, label, () => new Set<string>()).add(key(view));
+      }
+    }
     return targets;
+  }
+
+  #lookUp({ viewRoot }: Observed): number | undefined {
+    const { variables } = this.#reference.graph;
+    if (viewRoot?.kind.identity !== 'object' || Object.keys(viewRoot.value).length !== variables.length)
+      return undefined;
+    return this.#nodes[this.#states.find(variables.map((name, i) => this.#valueId(viewRoot, name, i)))];
   }
 
   #valueId(view: Part, name: string, variable: number): number {
