@@ -13,9 +13,12 @@ export { lookAhead, lookaheadLength } from './look-ahead.js';
 export { getOrCreate, memoize, once } from './memoize.js';
 export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
 export { oneOf } from './one-of.js';
+export { ArrayStartGuard, hasArrays } from './space/array-starts.js';
 export { type GraphSpaceOptions, graphSpace, matchingLabelMask } from './space/graph.js';
 export { countAmbiguous, interpretations } from './space/interpretations.js';
 export {
+  arrayStart,
+  countArrays,
   countEmptyObjects,
   countIntegerKeyed,
   type Difference,
@@ -33,6 +36,7 @@ export {
   typedPattern,
   withIntegerKeys,
   withoutType,
+  zeroBased,
 } from './space/pattern.js';
 export {
   isRenewable,

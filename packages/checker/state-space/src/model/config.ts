@@ -107,7 +107,7 @@ export function assertConstantsMatch(
     const expected = constants[name] as TlaValue;
     if (key(value) === key(expected) || traceKey(value) === traceKey(expected)) continue;
     const logged = fromJson(trace.header.constants.get(name));
-    if (equalsLogged(logged, expected, true)) continue;
+    if (equalsLogged(logged, expected, 'or-set')) continue;
     if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
     // Shown in the form of the model's value, so that only real differences stand out.
     const shown = (key(expected) === traceKey(expected) ? traceKey : key)(isTuple(expected) ? logged : value);

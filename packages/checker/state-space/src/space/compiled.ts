@@ -10,6 +10,7 @@ import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import { getOrCreate } from '../memoize.js';
+import { hasArrays, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
@@ -88,9 +89,9 @@ function createSpace(
   );
   const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
   const matchingSteps = (state: number, query: StepQuery): readonly SpaceStep[] => {
-    const steps = stepsOf(state, isGoalDirected ? query : undefined).filter(({ label }) =>
-      matchesQuery(label, query),
-    );
+    const steps = isGoalDirected
+      ? directedSteps(stepsOf, state, query)
+      : stepsOf(state, undefined).filter(({ label }) => matchesQuery(label, query));
     for (const { label, excludedBy } of steps) {
       if (excludedBy !== undefined) onExcluded?.(excludedBy);
       if (isRenewed) remember(inherited, label);
@@ -136,6 +137,21 @@ function createSpace(
     size: stepsOf.size,
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
   });
+}
+
+const sequenceQueries = new WeakMap<StepQuery, StepQuery>();
+
+/** Most arrays are sequences, so that reading of the parameters comes first. Trying both takes several times as long. */
+function directedSteps(stepsOf: StepFinder, state: number, query: StepQuery): readonly FoundStep[] {
+  const ask = (goal: StepQuery): readonly FoundStep[] =>
+    stepsOf(state, goal).filter(({ label }) => matchesQuery(label, query));
+  if (!query.parameters.some((pattern) => pattern !== undefined && hasArrays(pattern))) return ask(query);
+  const narrowed = getOrCreate(sequenceQueries, query, () => ({
+    ...query,
+    parameters: query.parameters.map((pattern) => pattern && withSequences(pattern)),
+  }));
+  const steps = ask(narrowed);
+  return steps.length > 0 ? steps : ask(query);
 }
 
 /** Parameters with the same name are assumed to range over the same values in every action. */

@@ -1,6 +1,8 @@
 import type { KnownValue, SuccessorQuery } from '@synod/compiler';
 import { mapping, nameOf, type TlaValue } from '@synod/tla';
-import { interpretations } from './interpretations.js';
+import { once } from '../memoize.js';
+import { hasArrays } from './array-starts.js';
+import { interpretations, zeroBasedVariants } from './interpretations.js';
 import { integerKey, type Pattern, resolveModelValues, traceKey } from './pattern.js';
 import type { StepQuery } from './state-space.js';
 
@@ -34,7 +36,19 @@ export function translateQuery(
 function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
   if (pattern.type === 'at') return new KnownEntries(pattern, modelValue);
   const values = valuesOf(pattern, modelValue);
-  return values && { values, partial: false };
+  if (values === undefined || !hasArrays(pattern)) return values && { values, partial: false };
+  // Most steps compute the next state, and never ask for its candidates.
+  const candidates = once(() => withZeroBased(values));
+  return {
+    get values() {
+      return candidates();
+    },
+    partial: false,
+  };
+}
+
+function withZeroBased(values: readonly TlaValue[]): readonly TlaValue[] {
+  return [...values, ...values.flatMap(zeroBasedVariants)];
 }
 
 /** Some entries of a function. Most steps need at most one of them, so the function is built on demand. */
@@ -50,7 +64,9 @@ class KnownEntries implements KnownValue {
   }
 
   get values(): readonly TlaValue[] {
-    return (this.#values ??= valuesOf(this.#pattern, this.#modelValue) ?? []);
+    if (this.#values !== undefined) return this.#values;
+    const values = valuesOf(this.#pattern, this.#modelValue) ?? [];
+    return (this.#values = hasArrays(this.#pattern) ? withZeroBased(values) : values);
   }
 
   at(argument: TlaValue): KnownValue | undefined {

@@ -27,6 +27,10 @@ export type Pattern =
       readonly hasEmptyObject?: true;
       /** The JSON contains an object such as `{"1": …}`, which also equals a function on integers. */
       readonly hasIntegerKeys?: true;
+      /** The JSON contains an array, which also equals a function on 0..N-1. */
+      readonly hasArrays?: boolean;
+      /** Called with each value that matches, and whether an array had to start at 0 for that. */
+      readonly onMatch?: (value: TlaValue, isZeroBased: boolean) => void;
       /** Other values that the JSON may denote, if it contains variants in ITF's encoding. */
       readonly alternatives?: readonly Pattern[];
       readonly json: Json;
@@ -59,14 +63,13 @@ export interface Difference {
 /** Whether a value matches a pattern. */
 export function matches(pattern: Pattern, value: TlaValue): boolean {
   switch (pattern.type) {
-    case 'whole':
-      return (
-        (typeof value === 'symbol' ? nameOf(value) : value) === pattern.value ||
-        traceKey(value) === pattern.key ||
-        (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
-        pattern.alternatives?.some((alternative) => matches(alternative, value)) === true ||
-        ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true && equalsLogged(pattern.value, value))
-      );
+    case 'whole': {
+      const isEqual = equalsWhole(pattern, value);
+      if (pattern.hasArrays !== true) return isEqual;
+      const isMatch = isEqual || (hasZeroBased(value) && equalsLogged(pattern.value, value, 'either-start'));
+      if (isMatch) pattern.onMatch?.(value, !isEqual);
+      return isMatch;
+    }
     case 'at':
       if (pattern.entries.length === 0)
         return value instanceof TlaSet ? isEmpty(value) : typeof value === 'object';
@@ -82,6 +85,17 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
     case 'resembles':
       return resembles(value, pattern.json);
   }
+}
+
+/** Whether a value equals a pattern whose arrays are sequences. */
+function equalsWhole(pattern: Pattern & { readonly type: 'whole' }, value: TlaValue): boolean {
+  return (
+    (typeof value === 'symbol' ? nameOf(value) : value) === pattern.value ||
+    traceKey(value) === pattern.key ||
+    (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
+    pattern.alternatives?.some((alternative) => matches(alternative, value)) === true ||
+    ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true && equalsLogged(pattern.value, value))
+  );
 }
 
 /** Lists every point at which a value does not match a pattern. */
@@ -136,7 +150,9 @@ export function omittedParts(pattern: Pattern, value: TlaValue, path: string): r
   return domain.flatMap((argument, i) => {
     const entry =
       byKey.get(traceKey(argument)) ??
-      pattern.entries.find((other) => equalsLogged(integerKey(other.argument) ?? other.argument, argument));
+      pattern.entries.find((other) =>
+        equalsLogged(integerKey(other.argument) ?? other.argument, argument, 'either-start'),
+      );
     const isField = typeof argument === 'string' && /^[a-z_]\w*$/i.test(argument);
     const inner = isField ? `${path}.${argument}` : `${path}[${key(argument)}]`;
     const part = values[i] as TlaValue;
@@ -158,6 +174,30 @@ export function countEmptyObjects(logged: TlaValue): number {
 /** The number of objects with integer keys in a logged value. */
 export function countIntegerKeyed(logged: TlaValue): number {
   return countParts(logged, (part) => withIntegerKeys(part) !== undefined);
+}
+
+/** The number of non-empty arrays in a logged value. */
+export function countArrays(logged: TlaValue): number {
+  return countParts(logged, (part) => isTuple(part) && part.length > 0);
+}
+
+/** The function on 0..N-1 that an array may denote. */
+export function zeroBased(items: readonly TlaValue[]): TlaValue {
+  return mapping(items.map((item, i) => [i, item]));
+}
+
+/** The first argument of a non-empty function on 0..N-1 or on 1..N. Undefined for any other value. */
+export function arrayStart(value: TlaValue): number | undefined {
+  if (isTuple(value)) return value.length > 0 ? 1 : undefined;
+  if (!(value instanceof TlaFunction)) return undefined;
+  const [first] = value.domain;
+  if (first !== 0 && first !== 1) return undefined;
+  return value.domain.every((argument, i) => argument === first + i) ? first : undefined;
+}
+
+/** Most models have no function on 0..N-1, and comparing their sets element by element would take quadratic time. */
+function hasZeroBased(value: TlaValue): boolean {
+  return traceKey(value).includes('(0 :> ');
 }
 
 /** Parses an object key such as `"1"` as an integer, if possible. JSON can write integer keys only as strings. */
@@ -196,10 +236,18 @@ function isEmpty(value: TlaValue): boolean {
  * Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and a key
  * such as `"1"` may match an integer.
  *
- * @param isConstant whether a logged array may also denote a set
+ * @param arrays what a logged array may denote besides a sequence: a function on 0..N-1, or a set
  */
-export function equalsLogged(logged: TlaValue, value: TlaValue, isConstant = false): boolean {
-  if (isConstant && isTuple(logged) && value instanceof TlaSet) return equalsLogged(set(logged), value, true);
+export function equalsLogged(logged: TlaValue, value: TlaValue, arrays?: 'either-start' | 'or-set'): boolean {
+  if (isTuple(logged) && arrays === 'or-set' && value instanceof TlaSet)
+    return equalsLogged(set(logged), value, arrays);
+  if (isTuple(logged) && arrays === 'either-start' && arrayStart(value) === 0) {
+    const { values } = value as TlaFunction;
+    return (
+      values.length === logged.length &&
+      logged.every((item, i) => equalsLogged(item, values[i] as TlaValue, arrays))
+    );
+  }
   if (typeof logged !== 'object' || typeof value !== 'object') return traceKey(logged) === traceKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);
   if (logged instanceof TlaSet || value instanceof TlaSet) {
@@ -207,10 +255,10 @@ export function equalsLogged(logged: TlaValue, value: TlaValue, isConstant = fal
       logged instanceof TlaSet &&
       value instanceof TlaSet &&
       logged.elements.every((loggedElement) =>
-        value.elements.some((element) => equalsLogged(loggedElement, element, isConstant)),
+        value.elements.some((element) => equalsLogged(loggedElement, element, arrays)),
       ) &&
       value.elements.every((element) =>
-        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element, isConstant)),
+        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element, arrays)),
       )
     );
   }
@@ -220,7 +268,7 @@ export function equalsLogged(logged: TlaValue, value: TlaValue, isConstant = fal
   const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
   return domain.every((argument, i) => {
     const entryValue = lookUp(value, { argument, key: traceKey(argument) });
-    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue, isConstant);
+    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue, arrays);
   });
 }
 
@@ -243,12 +291,16 @@ function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValu
   return integer === undefined ? entryValue : apply(value, key(integer));
 }
 
-/** The value of a function at a logged argument, which may contain `{}`. */
+/** The value of a function at a logged argument, which may contain `{}` and arrays. */
 function valueAtExactKey(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
   const entryValue = apply(value, entry.key);
-  if (entryValue !== undefined || !(value instanceof TlaFunction) || countEmptyObjects(entry.argument) === 0)
+  if (entryValue !== undefined || !(value instanceof TlaFunction) || typeof entry.argument !== 'object')
     return entryValue;
-  return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument))];
+  // If only some arguments start at 0, an array would be ambiguous.
+  const isZeroBased = value.domain.every(hasZeroBased);
+  if (!isZeroBased && countEmptyObjects(entry.argument) === 0) return undefined;
+  const arrays = isZeroBased ? 'either-start' : undefined;
+  return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument, arrays))];
 }
 
 /** The value of a function, tuple or record at the argument with this `traceKey`. */

@@ -1,4 +1,11 @@
-import { integerKey, matches, type Pattern, traceKey } from '@synod/state-space/core/internal';
+import {
+  arrayStart,
+  integerKey,
+  matches,
+  type Pattern,
+  traceKey,
+  zeroBased,
+} from '@synod/state-space/core/internal';
 import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { EventKind } from '../search/bind.js';
@@ -47,6 +54,7 @@ export function firstOf<T, U>(items: Iterable<T>, find: (item: T) => U | undefin
 function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
   if (typeof logged !== 'object') return compareScalars(logged, value, path);
   if (traceKey(logged) === traceKey(value)) return undefined;
+  if (isTuple(logged) && arrayStart(value) === 0) return compare(zeroBased(logged), value, path);
   if (value instanceof TlaSet) {
     if (isTuple(logged)) {
       const message = `${path} is an array in the trace, which denotes a sequence, but a set is expected; write {"#set": [...]}`;

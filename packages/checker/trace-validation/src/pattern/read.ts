@@ -1,4 +1,5 @@
 import {
+  countArrays,
   countEmptyObjects,
   countIntegerKeyed,
   isArray,
@@ -108,9 +109,18 @@ function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
 /** Parses a value that is compared in full, even if it is an object. */
 export function readExactPattern(json: Json, field: string, place: Place): Pattern {
   const value = readCompleteValue(json, field, place);
-  const pattern = { type: 'whole', value, key: key(value), json } as const;
+  const exact = { type: 'whole', value, key: key(value), json } as const;
+  const pattern =
+    countArrays(value) > 0 && !hasTupleTag(json) ? ({ ...exact, hasArrays: true } as const) : exact;
   if (countEmptyObjects(value) > 0) return { ...pattern, hasEmptyObject: true };
   return countIntegerKeyed(value) === 0 ? pattern : { ...pattern, hasIntegerKeys: true };
+}
+
+/** A writer that uses `#tup` tells sequences from other functions. */
+function hasTupleTag(json: Json): boolean {
+  return (
+    typeof json === 'object' && json !== null && ('#tup' in json || Object.values(json).some(hasTupleTag))
+  );
 }
 
 /**

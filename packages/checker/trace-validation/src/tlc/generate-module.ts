@@ -24,6 +24,8 @@ import { valueText } from './value-text.js';
 
 /** The parts of a model that are needed to generate a trace module. */
 export interface TraceModel {
+  /** Whether an array also matches a function on 0..N-1. */
+  readonly allowsZeroBased?: boolean;
   /** The module that the generated one extends. */
   readonly root: string;
   /** The name of the specification in messages. */
@@ -77,7 +79,7 @@ export function traceModule(
   const { definitions, call } = standardOperators(names);
   const constants = constantTexts(config, model.constants, formulas.constants, names, call);
   const signature = moduleSignature(model.spec, formulas);
-  const matchers = createMatchers(names, call, constants.modelValues);
+  const matchers = createMatchers(names, call, constants.modelValues, model.allowsZeroBased);
   const events = createEventFormulas(formulas, signature, matchers, names, config.actionConstraints);
   const tables = buildEventTables(traces, signature.space, events);
   const search = searchText({ formulas, config, names, call, events, tables, invariants });

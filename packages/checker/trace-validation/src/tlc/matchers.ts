@@ -1,5 +1,6 @@
 import {
   countAmbiguous,
+  countArrays,
   entriesOf,
   getOrCreate,
   integerKey,
@@ -7,8 +8,9 @@ import {
   isEmptyObject,
   type Pattern,
   withIntegerKeys,
+  zeroBased,
 } from '@synod/state-space/core/internal';
-import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
+import { InputError, isTuple, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 import {
   type CallGenerator,
   createDefinitions,
@@ -34,11 +36,12 @@ export function createMatchers(
   names: NameAllocator,
   call: CallGenerator,
   modelValues: ModelValueNames,
+  allowsZeroBased = false,
 ): Matchers {
   const emitter = createTestEmitter(names, call, modelValues);
   const exact = exactTest(emitter);
   const matchErrorTraceJson = errorTraceJsonTest(emitter, exact);
-  const lenient = lenientTest(emitter, exact);
+  const lenient = lenientTest(emitter, exact, allowsZeroBased);
   const argumentTest = (argument: TlaValue): Test => {
     const integer = integerKey(argument);
     return integer === undefined ? lenient(argument) : anyOf([exact(argument), exact(integer)]);
@@ -48,6 +51,7 @@ export function createMatchers(
       case 'whole':
         if (pattern.alternatives !== undefined)
           return emitter.define(anyOf([exact(pattern.value), ...pattern.alternatives.map(of)]));
+        if (allowsZeroBased && pattern.hasArrays === true) return lenient(pattern.value);
         return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? lenient : exact)(pattern.value);
       case 'at': {
         if (pattern.entries.length === 0) return anyOf([emitter.isFunction, exact(set([]))]);
@@ -163,14 +167,17 @@ function exactTest(emitter: TestEmitter): ExactTest {
 /**
  * Like `exactTest`, but each `{}` in the value matches both the empty set and the empty function, and keys may be
  * integers.
+ *
+ * @param allowsZeroBased whether an array also matches a function on 0..N-1
  */
-function lenientTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
+function lenientTest(emitter: TestEmitter, exact: ExactTest, allowsZeroBased: boolean): ExactTest {
   const lenient: ExactTest = (value) => {
-    if (countAmbiguous(value) === 0 || emitter.expression(value) === undefined) return exact(value);
+    const isAmbiguous = countAmbiguous(value) > 0 || (allowsZeroBased && countArrays(value) > 0);
+    if (!isAmbiguous || emitter.expression(value) === undefined) return exact(value);
     if (isEmptyObject(value)) return anyOf([exact(set([])), exact([])]);
     if (value instanceof TlaSet) return emitter.define(elementwiseSetTest(value, lenient, emitter));
     const asLogged = entrywiseFunctionTest(value as Structure, lenient, emitter);
-    const onIntegers = withIntegerKeys(value);
+    const onIntegers = allowsZeroBased && isTuple(value) ? zeroBased(value) : withIntegerKeys(value);
     return emitter.define(onIntegers === undefined ? asLogged : anyOf([asLogged, lenient(onIntegers)]));
   };
   return lenient;

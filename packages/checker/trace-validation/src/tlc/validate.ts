@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { hasArrays } from '@synod/state-space/core/internal';
 import {
   InputError,
   isComplete,
@@ -116,8 +117,11 @@ export async function validateEachWithTlc(
         invariants: request.invariants === true ? model.config.invariants : [],
       };
       const traces = [...ordered, ...exact.values()];
-      for (const batch of hasRegisters ? traces.map((trace) => [trace]) : toBatches(traces))
-        await runBatchWithRetries(batch, model, run, results);
+      const batchesOf = (all: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] =>
+        hasRegisters ? all.map((trace) => [trace]) : toBatches(all);
+      for (const batch of batchesOf(traces)) await runBatchWithRetries(batch, model, run, results);
+      const doubtful = ordered.filter(({ trace }) => diverges(results.get(trace)) && usesArrays(trace));
+      for (const batch of batchesOf(doubtful)) await retryZeroBased(batch, model, run, results);
     });
   });
   return request.traces.map((trace) => {
@@ -133,6 +137,39 @@ export async function validateEachWithTlc(
       : undefined;
     return { ...outcome, warnings: [...outcome.warnings, wildcardWarning(trace, unmatched)] };
   });
+}
+
+function diverges(outcome: TlcTraceOutcome | InputError | undefined): boolean {
+  return !(outcome instanceof InputError) && outcome?.conforms === false;
+}
+
+function usesArrays({ header, events }: Trace): boolean {
+  const lists = events.flatMap(({ parameters, state, derived }) => [
+    parameters?.values ?? [],
+    state,
+    derived,
+  ]);
+  return [header.init, ...lists].some((patterns) => [...patterns.values()].some(hasArrays));
+}
+
+/**
+ * Validates diverging traces again, with arrays that may start at 0. A trace that then conforms is inconclusive, because
+ * TLC cannot check that each array keeps its start.
+ */
+async function retryZeroBased(
+  traces: readonly OrderedTrace[],
+  model: TraceModel,
+  run: TlcRun,
+  results: Map<Trace, TlcTraceOutcome | InputError>,
+): Promise<void> {
+  await runBatchWithRetries(traces, { ...model, allowsZeroBased: true }, run, results);
+  const message =
+    'the trace matches only if an array is a function on 0..N-1, which --engine tlc does not support. Use the default engine, or log {"#map":[[0,value],…]}.';
+  for (const { trace } of traces) {
+    const outcome = results.get(trace);
+    if (!(outcome instanceof InputError) && !diverges(outcome))
+      results.set(trace, new InputError('trace-value', message, trace.header.place));
+  }
 }
 
 /** Validates a batch. If TLC fails on a trace, records the error and reruns the batch without it. */
