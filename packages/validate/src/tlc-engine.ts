@@ -88,6 +88,7 @@ export async function validateWithTlcEngine(
         uncompared: [...strictReasons(trace), ...uncompared],
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
+        dropped: trace.header.dropped,
       };
       reports.set(
         tlcCase,

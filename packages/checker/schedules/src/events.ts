@@ -1,12 +1,6 @@
 import type { TraceHeader } from '@synod/state-space/internal';
-import { rejectEmptyJson } from '@synod/tla/internal';
-import {
-  encodeNative,
-  isMap,
-  type Trace,
-  type TraceEvent,
-  withExactMaps,
-} from '@synod/trace-validation/internal';
+import { encodeLine } from '@synod/tla/internal';
+import type { Trace, TraceEvent } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 
 export interface LoggedEvent {
@@ -40,10 +34,10 @@ export class EventTable {
     if (typeof action !== 'string') return 'log takes the name of an action';
     const source = { action, params, state };
     try {
-      const entry = this.#entry((state === undefined && flatKeys(action, params)) || serialize(source));
+      const entry = this.#entry((state === undefined && flatKeys(action, params)) || [serialize(source)]);
       if (entry.event !== undefined) return entry.event;
-      const [line] = serialize(source);
-      const parsed = withExactMaps(this.#parse(line).events[0] as TraceEvent, source);
+      const line = serialize(source);
+      const parsed = this.#parse(line).events[0] as TraceEvent;
       entry.event = { line, parsed: { ...parsed, place: {} } };
       return entry.event;
     } catch (error) {
@@ -78,17 +72,14 @@ export class EventTable {
   }
 }
 
-/** A Map has the same JSON as an object, but is compared in full, so `maps` marks the values that are Maps. */
-function serialize(source: object): readonly [line: string, maps: string] {
-  let maps = '';
-  const line = JSON.stringify(source, function (this: unknown, name, value: unknown) {
-    // JSON would omit the field, and an omitted field matches any value.
-    if (value === undefined ? this !== source : typeof value === 'function' || typeof value === 'symbol')
-      throw new TypeError(`"${name}" is ${value === undefined ? 'undefined' : `a ${typeof value}`}`);
-    maps += isMap(value) ? '1' : '0';
-    return rejectEmptyJson(encodeNative(value));
-  });
-  return [line, maps];
+function serialize(source: object): string {
+  const {
+    json,
+    dropped: [first],
+  } = encodeLine(source);
+  // An omitted field would match any value.
+  if (first !== undefined) throw new TypeError(`${first.path} is ${first.description}`);
+  return JSON.stringify(json);
 }
 
 /** The action, names and values of an event whose parameters are all named primitives; otherwise undefined. */

@@ -1,6 +1,7 @@
 // Converts between TLA+ values and the ordinary JavaScript values of a program.
 import type { Label } from '@synod/spec';
 import { key, mapping, nameOf, set, TlaSet, type TlaValue } from '@synod/tla';
+import { fieldsOf } from '@synod/tla/internal';
 import { getOrCreate } from './memoize.js';
 import { entriesOf } from './space/pattern.js';
 
@@ -99,9 +100,12 @@ export class ValueLayout {
         return value === null ? foreign('null') : this.#fromObject(value);
       case 'undefined':
         return foreign('undefined');
+      case 'symbol': {
+        const name = Symbol.keyFor(value);
+        return name === undefined ? foreign('[a symbol]') : this.fromNative(name);
+      }
       case 'function':
-      case 'symbol':
-        return foreign(`[a ${typeof value}]`);
+        return foreign('[a function]');
     }
   }
 
@@ -126,9 +130,7 @@ export class ValueLayout {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
       return foreign(`[an instance of ${value.constructor.name}]`);
-    return this.#fromEntries(
-      Object.entries(value).map(([name, item]) => [this.arguments.#fromKey(name), item]),
-    );
+    return this.#fromEntries(fieldsOf(value).map(([name, item]) => [this.arguments.#fromKey(name), item]));
   }
 
   #fromKey(name: string): TlaValue {
@@ -178,7 +180,7 @@ export interface NativeEvent {
 
 /** @param layout receives the values of the parameters */
 export function nativeEvents(
-  labels: readonly Label[],
+  labels: readonly Pick<Label, 'action' | 'parameters'>[],
   formalsOf: (action: string) => readonly string[] | undefined,
   layout: ValueLayout = new ValueLayout(),
 ): readonly NativeEvent[] {

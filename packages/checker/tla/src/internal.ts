@@ -5,7 +5,16 @@
  */
 
 export type { OptionKinds, OptionRule } from '@synod/options/internal';
-export { className, hidesState, rejectEmptyJson } from '@synod/options/internal';
+export {
+  className,
+  droppedPaths,
+  type Encoded,
+  encodeLine,
+  encodeNotedLine,
+  encodeObservation,
+  fieldsOf,
+  hidesState,
+} from '@synod/options/internal';
 export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
 export { excerptOf, maxSourceLineLength, withExcerpt, withSourceLine } from './error.js';
 export { checkOptions, rejectOptions } from './options.js';

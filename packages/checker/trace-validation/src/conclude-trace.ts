@@ -16,6 +16,7 @@ import {
   modelChecklist,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import { droppedChecks } from './dropped-values.js';
 import type { SafetyResult } from './invariants.js';
 import { earlierLoss, lossText } from './losses.js';
 import { unusedReason } from './record-counts.js';
@@ -50,6 +51,7 @@ export interface TraceEvidence {
   readonly safety?: SafetyResult | undefined;
   /** A message for each part of the trace that was skipped or not compared. */
   readonly uncompared?: readonly string[] | undefined;
+  readonly dropped?: Trace['header']['dropped'];
   /** Whether timestamps order the events, and not their lines. */
   readonly byTime?: boolean | undefined;
   /** Set if the trace may conform only because events within one millisecond were reordered. */
@@ -71,7 +73,7 @@ export const reportedVerdicts = {
 /** Decides the model's checks for one trace, and derives the verdict from them. */
 export function concludeTrace(
   match: MatchReport,
-  { space, safety: found, byTime, reordered, uncompared: [uncompared] = [] }: TraceEvidence = {},
+  { space, safety: found, byTime, reordered, dropped, uncompared: [uncompared] = [] }: TraceEvidence = {},
   { strict, invariants: enforce }: Enforcement = {},
 ): TraceReport {
   const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
@@ -91,6 +93,10 @@ export function concludeTrace(
     } as const;
     checklist.add(check);
     checklist.waive(check, 'coarse-times');
+  }
+  for (const check of isMatched ? droppedChecks({ dropped }) : []) {
+    checklist.add(check);
+    checklist.waive(check, 'dropped-value', check.reason);
   }
   const unused = recordUnused(checklist, match);
   const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);

@@ -17,6 +17,7 @@ export {
 } from './conclude-trace.js';
 export * from './core-internal.js';
 export { divergenceOf } from './divergence.js';
+export { droppedChecks } from './dropped-values.js';
 export { payloadJson } from './events.js';
 export {
   checkSafety,
@@ -28,7 +29,6 @@ export {
 export { lineOrderReason } from './line-order.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
-export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
 export { type EventOrder, orderEvents, orderWarnings } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';

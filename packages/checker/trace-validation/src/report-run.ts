@@ -138,7 +138,8 @@ export function reportRun(
     const reordered = outcome.conforms
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
-    const evidence = { space, safety, uncompared, reordered, byTime: trace.header.byTime };
+    const { byTime, dropped } = trace.header;
+    const evidence = { space, safety, uncompared, reordered, byTime, dropped };
     return { report: concludeTrace(found, evidence, options), result, evidence };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

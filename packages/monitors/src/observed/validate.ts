@@ -76,7 +76,8 @@ export async function validateObserved(
       ...(await verdictOf(run, attempt, context)),
       seconds: seconds(),
     };
-    const evidence = { uncompared: [...strictReasons({ leftOut: skippedLines }), ...uncompared] };
+    const dropped = run.streams.flatMap(({ header }) => header.dropped ?? []);
+    const evidence = { uncompared: [...strictReasons({ leftOut: skippedLines }), ...uncompared], dropped };
     const report = concludeTrace(match, evidence, options);
     if (report.verdict !== 'conforms') return report;
     return {

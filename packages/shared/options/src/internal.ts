@@ -6,4 +6,12 @@
 
 export * from './check.js';
 export { contentKey, type KeyRules } from './content-key.js';
-export { className, hasHiddenState, hidesState, isPlainObject, rejectEmptyJson } from './objects.js';
+export { droppedPaths, encodeNotedLine, withoutDroppedNote } from './dropped-note.js';
+export {
+  type Encoded,
+  encodeLine,
+  encodeObservation,
+  fieldsOf,
+  isMap,
+} from './encode-values.js';
+export { className, hasHiddenState, hidesState, isPlainObject } from './objects.js';

@@ -60,16 +60,3 @@ export function hidesState(prototype: object): boolean {
   }
   return hides;
 }
-
-/**
- * For a replacer of `JSON.stringify`. Returns its argument.
- *
- * @throws TypeError for an object that would be written as `{}`, whatever it contains
- */
-export function rejectEmptyJson(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || !hasHiddenState(value) || JSON.stringify(value) !== '{}')
-    return value;
-  throw new TypeError(
-    `cannot read the contents of an instance of ${className(value)}; pass plain data, or define toJSON`,
-  );
-}

@@ -1,12 +1,12 @@
 import { accessSync, closeSync, constants, openSync, readSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { namesOf } from '@synod/options';
+import { encodeLine } from '@synod/options/internal';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
 import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { recorder, type SlowFlush } from './recorder.js';
 import { type ResumedTrace, traceResumer } from './resume-trace.js';
 import { type FileSinkOptions, fileSink, rewriteAtomically, writeError } from './sink.js';
-import { traceJson } from './trace-json.js';
 
 export interface OpenRecorderOptions extends FileSinkOptions {
   /** The name of this process, in the trace and in vector clocks. */
@@ -41,8 +41,7 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
   rejectUnknownOptions(options, optionNames, 'openRecorder');
   const { process, header, onEvent = () => undefined, slow, sync = false } = options;
   const existing = readExisting(path, process, onEvent);
-  if (existing?.header !== undefined)
-    checkHeader(path, existing.header, JSON.parse(traceJson(header)) as RecordedHeader);
+  if (existing?.header !== undefined) checkHeader(path, existing.header, header);
   try {
     accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
     // Keep the complete lines (`kept` bytes), and drop a torn last line (`cut` bytes).
@@ -97,12 +96,15 @@ function readError(path: string, cause: unknown): RecorderError {
 }
 
 /** Rejects a trace with a different header. Only `meta` may differ. */
-function checkHeader(file: string, storedHeader: RecordedHeader, expected: RecordedHeader): void {
+function checkHeader(file: string, storedHeader: RecordedHeader, header: RecordedHeader): void {
+  const expected = encodeLine(header).json;
+  // Version 1.1.0 did not write model values.
+  const legacy = encodeLine(header, { dropsModelValues: true }).json;
   const fields = new Set([...Object.keys(storedHeader), ...Object.keys(expected)]);
   for (const field of fields) {
     if (field === 'meta' || field === 'order') continue;
     const [stored, current] = [canonical(storedHeader[field]), canonical(expected[field])];
-    if (stored === current) continue;
+    if (stored === current || stored === canonical(legacy[field])) continue;
     const message = `${formatLocation(file, 1)}: ${field}: the trace was started with ${abbreviate(stored)}, but the value is now ${abbreviate(current)}. Restore the original value, or use a new trace file.`;
     throw new RecorderError('other-header', message);
   }

@@ -1,7 +1,7 @@
 import { namesOf } from '@synod/options';
+import { encodeNotedLine, isMap } from '@synod/options/internal';
 import { RecorderError, rejectUnknownOptions } from './errors.js';
 import type { Sink } from './sink.js';
-import { isMap, traceJson } from './trace-json.js';
 import { createProcessClock, type VectorClock } from './vector-clock.js';
 
 /** An event as the application provides it (docs/reference/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
@@ -37,7 +37,8 @@ export interface Recorder {
   /** Whether recording is enabled. Check it first if an event is expensive to build. */
   readonly on: boolean;
   /**
-   * Records an event, which happens after everything recorded or received so far. The next `flush` writes it.
+   * Records an event, which happens after everything recorded or received so far. The next `flush` writes it. A value that
+   * the trace format cannot hold, such as `undefined`, is left out, and validation lists its path as not checked.
    *
    * @throws RecorderError if the event is empty or cannot be serialized as JSON
    */
@@ -120,7 +121,8 @@ export function recorder(options: RecorderOptions): Recorder {
   const processClock = createProcessClock(process, resume?.clock);
   const linePrefix = `{"process":${JSON.stringify(process)},"seq":`;
   let seq = resume?.seq ?? 0;
-  let pendingHeader = resume?.header === undefined ? `${traceJson({ ...header, order: 'clock' })}\n` : '';
+  let pendingHeader =
+    resume?.header === undefined ? `${JSON.stringify(encodeNotedLine({ ...header, order: 'clock' }))}\n` : '';
   let pendingLines = '';
   let gap: 'pending' | 'marked' | undefined;
   let failure: { readonly error: unknown } | undefined;
@@ -183,9 +185,8 @@ function serializeFields({ action, params, step, state, derived, meta }: Recorde
     throw new RecorderError('event', message);
   }
   try {
-    return traceJson({ action, params, step: step === false ? step : undefined, state, derived, meta }).slice(
-      1,
-    );
+    const line = { action, params, step: step === false ? step : undefined, state, derived, meta };
+    return JSON.stringify(encodeNotedLine(line)).slice(1);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new RecorderError('event', `cannot serialize the event as JSON: ${reason}.`, { cause });

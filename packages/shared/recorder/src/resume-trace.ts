@@ -1,4 +1,5 @@
 import { namesOf } from '@synod/options';
+import { withoutDroppedNote } from '@synod/options/internal';
 import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
 import type { RecordedHeader, ResumePoint, WrittenEvent } from './recorder.js';
 import { isVectorClock, type VectorClock } from './vector-clock.js';
@@ -70,7 +71,7 @@ export function traceResumer(
     process ??= event.process;
     checkPosition(event, { process, last }, location);
     last = event;
-    onEvent(event);
+    onEvent(withoutDroppedNote(event));
   };
   const lines = createLineSplitter(handleLine, (number, reason) =>
     corruptionError(formatLocation(file, number), reason),

@@ -32,9 +32,11 @@ export function createProcessClock(process: string, start: VectorClock = {}): Pr
   if (!isProcessName(process)) {
     throw new RecorderError('process', `invalid process name ${JSON.stringify(process)}.`);
   }
-  const latest = new Map(Object.entries(start));
+  // An object, because every event copies the clock, and copying a Map takes as long as serializing the event.
+  const latest: Record<string, number> = { ...start };
+  const timeOf = (name: string): number => (Object.hasOwn(latest, name) ? (latest[name] as number) : 0);
   return {
-    tick: () => void latest.set(process, (latest.get(process) ?? 0) + 1),
+    tick: () => void (latest[process] = timeOf(process) + 1),
     merge(clock) {
       if (!isVectorClock(clock)) {
         const message =
@@ -43,9 +45,9 @@ export function createProcessClock(process: string, start: VectorClock = {}): Pr
       }
       for (const name of Object.keys(clock)) {
         const count = clock[name] as number;
-        if (count > (latest.get(name) ?? 0)) latest.set(name, count);
+        if (count > timeOf(name)) latest[name] = count;
       }
     },
-    now: () => Object.fromEntries(latest),
+    now: () => ({ ...latest }),
   };
 }

@@ -73,7 +73,8 @@ export function checkRun(input: PaxosRun, options: PaxosOptions): TraceReport {
       ...(merged.violations.length === 0 ? { verdict: 'conforms' } : rejection(run, merged, options)),
       seconds: seconds(),
     };
-    const report = concludeTrace(match, { uncompared: [...strictReasons(trace), ...misordered] }, options);
+    const uncompared = [...strictReasons(trace), ...misordered];
+    const report = concludeTrace(match, { uncompared, dropped: trace.header.dropped }, options);
     if (report.verdict !== 'conforms') return report;
     return {
       ...report,

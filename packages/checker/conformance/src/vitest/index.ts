@@ -12,6 +12,7 @@ import type { FileReference } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import * as vitest from 'vitest';
+import { withFailureData } from './failure.js';
 import { toCover } from './to-cover.js';
 import { toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
@@ -60,8 +61,8 @@ if (!('onTestFinished' in vitest)) {
 }
 
 vitest.expect.extend({
-  toConformTo,
-  toCover,
+  toConformTo: withFailureData(toConformTo),
+  toCover: withFailureData(toCover),
   toTranscribe(received: Specification, module: FileReference, options?: TranscriptionOptions) {
     return toTranscribe(this, received, module, options);
   },

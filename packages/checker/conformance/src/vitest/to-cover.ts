@@ -11,7 +11,7 @@ import {
   type Thresholds,
   thresholdKinds,
 } from '@synod/model-testing/internal';
-import type { Model, Vocabulary } from '@synod/state-space/internal';
+import { type Model, type Vocabulary, withEvents } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import {
@@ -21,13 +21,8 @@ import {
   type Trace,
   validateTrace,
 } from '@synod/trace-validation/internal';
-import {
-  assertModel,
-  type MatcherResult,
-  type TraceInput,
-  validateInput,
-  withLocation,
-} from './trace-matchers.js';
+import { eventsToDivergence, type MatcherResult } from './failure.js';
+import { assertModel, type TraceInput, validateInput, withLocation } from './trace-matchers.js';
 
 /**
  * Asserts that conforming traces meet the coverage thresholds. A step counts as covered only if a trace definitely
@@ -56,10 +51,12 @@ export function toCover(
 function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
   const suite = coverageSuiteFor(model);
   for (const [index, input] of traces.entries()) {
-    const { report, validation } = validateInput(input, model, `traces[${index}]`);
+    const checked = validateInput(input, model, `traces[${index}]`);
+    const { report, validation } = checked;
     const divergence = divergenceText(report);
     // A diverging trace is an error even with `.not`, which asserts only that coverage is below the thresholds.
-    if (divergence !== undefined) throw new InputError('diverges', divergence);
+    if (divergence !== undefined)
+      throw withEvents(new InputError('diverges', divergence), eventsToDivergence(checked));
     // Only a parsed trace can be partitioned. Each of its instances counts as a trace.
     const validations =
       report.instances === undefined

@@ -7,7 +7,7 @@ import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import * as vitest from 'vitest';
-import type { MatcherResult } from './trace-matchers.js';
+import type { MatcherResult } from './failure.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
 interface Task {

@@ -3,21 +3,19 @@ import { printOnce, printUnchecked } from '@synod/model-testing/internal';
 import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
 import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
-import { checkOptions, rejectEmptyJson } from '@synod/tla/internal';
+import { checkOptions, encodeNotedLine } from '@synod/tla/internal';
 import { readBytesSync } from '@synod/tla/node';
 import {
   type CheckedTrace,
   checkTrace,
   decideTrace,
   divergenceText,
-  encodeNative,
-  observationWithExactMaps,
   searchOptionKinds,
   type Trace,
   type TraceReport,
-  withExactMaps,
 } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
+import { eventsToDivergence, type MatcherResult } from './failure.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions extends DenyOption {
@@ -28,11 +26,6 @@ export interface ConformOptions extends DenyOption {
   readonly invariants?: boolean | undefined;
   /** Throws if part of the trace was skipped or could not be compared, as `synod validate --strict` fails. */
   readonly strict?: boolean | undefined;
-}
-
-export interface MatcherResult {
-  readonly pass: boolean;
-  readonly message: () => string;
 }
 
 /**
@@ -52,10 +45,11 @@ export function toConformTo(
     'toConformTo',
   );
   assertModel(model, 'toConformTo');
-  const { report } = withLocation(() => {
+  const checked = withLocation(() => {
     const { name, trace } = readInput(received, model.spec, 'the trace');
     return decideTrace(trace, model, [name], options ?? {});
   });
+  const { report } = checked;
   warn(report);
   const { verdict, events, against, files, unchecked = [] } = report;
   if (verdict === 'conforms') printUnchecked(unchecked, against);
@@ -63,6 +57,7 @@ export function toConformTo(
   return {
     pass: verdict === 'conforms',
     message: () => divergenceText(report) ?? negatedMessage,
+    events: () => eventsToDivergence(checked),
   };
 }
 
@@ -98,7 +93,8 @@ export function withLocation<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (!(error instanceof InputError)) throw error;
+    // A divergence has its locations in the message already.
+    if (!(error instanceof InputError) || 'events' in error) throw error;
     // Do not pass the original error as `cause`: the test runner would print the message twice.
     throw new InputError(error.code, formatError(error), error.place);
   }
@@ -151,13 +147,11 @@ function readLines(lines: readonly TraceLine[], spec: string, fallbackName: stri
   const text = all.map((line, i) => `${lineText(line, hasHeader ? i : i - 1, fallbackName)}\n`).join('');
   try {
     const { header, events, warnings } = readExecutionSync(text, fallbackName);
+    // These events have no source location.
+    const dropped = header.dropped?.map((places) => new Map(Array.from(places.keys(), (path) => [path, {}])));
     return {
-      header: {
-        ...header,
-        init: observationWithExactMaps(header.init, hasHeader ? lines[0]?.['init'] : undefined),
-      },
-      // These events have no source location.
-      events: events.map((event, i) => ({ ...withExactMaps(event, all[i + 1]), place: {} })),
+      header: { ...header, dropped },
+      events: events.map((event) => ({ ...event, place: {} })),
       warnings,
     };
   } catch (error) {
@@ -169,17 +163,16 @@ function readLines(lines: readonly TraceLine[], spec: string, fallbackName: stri
 
 function lineText(line: TraceLine, index: number, fallbackName: string): string {
   try {
-    const text = JSON.stringify(line, (_, value: unknown) => encodeNative(value));
-    // `{}` is a wildcard. Only `meta` is not compared.
-    if (text.includes('{}'))
-      JSON.stringify({ ...line, meta: undefined }, (_, value: unknown) =>
-        rejectEmptyJson(encodeNative(value)),
-      );
-    return text;
+    // The reader reports a line that is not an object.
+    return JSON.stringify(isRecord(line) ? encodeNotedLine(line) : line);
   } catch (cause) {
     const message = `cannot serialize this value in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
     throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });
   }
+}
+
+function isRecord(line: unknown): boolean {
+  return typeof line === 'object' && line !== null && !Array.isArray(line);
 }
 
 function isLines(input: unknown): input is readonly TraceLine[] {

@@ -3,7 +3,7 @@ import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/s
 import type { ExtendedSpace, Model, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import type { Validation } from '@synod/trace-validation/internal';
+import { droppedChecks, type Validation } from '@synod/trace-validation/internal';
 import { encodeBits, hasBit } from './bit-set.js';
 import { addTraceCheck, addUnchecked, coverageChecklist } from './conclusion.js';
 import { graphDigest } from './graph-digest.js';
@@ -160,6 +160,7 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
     if (space !== listedSpace) addUnchecked(checklist, coverageChecklist(space).conclude().unchecked);
     listedSpace = space;
     if (uncompared.length > 0 || (trace.leftOut ?? []).length > 0) addUnchecked(checklist, [skipped]);
+    addUnchecked(checklist, droppedChecks(trace.header));
   }
 }
 

@@ -115,7 +115,7 @@ describe('driveBehaviours throws a one-line error', () => {
       /^observe\(\)\.sent\.a is undefined: /,
     );
     expect(await errorFor([1])).toMatch(/^observe\(\) must return an object/);
-    expect(await errorFor({ sent: cyclic })).toContain('is nested more than 500 levels deep');
+    expect(await errorFor({ sent: cyclic })).toContain('observe().sent[0] is circular');
     expect(await errorFor({ sant: 1 })).toMatch(
       /^observe\(\)\.sant: Mailbox has no variable sant \(did you mean sent\?\)/,
     );

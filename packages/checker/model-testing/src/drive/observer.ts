@@ -1,13 +1,11 @@
 import { differences, matches, type Pattern, type StateSpace } from '@synod/state-space/internal';
 import { InputError, type Json } from '@synod/tla';
+import { type Encoded, encodeObservation } from '@synod/tla/internal';
 import {
   Binder,
   type Check,
-  encodeNative,
   exactChecks,
   hasWildcard,
-  isMap,
-  observationWithExactMaps,
   readPattern,
   satisfiesChecks,
 } from '@synod/trace-validation/internal';
@@ -59,17 +57,15 @@ export function createObserver(space: StateSpace): Observer {
       for (const omitted of byState) if (omitted.length === fewest) log.record(omitted);
     },
     read(observed) {
-      const mapPaths: string[] = [];
-      const json = copyJson(observed, 'observe()', mapPaths);
+      const json = copyJson(observed);
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
         const message = 'observe() must return an object with the values of some or all variables.';
         throw new InputError('observe', message);
       }
-      // A Map has the same JSON as an object, but must match exactly, whereas an object may omit keys.
-      const cacheKey = JSON.stringify([json, mapPaths]);
+      const cacheKey = JSON.stringify(json);
       const cached = cache.get(cacheKey);
       if (cached !== undefined) return cached;
-      const observation = readObservation(binder, json as JsonValues, observed);
+      const observation = readObservation(binder, json as JsonValues);
       for (const variable of Object.keys(json)) variables.add(variable);
       if (cache.size >= maxCacheSize) cache.clear();
       cache.set(cacheKey, observation);
@@ -82,11 +78,10 @@ function shortest<T>(lists: readonly (readonly T[])[]): readonly T[] {
   return lists.toSorted((a, b) => a.length - b.length)[0] ?? [];
 }
 
-function readObservation(binder: Binder, json: JsonValues, source: unknown): Observation {
-  const partial = Object.entries(json).map(
-    ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
+function readObservation(binder: Binder, json: JsonValues): Observation {
+  const patterns = new Map(
+    Object.entries(json).map(([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const),
   );
-  const patterns = observationWithExactMaps(new Map(partial), source);
   const checks = binder.observation(patterns, {}, 'observe()');
   const text = (): string =>
     JSON.stringify(
@@ -109,39 +104,22 @@ function compareJson(a: Json, b: Json): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** A value nested more deeply than this is probably cyclic. */
-const maxDepth = 500;
-
-/**
- * Deep-copies an observation into the trace format, so that later mutation cannot affect it.
- *
- * @param field the path of `source`, for messages: `observe().votes`
- * @param mapPaths receives the path of each Map
- * @throws InputError for a value such as a Date, which would otherwise appear empty
- */
-function copyJson(source: unknown, field: string, mapPaths: string[], depth = 0): Json {
-  if (isMap(source)) mapPaths.push(field);
-  const value = encodeNative(source);
-  if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
-  if (typeof value === 'number') return value;
-  if (depth > maxDepth) throw invalidObservation(field, `is nested more than ${maxDepth} levels deep`);
-  if (Array.isArray(value))
-    return value.map((element, i) => copyJson(element, `${field}[${i}]`, mapPaths, depth + 1));
-  if (typeof value !== 'object')
-    throw invalidObservation(field, value === undefined ? 'is undefined' : `is a ${typeof value}`);
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
-    throw invalidObservation(field, `is a ${value.constructor.name}`);
+/** @throws InputError for a value such as a Date, which would otherwise appear empty */
+function copyJson(observed: unknown): unknown {
+  let encoded: Encoded;
+  try {
+    encoded = encodeObservation(observed, 'observe()', { dropsInstances: true });
+  } catch (error) {
+    throw invalidObservation((error as Error).message);
   }
-  // An undefined field of an object counts as unobserved. A Map must match exactly, so none of its entries is dropped.
-  const fields = Object.entries(value).filter(([, inner]) => inner !== undefined || isMap(source));
-  return Object.fromEntries(
-    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, mapPaths, depth + 1)]),
-  );
+  // An undefined field of an object counts as unobserved, and is listed as an omission.
+  const invalid = encoded.dropped.find(({ isUnsetField }) => !isUnsetField);
+  if (invalid !== undefined) throw invalidObservation(`${invalid.path} is ${invalid.description}`);
+  return encoded.json;
 }
 
-function invalidObservation(field: string, problem: string): InputError {
-  const message = `${field} ${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/reference/model-based-testing.md).`;
+function invalidObservation(problem: string): InputError {
+  const message = `${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/reference/model-based-testing.md).`;
   return new InputError('observe', message);
 }
 

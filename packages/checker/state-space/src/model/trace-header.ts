@@ -42,6 +42,11 @@ export interface TraceHeader {
     | undefined;
   /** Set if the events belong to several runs, one per key. */
   readonly partition?: Partition | undefined;
+  /**
+   * For each file, the first few paths at which the program passed a value that the trace could not hold, such as
+   * `undefined`. Complete once the events have been read.
+   */
+  readonly dropped?: readonly ReadonlyMap<string, Place>[] | undefined;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
   /** The location of a header with `midRun`, which means that earlier steps were not traced. It may be in any joined file. */

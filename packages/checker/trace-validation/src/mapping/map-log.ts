@@ -1,4 +1,5 @@
 import { type Chunks, InputError, type Json, type Place } from '@synod/tla';
+import { noteDropped } from '../dropped-values.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { type Line, rotatingLines } from '../read/split-lines.js';
 import type { TraceSource } from '../read/stream.js';
@@ -50,6 +51,8 @@ export interface MappedLog {
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. The array grows as lines are read. */
   readonly skippedLines: readonly SkippedLines[];
+  /** The dropped values of the events so far, if the recorder wrote the log. */
+  readonly dropped: ReadonlyMap<string, Place>;
   /** What became of the records that have been read so far. */
   records(): RecordCounts;
 }
@@ -65,6 +68,7 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
   const { layout = { format: undefined, decode: [], split: [] }, takesArrays: arraysAreRecords } = mapping;
   const reader = new RecordReader(layout, arraysAreRecords, mapping.rules);
   const totals = new LogTotals();
+  const dropped = new Map<string, Place>();
   const files = [...(source.archives ?? []), source];
   const tallies = files.map(({ file }) => new LogTally(mapping, file, totals));
   const log = { mapping, file: source.file, counts: source.counts ?? new Map<string, number>(), clocks };
@@ -77,7 +81,9 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
         tallies.push(tally);
       }
       const line = account(record, text, log, tally);
-      if (line !== undefined) yield line;
+      if (line === undefined) continue;
+      noteDropped(dropped, record.json, record.place);
+      yield line;
     }
   }
   function* mapped(lines: Iterable<Line>): Generator<MappedLine> {
@@ -101,6 +107,7 @@ export function mapLog(mapping: Mapping, source: LogSource, clocks?: ClockTally)
     batches: batches(),
     warnings,
     skippedLines: totals.skippedLines,
+    dropped,
     records,
   };
 }

@@ -25,7 +25,13 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
   const { header, clocks } = headerOf(mapping);
   const log = mapLog(mapping, source, clocks);
   const events = await readEvents(mapping, source, log.batches);
-  const trace = { header, events, warnings: log.warnings, leftOut: log.skippedLines, records: log.records() };
+  const trace = {
+    header: { ...header, dropped: [log.dropped] },
+    events,
+    warnings: log.warnings,
+    leftOut: log.skippedLines,
+    records: log.records(),
+  };
   return source.part === true ? trace : narrowOrder(trace);
 }
 
@@ -52,7 +58,7 @@ export function streamMappedBatches(mapping: Mapping, source: LogSource): Batche
     reader.finish();
   }
   return {
-    header,
+    header: { ...header, dropped: [log.dropped] },
     warnings,
     leftOut: skippedLines,
     events: events(),

@@ -34,6 +34,7 @@ interface Listed {
 /** What the report of a log takes from the log itself. */
 export interface LogFacts extends Pick<Trace, 'warnings' | 'leftOut'> {
   readonly fields: Omit<MatchReport, 'verdict' | 'matched' | 'warnings'>;
+  readonly dropped: TraceEvidence['dropped'];
   readonly instances: number;
   readonly unfinished: number | undefined;
   /** Why the log was not read to its end. */
@@ -119,6 +120,7 @@ export class Summary {
       .toSorted((a, b) => Number(b.status === 'violated') - Number(a.status === 'violated'));
     const evidence = {
       space: this.#space,
+      dropped: log.dropped,
       reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },
       uncompared: [...strictReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],

@@ -212,6 +212,7 @@ export class InstanceValidator {
         fields,
         warnings: log.warnings,
         leftOut: log.leftOut,
+        dropped: log.header.dropped,
         instances: this.instances,
         unfinished: this.#finished.size === 0 ? undefined : open.length,
         stop: stop && { error: stop, reason: formatError(stop) },

@@ -72,6 +72,7 @@ export function joinLogs(traces: readonly Trace[]): Omit<Trace, 'events'> {
       ...joinLoggedClocks(traces),
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
+      dropped: traces.flatMap(({ header }) => header.dropped ?? []),
       ...(gap && { gap }),
       ...(repeatable.length > 0 && { repeatable }),
       hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],

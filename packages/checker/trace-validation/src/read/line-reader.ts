@@ -1,5 +1,6 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
+import { noteDropped } from '../dropped-values.js';
 import { checkOrder } from '../order.js';
 import { createPatternReader, type PatternReader } from '../pattern/read.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
@@ -25,6 +26,7 @@ export class TraceLineReader {
   readonly warnings: string[] = [];
   /** The skipped lines that may have been meant as events. */
   readonly leftOut: SkippedLines[] = [];
+  readonly #dropped = new Map<string, Place>();
   readonly #file: string;
   readonly #isPart: boolean;
   readonly #scanner = new JsonValueScanner({
@@ -88,12 +90,13 @@ export class TraceLineReader {
       if (item.json === undefined) this.#skipLine(item);
       else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
       else if (this.header === undefined) {
-        this.header = readHeader(item.json, this.#patternReader, item.place);
+        this.header = { ...readHeader(item.json, this.#patternReader, item.place), dropped: [this.#dropped] };
         this.#headerText = withoutMeta(item.json);
         if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
       } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
         events.push(this.#event(item.json, item.place, this.header));
       this.#isRotated = false;
+      noteDropped(this.#dropped, item.json, item.place);
     }
     return events;
   }

@@ -34,6 +34,7 @@ describe('a trace', () => {
     const { header, warnings } = await read(minimalHeader, step);
     expect(header).toEqual({
       format: 'synod',
+      dropped: [new Map()],
       spec: 'Paxos',
       constants: new Map(),
       model: undefined,

@@ -1,4 +1,10 @@
-import { didYouMean, getOrCreate, matches, type Pattern } from '@synod/state-space/core/internal';
+import {
+  ArrayStartGuard,
+  didYouMean,
+  getOrCreate,
+  matches,
+  type Pattern,
+} from '@synod/state-space/core/internal';
 import type {
   ActionSignature,
   CoarseLabels,
@@ -75,6 +81,7 @@ export class Binder {
   readonly #readers: readonly Check['read'][];
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
+  readonly #arrays = new ArrayStartGuard();
 
   /** @param wildcardLabels labels that match any action */
   constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, wildcardLabels?: ReadonlySet<string>) {
@@ -104,7 +111,8 @@ export class Binder {
     const { state, derived, place } = event;
     const question = this.#query(event);
     const checks = this.observation(state, place) as Check[];
-    for (const [name, pattern] of derived) checks.push(...this.#derived(name, pattern, place));
+    for (const [name, pattern] of derived)
+      checks.push(...this.#derived(name, this.#arrays.watch(pattern, name, place), place));
     const after = this.#space.variables.map((name) => state.get(name));
     const steps = {
       action: question?.action,
@@ -181,12 +189,13 @@ export class Binder {
   observation(observation: Observation, place: TraceEvent['place'], field = 'state'): readonly Check[] {
     const { variables } = this.#space;
     const checks: Check[] = [];
-    observation.forEach((pattern, name) => {
+    observation.forEach((logged, name) => {
       const index = variables.indexOf(name);
       if (index < 0) {
         const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
         throw new InputError('unknown-variable', message, place);
       }
+      const pattern = this.#arrays.watch(logged, name, place);
       checks.push({ name, pattern, read: this.#readers[index] as Check['read'], source: index });
     });
     return checks;
@@ -233,7 +242,10 @@ export class Binder {
     this.#assertLabelled(action, 'action', place);
     const [name, signature] = this.#requireAction(action, 'action', place);
     const patterns = parameters === undefined ? [] : this.#parameters(name, signature, parameters, place);
-    return { action: name, parameters: patterns, or: this.#wildcardLabels };
+    const watched = patterns.map(
+      (pattern, i) => pattern && this.#arrays.watch(pattern, `parameter ${i + 1} of ${name}`, place),
+    );
+    return { action: name, parameters: watched, or: this.#wildcardLabels };
   }
 
   /** Throws if the graph has no action labels: a failed lookup by action would be inconclusive, not a divergence. */
@@ -319,20 +331,7 @@ function lastPart(operator: string): string {
 }
 
 function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
-  return Array.from(values, ([name, pattern]) => [name, patternKey(pattern)]);
-}
-
-function patternKey(pattern: Pattern): unknown {
-  return [shapeOf(pattern), pattern.json];
-}
-
-/**
- * Distinguishes patterns with the same JSON: a JavaScript Map is compared in full, but serializes like a partial
- * observation of a function.
- */
-function shapeOf(pattern: Pattern): unknown {
-  if (pattern.type === 'at') return pattern.entries.map((entry) => shapeOf(entry.pattern));
-  return pattern.type === 'contains' ? pattern.elements.map(shapeOf) : pattern.type;
+  return Array.from(values, ([name, pattern]) => [name, pattern.json]);
 }
 
 /**
@@ -347,7 +346,7 @@ function qualifyOperator(name: string, operators: readonly string[]): string | u
 
 function kindKey({ action, parameters, step, state, derived }: BoundEvent): string {
   const parameterKeys =
-    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(patternKey);
+    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
   return JSON.stringify([
     action ?? step,
     parameters?.by,

@@ -1,6 +1,7 @@
 import { TupleTable } from '@synod/spec';
 import type { Observation, Pattern } from '@synod/state-space/internal';
 import { ByteMemo, type ByteSpan, hashBytes, type Json, type Place } from '@synod/tla';
+import { droppedPaths } from '@synod/tla/internal';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
 import { entryOverhead } from '../bounded-cache.js';
@@ -99,7 +100,7 @@ export class FastEventParser {
       );
       if (this.seq < 0) return -1;
     }
-    if ((starts[fieldIndex.meta] as number) >= 0 && !this.#isJson(bytes, fieldIndex.meta)) return -1;
+    if ((starts[fieldIndex.meta] as number) >= 0 && !this.#isIgnorable(bytes, fieldIndex.meta)) return -1;
     const state = this.#observation(fieldIndex.state, bytes);
     const derived = this.#observation(fieldIndex.derived, bytes);
     if (state < -1 || derived < -1) return -1;
@@ -108,7 +109,7 @@ export class FastEventParser {
     const step = starts[fieldIndex.step] as number;
     if (step < 0) return this.#payloadId(action, params, state, derived);
     // The only JSON value that starts with "f" is false.
-    const isValid = action < 0 && bytes[step] === 102 && this.#isJson(bytes, fieldIndex.step);
+    const isValid = action < 0 && bytes[step] === 102 && this.#isIgnorable(bytes, fieldIndex.step);
     return isValid ? this.#payloadId(noStep, params, state, derived) : -1;
   }
 
@@ -247,11 +248,11 @@ export class FastEventParser {
     }
   }
 
-  #isJson(bytes: Uint8Array, field: number): boolean {
+  /** Whether a field is JSON, without a note of dropped values for the full parser to collect. */
+  #isIgnorable(bytes: Uint8Array, field: number): boolean {
     const text = bytes.subarray(this.#fields.starts[field], (this.#fields.spans[field] as ByteSpan).end);
     try {
-      JSON.parse(this.#decoder.decode(text));
-      return true;
+      return droppedPaths(JSON.parse(this.#decoder.decode(text))).length === 0;
     } catch {
       return false;
     }

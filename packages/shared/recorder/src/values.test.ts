@@ -1,6 +1,14 @@
-import { expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { encodeNotedLine } from '@synod/options/internal';
+import { expect, it, onTestFinished } from 'vitest';
+import { openRecorder } from './open-recorder.js';
 import { recorder } from './recorder.js';
-import { traceJson } from './trace-json.js';
+import { resumeTrace } from './resume-trace.js';
+import { memorySink } from './sink.js';
+
+const traceJson = (line: object): string => JSON.stringify(encodeNotedLine(line));
 
 it('records Sets, Maps and bigints by content, at any depth', () => {
   let text = '';
@@ -75,4 +83,43 @@ it('rejects an object that would be recorded as a wildcard, except in meta', () 
   }
   expect(() => traceJson({ state: { votes: new Map([['a', new Votes()]]) } })).toThrow('instance of Votes');
   expect(traceJson({ state: { votes: {} }, meta: new Votes() })).toBe('{"state":{"votes":{}},"meta":{}}');
+});
+
+it('notes each dropped value with its path, except in meta', () => {
+  const line = {
+    params: { who: undefined, ok: Symbol.for('ann') },
+    state: { x: { f: () => 1 }, y: new Map([[1, Symbol('s')]]), z: [undefined] },
+    meta: { own: undefined },
+  };
+  expect(JSON.parse(traceJson(line))).toEqual({
+    params: { ok: 'ann' },
+    state: { x: {}, y: { '#exact': { '#map': [[1, null]] } }, z: [null] },
+    meta: { '#meta': {}, '#dropped': ['params.who', 'state.x.f', 'state.y[1]', 'state.z[0]'] },
+  });
+});
+
+it.each([[undefined], [null], ['text'], [[1]], [{}], [{ id: 7 }]])(
+  'returns the meta %j to a program that resumes',
+  (meta) => {
+    const sink = memorySink();
+    const trace = recorder({ process: 'p', header: { trace: 1, spec: 'S' }, sink });
+    trace.record({ action: 'A', params: { who: undefined }, meta });
+    trace.flush();
+    expect(sink.text).toContain('"#dropped":["params.who"]');
+    expect(resumeTrace(Buffer.from(sink.text)).events[0]?.meta).toEqual(meta);
+  },
+);
+
+it('resumes a trace whose header was written without its model values', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const file = join(dir, 'p.ndjson');
+  writeFileSync(file, '{"trace":1,"spec":"S","constants":{"N":1},"order":"clock"}\n');
+  const open = (N: number): unknown =>
+    openRecorder(file, {
+      process: 'p',
+      header: { trace: 1, spec: 'S', constants: { N, Nil: Symbol.for('Nil') } },
+    });
+  expect(() => open(1)).not.toThrow();
+  expect(() => open(2)).toThrow('constants');
 });
