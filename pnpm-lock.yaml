@@ -1155,6 +1155,12 @@ importers:
       '@hpcc-js/wasm-graphviz':
         specifier: 1.29.2
         version: 1.29.2
+      '@synod/recorder':
+        specifier: workspace:*
+        version: link:../../packages/shared/recorder
+      '@synod/schedules':
+        specifier: workspace:*
+        version: link:../../packages/checker/schedules
       '@synod/testing':
         specifier: workspace:*
         version: link:../../packages/shared/testing

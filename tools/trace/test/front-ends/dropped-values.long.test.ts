@@ -1,0 +1,99 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
+import { modelValue } from '@synod/tla';
+import { validateTraces } from '@synod/validate';
+import { expect, it } from 'vitest';
+import { synod } from '../synod.js';
+import { record, writeModule } from './runners.js';
+
+/** Only `a` may unlock the door. */
+const door = (): string =>
+  writeModule(`VARIABLE door
+Init == door = "locked"
+Unlock(who) == who = a /\\ door = "locked" /\\ door' = "open"
+Lock(who) == door = "open" /\\ door' = "locked"
+Next == \\E who \\in {a, b} : Unlock(who) \\/ Lock(who)`);
+
+const unlock = (params: object): string =>
+  record({ init: {}, steps: [{ action: 'Unlock', params, state: { door: 'open' } }] });
+
+async function listed(files: readonly string[], options: object = {}): Promise<readonly string[]> {
+  const { verdict, unchecked } = await validateTraces(files, { spec: door(), strict: true, ...options });
+  expect(verdict).toBe('conforms');
+  return unchecked.filter(({ waiver }) => waiver === 'dropped-value').map(({ name }) => name);
+}
+
+it.each([
+  ['a', 0],
+  ['b', 1],
+  [modelValue('a'), 0],
+  [modelValue('b'), 1],
+])('compares the recorded parameter %s', async (who, status) => {
+  expect((await synod(['validate', unlock({ who }), '--spec', door(), '--strict'])).status).toBe(status);
+});
+
+it.each([['validate', '--strict', '--invariants'], ['validate', '--engine', 'tlc'], ['coverage']])(
+  'lists an undefined parameter, but not an omitted one: %s %s',
+  async (command, ...options) => {
+    const run = (params: object, ...more: string[]) =>
+      synod([command, unlock(params), '--spec', door(), ...options, ...more]);
+    const { status, stdout, stderr } = await run({ who: undefined });
+    expect(status).toBe(0);
+    expect(stdout + stderr).toMatch(/not checked: the value of params\.who: .*run\.ndjson:2/s);
+    expect((await run({ who: undefined }, '--deny', 'dropped-value')).status).toBe(2);
+    expect((await run({}, '--deny', 'dropped-value')).status).toBe(0);
+  },
+);
+
+it('lists a value of init', async () => {
+  const file = record({ init: { door: undefined }, steps: [{ action: 'Unlock', state: {} }] });
+  expect(await listed([file])).toEqual(['the value of init.door']);
+});
+
+const note = (path: string): object => ({ '#dropped': [path] });
+const cycle = (i: number): string => (i % 2 === 0 ? 'Unlock' : 'Lock');
+
+function writeLines(lines: readonly object[]): string {
+  return join(
+    writeFiles({ 'run.ndjson': lines.map((line) => `${JSON.stringify(line)}\n`).join('') }),
+    'run.ndjson',
+  );
+}
+
+it.each(['total', 'clock'])('lists only the first paths of a long trace in %s order', async (order) => {
+  const events = Array.from({ length: 30_000 }, (_, i) => ({
+    action: cycle(i),
+    ...(order === 'clock' && { process: 'p', seq: i, clock: { p: i + 1 } }),
+    ...(i >= 15_000 && i < 16_000 && { meta: note(`state.door.${i}`) }),
+  }));
+  const names = await listed([writeLines([{ trace: 1, spec: 'Subject', order }, ...events])]);
+  expect(names).toHaveLength(11);
+  expect([names[0], names[10]]).toEqual(['the value of state.door.15000', 'further dropped values']);
+});
+
+it('lists the paths of every process of a run', async () => {
+  const files = ['p', 'q'].map((process, i) =>
+    writeLines([
+      { trace: 1, spec: 'Subject', order: 'clock' },
+      { action: cycle(i), process, seq: 0, clock: { p: 1, q: i }, meta: note(`state.${process}`) },
+    ]),
+  );
+  expect(await listed(files, { together: true })).toEqual(['the value of state.p', 'the value of state.q']);
+});
+
+it('lists the paths of a partitioned log', async () => {
+  const mapping = { map: 1, spec: 'Subject', partitionBy: '$.id', lines: [{ action: '$.action' }] };
+  const map = join(writeFiles({ 'map.json': JSON.stringify(mapping) }), 'map.json');
+  const log = writeLines(
+    [1, 2, 3].map((id) => ({ id, action: 'Unlock', meta: id === 3 ? note('params.who') : {} })),
+  );
+  expect(await listed([log], { map })).toEqual(['the value of params.who']);
+});
+
+it('lists the paths of a followed trace', async () => {
+  const input = readFileSync(unlock({ who: undefined }), 'utf8');
+  const { status, stdout, stderr } = await synod(['validate', '-', '--follow', '--spec', door()], { input });
+  expect(status).toBe(0);
+  expect(stdout + stderr).toContain('the value of params.who');
+});
