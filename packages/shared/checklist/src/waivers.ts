@@ -56,7 +56,7 @@ export const waivers = {
   /** `drive`, `assertEquivalent`: The program was not shown to reject a step that no state enables. */
   'no-transition': 'no transition of the model has this action',
   /** All that take `events`: These steps of Next belong to none of the [named events](events-and-values.md#naming-the-events), so the model omits them. */
-  'unnamed-steps': 'they belong to none of the named events',
+  'unnamed-steps': 'they belong to none of the named events, so the model omits them',
   /**
    * All that take `events`: A guard reads a parameter that [the event lacks](events-and-values.md#what-is-listed), so a program that
    * ignores the guard would pass.

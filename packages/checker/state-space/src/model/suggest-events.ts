@@ -37,6 +37,8 @@ interface Witness {
 
 type Event = CallPath['event'];
 
+type EventSource = Pick<SpaceChecks, 'modules' | 'config' | 'events'>;
+
 const [maxStates, maxWitnessesPerPath] = [20_000, 8];
 
 /** A suggestion must not hold up the report of a real bug. */
@@ -49,7 +51,7 @@ const maxTrialTimeMs = 10_000;
  * @returns the option `events`; undefined unless the program follows other events than it was given
  */
 export async function suggestEvents(
-  checks: SpaceChecks | undefined,
+  checks: EventSource | undefined,
   naming: Exclude<Naming, readonly string[]>,
   failed: string,
   trial: Trial,
@@ -75,7 +77,7 @@ export const otherEventsText =
 
 /** The option `events` that adds the names to an action, or all of its choices. Undefined if that changes nothing. */
 export function eventsWithChoices(
-  checks: SpaceChecks | undefined,
+  checks: EventSource | undefined,
   action: string,
   names?: readonly string[],
 ): readonly string[] | undefined {
@@ -93,7 +95,7 @@ export function eventsWithChoices(
 }
 
 function callPathModel(
-  checks: SpaceChecks | undefined,
+  checks: EventSource | undefined,
   naming: Exclude<Naming, readonly string[]>,
 ): { readonly paths: readonly CallPath[]; readonly explore: () => StateGraph | undefined } | undefined {
   const plain = checks?.events?.lowered();

@@ -2,7 +2,15 @@
 
 import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
 import type { Label } from '@synod/spec';
-import { constraintNames, interruptible, type NativeEvent, noColours } from '@synod/state-space/internal';
+import {
+  constraintNames,
+  interruptible,
+  type NativeEvent,
+  noColours,
+  waiveDroppedGuards,
+  waiveUnnamedSteps,
+  withEvents,
+} from '@synod/state-space/internal';
 import {
   describeGrowth,
   type FileReference,
@@ -16,6 +24,7 @@ import { exploredChecklist, graphComparison } from '../checklist.js';
 import type { Divergence } from '../divergence.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { differenceText, tlcSideNames } from '../explain/format.js';
+import { eventAdvice } from './event-advice.js';
 import type { Explored, Failure } from './explain.js';
 import { firstDifference } from './first-difference.js';
 import { acceptedOutsideRanges } from './outside-ranges.js';
@@ -83,7 +92,14 @@ async function compare(
   };
   const isRefinement = options.mode === 'refinement';
   const { difference, doubtful } = firstDifference(explored, isRefinement);
-  if (difference === undefined && search.failure !== undefined) throw search.failure;
+  const advice = await eventAdvice(explored, difference ?? search.failure ?? { events: [] }, expired);
+  if (difference === undefined && search.failure !== undefined) {
+    const { code, message, cause, events } = search.failure;
+    throw withEvents(
+      new InputError(code, message + advice, {}, cause === undefined ? {} : { cause }),
+      events,
+    );
+  }
   let untaken: readonly UntakenSteps[] = [];
   checklist.add(graphComparison);
   if (difference !== undefined) checklist.fail(graphComparison);
@@ -106,7 +122,10 @@ async function compare(
     untaken,
     unchecked: conclusion.unchecked,
   };
-  const failures = [...(await modelFailures(reference)), ...(difference === undefined ? [] : [difference])];
+  const failures = [
+    ...(await modelFailures(reference)),
+    ...(difference === undefined ? [] : [{ ...difference, text: difference.text + advice }]),
+  ];
   const events = (difference ?? failures.find((failure) => failure.events.length > 0))?.events ?? [];
   return { conclusion, report, failures: failures.map(({ text }) => text), events };
 }
@@ -175,6 +194,8 @@ function decideExport(checklist: Checklist, { tlc, compiled: { graph } }: Refere
 
 function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
+  waiveUnnamedSteps(checklist, { checks: spec });
+  waiveDroppedGuards(checklist, { checks: spec }, 'no-helpers');
   for (const name of graph.hidden) waive(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
     waive(checklist, name, 'uncompared-action', reason);

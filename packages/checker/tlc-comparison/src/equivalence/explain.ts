@@ -31,6 +31,8 @@ export interface Explored {
 export interface Failure {
   readonly text: string;
   readonly events: readonly NativeEvent[];
+  /** Set if the last event must have several results, which the program cannot return. */
+  readonly ambiguous?: { readonly label: string; readonly results: number };
 }
 
 /** @param state its ID in the graph that has it */
@@ -56,7 +58,11 @@ export function explainInitial(explored: Explored, { onlyIn, state }: Omit<StepD
 }
 
 /** @throws InputError if the step is not repeatable */
-export function explainStep(explored: Explored, { onlyIn, state, step }: StepDifference): Failure {
+export function explainStep(
+  explored: Explored,
+  { onlyIn, state, step }: StepDifference,
+  isRefinement: boolean,
+): Failure {
   const { reference, search, runner, projection } = explored;
   const viewOf = (id: number): number => projection.views[id] as number;
   const graph = onlyIn === 'expected' ? reference.graph : projection.graph;
@@ -99,13 +105,31 @@ export function explainStep(explored: Explored, { onlyIn, state, step }: StepDif
           explainAction(reference, evaluator, labelled, before, { ...after, ...view }),
           reference.graph.hidden.map((name) => `${name}'`),
         ),
-      onlyIn === 'actual'
-        ? `${label} itself allows this step, but a range or a guard around it in Next does not.`
-        : undefined,
+      onlyIn === 'actual' ? allowedElsewhereText(reference, labelled) : undefined,
     ),
     ...unknownEventLines(explored, action),
   ];
-  return { text: lines.join('\n'), events: [...events, event] };
+  const results = requiredResults(reference, from, labelId);
+  const isAmbiguous = results > 1 && runner.isDeterministic && !isRefinement;
+  return {
+    text: lines.join('\n'),
+    events: [...events, event],
+    ...(isAmbiguous && { ambiguous: { label, results } }),
+  };
+}
+
+function requiredResults({ graph }: Reference, node: number, label: number): number {
+  let count = 0;
+  for (let step = graph.offsets[node] as number; step < (graph.offsets[node + 1] as number); step++)
+    if (graph.stepLabels[step] === label && !graph.isOptional(step)) count++;
+  return count;
+}
+
+/** Explains a step that satisfies the action's definition, but that the model lacks. */
+function allowedElsewhereText({ spec }: Reference, { key: label, action, parameters }: Label): string {
+  return parameters.length > (spec.formulas.actions.get(action)?.length ?? Infinity)
+    ? `${action} allows this step, but not with the choices of ${label}.`
+    : `${label} itself allows this step, but a range or a guard around it in Next does not.`;
 }
 
 function explainAction(
@@ -115,8 +139,11 @@ function explainAction(
   before: StateValues,
   after: StateValues,
 ): Explanation {
-  const explanation = evaluator.explainStep(action, parameters, before, after);
-  const { nextName } = spec.formulas;
+  const { actions, nextName } = spec.formulas;
+  // The option `events` may have added choices, which the explanation makes itself.
+  const own =
+    spec.config.events === undefined ? parameters : parameters.slice(0, actions.get(action)?.length);
+  const explanation = evaluator.explainStep(action, own, before, after);
   // The guard may be in Next, around the action. With parameters, Next would be explained for other values.
   return explanation.holds && nextName !== undefined && parameters.length === 0
     ? evaluator.explainStep(nextName, [], before, after)

@@ -34,7 +34,7 @@ export function firstDifference(
     return { difference: { text: explainInitial(explored, wrongStart), events: [] }, doubtful };
   // A wrong step is also a missing one, but only its own target has a false conjunct.
   const step = steps.find(({ onlyIn }) => onlyIn === 'actual') ?? steps[0];
-  return { difference: step && explainStep(explored, step), doubtful };
+  return { difference: step && explainStep(explored, step, isRefinement), doubtful };
 }
 
 /** A stuttering step on one side matches a disabled step on the other. A refinement may also stutter or omit any step. */

@@ -1,6 +1,11 @@
 // The model that a program is compared with: its state graph, its own checks, and the events to send.
 import { type Engine, lower, withSearchEngine } from '@synod/compiler';
-import { compileLowered, forEachSuccessor, withEventLabels } from '@synod/compiler/internal';
+import {
+  type ConfigWithEvents,
+  compileLowered,
+  forEachSuccessor,
+  withEventLabels,
+} from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import {
   eventLabelsOfNext,
@@ -27,7 +32,7 @@ import type { EquivalenceOptions } from './program.js';
 import { checkHiddenVariables, type VisibleGraph, visibleGraph } from './visible-graph.js';
 
 export interface Reference {
-  readonly spec: OpenedModule & { readonly config: Config };
+  readonly spec: OpenedModule & { readonly config: ConfigWithEvents };
   readonly engine: Engine;
   readonly compiled: EvaluatedResult;
   /** The graph that the program must have: that of `compiled`, without the hidden variables. */
@@ -47,9 +52,9 @@ export async function openReference(
   settings: ModelSettings,
   options: EquivalenceOptions,
 ): Promise<Reference> {
-  const { library, expired } = settings;
+  const { library, expired, events: named } = settings;
   const cfg = settings.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(settings.cfg);
-  const opened = await openModule(file, cfg, library, undefined, expired);
+  const opened = await openModule(file, cfg, library, undefined, expired, named);
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
   const model = interruptible(expired, () => exploreModel(file, spec, settings, options));
@@ -81,7 +86,8 @@ function exploreModel(
   const { engine, lowered, instances } = compileWithRefinements(
     { modules, root, config, labels: true },
     refines.map((name) => ({ name })),
-    (model) => compileLowered(withEventLabels(lower(model.modules, root, model.config)), model),
+    (model) =>
+      compileLowered(withEventLabels(lower(model.modules, root, model.config), config.events), model),
   );
   checkHiddenVariables(hidden, engine.variables);
   const compiled = evaluateChecks({ engine, lowered, spec }, () => {
@@ -117,17 +123,17 @@ export function excludedSteps(
 function assertBounded(opened: OpenedEngine): void {
   const growth = growthOf(opened);
   if (growth?.hasGrowingCollection !== true) return;
-  const message = `${opened.file} seems to have infinitely many states, because ${growth.variable} keeps growing. Bound it with a CONSTRAINT, or set "limit" to search anyway.`;
+  const message = `${opened.file} seems to have infinitely many states, because ${growth.variable} keeps growing. Bound it with a CONSTRAINT, or set "maxStates" to search anyway.`;
   throw new InputError('limit', message);
 }
 
-/** The same graph, labelled as an export is: with helpers in place of the events that call them. */
+/** The graph that an export has: with every step, and with helpers in place of the events that call them. */
 function withExportLabels(
-  { modules, root, config }: Reference['spec'],
+  { modules, root, config: { events, ...config } }: Reference['spec'],
   compiled: EvaluatedResult,
 ): Pick<EvaluatedResult, 'graph' | 'expanded'> {
   const lowered = lower(modules, root, config);
-  if (withEventLabels(lowered) === lowered) return compiled;
+  if (events === undefined && withEventLabels(lowered) === lowered) return compiled;
   return withSearchEngine(
     compileLowered(lowered, { modules, root, config, labels: true }).engine,
     stepGraphOf,

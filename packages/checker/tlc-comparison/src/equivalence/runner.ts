@@ -38,6 +38,11 @@ export class ProgramRunner {
     this.#next = (program as Required<typeof program>)[this.#name].bind(program);
   }
 
+  /** Whether the program has one result for each event. */
+  get isDeterministic(): boolean {
+    return this.#name === 'reduce';
+  }
+
   initialStates(): readonly Observed[] {
     const { initial, initialStates = [initial] } = this.#program;
     return this.#observeAll(initialStates);

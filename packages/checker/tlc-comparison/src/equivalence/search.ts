@@ -1,6 +1,6 @@
 // Explores a program's own state graph breadth first, by sending every event in every state.
 import { IntList } from '@synod/spec';
-import { type NativeEvent, withEvents } from '@synod/state-space/internal';
+import { type AssertionFailure, type NativeEvent, withEvents } from '@synod/state-space/internal';
 import { eventLines, type Identity, ProgramStates } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import type { ProjectedGraph } from '../compare-graphs.js';
@@ -24,7 +24,7 @@ export class ProgramSearch {
   readonly found: ProgramStates<Observed | StateAtNode>;
   readonly index: ViewIndex;
   /** The error with which the program ended the search. An earlier difference may be its cause. */
-  failure: InputError | undefined;
+  failure: AssertionFailure | undefined;
 
   readonly #reference: Reference;
   readonly #runner: ProgramRunner;
@@ -92,7 +92,7 @@ export class ProgramSearch {
         this.#expand(next.id, 'node' in next.state ? next.state.observed : next.state);
       } catch (error) {
         if (!(error instanceof InputError) || error.code !== 'program-failed') throw error;
-        this.failure = error;
+        this.failure = error as InputError & AssertionFailure;
         break;
       }
       expanded++;
