@@ -39,7 +39,7 @@ export async function openTlcChecks(
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
   const opened = await openModule(spec, cfg, library, undefined, search.expired);
-  const { modules, config, formulas } = opened;
+  const { modules, config, events, formulas } = opened;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(() => openSpecification({ spec, cfg, library, expired: search.expired }));
   /** Returns the result of the compiled specification, or why there is none. */
@@ -53,7 +53,14 @@ export async function openTlcChecks(
   };
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
-    checks: { modules, root: module, config, assumptions: [], ignoredConjuncts: formulas.ignoredConjuncts },
+    checks: {
+      modules,
+      root: module,
+      config,
+      events,
+      assumptions: [],
+      ignoredConjuncts: formulas.ignoredConjuncts,
+    },
     constantWarnings({ header }) {
       // A bundled model takes its constants from the trace.
       if (constants !== undefined) return [];

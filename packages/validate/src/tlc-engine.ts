@@ -9,6 +9,7 @@ import {
   gapReason,
   inconclusiveVerdict,
   lineOrderReason,
+  loggedActions,
   type MatchReport,
   type ModelValidation,
   reorderedAt,
@@ -88,6 +89,7 @@ export async function validateWithTlcEngine(
         uncompared: [...strictReasons(trace), ...uncompared],
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
+        actions: loggedActions(trace),
         dropped: trace.header.dropped,
       };
       reports.set(

@@ -2,8 +2,10 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import { printUnchecked } from '@synod/model-testing/drive/internal';
+import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
-import { InputError, SynodError } from '@synod/tla';
+import { InputError } from '@synod/tla';
+import { loggedEvents } from '@synod/trace-validation/internal';
 import { checklistOf, schedulesCheck } from './conclude.js';
 import type { LoggedEvent } from './events.js';
 import { boundsOf, checkArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
@@ -70,7 +72,12 @@ export async function assertSchedules(
     const saved =
       saveTrace === undefined ? '' : `\n${await save(pathOf(saveTrace), table.text(failure.run.events))}`;
     const message = `${model.name}: ${failureText(failure)}${saved}`;
-    throw new SynodError('diverges', message, 'cause' in failure ? { cause: failure.cause } : {});
+    const logged = failure.run.events.slice(0, failure.story.filter((entry) => 'line' in entry).length);
+    const events = loggedEvents(
+      logged.map(({ parsed }) => parsed),
+      space,
+    );
+    throw divergenceError(message, events, 'cause' in failure ? { cause: failure.cause } : {});
   }
   search.setup.doubts.hasPassed = true;
   const { unchecked } = conclusion;

@@ -22,14 +22,14 @@ export function checklistOf(search: Search, options: ScheduleOptions): Checklist
     checklist.leaveUndecided(schedulesCheck, 'the scenario logged no step of the specification');
   else {
     for (const { waiver, reason, ...check } of validator.sample?.unchecked ?? [])
-      if (waiver !== undefined) waive(checklist, check, waiver, reason);
+      if (waiver !== undefined && waiver !== 'dropped-parameter') waive(checklist, check, waiver, reason);
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
     // They held in every run, but only the sample's states were counted.
     for (const check of checklist.pending('invariant', 'property'))
       checklist.pass(check, { unit: 'states', count: validator.sample?.matched ?? 0 });
     waiveUnexplored(checklist, search, options);
     waiveActions(checklist, search, options);
-    waiveDroppedGuards(checklist, validator.space, 'any', validator.isLogged);
+    waiveDroppedGuards(checklist, validator.space, 'any', validator.actions);
   }
   return checklist;
 }

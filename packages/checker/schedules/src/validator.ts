@@ -4,6 +4,7 @@ import {
   isolatesRuns,
   type Model,
   onDemandOf,
+  wasLogged,
 } from '@synod/state-space/internal';
 import { reportTrace, SharedSearch, type TraceReport } from '@synod/trace-validation/internal';
 import { EventTable, type LoggedEvent } from './events.js';
@@ -24,7 +25,7 @@ export class Validator {
   /** The states that some run is known to have reached. */
   readonly #states = new Set<number>();
   /** The actions that some run has logged. */
-  readonly #actions = new Set<string | undefined>();
+  readonly actions: Set<string | undefined> = new Set();
   /** The full report on a conforming run, which says what validation leaves unchecked. */
   sample: TraceReport | undefined;
   readonly #model: Model;
@@ -51,7 +52,7 @@ export class Validator {
     const trace = { header: this.table.header, events: numbered, warnings: [] };
     const report = reportTrace(trace, this.#model, ['the schedule'], enforcement);
     if (report.verdict !== 'conforms') return report;
-    for (const { parsed } of events) this.#actions.add(parsed.action);
+    for (const { parsed } of events) this.actions.add(parsed.action);
     this.sample ??= report;
     return undefined;
   }
@@ -60,15 +61,13 @@ export class Validator {
     return this.#states.size;
   }
 
-  /** An event may omit the prefix of an instance. */
-  readonly isLogged = (action: string): boolean =>
-    this.#actions.has(action) || this.#actions.has(action.split('!').at(-1));
-
   /** A step answers to every definition on its call path, so any of them covers it. Next covers only its own parts. */
   coverage(): { states: number; actions: readonly string[]; missedActions: readonly string[] } {
     const paths = (this.space.checks?.events?.paths('no-helpers') ?? []).map(({ calls, event }) => ({
       event: event.action,
-      logged: [...calls.slice(0, -1), event].map(({ action }) => action).filter(this.isLogged),
+      logged: [...calls.slice(0, -1), event]
+        .map(({ action }) => action)
+        .filter((action) => wasLogged(this.actions, action)),
     }));
     return {
       states: this.stateCount,
@@ -104,7 +103,7 @@ export class Validator {
     if (!progress.isClean || search.warnings.length > 0) return undefined;
     const states = search.states(progress);
     if (states?.length === 1) this.#states.add(states[0] as number);
-    this.#actions.add(event.parsed.action);
+    this.actions.add(event.parsed.action);
     const key = `${progress.frontier} ${progress.safeFrontier}`;
     const to = getOrCreate(this.#positions, key, () => ({ progress, next: new WeakMap() }));
     from.next.set(event, to);

@@ -34,8 +34,10 @@ export { infinityIn, stateLimitError } from './model/enumeration.js';
 export {
   eventsFlagText,
   eventsOptionText,
+  type LoggedActions,
   waiveDroppedGuards,
   waiveUnnamedSteps,
+  wasLogged,
 } from './model/event-checks.js';
 export {
   headerCheckOf,
@@ -65,7 +67,6 @@ export {
 } from './model/module.js';
 export { eventLabelsOfNext } from './model/parameter-ranges.js';
 export {
-  eventsWithChoices,
   otherEventsText,
   suggestEvents,
   type Trial,

@@ -13,7 +13,9 @@ import {
   type CheckedSpace,
   conjunctChecks,
   ignoredConjunctReason,
+  type LoggedActions,
   modelChecklist,
+  waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { droppedChecks } from './dropped-values.js';
@@ -51,6 +53,7 @@ export interface TraceEvidence {
   readonly safety?: SafetyResult | undefined;
   /** A message for each part of the trace that was skipped or not compared. */
   readonly uncompared?: readonly string[] | undefined;
+  readonly actions?: LoggedActions | undefined;
   readonly dropped?: Trace['header']['dropped'];
   /** Whether timestamps order the events, and not their lines. */
   readonly byTime?: boolean | undefined;
@@ -73,7 +76,15 @@ export const reportedVerdicts = {
 /** Decides the model's checks for one trace, and derives the verdict from them. */
 export function concludeTrace(
   match: MatchReport,
-  { space, safety: found, byTime, reordered, dropped, uncompared: [uncompared] = [] }: TraceEvidence = {},
+  {
+    space,
+    safety: found,
+    byTime,
+    reordered,
+    actions,
+    dropped,
+    uncompared: [uncompared] = [],
+  }: TraceEvidence = {},
   { strict, invariants: enforce }: Enforcement = {},
 ): TraceReport {
   const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
@@ -94,6 +105,7 @@ export function concludeTrace(
     checklist.add(check);
     checklist.waive(check, 'coarse-times');
   }
+  if (isMatched && actions !== undefined) waiveDroppedGuards(checklist, space ?? {}, 'any', actions);
   for (const check of isMatched ? droppedChecks({ dropped }) : []) {
     checklist.add(check);
     checklist.waive(check, 'dropped-value', check.reason);

@@ -27,6 +27,7 @@ export {
   uncheckedInvariants,
 } from './invariants.js';
 export { lineOrderReason } from './line-order.js';
+export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
 export { type EventOrder, orderEvents, orderWarnings } from './order.js';

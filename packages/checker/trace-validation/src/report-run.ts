@@ -20,6 +20,7 @@ import {
 import { eventCount } from './events.js';
 import { checkSafety, type InvariantOptions } from './invariants.js';
 import { lineOrderReason } from './line-order.js';
+import { loggedActions } from './logged-events.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
@@ -139,7 +140,8 @@ export function reportRun(
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
     const { byTime, dropped } = trace.header;
-    const evidence = { space, safety, uncompared, reordered, byTime, dropped };
+    const actions = runOf(trace)?.actions ?? loggedActions(trace);
+    const evidence = { space, safety, uncompared, reordered, byTime, actions, dropped };
     return { report: concludeTrace(found, evidence, options), result, evidence };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

@@ -1,6 +1,5 @@
-import { divergenceError, type NativeEvent, nativeEvents, type Pattern } from '@synod/state-space/internal';
-import { mapping, set, type TlaValue } from '@synod/tla';
-import type { CheckedTrace, TraceEvent } from '@synod/trace-validation/internal';
+import { divergenceError, type NativeEvent } from '@synod/state-space/internal';
+import { type CheckedTrace, loggedEvents, type TraceEvent } from '@synod/trace-validation/internal';
 import { chai } from 'vitest';
 
 export interface MatcherResult {
@@ -49,18 +48,5 @@ export function eventsToDivergence({ validation, report }: CheckedTrace): readon
     steps === undefined
       ? trace.events.slice(0, last + 1)
       : [...steps.flatMap(({ event }) => event ?? []), last].map((i) => trace.events[i] as TraceEvent);
-  return events.flatMap(({ action, parameters }) => {
-    if (action === undefined) return [];
-    const names =
-      parameters?.by === 'name' ? [...parameters.values.keys()] : space.actions.get(action)?.formals;
-    const values = [...(parameters?.values.values() ?? [])].map(loggedValue);
-    return nativeEvents([{ action, parameters: values }], () => names);
-  });
-}
-
-function loggedValue(pattern: Pattern): TlaValue {
-  if (pattern.type === 'whole') return pattern.value;
-  if (pattern.type === 'contains') return set(pattern.elements.map(loggedValue));
-  if (pattern.type === 'resembles') return pattern.json as TlaValue;
-  return mapping(pattern.entries.map((entry) => [entry.argument, loggedValue(entry.pattern)]));
+  return loggedEvents(events, space);
 }

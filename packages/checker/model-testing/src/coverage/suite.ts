@@ -1,9 +1,15 @@
 import { Checklist, type Unchecked, waivers } from '@synod/checklist/internal';
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
-import type { ExtendedSpace, Model, StateSpace, Vocabulary } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  type Model,
+  type StateSpace,
+  type Vocabulary,
+  waiveDroppedGuards,
+} from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { droppedChecks, type Validation } from '@synod/trace-validation/internal';
+import { droppedChecks, loggedActions, type Validation } from '@synod/trace-validation/internal';
 import { encodeBits, hasBit } from './bit-set.js';
 import { addTraceCheck, addUnchecked, coverageChecklist } from './conclusion.js';
 import { graphDigest } from './graph-digest.js';
@@ -161,6 +167,7 @@ function createSuite(options: CoverageSuiteOptions, unbounded: string | undefine
     listedSpace = space;
     if (uncompared.length > 0 || (trace.leftOut ?? []).length > 0) addUnchecked(checklist, [skipped]);
     addUnchecked(checklist, droppedChecks(trace.header));
+    waiveDroppedGuards(checklist, space, 'any', loggedActions(trace));
   }
 }
 

@@ -2,10 +2,12 @@
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
 import { type Lowered, lower } from '@synod/compiler';
 import {
+  type Call,
   type CallPath,
   callPaths,
   type DroppedGuards,
   droppedGuards,
+  eventsOption,
   type Naming,
   unnamedSteps,
 } from '@synod/compiler/internal';
@@ -25,6 +27,10 @@ export interface EventFacts {
   readonly droppedGuards: (naming: DefaultNaming) => DroppedGuards;
   /** The ways through Next, each with its event. */
   readonly paths: (naming: Exclude<DefaultNaming, 'any'>) => readonly CallPath[];
+  /** The option `events` that adds these choices to an action, by default all. Undefined if it has none of them. */
+  readonly withChoices: (action: string, names?: readonly string[]) => readonly string[] | undefined;
+  /** A sentence for a program that has logged these parameters, if some of them are choices. Otherwise empty. */
+  readonly choiceAdvice: (action: string, names: readonly string[]) => string;
   /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
   readonly lowered: () => Lowered | undefined;
 }
@@ -44,11 +50,23 @@ export function eventFacts({
     }
   });
   const guards = new Map<DefaultNaming, DroppedGuards>();
+  const paths: EventFacts['paths'] = (naming) => {
+    const model = lowered();
+    return model === undefined ? [] : callPaths(model, events ?? naming);
+  };
+  const withChoices: EventFacts['withChoices'] = (action, names) => {
+    const extended = addChoices(paths('no-helpers'), action, ({ choices }) => names ?? choices);
+    return extended.join() === addChoices(paths('no-helpers'), action, () => []).join()
+      ? undefined
+      : extended;
+  };
   return {
     lowered,
-    paths(naming) {
-      const model = lowered();
-      return model === undefined ? [] : callPaths(model, events ?? naming);
+    paths,
+    withChoices,
+    choiceAdvice(action, names) {
+      const option = withChoices(action, names);
+      return option === undefined ? '' : ` To compare that choice, pass ${inBothForms(option)}.`;
     },
     unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
     droppedGuards: (naming) =>
@@ -59,6 +77,21 @@ export function eventFacts({
   };
 }
 
+function addChoices(
+  paths: readonly CallPath[],
+  action: string,
+  added: (call: Call) => readonly string[],
+): readonly string[] {
+  return eventsOption(
+    paths.map((path) => {
+      const call = path.calls.find((other) => other.action === action);
+      return call === undefined
+        ? path
+        : { ...path, event: { action, added: [...path.event.added, ...added(call)] } };
+    }),
+  );
+}
+
 type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'> | undefined };
 
 export function waiveUnnamedSteps(checklist: Checklist, { checks }: WithEvents): void {
@@ -66,23 +99,31 @@ export function waiveUnnamedSteps(checklist: Checklist, { checks }: WithEvents):
     waive(checklist, { kind: 'transitions', name: `the steps of ${action}` }, 'unnamed-steps');
 }
 
+/** The `action` of each event in a run. */
+export type LoggedActions = ReadonlySet<string | undefined>;
+
+/** An event may omit the prefix of an instance. */
+export function wasLogged(logged: LoggedActions, action: string): boolean {
+  return logged.has(action) || logged.has(action.split('!').at(-1));
+}
+
 /**
  * Lists the guards that read a parameter which their event lacks.
  *
- * @param isUsed whether the program has used an action's name. By default, it receives every event
+ * @param logged the names that a program has logged. Without them, it receives every event
  */
 export function waiveDroppedGuards(
   checklist: Checklist,
   { checks }: WithEvents,
   naming: DefaultNaming,
-  isUsed: (action: string) => boolean = () => true,
+  logged?: LoggedActions,
 ): void {
   const { guards = [], remedy = [] } = checks?.events?.droppedGuards(naming) ?? {};
-  const used = guards.filter(({ action }) => isUsed(action));
+  const used = guards.filter(({ action }) => logged === undefined || wasLogged(logged, action));
   const losses = new Set(
     used.flatMap(({ action, names }) => names.map((name) => `${action} has no ${name}`)),
   );
-  const reason = `the event ${[...losses].join(', and ')}. Pass ${eventsOptionText(remedy)}, or ${eventsFlagText(remedy)}`;
+  const reason = `the event ${[...losses].join(', and ')}. Pass ${inBothForms(remedy)}`;
   for (const guard of used) {
     const { text, file, line } = withRelativePath({ ...guard, bindings: {} });
     const name = `the guard ${text} (${file}:${line})`;
@@ -98,6 +139,11 @@ export function eventsOptionText(events: readonly string[]): string {
 /** The option as a command takes it. */
 export function eventsFlagText(events: readonly string[]): string {
   return `--events '${events.join(', ')}'`;
+}
+
+/** For a message that both functions and commands print. */
+function inBothForms(events: readonly string[]): string {
+  return `${eventsOptionText(events)}, or ${eventsFlagText(events)}`;
 }
 
 function waive(checklist: Checklist, check: Check, waiver: Waiver, reason?: string): void {

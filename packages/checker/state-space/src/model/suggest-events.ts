@@ -75,25 +75,6 @@ export async function suggestEvents(
 export const otherEventsText =
   'The program takes steps under other names, or with other parameters, than it was sent. Pass';
 
-/** The option `events` that adds the names to an action, or all of its choices. Undefined if that changes nothing. */
-export function eventsWithChoices(
-  checks: EventSource | undefined,
-  action: string,
-  names?: readonly string[],
-): readonly string[] | undefined {
-  const paths = checks?.events?.paths('no-helpers') ?? [];
-  const extend = (added: (call: Call) => readonly string[]): readonly string[] =>
-    eventsOption(
-      paths.map((path) => {
-        const call = path.calls.find((other) => other.action === action);
-        if (call === undefined) return path;
-        return { ...path, event: { action, added: [...path.event.added, ...added(call)] } };
-      }),
-    );
-  const extended = extend(({ choices }) => names ?? choices);
-  return extended.join() === extend(() => []).join() ? undefined : extended;
-}
-
 function callPathModel(
   checks: EventSource | undefined,
   naming: Exclude<Naming, readonly string[]>,

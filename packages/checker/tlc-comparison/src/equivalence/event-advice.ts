@@ -2,7 +2,6 @@
 import {
   type Deadline,
   eventsOptionText,
-  eventsWithChoices,
   interruptible,
   otherEventsText,
   type StateValues,
@@ -26,7 +25,7 @@ export async function eventAdvice(
   const suggested = await suggestEvents(spec, 'no-helpers', failed, reducerTrial(explored, expired));
   const advice = suggested === undefined ? '' : `\n\n${otherEventsText} ${eventsOptionText(suggested)}`;
   if (ambiguous === undefined) return advice;
-  const withChoices = suggested === undefined ? eventsWithChoices(spec, failed) : undefined;
+  const withChoices = suggested === undefined ? spec.events?.withChoices(failed) : undefined;
   const example = withChoices === undefined ? '' : `, as in ${eventsOptionText(withChoices)}`;
   return `\n\n${ambiguous.label} has ${ambiguous.results} results here, so no "reduce" can be equivalent. If the caller chooses, add the choice to the event${example}. If the program chooses, use mode: 'refinement', or return every result from "successors".${advice}`;
 }

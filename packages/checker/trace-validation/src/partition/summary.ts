@@ -34,6 +34,7 @@ interface Listed {
 /** What the report of a log takes from the log itself. */
 export interface LogFacts extends Pick<Trace, 'warnings' | 'leftOut'> {
   readonly fields: Omit<MatchReport, 'verdict' | 'matched' | 'warnings'>;
+  readonly actions: TraceEvidence['actions'];
   readonly dropped: TraceEvidence['dropped'];
   readonly instances: number;
   readonly unfinished: number | undefined;
@@ -120,6 +121,7 @@ export class Summary {
       .toSorted((a, b) => Number(b.status === 'violated') - Number(a.status === 'violated'));
     const evidence = {
       space: this.#space,
+      actions: log.actions,
       dropped: log.dropped,
       reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },

@@ -78,6 +78,7 @@ export class InstanceValidator {
   events = 0;
   /** The number of instances so far. */
   instances = 0;
+  readonly #actions = new Set<string | undefined>();
   readonly #request: InstanceRequest;
   readonly #header: TraceHeader;
   readonly #partition: Partition;
@@ -125,6 +126,7 @@ export class InstanceValidator {
   push(events: readonly TraceEvent[]): void {
     const search = (this.#search ??= this.#openSearch());
     const first = this.events;
+    for (const { action } of events) this.#actions.add(action);
     const hasNext = (): boolean => this.events - first < events.length;
     const takeSome = (): void => {
       for (let size = search?.size; hasNext() && this.#deferred.length === 0; size = search?.size) {
@@ -212,6 +214,7 @@ export class InstanceValidator {
         fields,
         warnings: log.warnings,
         leftOut: log.leftOut,
+        actions: this.#actions,
         dropped: log.header.dropped,
         instances: this.instances,
         unfinished: this.#finished.size === 0 ? undefined : open.length,

@@ -8,6 +8,7 @@ import {
 import type {
   ActionSignature,
   CoarseLabels,
+  ExtendedSpace,
   Observation,
   StateSpace,
   StepQuery,
@@ -273,7 +274,9 @@ export class Binder {
       for (const name of parameters.values.keys()) {
         if (formals.includes(name) || this.#format === 'tlc') continue;
         const hint = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
-        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.`;
+        const { checks }: ExtendedSpace = this.#space;
+        const advice = checks?.events?.choiceAdvice(action, [...parameters.values.keys()]) ?? '';
+        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.${advice}`;
         throw new InputError('parameters', message, place);
       }
     }

@@ -95,6 +95,7 @@ export interface WindowTrace extends Trace {
   readonly run?: {
     readonly events: number;
     readonly order: TraceOrder;
+    readonly actions: ReadonlySet<string | undefined>;
     readonly uncompared: readonly string[];
     readonly orderWarnings: readonly string[];
   };

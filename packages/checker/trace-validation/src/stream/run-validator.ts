@@ -91,6 +91,7 @@ export class RunValidator {
   readonly #explainsAll: boolean;
   /** The events that have not been matched. */
   readonly #queue: TraceEvent[] = [];
+  readonly #actions = new Set<string | undefined>();
   #target: Model<Vocabulary> | undefined;
   #matcher: BlockMatcher | undefined;
   #search: RunSearch | undefined;
@@ -141,6 +142,7 @@ export class RunValidator {
   /** Adds the next events. An error in one of them becomes the report. */
   push(events: readonly TraceEvent[]): void {
     this.events += events.length;
+    for (const { action } of events) this.#actions.add(action);
     this.#guarded(() => {
       // The queue is kept short, because removing from its front moves the rest.
       for (let from = 0; from < events.length; from += blockEvents)
@@ -306,6 +308,7 @@ export class RunValidator {
       run: {
         events: this.events,
         order: log.header.order,
+        actions: this.#actions,
         uncompared: this.#matcher?.warnings ?? [],
         orderWarnings: this.#causal ? orderWarnings(this.#traceOf([])) : this.#lineOrder.warnings,
       },

@@ -1,0 +1,34 @@
+// What a program has logged, in the terms of its interface.
+import {
+  type LoggedActions,
+  type NativeEvent,
+  nativeEvents,
+  type Pattern,
+  type StateSpace,
+} from '@synod/state-space/internal';
+import { mapping, set, type TlaValue } from '@synod/tla';
+import type { Trace, TraceEvent } from './trace.js';
+
+export function loggedActions({ events }: Pick<Trace, 'events'>): LoggedActions {
+  const actions = new Set<string | undefined>();
+  for (const { action } of events) actions.add(action);
+  return actions;
+}
+
+/** The events as a reducer would receive them. Those without an action are left out. */
+export function loggedEvents(events: readonly TraceEvent[], space: StateSpace): readonly NativeEvent[] {
+  return events.flatMap(({ action, parameters }) => {
+    if (action === undefined) return [];
+    const names =
+      parameters?.by === 'name' ? [...parameters.values.keys()] : space.actions.get(action)?.formals;
+    const values = [...(parameters?.values.values() ?? [])].map(loggedValue);
+    return nativeEvents([{ action, parameters: values }], () => names);
+  });
+}
+
+function loggedValue(pattern: Pattern): TlaValue {
+  if (pattern.type === 'whole') return pattern.value;
+  if (pattern.type === 'contains') return set(pattern.elements.map(loggedValue));
+  if (pattern.type === 'resembles') return pattern.json as TlaValue;
+  return mapping(pattern.entries.map((entry) => [entry.argument, loggedValue(entry.pattern)]));
+}
