@@ -17,6 +17,7 @@ export {
 } from './events/call-paths.js';
 export { type DroppedGuards, droppedGuards } from './events/dropped-guards.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
+export { eventRanges } from './events/ranges.js';
 export type { ConfigWithEvents } from './events/signature.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
@@ -30,7 +31,7 @@ export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
 export { syntaxWarnings } from './parse/syntax.js';
-export { maxTuples, type ParameterRange, parameterRanges } from './ranges/enumerate.js';
+export { maxTuples, type ParameterRange } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';

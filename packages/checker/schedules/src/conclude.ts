@@ -29,6 +29,8 @@ export function checklistOf(search: Search, options: ScheduleOptions): Checklist
       checklist.pass(check, { unit: 'states', count: validator.sample?.matched ?? 0 });
     waiveUnexplored(checklist, search, options);
     waiveActions(checklist, search, options);
+    for (const path of validator.table.droppedPaths)
+      waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');
     waiveDroppedGuards(checklist, validator.space, 'any', validator.actions);
   }
   return checklist;

@@ -15,11 +15,13 @@ interface Entry {
   event?: LoggedEvent;
 }
 
-const maxEntries = 20_000;
+const [maxEntries, maxDroppedPaths] = [20_000, 10];
 
 /** Parses each distinct event once. */
 export class EventTable {
   readonly header: TraceHeader;
+  /** The first few getters of logged instances. They are not compared. */
+  readonly droppedPaths: Set<string> = new Set();
   readonly #headerLine: string;
   readonly #root: Entry = { children: new Map() };
   #size = 0;
@@ -34,9 +36,11 @@ export class EventTable {
     if (typeof action !== 'string') return 'log takes the name of an action';
     const source = { action, params, state };
     try {
-      const entry = this.#entry((state === undefined && flatKeys(action, params)) || [serialize(source)]);
+      const entry = this.#entry(
+        (state === undefined && flatKeys(action, params)) || [this.#serialize(source)],
+      );
       if (entry.event !== undefined) return entry.event;
-      const line = serialize(source);
+      const line = this.#serialize(source);
       const parsed = this.#parse(line).events[0] as TraceEvent;
       entry.event = { line, parsed: { ...parsed, place: {} } };
       return entry.event;
@@ -48,6 +52,16 @@ export class EventTable {
   /** The text of a trace file. */
   text(events: readonly Pick<LoggedEvent, 'line'>[]): string {
     return [this.#headerLine, ...events.map(({ line }) => line), ''].join('\n');
+  }
+
+  #serialize(source: object): string {
+    const { json, dropped } = encodeLine(source);
+    for (const { path, description, isGetter } of dropped) {
+      // An omitted field would match any value.
+      if (isGetter !== true) throw new TypeError(`${path} is ${description}`);
+      if (this.droppedPaths.size < maxDroppedPaths) this.droppedPaths.add(path);
+    }
+    return JSON.stringify(json);
   }
 
   #entry(keys: readonly unknown[]): Entry {
@@ -70,16 +84,6 @@ export class EventTable {
   #parse(line: string): Trace {
     return readExecutionSync(this.text([{ line }]), 'log');
   }
-}
-
-function serialize(source: object): string {
-  const {
-    json,
-    dropped: [first],
-  } = encodeLine(source);
-  // An omitted field would match any value.
-  if (first !== undefined) throw new TypeError(`${first.path} is ${first.description}`);
-  return JSON.stringify(json);
 }
 
 /** The action, names and values of an event whose parameters are all named primitives; otherwise undefined. */

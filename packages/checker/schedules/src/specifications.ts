@@ -1,5 +1,6 @@
-import { type ExtendedSpace, engineModel, type Model } from '@synod/state-space/internal';
-import { type FileReference, type ModelSettings, openEngine } from '@synod/state-space/node/internal';
+import { openInTime } from '@synod/model-testing/drive/internal';
+import type { ExtendedSpace, Model } from '@synod/state-space/internal';
+import type { FileReference, ModelSettings } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 
 const bundledNames = ['Limiter', 'Pool', 'SingleFlight'];
@@ -12,7 +13,7 @@ export async function openModel(module: FileReference, settings: ModelSettings):
     throw new InputError('spec', message);
   }
   const spec = name === undefined ? module : new URL(`../library/${name}.tla`, import.meta.url);
-  return engineModel(await openEngine({ ...settings, spec, asked: true }), { name });
+  return openInTime(spec, { ...settings, name, limit: undefined }, () => {});
 }
 
 /** Whether some module defines `Idle`, even if Next does not use it. */

@@ -1,5 +1,5 @@
 // The one translation of a program's JavaScript values into the JSON of the trace format.
-import { className, hasHiddenState, isPlainObject, tagOf } from './objects.js';
+import { className, gettersOf, hasHiddenState, isPlainObject, tagOf } from './objects.js';
 
 /** A value that the trace format cannot hold. A field with such a value is omitted, and an element becomes `null`. */
 export interface DroppedValue {
@@ -9,6 +9,8 @@ export interface DroppedValue {
   readonly description: string;
   /** Whether it is an undefined field of an object, which JavaScript code often treats as absent. */
   readonly isUnsetField: boolean;
+  /** Whether it is a getter of a class, which may be just a convenience. */
+  readonly isGetter?: boolean;
 }
 
 export interface Encoded {
@@ -102,6 +104,13 @@ function encodeObject(value: object, path: string, position: Position, walk: Wal
   const record: Record<string, unknown> = {};
   for (const [name, inner] of fieldsOf(value, walk.options))
     setField(record, name, encode(inner, `${path}.${name}`, fieldPosition(position, name), walk, true));
+  for (const name of position === 'uncompared' ? [] : gettersOf(value))
+    walk.dropped.push({
+      path: `${path}.${name}`,
+      description: 'a getter',
+      isUnsetField: false,
+      isGetter: true,
+    });
   // `{}` is a wildcard.
   if (position === 'uncompared' || !hasHiddenState(value) || Object.keys(record).length > 0) return record;
   throw new TypeError(

@@ -60,3 +60,13 @@ export function hidesState(prototype: object): boolean {
   }
   return hides;
 }
+
+/** The properties of an instance that its class computes, and that `Object.entries` therefore omits. */
+export function gettersOf(value: object): readonly string[] {
+  if (isPlainObject(value) || tagOf(value) !== 'Object') return [];
+  const prototype = Object.getPrototypeOf(value) as object;
+  const own = Object.entries(Object.getOwnPropertyDescriptors(prototype)).filter(
+    ([, property]) => 'get' in property,
+  );
+  return [...own.map(([name]) => name), ...gettersOf(prototype)];
+}

@@ -13,6 +13,7 @@ testPages([
   ['docs/check/refinement.md'],
   ['docs/check/large-models.md'],
   ['docs/reference/vacuity.md'],
+  ['docs/reference/events-and-values.md'],
   ['docs/check/ci.md'],
   ['docs/check/web-ui.md'],
   ['docs/check/pluscal.md', undefined, 'TLC'],

@@ -3,7 +3,7 @@ import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { type PlanStep, stepsIn } from '../plan/relabel.js';
 import { unknownSpan } from '../values/errors.js';
-import { callPath, choicesOf, eventFinder, type Naming, withLabels } from './naming.js';
+import { callPath, choicesOf, constantChoices, eventFinder, type Naming, withLabels } from './naming.js';
 import { signatureText } from './signature.js';
 
 /** A definition that a step passes through, and the names that can be added to its parameters. */
@@ -11,6 +11,8 @@ export interface Call {
   readonly action: string;
   readonly formals: readonly string[];
   readonly choices: readonly string[];
+  /** Those of `choices` that the event's other steps need not make. */
+  readonly constantChoices: readonly string[];
 }
 
 /** An event, with the names that it adds to the parameters of its definition. */
@@ -27,7 +29,7 @@ export interface CallPath {
 }
 
 /** Undefined for a step that no named event covers. */
-export function callPathFinder(naming: Naming): (step: PlanStep) => CallPath | undefined {
+export function callPathFinder(lowered: Lowered, naming: Naming): (step: PlanStep) => CallPath | undefined {
   const eventOf = eventFinder(naming);
   return (step) => {
     const event = eventOf(step);
@@ -35,15 +37,18 @@ export function callPathFinder(naming: Naming): (step: PlanStep) => CallPath | u
       action: call.action,
       formals: call.formals,
       choices: [...choicesOf(step, call).keys()],
+      constantChoices: [...constantChoices(step, call, lowered).keys()],
     }));
     return event && { calls, event: { action: event.call.action, added: event.added } };
   };
 }
 
 /** The distinct ways through Next that have an event, in source order. */
-export function callPaths({ next }: Lowered, naming: Naming): readonly CallPath[] {
-  const pathOf = callPathFinder(naming);
-  const paths = (next === undefined ? [] : stepsIn(next)).flatMap((step) => pathOf(step) ?? []);
+export function callPaths(lowered: Lowered, naming: Naming): readonly CallPath[] {
+  const pathOf = callPathFinder(lowered, naming);
+  const paths = (lowered.next === undefined ? [] : stepsIn(lowered.next)).flatMap(
+    (step) => pathOf(step) ?? [],
+  );
   return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()];
 }
 
@@ -55,7 +60,7 @@ export function withCallPathLabels(
   lowered: Lowered,
   naming: Naming,
 ): { readonly lowered: Lowered; readonly paths: readonly CallPath[] } {
-  const pathOf = callPathFinder(naming);
+  const pathOf = callPathFinder(lowered, naming);
   const paths = callPaths(lowered, naming);
   const keys = paths.map((path) => JSON.stringify(path));
   const relabelled = withLabels(lowered, (step) => {
@@ -81,8 +86,11 @@ export function eventsOption(paths: readonly CallPath[]): readonly string[] {
   const calls = paths.map((path) => path.calls.find(({ action }) => actions.has(action)) as Call);
   return [...new Map(calls.map((call) => [call.action, call])).values()].map(({ action, formals }) => {
     const wanted = new Set(paths.flatMap(({ event }) => (event.action === action ? event.added : [])));
-    const added = [...wanted].filter((name) =>
-      calls.every((call) => call.action !== action || call.choices.includes(name)),
+    const own = calls.filter((call) => call.action === action);
+    const added = [...wanted].filter(
+      (name) =>
+        own.every(({ choices }) => choices.includes(name)) ||
+        own.some((call) => call.constantChoices.includes(name)),
     );
     return added.length === 0 ? action : signatureText(action, [...formals, ...added]);
   });

@@ -1,10 +1,10 @@
 // Decides which of the definitions on a step's call path is its event, and with which parameters.
 import { didYouMean } from '@synod/tla/internal';
-import { constant, type Formula, localUse } from '../ir/formula.js';
+import { constant, type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { enclosingLabels, type Plan, type PlanLabel } from '../ir/plan.js';
 import { labelsIn } from '../ir/traverse.js';
-import { type PlanStep, relabel, stepsIn } from '../plan/relabel.js';
+import { type Loop, type NewLabel, type PlanStep, relabel, stepsIn } from '../plan/relabel.js';
 import { unknownSpan } from '../values/errors.js';
 import { type EventSignature, eventsError, parseEvents, signatureText } from './signature.js';
 
@@ -31,23 +31,43 @@ export function callPath({ label }: PlanStep): readonly PlanLabel[] {
 export function choicesOf(step: PlanStep, call: PlanLabel): ReadonlyMap<string, Formula> {
   const labels = enclosingLabels(step.label).toReversed();
   const position = labels.indexOf(call);
-  const locals = (isAround: boolean): readonly (readonly [string, Formula])[] =>
-    step.scope
-      .filter(({ id }) => (call.around?.includes(id) ?? false) === isAround)
+  const locals = (test: (local: Local, loop: Loop) => boolean): readonly (readonly [string, Formula])[] =>
+    step.loops
+      .flatMap((loop) => loop.bound.locals.filter((local) => test(local, loop)))
       .map((local) => [local.name, localUse(local, call.span ?? unknownSpan)]);
   const formals = (calls: readonly PlanLabel[]): readonly (readonly [string, Formula])[] =>
     calls.flatMap((other) => other.formals.map((name, i) => [name, other.parameters[i] as Formula] as const));
-  // If a name is bound twice, the binding that is nearest to the definition's own text wins.
+  // If a name is bound twice, the binding that is nearest to the definition's own text wins, and a guard's witness comes last.
   const nearestFirst = [
-    ...locals(false),
+    ...locals((local, { isGuard }) => isGuard !== true && !isAround(local, call)),
     ...formals(labels.slice(position + 1)),
     ...formals(labels.slice(0, position).toReversed()),
-    ...locals(true).toReversed(),
+    ...locals((local) => isAround(local, call)).toReversed(),
+    ...locals((_, { isGuard }) => isGuard === true),
   ];
   const choices = new Map<string, Formula>();
   for (const [name, value] of nearestFirst)
     if (!choices.has(name) && !call.formals.includes(name) && value.op !== 'lambda') choices.set(name, value);
   return choices;
+}
+
+/** Whether an `\E` around a call binds a name. */
+export function isAround({ id }: Local, { around = [] }: PlanLabel): boolean {
+  return around.includes(id);
+}
+
+/** The choices of a step that range over a constant set. An event's steps that do not make one can take any of its values. */
+export function constantChoices(
+  step: PlanStep,
+  call: PlanLabel,
+  { lowering }: Lowered,
+): ReadonlyMap<string, FormulaBound> {
+  const ranges = [...choicesOf(step, call)].flatMap(([name, value]) => {
+    const loop = step.loops.find(({ bound }) => value.op === 'local' && bound.locals.includes(value.local));
+    const isConstant = loop !== undefined && !loop.bound.tuple && lowering.facts.isConstant(loop.bound.set);
+    return isConstant ? [[name, loop.bound] as const] : [];
+  });
+  return new Map(ranges);
 }
 
 /** Returns the function that finds a step's event. It returns undefined for a step that no named event covers. */
@@ -65,33 +85,44 @@ export function eventFinder(naming: Naming): (step: PlanStep) => StepEvent | und
   };
 }
 
-/** The label of a step under its event. It answers to no other name. */
-export function eventLabel(step: PlanStep, { call, added }: StepEvent): PlanLabel {
-  const choices = choicesOf(step, call);
-  // A path that ends in an error may do so before its choice.
-  const values = added.map((name) => choices.get(name) ?? constant(false, unknownSpan));
-  const { action, formals, parameters } = call;
-  return { action, formals: [...formals, ...added], parameters: [...parameters, ...values] };
-}
-
 /**
- * Labels each step with its event, and removes the steps that have none.
+ * Labels each step with its event, and removes the steps that have none. A step then answers to no other name.
  *
  * @returns its argument if no label changes
  * @throws InputError `events` if an event is no action of Next, or has a parameter that some of its steps lack
  */
 export function withEventLabels(lowered: Lowered, naming: Naming = 'no-helpers'): Lowered {
   if (lowered.next === undefined || naming === 'innermost') return lowered;
-  if (naming !== 'no-helpers') assertEvents(lowered.next, naming);
-  else if (!labelsIn(lowered.next).some(({ isHelper }) => isHelper === true)) return lowered;
+  if (naming === 'no-helpers' && !labelsIn(lowered.next).some(({ isHelper }) => isHelper === true))
+    return lowered;
+  const ranges = naming === 'no-helpers' ? undefined : checkEvents(lowered, naming);
   const eventOf = eventFinder(naming);
   return withLabels(lowered, (step) => {
     const event = eventOf(step);
-    return event && eventLabel(step, event);
+    if (event === undefined) return undefined;
+    const { call, added } = event;
+    const choices = choicesOf(step, call);
+    const over: FormulaBound[] = [];
+    const valueOf = (name: string): Formula => {
+      const range = ranges?.get(call.action)?.get(name);
+      // A path that ends in an error may do so before its choice.
+      if (range === undefined) return constant(false, unknownSpan);
+      const local = newLocal(lowered.lowering, name);
+      over.push({ ...range, locals: [local] });
+      return localUse(local, range.span);
+    };
+    const parameters = [...call.parameters, ...added.map((name) => choices.get(name) ?? valueOf(name))];
+    return {
+      action: call.action,
+      formals: [...call.formals, ...added],
+      parameters,
+      added: added.length,
+      over,
+    };
   });
 }
 
-export function withLabels(lowered: Lowered, labelOf: (step: PlanStep) => PlanLabel | undefined): Lowered {
+export function withLabels(lowered: Lowered, labelOf: (step: PlanStep) => NewLabel | undefined): Lowered {
   const next = lowered.next && relabel(lowered.next, labelOf);
   const labels = next === undefined ? [] : labelsIn(next);
   const actions = labels.map(({ action, formals }) => [action, { name: action, formals }] as const);
@@ -111,9 +142,18 @@ export function unnamedSteps({ next }: Lowered, events: readonly string[]): read
   return [...new Set(names)];
 }
 
-function assertEvents(next: Plan, events: readonly string[]): void {
+/**
+ * Returns the `constantChoices` of each event.
+ *
+ * @throws InputError `events`
+ */
+export function checkEvents(
+  lowered: Lowered,
+  events: readonly string[],
+): ReadonlyMap<string, ReadonlyMap<string, FormulaBound>> {
   const eventOf = eventFinder(events);
-  const steps = stepsIn(next);
+  const steps = stepsIn(lowered.next as Plan);
+  const ranges = new Map<string, ReadonlyMap<string, FormulaBound>>();
   for (const signature of parseEvents(events)) {
     const { action } = signature;
     const calling = steps.filter((step) => callPath(step).some((call) => call.action === action));
@@ -128,16 +168,18 @@ function assertEvents(next: Plan, events: readonly string[]): void {
       throw eventsError(
         `every step of ${action} already belongs to another event, such as ${eventOf(calling[0])?.call.action}; name only one of them`,
       );
-    assertParameters(
-      signature,
-      own.map((step) => [step, (eventOf(step) as StepEvent).call]),
-    );
+    const calls = own.map((step) => [step, (eventOf(step) as StepEvent).call] as const);
+    const constants = new Map(calls.flatMap((call) => [...constantChoices(...call, lowered)]));
+    assertParameters(signature, calls, constants);
+    ranges.set(action, constants);
   }
+  return ranges;
 }
 
 function assertParameters(
   { action, parameters }: EventSignature,
   steps: readonly (readonly [PlanStep, PlanLabel])[],
+  constants: ReadonlyMap<string, FormulaBound>,
 ): void {
   if (parameters === undefined) return;
   const formals = steps[0]?.[1].formals ?? [];
@@ -156,9 +198,9 @@ function assertParameters(
     throw eventsError(
       `the parameters of the definition come first: write ${signatureText(action, [...formals, ...added])}`,
     );
-  const partial = added.find((name) => !choices.every((names) => names.has(name)));
+  const partial = added.find((name) => !constants.has(name) && !choices.every((names) => names.has(name)));
   if (partial !== undefined)
     throw eventsError(
-      `only some steps of ${action} choose ${partial}, and an event always has the same parameters. Name the definitions inside ${action} instead`,
+      `only some steps of ${action} choose ${partial}, and not from a constant set, so the others have no value for it. Name the definitions inside ${action} instead`,
     );
 }

@@ -22,7 +22,13 @@ type Kinds =
    * `\E` and `x' \in S`: continues once for each element. Several bound names become nested loops, and the last name
    * is the outermost loop.
    */
-  | { readonly step: 'each'; readonly bound: FormulaBound; readonly next: Plan }
+  | {
+      readonly step: 'each';
+      readonly bound: FormulaBound;
+      readonly next: Plan;
+      /** Set for an `\E` without primed variables, whose witness cannot affect the next state. */
+      readonly isGuard?: boolean;
+    }
   /** `\/`: runs every branch. */
   | { readonly step: 'either'; readonly branches: readonly Plan[] }
   /** IF. A CASE becomes a chain of `branch` steps. */
@@ -110,6 +116,8 @@ export interface PlanLabel {
   readonly isHelper?: boolean;
   /** The ids of the names that the `\E`s around the call bind. */
   readonly around?: readonly number[];
+  /** How many of the last parameters the option `events` has added. */
+  readonly added?: number;
   /** The body of the action's definition. */
   readonly span?: Span;
 }

@@ -182,6 +182,7 @@ function planAlternatives(
       step: 'each',
       bound: { ...bound, set },
       next: planStep(inside, inner, current, continuation),
+      isGuard: planner.primed && planner.lowering.facts.reads(formula).next.size === 0,
       span,
     }));
   };

@@ -1,5 +1,10 @@
 import { IntList, type StateGraph } from '@synod/spec';
-import { getOrCreate, matchingLabelMask } from '@synod/state-space/internal';
+import {
+  type ExtendedSpace,
+  getOrCreate,
+  matchingLabelMask,
+  type StepQuery,
+} from '@synod/state-space/internal';
 import {
   anyStep,
   type Cut,
@@ -7,7 +12,7 @@ import {
   satisfiesChecks,
   type Validation,
 } from '@synod/trace-validation/internal';
-import { type Lattice, prune, type UnprunedLattice } from './lattice.js';
+import { actionOf, type Lattice, prune, type UnprunedLattice } from './lattice.js';
 
 /** The edge limit, as a multiple of the node limit, so that memory is bounded too. */
 const maxEdgesPerNode = 8;
@@ -132,9 +137,11 @@ export interface EventSteps {
 }
 
 /** Matches a graph's transitions against the events and hidden actions of a trace. */
-export function eventSteps({ trace, search }: Validation, graph: StateGraph): EventSteps {
+export function eventSteps({ trace, search, space }: Validation, graph: StateGraph): EventSteps {
   const { kinds } = search.binder;
-  const hiddenNames = new Set(trace.header.hidden);
+  const { innerActions }: ExtendedSpace = space;
+  const hiddenNames = new Set(trace.header.hidden.filter((name) => innerActions?.(name) === undefined));
+  const enclosingHidden = trace.header.hidden.filter((name) => !hiddenNames.has(name));
   const hiddenLabels = Uint8Array.from(graph.labels, ({ action }) => (hiddenNames.has(action) ? 1 : 0));
   const matchingLabels: Uint8Array[] = [];
   const observed: Map<number, boolean>[] = [];
@@ -144,13 +151,24 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       if (labels[graph.stepLabels[step] as number] === 1) visit(step, graph.targets[step] as number);
     }
   };
+  /** A definition around the graph's labels stands for those of their transitions that lead to the same states. */
+  const visitEnclosed = (query: StepQuery, state: number, visit: VisitStep): void => {
+    const actions = innerActions?.(query.action as string);
+    const targets = new Set(Array.from(space.steps(state, query), ({ to }) => to));
+    for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
+      const to = graph.targets[step] as number;
+      if (targets.has(to) && actions?.has(actionOf(graph, step)) === true) visit(step, to);
+    }
+  };
   return {
     hidden(state, visit) {
+      for (const action of enclosingHidden) visitEnclosed({ action, parameters: [] }, state, visit);
       if (hiddenNames.size > 0) visitSteps(hiddenLabels, state, visit);
     },
     event(kind, state, visit) {
       const {
         question: eventQuery,
+        steps,
         checks,
         repeats,
         step: takesStep,
@@ -160,12 +178,14 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
         getOrCreate(cache, after, () => satisfiesChecks(checks, after));
       if ((eventQuery === undefined || repeats === true) && matchesObservation(state)) visit(-1, state);
       if (takesStep === false) return;
+      const visitMatching: VisitStep = (step, to) => {
+        if (matchesObservation(to)) visit(step, to);
+      };
+      if (innerActions?.(steps.action ?? '') !== undefined) return visitEnclosed(steps, state, visitMatching);
       visitSteps(
         (matchingLabels[kind] ??= matchingLabelMask(graph, eventQuery ?? anyStep)),
         state,
-        (step, to) => {
-          if (matchesObservation(to)) visit(step, to);
-        },
+        visitMatching,
       );
     },
   };

@@ -1,4 +1,5 @@
 import type { StateGraph } from '@synod/spec';
+import type { ExtendedSpace } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { TraceEvent, Validation } from '@synod/trace-validation/internal';
 import { buildLattice, type EventSteps, eventSteps } from './build-lattice.js';
@@ -62,7 +63,10 @@ export function traceCoverage(
   if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, noCoverage, noCoverage);
   const allowed = eventSteps(validation, graph);
   const maxPairs = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
-  const namedActions = namedActionsOf(validation);
+  const { innerActions }: ExtendedSpace = validation.space;
+  const namedActions = new Set(
+    [...namedActionsOf(validation)].filter((name) => innerActions?.(name) === undefined),
+  );
   const expired = limits.expired ?? (() => false);
   const lattice = buildLattice(validation, allowed, maxPairs, expired);
   const certain = lattice && certainlyCovered(lattice, graph, namedActions, expired);

@@ -1,5 +1,6 @@
 // The option `hiddenVariables`: the variables of a specification that the program lacks.
 import type { StateSpace } from '@synod/state-space/internal';
+import { key } from '@synod/tla';
 import { didYouMean, rejectOptions } from '@synod/tla/internal';
 
 /** @throws InputError `options` if a name is not a variable */
@@ -20,6 +21,21 @@ export function withoutHidden(space: StateSpace, hidden: readonly string[]): Sta
     variables: space.variables.filter((_, i) => isShown[i]),
     values: (state) => space.values(state).filter((_, i) => isShown[i]),
   };
+}
+
+/** The initial states that differ from one only in hidden variables, starting with it. A program may choose any of them. */
+export function initialStatesLike(
+  space: StateSpace,
+  hidden: readonly string[],
+  start: number,
+): readonly number[] {
+  if (hidden.length === 0) return [start];
+  const visible = withoutHidden(space, hidden);
+  const wanted = key(visible.values(start));
+  return [
+    start,
+    ...space.initial.filter((state) => state !== start && key(visible.values(state)) === wanted),
+  ];
 }
 
 /** Suggests the option, unless it already names all the variables that were never reported. */

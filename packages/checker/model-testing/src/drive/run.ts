@@ -7,7 +7,7 @@ import type { StepLookup } from '../behaviour/by-labels.js';
 import { eventLine, headerLine, type JsonValues, stateJson } from '../behaviour/to-trace.js';
 import type { UntypedAdapter } from './adapter.js';
 import type { Connection } from './connection.js';
-import { hidingAdvice, withoutHidden } from './hidden-variables.js';
+import { hidingAdvice, initialStatesLike, withoutHidden } from './hidden-variables.js';
 import type { Requests } from './labels.js';
 import { mismatchText, type Observation, type Observer } from './observer.js';
 import { isComplete, type Strictness } from './omissions.js';
@@ -26,7 +26,7 @@ export interface DriveContext extends Requests, Strictness {
   /** The constraints that bound the model, for messages. Empty if it has none. */
   readonly constraints: string;
   /** Starts following a run without the constraints. Undefined if there are none, or the module is not available. */
-  readonly unconstrained: ((start: number) => UnconstrainedStates) | undefined;
+  readonly unconstrained: ((starts: readonly number[]) => UnconstrainedStates) | undefined;
   /** Called with a step and its source state, if the observations identify both its source and its target uniquely. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
@@ -168,10 +168,11 @@ export async function runPlan(
 
 /** A run before its `reset`. */
 export function startRun(context: DriveContext, start: number): RunState {
+  const starts = initialStatesLike(context.model.space, context.hiddenVariables, start);
   return {
     context,
-    candidates: [{ state: start }],
-    unconstrained: context.unconstrained?.(start),
+    candidates: starts.map((state) => ({ state })),
+    unconstrained: context.unconstrained?.(starts),
     observation: { json: {}, checks: [], text: () => '' },
     init: stateJson(context.model.space, start),
     lines: [],
@@ -241,7 +242,8 @@ export async function reset(run: RunState, start: number): Promise<StopReason> {
   if ('error' in observation)
     return { kind: 'threw', plan, ...describeThrow('observe after reset', observation.error) };
   run.observation = observation.value;
-  if (matchesObservation(run, start)) {
+  run.candidates = run.candidates.filter(({ state }) => matchesObservation(run, state));
+  if (run.candidates.length > 0) {
     run.context.observer.recordMatch(run.observation, run.candidates);
     return undefined;
   }
@@ -251,17 +253,22 @@ export async function reset(run: RunState, start: number): Promise<StopReason> {
   return { kind: 'observation', plan, message };
 }
 
-/** Attempts every disabled step, if the current state is known exactly and has not been probed before. */
+/** Attempts every disabled step, unless the current state has been probed before, or is unknown for want of observations. */
 async function probeState(run: RunState, probed: Set<number>, labels: readonly Label[]): Promise<StopReason> {
   const [current] = run.candidates;
-  if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
+  const isKnown = run.candidates.length === 1;
+  if (
+    current === undefined ||
+    (isKnown ? probed.has(current.state) : run.context.hiddenVariables.length === 0)
+  )
+    return undefined;
   for (const label of labels) {
     if (run.context.unsupported.has(label) || !isDisabled(run, label)) continue;
     const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;
   }
   // If the implementation may also be beyond a constraint, only some of the state's disabled steps were attempted.
-  if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
+  if (isKnown && (run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
   return undefined;
 }
 

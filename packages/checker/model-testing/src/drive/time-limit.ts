@@ -19,7 +19,7 @@ function timeoutError(activity: string): InputError {
  */
 export async function openInTime<V extends Vocabulary>(
   source: Model<V> | FileReference,
-  settings: ModelSettings,
+  settings: ModelSettings & { readonly name?: string | undefined },
   explore: (model: Model<V>) => unknown,
 ): Promise<Model<V>> {
   try {

@@ -23,20 +23,24 @@ export interface UnconstrainedStates {
  * Compiles the specification of a state graph without its constraints.
  *
  * @param labels the labels of the graph
- * @returns a function from an initial state of the graph to the start of a run; undefined if the module is not known,
+ * @returns a function from initial states of the graph to the start of a run; undefined if the module is not known,
  * cannot be compiled or does not fit the graph
  */
 export function openUnconstrained(
   graph: ExtendedSpace,
   labels: readonly Label[],
-): ((start: number) => UnconstrainedStates) | undefined {
+): ((starts: readonly number[]) => UnconstrainedStates) | undefined {
   const space = unlessInputError(() => graph.unconstrained?.(() => {}));
   if (space === undefined || !labels.every(({ action }) => space.actions.has(action))) return undefined;
   const keyOf = (source: StateSpace, state: number): string =>
     JSON.stringify(space.variables.map((name) => key(valueOf(source, state, name))));
   const initial = new Map(space.initial.map((state) => [keyOf(space, state), state]));
   if (!graph.initial.every((state) => initial.has(keyOf(graph, state)))) return undefined;
-  return (start) => statesOf(space, [initial.get(keyOf(graph, start)) as number]);
+  return (starts) =>
+    statesOf(
+      space,
+      starts.map((start) => initial.get(keyOf(graph, start)) as number),
+    );
 }
 
 function statesOf(space: StateSpace, states: readonly number[]): UnconstrainedStates {

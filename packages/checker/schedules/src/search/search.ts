@@ -41,7 +41,7 @@ export class Search {
 
   async explore(
     { seed, maxSchedules = seed === undefined ? 100_000 : 1000 }: ScheduleOptions,
-    limits: ModelSettings,
+    { limit: maxStates = Infinity, expired }: ModelSettings,
   ): Promise<void> {
     const runs =
       seed === undefined
@@ -50,7 +50,7 @@ export class Search {
     let first: Run | undefined;
     for await (const run of runs) {
       first ??= run;
-      const reason = this.#exceededLimit(maxSchedules, limits);
+      const reason = this.#exceededLimit(maxSchedules, expired);
       if (reason !== undefined) {
         this.undecided ??= { reason };
         break;
@@ -58,17 +58,21 @@ export class Search {
       this.#examine(run);
       if (this.failure !== undefined || this.schedules % rerunInterval === 1) await this.#rerun(run);
       if (this.#isStopped()) break;
+      if (this.validator.stateCount > maxStates) {
+        this.undecided ??= {
+          reason: `they reach more than ${thousands(maxStates)} states. Raise "maxStates"`,
+        };
+        break;
+      }
     }
     // State that has built up over the runs may have hidden a failure, or caused one.
     if (first !== undefined) await this.#rerun(first);
     if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
   }
 
-  #exceededLimit(maxSchedules: number, { limit = Infinity, expired }: ModelSettings): string | undefined {
+  #exceededLimit(maxSchedules: number, expired: ModelSettings['expired']): string | undefined {
     if (this.schedules === maxSchedules)
       return `there are more than ${thousands(maxSchedules)}. Use a smaller scenario, raise "maxSchedules", or set "seed" for a random sample`;
-    if (this.validator.stateCount > limit)
-      return `they reach more than ${thousands(limit)} states of the specification. Raise "maxStates"`;
     return expired?.() === true
       ? `timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`
       : undefined;

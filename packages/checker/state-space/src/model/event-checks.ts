@@ -31,6 +31,8 @@ export interface EventFacts {
   readonly withChoices: (action: string, names?: readonly string[]) => readonly string[] | undefined;
   /** A sentence for a program that has logged these parameters, if some of them are choices. Otherwise empty. */
   readonly choiceAdvice: (action: string, names: readonly string[]) => string;
+  /** The guards around an event that read the names which the option adds to it, each with its location. */
+  readonly guardsOnAdded: (action: string) => readonly string[];
   /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
   readonly lowered: () => Lowered | undefined;
 }
@@ -64,6 +66,11 @@ export function eventFacts({
     lowered,
     paths,
     withChoices,
+    guardsOnAdded(action) {
+      const names = events?.map((event) => event.replace(/\(.*/s, ''));
+      const found = names === undefined ? [] : droppedGuards(lowered() as Lowered, names).guards;
+      return found.filter((guard) => guard.action === action && guard.names.length > 0).map(guardText);
+    },
     choiceAdvice(action, names) {
       const option = withChoices(action, names);
       return option === undefined ? '' : ` To compare that choice, pass ${inBothForms(option)}.`;
@@ -72,7 +79,9 @@ export function eventFacts({
     droppedGuards: (naming) =>
       getOrCreate(guards, naming, () => {
         const model = lowered();
-        return model === undefined ? { guards: [], remedy: [] } : droppedGuards(model, events ?? naming);
+        return model === undefined
+          ? { guards: [], remedy: undefined }
+          : droppedGuards(model, events ?? naming);
       }),
   };
 }
@@ -118,17 +127,31 @@ export function waiveDroppedGuards(
   naming: DefaultNaming,
   logged?: LoggedActions,
 ): void {
-  const { guards = [], remedy = [] } = checks?.events?.droppedGuards(naming) ?? {};
+  const { guards = [], remedy } = checks?.events?.droppedGuards(naming) ?? {};
   const used = guards.filter(({ action }) => logged === undefined || wasLogged(logged, action));
   const losses = new Set(
     used.flatMap(({ action, names }) => names.map((name) => `${action} has no ${name}`)),
   );
-  const reason = `the event ${[...losses].join(', and ')}. Pass ${inBothForms(remedy)}`;
+  const advice = remedy === undefined ? 'Make that a parameter of the action' : `Pass ${inBothForms(remedy)}`;
   for (const guard of used) {
-    const { text, file, line } = withRelativePath({ ...guard, bindings: {} });
-    const name = `the guard ${text} (${file}:${line})`;
-    waive(checklist, { kind: 'transitions', name }, 'dropped-parameter', reason);
+    if (guard.names.length > 0) {
+      const check = { kind: 'transitions', name: `the guard ${guardText(guard)}` } as const;
+      waive(checklist, check, 'dropped-parameter', `the event ${[...losses].join(', ')}. ${advice}`);
+    } else if (logged === undefined) {
+      const check = { kind: 'transitions', name: `the values outside ${guardText(guard)}` } as const;
+      waive(
+        checklist,
+        check,
+        'no-transition',
+        'no event has them. To test them, widen the range and add a guard to the action',
+      );
+    }
   }
+}
+
+function guardText(guard: DroppedGuards['guards'][number]): string {
+  const { text, file, line } = withRelativePath(guard);
+  return `${text} (${file}:${line})`;
 }
 
 /** The option as a program passes it. */

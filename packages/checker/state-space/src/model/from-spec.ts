@@ -1,5 +1,5 @@
 import { loadEngine, type Modules } from '@synod/compiler';
-import { type EngineHeap, heapOf, syntaxWarnings } from '@synod/compiler/internal';
+import { type CallPath, type EngineHeap, heapOf, syntaxWarnings } from '@synod/compiler/internal';
 import { type Constants, explore, instantiate, type Label, type Specification } from '@synod/spec';
 import { type Config, EvaluationError, InputError, key, modelValue, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
@@ -7,6 +7,7 @@ import { withRelativePath } from '../conjunct.js';
 import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
 import { compiledSpace, engineInvariants } from '../space/compiled.js';
+import { withEnclosingActions } from '../space/enclosing.js';
 import { graphSpace } from '../space/graph.js';
 import { findGrowth, type Growth, largestNumberIn } from '../space/growth.js';
 import { engineProperties } from '../space/properties.js';
@@ -180,8 +181,10 @@ function enumerateEngine(opened: OpenedEngine, maxStates: number): Enumerated | 
       invariants: engineInvariants(engine, states),
     },
   );
+  const answersToAll = opened.asked && spec.config?.events === undefined;
+  const paths = (): readonly CallPath[] => (answersToAll && spec.events?.paths('innermost')) || [];
   const space: ExtendedSpace = {
-    ...explicit,
+    ...withEnclosingActions(explicit, engine, states, paths),
     properties: () => engineProperties(engine, opened.lowered, states.words),
     unconstrained: (onExcluded) => specSpace(opened, onExcluded),
   };
@@ -334,6 +337,9 @@ function lazySpace(
     },
     get unconstrained() {
       return space().unconstrained;
+    },
+    get innerActions() {
+      return space().innerActions;
     },
     get unbounded() {
       return space().unbounded;

@@ -1,5 +1,5 @@
 import { type Lowered, lower } from '@synod/compiler';
-import { maxTuples, type ParameterRange, parameterRanges, withEventLabels } from '@synod/compiler/internal';
+import { eventRanges, maxTuples, type ParameterRange, withEventLabels } from '@synod/compiler/internal';
 import { type Action, type Label, labelKey } from '@synod/spec';
 import { EvaluationError, InputError, product } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
@@ -98,7 +98,7 @@ function rangesOf(
       .map((action) => ({ action, tuples: [], problem }));
   if (config === undefined) return unknown('the module has no cfg file');
   try {
-    return parameterRanges(relabel(lower(modules, root, config)), graph);
+    return eventRanges(relabel(lower(modules, root, config)), graph);
   } catch (error) {
     // TLC can export the graph of a module that the compiler rejects.
     if (error instanceof InputError) return unknown(error.message);

@@ -1,20 +1,21 @@
 // After a failure, finds out whether the program knows the model's steps by other names or with more parameters.
-import { withSearchEngine } from '@synod/compiler';
+import { type CompileOptions, type Lowered, withSearchEngine } from '@synod/compiler';
 import {
   type Call,
   type CallPath,
   compileLowered,
+  droppedGuards,
   eventsOption,
   type Naming,
   withCallPathLabels,
 } from '@synod/compiler/internal';
-import { type Label, labelKey, type StateGraph, shortestPaths } from '@synod/spec';
+import { type Label, labelKey, type StateGraph } from '@synod/spec';
 import { SynodError, type TlaValue } from '@synod/tla';
 import { stepGraphOf } from '../engine/state-graph.js';
-import { getOrCreate } from '../memoize.js';
 import type { SpaceChecks } from '../space/state-space.js';
 import { type StateValues, stateValues } from '../state-values.js';
 import { type NativeEvent, nativeEvents } from '../value-layout.js';
+import { type Witness, witnessesOf } from './witnesses.js';
 
 /** A step as a program would receive it, and the state that it leads to. */
 export interface TrialStep extends Label {
@@ -29,17 +30,11 @@ export function trialEvent(step: TrialStep): NativeEvent {
 /** Whether a program that starts in a state takes these steps. It must not throw for the program's errors. */
 export type Trial = (initial: StateValues, steps: readonly TrialStep[]) => Promise<boolean> | boolean;
 
-/** A shortest behaviour that ends with a step of one call path, as indices into the graph's steps. */
-interface Witness {
-  readonly initial: number;
-  readonly steps: readonly number[];
-}
-
 type Event = CallPath['event'];
 
 type EventSource = Pick<SpaceChecks, 'modules' | 'config' | 'events'>;
 
-const [maxStates, maxWitnessesPerPath] = [20_000, 8];
+const maxStates = 20_000;
 
 /** A suggestion must not hold up the report of a real bug. */
 const maxTrialTimeMs = 10_000;
@@ -56,112 +51,110 @@ export async function suggestEvents(
   failed: string,
   trial: Trial,
 ): Promise<readonly string[] | undefined> {
-  const model = callPathModel(checks, naming);
-  const hasAlternative = ({ calls, event }: CallPath): boolean =>
-    event.action === failed && (calls.length > 2 || calls.some(({ choices }) => choices.length > 0));
-  const graph = model?.paths.some(hasAlternative) === true ? model.explore() : undefined;
-  if (model === undefined || graph === undefined) return undefined;
-  const { paths } = model;
-  const search = new EventSearch(graph, paths, trial);
-  await search.findNames();
-  await search.dropNeedlessChoices();
-  const found = eventsOption(
-    paths.map((path) => ({ ...path, event: search.events.get(path) ?? path.event })),
-  );
-  return search.isExpired || found.join() === eventsOption(paths).join() ? undefined : found;
+  const plain = checks?.events?.lowered();
+  if (checks?.config === undefined || plain === undefined) return undefined;
+  const unreduced = { ...plain, symmetry: undefined, view: undefined };
+  const { lowered, paths } = withCallPathLabels(unreduced, checks.config.events ?? naming);
+  const graph = explore(lowered, { modules: checks.modules, root: plain.name, config: checks.config });
+  const search = graph && new EventSearch(graph, paths, trial);
+  const isDoubtful = (path: CallPath): boolean =>
+    path.calls.length > 2 ||
+    path.calls.some(({ choices }) => choices.length > 0) ||
+    search?.isStuttering(path) === true;
+  if (search === undefined || !paths.some((path) => path.event.action === failed && isDoubtful(path)))
+    return undefined;
+  const found = eventsOption(await search.run());
+  if (search.isExpired || found.length === 0 || found.join() === eventsOption(paths).join()) return undefined;
+  // The program may need a parameter for a guard, although it follows every trial without it.
+  return droppedGuards(plain, found).remedy ?? found;
 }
 
 /** Introduces the result of `suggestEvents`. */
-export const otherEventsText =
-  'The program takes steps under other names, or with other parameters, than it was sent. Pass';
+export const otherEventsText = 'The program seems to know other events than it was sent. Name them with';
 
-function callPathModel(
-  checks: EventSource | undefined,
-  naming: Exclude<Naming, readonly string[]>,
-): { readonly paths: readonly CallPath[]; readonly explore: () => StateGraph | undefined } | undefined {
-  const plain = checks?.events?.lowered();
-  if (checks?.config === undefined || plain === undefined) return undefined;
-  const { modules, config } = checks;
-  const unreduced = { ...plain, symmetry: undefined, view: undefined };
-  const { lowered, paths } = withCallPathLabels(unreduced, config.events ?? naming);
-  const explore = (): StateGraph | undefined => {
-    try {
-      const { engine } = compileLowered(lowered, { modules, root: plain.name, config, labels: true });
-      return withSearchEngine(engine, (own) => stepGraphOf(own, { limit: maxStates })).graph;
-    } catch (error) {
-      // These labels evaluate arguments that the specification itself may never use.
-      if (error instanceof SynodError) return undefined;
-      throw error;
-    }
-  };
-  return { paths, explore };
+function explore(lowered: Lowered, options: CompileOptions): StateGraph | undefined {
+  try {
+    const { engine } = compileLowered(lowered, { ...options, labels: true });
+    return withSearchEngine(engine, (own) => stepGraphOf(own, { limit: maxStates })).graph;
+  } catch (error) {
+    // These labels evaluate arguments that the specification itself may never use.
+    if (error instanceof SynodError) return undefined;
+    throw error;
+  }
 }
 
 class EventSearch {
   /** The event that the program follows on each path, where there is one. */
-  readonly events = new Map<CallPath, Event>();
+  readonly #events = new Map<CallPath, Event>();
   readonly #graph: StateGraph;
   readonly #paths: readonly CallPath[];
   readonly #trial: Trial;
-  /** In breadth-first order, so that a path's first witness uses only earlier paths. */
-  readonly #witnesses = new Map<CallPath, Witness[]>();
+  readonly #witnesses: ReadonlyMap<CallPath, readonly Witness[]>;
   readonly #deadline = performance.now() + maxTrialTimeMs;
 
   constructor(graph: StateGraph, paths: readonly CallPath[], trial: Trial) {
     this.#graph = graph;
     this.#paths = paths;
     this.#trial = trial;
-    const shortest = shortestPaths(graph);
-    // A program that ignores an event also follows its stuttering steps, so those are the last resort.
-    for (const isStuttering of [false, true]) {
-      for (const from of shortest.order) {
-        for (let step = graph.offsets[from] as number; step < (graph.offsets[from + 1] as number); step++) {
-          if ((graph.targets[step] === from) !== isStuttering) continue;
-          const witnesses = getOrCreate(this.#witnesses, this.#pathOf(step), () => []);
-          if (witnesses.length >= (isStuttering ? 1 : maxWitnessesPerPath)) continue;
-          const steps = [...shortest.to(from), step];
-          const first = steps[0] as number;
-          const initial = graph.initial.find(
-            (state) =>
-              (graph.offsets[state] as number) <= first && first < (graph.offsets[state + 1] as number),
-          );
-          witnesses.push({ initial: initial as number, steps });
-        }
-      }
-    }
+    this.#witnesses = new Map(
+      Array.from(witnessesOf(graph), ([index, witnesses]) => [paths[Number(index)] as CallPath, witnesses]),
+    );
   }
 
   get isExpired(): boolean {
     return performance.now() > this.#deadline;
   }
 
+  isStuttering(path: CallPath): boolean {
+    return this.#witnesses.get(path)?.[0]?.isStuttering === true;
+  }
+
+  /** Returns the paths with their events. It omits one that only stutters, such as `Done`, if the program lacks it. */
+  async run(): Promise<readonly CallPath[]> {
+    await this.#findNames();
+    // The longer witnesses pass through paths that had no event in the first round.
+    await this.#findNames();
+    await this.#dropNeedlessChoices();
+    return this.#paths
+      .filter(
+        (path) =>
+          this.#events.has(path) || !this.isStuttering(path) || this.#usableWitnesses(path).length === 0,
+      )
+      .map((path) => ({ ...path, event: this.#events.get(path) ?? path.event }));
+  }
+
+  #usableWitnesses(path: CallPath): readonly Witness[] {
+    const isNamed = (step: number): boolean =>
+      this.#pathOf(step) === path || this.#events.has(this.#pathOf(step));
+    return this.#witnesses.get(path)?.filter(({ steps }) => steps.every(isNamed)) ?? [];
+  }
+
   /** Tries the current event first, then the definitions around it, and then those inside it. */
-  async findNames(): Promise<void> {
-    for (const [path, all] of this.#witnesses) {
-      const isUsable = (step: number): boolean =>
-        this.#pathOf(step) === path || this.events.has(this.#pathOf(step));
-      const witnesses = all.filter(({ steps }) => steps.every(isUsable));
+  async #findNames(): Promise<void> {
+    for (const path of this.#witnesses.keys()) {
+      const witnesses = this.#usableWitnesses(path);
       let best: { readonly event?: Event; readonly count: number } = { count: 0 };
       for (const event of candidatesOf(path)) {
         if (best.count === witnesses.length) break;
-        const count = await this.#countFollowed(witnesses, new Map([...this.events, [path, event]]));
+        const count = await this.#countFollowed(witnesses, new Map([...this.#events, [path, event]]));
         if (count > best.count) best = { event, count };
       }
-      if (best.event !== undefined) this.events.set(path, best.event);
+      if (best.event !== undefined) this.#events.set(path, best.event);
     }
   }
 
-  async dropNeedlessChoices(): Promise<void> {
-    for (const [path, { action, added }] of this.events) {
+  async #dropNeedlessChoices(): Promise<void> {
+    for (const [path, { action, added }] of this.#events) {
       if (added === path.event.added || added.length === 0) continue;
-      const witnesses = (this.#witnesses.get(path) ?? []).filter(({ steps }) =>
-        steps.every((step) => this.events.has(this.#pathOf(step))),
-      );
-      const count = await this.#countFollowed(witnesses, this.events);
+      const witnesses = this.#usableWitnesses(path);
+      const count = await this.#countFollowed(witnesses, this.#events);
       for (const name of added.toReversed()) {
-        const event = { action, added: this.events.get(path)?.added.filter((other) => other !== name) ?? [] };
-        if ((await this.#countFollowed(witnesses, new Map([...this.events, [path, event]]))) >= count)
-          this.events.set(path, event);
+        const event = {
+          action,
+          added: this.#events.get(path)?.added.filter((other) => other !== name) ?? [],
+        };
+        if ((await this.#countFollowed(witnesses, new Map([...this.#events, [path, event]]))) >= count)
+          this.#events.set(path, event);
       }
     }
   }

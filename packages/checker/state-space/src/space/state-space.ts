@@ -112,6 +112,8 @@ export interface ExtendedSpace extends StateSpace {
   readonly nextLabels?: ((graph: LabelledStates) => NextLabels) | undefined;
   /** Like `nextLabels`, for the events that a reducer receives. Undefined without a TLA+ module. */
   readonly eventLabels?: ((graph: LabelledStates) => NextLabels) | undefined;
+  /** For a definition that encloses other actions, the actions that label its transitions in the complete graph. */
+  readonly innerActions?: ((action: string) => ReadonlySet<string> | undefined) | undefined;
   /** Present if the model is too large to enumerate, so that this space is explored on demand. */
   readonly unbounded?: Unbounded | undefined;
   /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */

@@ -127,6 +127,9 @@ function requiredResults({ graph }: Reference, node: number, label: number): num
 
 /** Explains a step that satisfies the action's definition, but that the model lacks. */
 function allowedElsewhereText({ spec }: Reference, { key: label, action, parameters }: Label): string {
+  const guards = spec.events?.guardsOnAdded(action) ?? [];
+  if (guards.length > 0)
+    return `${action} itself allows this step, but not a guard around it: ${guards.join(', ')}`;
   return parameters.length > (spec.formulas.actions.get(action)?.length ?? Infinity)
     ? `${action} allows this step, but not with the choices of ${label}.`
     : `${label} itself allows this step, but a range or a guard around it in Next does not.`;
