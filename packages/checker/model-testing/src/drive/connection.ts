@@ -11,7 +11,7 @@ import {
   ValueLayout,
 } from '@synod/state-space/internal';
 import { paramsJson, stateJson } from '../behaviour/to-trace.js';
-import type { SnapshotAdapter, UntypedAdapter } from './adapter.js';
+import type { Awaitable, SnapshotAdapter, UntypedAdapter } from './adapter.js';
 import type { Requests } from './labels.js';
 import { callInTime } from './time-limit.js';
 
@@ -24,6 +24,8 @@ export interface Connection {
   snapshot(): Promise<unknown>;
   /** A step as a reducer would receive it. */
   eventOf(label: Label): NativeEvent;
+  /** The longest time that a successful call has taken. */
+  slowestMs(): number;
 }
 
 export function connect(
@@ -40,15 +42,23 @@ export function connect(
     const { type: _, ...params } = eventOf(label);
     return params;
   };
+  let slowestMs = 0;
+  const timed = async <T>(name: string, call: () => Awaitable<T>): Promise<T> => {
+    const start = performance.now();
+    const result = await callInTime(expired, name, call);
+    slowestMs = Math.max(slowestMs, performance.now() - start);
+    return result;
+  };
   return {
     eventOf,
-    reset: (start) => callInTime(expired, 'reset', () => adapter.reset(stateOf(start))),
+    slowestMs: () => slowestMs,
+    reset: (start) => timed('reset', () => adapter.reset(stateOf(start))),
     step: (label, expected) =>
-      callInTime(expired, label.key, () =>
+      timed(label.key, () =>
         adapter.step(label.action, paramsOf(label), expected === undefined ? undefined : stateOf(expected)),
       ),
-    observe: () => callInTime(expired, 'observe', () => adapter.observe()),
-    snapshot: () => callInTime(expired, 'snapshot', () => (adapter as SnapshotAdapter).snapshot()),
+    observe: () => timed('observe', () => adapter.observe()),
+    snapshot: () => timed('snapshot', () => (adapter as SnapshotAdapter).snapshot()),
   };
 }
 

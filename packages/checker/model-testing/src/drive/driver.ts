@@ -1,4 +1,5 @@
 import { Checklist, type Conclusion, type Unchecked } from '@synod/checklist/internal';
+import type { Label } from '@synod/spec';
 import {
   type Deadline,
   type ExtendedSpace,
@@ -27,7 +28,7 @@ import {
   waiveVariants,
 } from './checklist.js';
 import { connect } from './connection.js';
-import { adapterTrial } from './event-trial.js';
+import { adapterTrials } from './event-trial.js';
 import { failureReport } from './failure.js';
 import { assertVariables } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
@@ -132,12 +133,23 @@ export class Driver {
 
   /** Adds the option `events` to the latest failure, if the implementation knows its steps by other names. */
   async suggestEvents(): Promise<void> {
-    const { model, adapter } = this.#context;
+    const { model, adapter, connection } = this.#context;
     if (this.failure === undefined || this.#failedAction === undefined || !isCompiledModel(model)) return;
     const space: ExtendedSpace = model.space;
-    const trial = adapterTrial(adapter, space, this.#options.expired);
+    const { trial, hasTimedOut } = adapterTrials(
+      adapter,
+      space,
+      connection.slowestMs(),
+      this.#options.expired,
+    );
     const suggestedEvents = await suggestEvents(space.checks, 'innermost', this.#failedAction, trial);
-    if (suggestedEvents !== undefined) this.failure = { ...this.failure, suggestedEvents };
+    // The trials that were given up might have found other names.
+    if (suggestedEvents !== undefined && !hasTimedOut()) this.failure = { ...this.failure, suggestedEvents };
+  }
+
+  /** A step as a reducer would receive it. */
+  eventOf(label: Label): NativeEvent {
+    return this.#context.connection.eventOf(label);
   }
 
   /** The values that were not compared and the steps that were not requested, so far. It is cheaper than `conclude`. */

@@ -37,9 +37,11 @@ export function processAdapter(
   checkOptions(options, { timeout: 'number', cwd: 'path', snapshot: 'boolean' }, 'processAdapter');
   let client: LineProtocolClient | undefined;
   let hasResponded = false;
+  let inFlight = 0;
   const send = async (request: Json): Promise<{ readonly [field: string]: Json }> => {
     client ??= startLineProtocol(command, args, options);
-    const response = await client.request(request);
+    inFlight += 1;
+    const response = await client.request(request).finally(() => (inFlight -= 1));
     hasResponded = true;
     if (!isRecord(response)) throw unexpected(request, response, 'an object');
     const { error } = response;
@@ -59,6 +61,8 @@ export function processAdapter(
   return {
     ...(options.snapshot === true && { snapshot }),
     async reset(initial) {
+      // The caller has given up on a request, whose late response or timeout would be taken for this one's.
+      if (inFlight > 0) await client?.close();
       if (client?.hasEnded === true && hasResponded) client = undefined;
       const request = { reset: initial as Json };
       const response = await send(request);
