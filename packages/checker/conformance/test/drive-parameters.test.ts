@@ -175,6 +175,12 @@ const withoutPurge = await modelOfText(
   config,
 );
 
+it('does not blame the generated types for a missing guard', async () => {
+  await expect(assertConforms(withoutPurge, docs(anyone))).rejects.toThrow(
+    'accepted Delete(guest), which the specification does not allow here\n',
+  );
+});
+
 describe('an action that the generated types omit', () => {
   /** The driver reads the source of `step`, so it is given as text, which no compiler rewrites. */
   function adapterOf(body: string, mayDelete = isAdmin): NativeAdapter {

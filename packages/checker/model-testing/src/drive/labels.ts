@@ -48,6 +48,11 @@ export function requestsOf(model: Model): Requests {
   };
 }
 
+/** Whether a known state enables some step of an action. */
+export function isEverEnabled({ labels, neverEnabled }: Requests, action: string): boolean {
+  return labels.some((label) => label.action === action && !neverEnabled.has(label));
+}
+
 function graphLabels(space: StateSpace): readonly Label[] {
   const labels = new Map<string, Label>();
   for (const action of space.actions.keys()) {

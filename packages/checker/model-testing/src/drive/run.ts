@@ -8,7 +8,7 @@ import { eventLine, headerLine, type JsonValues, stateJson } from '../behaviour/
 import type { UntypedAdapter } from './adapter.js';
 import type { Connection } from './connection.js';
 import { hidingAdvice, initialStatesLike, withoutHidden } from './hidden-variables.js';
-import type { Requests } from './labels.js';
+import { isEverEnabled, type Requests } from './labels.js';
 import { mismatchText, type Observation, type Observer } from './observer.js';
 import { isComplete, type Strictness } from './omissions.js';
 import type { DriveFailure } from './report.js';
@@ -288,9 +288,9 @@ export async function attemptDisabledStep(run: RunState, label: Label): Promise<
   if (response.value === false) return observeRejection(run, label);
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
-  const advice = run.context.neverEnabled.has(label)
-    ? '. The adapter must return false for it, even if the generated types omit it'
-    : '';
+  const advice = isEverEnabled(run.context, label.action)
+    ? ''
+    : '. The adapter must return false for it, even if the generated types omit it';
   const message = `the implementation accepted ${label.key}, which the specification does not allow here${advice}`;
   return { kind: 'not-allowed', ...failureFields, message };
 }
