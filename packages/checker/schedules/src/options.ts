@@ -16,8 +16,6 @@ export interface ScheduleBounds {
 
 /** Options for `assertSchedules`. */
 export interface ScheduleOptions extends DenyOption, ModelOptions, Partial<ScheduleBounds> {
-  /** An alias of `libraries`. */
-  readonly library?: readonly string[] | undefined;
   /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
   readonly idle?: boolean | undefined;
   /** An exhaustive search that needs more is inconclusive. Default: 100,000, or 1,000 with `seed`. */

@@ -6,8 +6,8 @@ export interface SpecificationOptions {
   readonly cfg?: string | { readonly href: string } | undefined;
   /** Directories and archives (jar, zip) to search for modules that are not next to the specification. */
   readonly libraries?: readonly (string | { readonly href: string })[] | undefined;
-  /** An alias of `libraries`. */
-  readonly library?: readonly (string | { readonly href: string })[] | undefined;
+  /** An alias of `libraries`, for paths. */
+  readonly library?: readonly string[] | undefined;
 }
 
 export const specificationOptionKinds: OptionKinds<SpecificationOptions> = {
