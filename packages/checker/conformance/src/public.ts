@@ -5,6 +5,7 @@ export {
   type Adapter,
   type Awaitable,
   assertConforms,
+  type ConformsOptions,
   type CoverageCount,
   type CoverageCriterion,
   type CoverageReport,

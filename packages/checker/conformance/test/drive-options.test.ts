@@ -94,6 +94,11 @@ describe.each([
     expect(error.events).toEqual([{ type: 'Turn' }, { type: 'Turn' }, { type: 'Turn' }]);
   });
 
+  it('keeps the files that come with the path of the module', async () => {
+    const { spec, cfg, libraries } = dialFiles();
+    await assert({ spec, cfg, library: libraries } as never, dial());
+  });
+
   it('names the steps by the option events', async () => {
     const { spec, ...files } = dialFiles();
     writeFileSync(spec, dialText.replace('Next == Turn', 'Press == Turn\nNext == Press'));
@@ -130,6 +135,15 @@ it('keeps a failure if the time runs out while it is shrunk', async () => {
   };
   const error = await errorOf(assertDriven(lamps, { ...inner, step }, { timeoutMs: 600_000, seed: 1 }));
   expect(error.code).toBe('diverges');
+});
+
+it("fails if a run exceeds fast-check's timeout", async () => {
+  const adapter = { ...lampsAdapter(), step: () => new Promise<boolean>(() => {}) };
+  const examples = [[['Light({0})']]] as const;
+  // oxlint-disable-next-line typescript/no-deprecated -- older versions of fast-check have no plugins
+  const error = await errorOf(assertDriven(lamps, adapter, { timeout: 1, examples, endOnFailure: true }));
+  expect(error).toMatchObject({ name: 'SynodError', code: 'diverges' });
+  expect(error.events).toEqual([{ type: 'Light', chosen: new Set([0]) }]);
 });
 
 it('driven sends native values, and fails with events', async () => {

@@ -348,3 +348,37 @@ it('uses the snapshot method of a class only on request', async () => {
   const without = { ...inner, snapshot: undefined };
   expect((await errorOf(assertConforms(login, without, { snapshot: true }))).code).toBe('options');
 });
+
+it.each(['Snapshot', 'SNAPSHOT'])(
+  'does not call snapshot unasked if an action is called %s',
+  async (name) => {
+    const model = await modelOf('Log', `VARIABLE n\nInit == n = 0\n${name} == n' = 1 - n\nNext == ${name}`);
+    let n = 0;
+    const snapshot = (): void => void (n = 1 - n);
+    const adapter = { reset: () => void (n = 0), step: snapshot, observe: () => ({ n }), snapshot };
+    await assertConforms(model, adapter, { strict: true });
+    expect(warnings()).toContain(`the action ${name}`);
+    expect((await errorOf(assertConforms(model, adapter, { snapshot: true }))).code).toBe('program-failed');
+  },
+);
+
+it.each<readonly [string, () => SnapshotAdapter]>([
+  ['program-failed', () => ({ ...pool(1), snapshot: () => undefined })],
+  ['unreadable-state', () => ({ ...pool(1), snapshot: () => new WeakMap() })],
+  ['nondeterministic', () => session(() => ({ id: Symbol('id') }))],
+  [
+    'inconclusive',
+    () =>
+      session(
+        () => ({ count: 0 }),
+        (state) => ++state.count > 0,
+      ),
+  ],
+])('says how to turn off a search that was not asked for: %s', async (code, adapter) => {
+  const unasked = await errorOf(assertConforms(login, adapter(), { maxStates: 5 }));
+  const asked = await errorOf(assertConforms(login, adapter(), { maxStates: 5, snapshot: true }));
+  expect([unasked.code, asked.code]).toEqual([code, code]);
+  expect(unasked.events).toEqual(asked.events);
+  expect(unasked.message).toContain('{ snapshot: false }');
+  expect(asked.message).not.toContain('{ snapshot: false }');
+});

@@ -11,7 +11,7 @@ export { behaviourOf } from './behaviour/by-labels.js';
 export { enabledSteps } from './behaviour/enabled.js';
 export { shrinkCandidates } from './behaviour/shrink.js';
 export { eventLine, headerLine, paramsJson, stateJson } from './behaviour/to-trace.js';
-export type { AnyAdapter, AnyState } from './drive/adapter.js';
+export type { AnyAdapter, AnyState, UntypedAdapter } from './drive/adapter.js';
 export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';
 export { type DriveResult, Driver, driveAll } from './drive/driver.js';
 export { formatDriveFailure } from './drive/failure.js';

@@ -32,7 +32,7 @@ export type {
   SnapshotAdapter,
   StepCall,
 } from './drive/adapter.js';
-export { assertConforms } from './drive/assert-conforms.js';
+export { assertConforms, type ConformsOptions } from './drive/assert-conforms.js';
 export { driveBehaviours } from './drive/drive.js';
 export type { ProcessAdapterOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';

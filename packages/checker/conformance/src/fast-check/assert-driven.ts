@@ -10,10 +10,11 @@ import {
   openInTime,
   printUnchecked,
   type SpaceBehaviour,
+  type UntypedAdapter,
   uncoveredTransitions,
   waiveExcludedSteps,
 } from '@synod/model-testing/drive/internal';
-import type { DriveFailure, DriveOptions } from '@synod/model-testing/internal';
+import type { Adapter, DriveFailure, DriveOptions, NativeAdapter } from '@synod/model-testing/internal';
 import {
   type AnyVocabulary,
   type AssertionFailure,
@@ -35,7 +36,7 @@ import * as fc from 'fast-check';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
-import { defaultReport, runProperty } from './versions.js';
+import { defaultReport, isRunTimeout, runProperty } from './versions.js';
 
 /** The options of `fc.assert`, plus those for opening the model, and for generating and driving behaviours. */
 export type AssertDrivenOptions<V extends Vocabulary = AnyVocabulary> = DrivenOptions &
@@ -54,13 +55,24 @@ export type AssertDrivenOptions<V extends Vocabulary = AnyVocabulary> = DrivenOp
  * @throws AssertionFailure `diverges` for the first failing behaviour, after shrinking it
  * @throws InputError if the adapter or the options are invalid, or the result is inconclusive
  */
-export async function assertDriven<
+export function assertDriven<
   V extends Vocabulary = AnyVocabulary,
   State = AnyState,
   Event extends { readonly type: string } = NativeEvent,
 >(
   model: Model<V> | FileReference,
   adapter: AnyAdapter<V, State, Event>,
+  options?: AssertDrivenOptions<V>,
+): Promise<void>;
+/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
+export function assertDriven<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V> | FileReference,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  options?: AssertDrivenOptions<V>,
+): Promise<void>;
+export async function assertDriven<V extends Vocabulary>(
+  model: Model<V> | FileReference,
+  adapter: UntypedAdapter,
   options: AssertDrivenOptions<V> = {},
 ): Promise<void> {
   checkPropertyOptions(options, 'assertDriven', modelOptionKinds);
@@ -84,7 +96,7 @@ export async function assertDriven<
   const hasReporter = reporter !== undefined || asyncReporter !== undefined;
   await (hasReporter
     ? fc.assert(property, parameters)
-    : runProperty(property, parameters, (details) => throwIfFailed(details, driver)));
+    : runProperty(property, parameters, (details) => throwIfFailed(details, opened, driver)));
   const { conclusion, report } = driver.conclude({
     limit: ['simulation'],
     isReplay: examples.length > 0 || path !== '',
@@ -98,18 +110,28 @@ export async function assertDriven<
 
 async function throwIfFailed<V extends Vocabulary>(
   details: fc.RunDetails<[ModelBehaviour<V>]>,
+  model: Model<V>,
   driver: Driver,
 ): Promise<void> {
-  const { errorInstance: cause } = details;
+  const { errorInstance: cause, counterexample } = details;
   if (cause instanceof InputError) throw cause;
   if (!details.failed) return;
-  await driver.suggestEvents();
-  const message = await formatRunFailure(details, isDivergence(cause) ? driver.failure : undefined);
-  // The message includes the report, so a divergence is not attached as the cause: a test runner would print the
-  // report twice.
-  throw isDivergence(cause)
-    ? divergenceError(message, cause.events)
-    : new InputError('inconclusive', message, {}, { cause });
+  if (isDivergence(cause)) {
+    await driver.suggestEvents();
+    // The message includes the report, so a divergence is not attached as the cause: a test runner would print the
+    // report twice.
+    throw divergenceError(await formatRunFailure(details, driver.failure), cause.events);
+  }
+  const message = await formatRunFailure(details, undefined);
+  if (counterexample === null || !isRunTimeout(cause))
+    throw new InputError('inconclusive', message, {}, { cause });
+  // Unlike `timeoutMs`, fast-check's `timeout` is a requirement on the program.
+  const steps = resolveBehaviour(model.space, counterexample[0])?.steps ?? [];
+  throw divergenceError(
+    message,
+    steps.map(({ label }) => driver.eventOf(label)),
+    { cause },
+  );
 }
 
 function throwIfDiverged(failure: DriveFailure | undefined, events: readonly NativeEvent[]): void {
@@ -180,6 +202,17 @@ export function driven<
 >(
   model: Model<V>,
   adapter: AnyAdapter<V, State, Event>,
+  options?: DrivenOptions,
+): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>>;
+/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
+export function driven<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  options?: DrivenOptions,
+): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>>;
+export function driven<V extends Vocabulary>(
+  model: Model<V>,
+  adapter: UntypedAdapter,
   options: DrivenOptions = {},
 ): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>> {
   checkPropertyOptions(options, 'driven');

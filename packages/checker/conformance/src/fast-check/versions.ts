@@ -46,3 +46,8 @@ export async function defaultReport<T>(details: fc.RunDetails<T>): Promise<strin
     return (error as Error).message;
   }
 }
+
+/** Whether a run exceeded fast-check's `timeout`. That error has no class or code. */
+export function isRunTimeout(error: unknown): boolean {
+  return error instanceof Error && error.message.startsWith('Property timeout');
+}

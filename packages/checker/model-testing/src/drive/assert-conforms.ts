@@ -1,9 +1,12 @@
 import {
   type AnyVocabulary,
+  type AssertionFailure,
   divergenceError,
   type Model,
   type NativeEvent,
+  type StateSpace,
   type Vocabulary,
+  withEvents,
 } from '@synod/state-space/internal';
 import {
   type FileReference,
@@ -11,20 +14,25 @@ import {
   modelOptionKinds,
   modelSettings,
 } from '@synod/state-space/node/internal';
+import { InputError } from '@synod/tla';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
-import type { AnyAdapter, AnyState } from './adapter.js';
+import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
 import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
-import { Driver, driveAll } from './driver.js';
+import { type DriveResult, Driver, driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
 import type { DriveOptions } from './report.js';
 import { openInTime } from './time-limit.js';
 
+/** Options for `assertConforms`. */
 export interface ConformsOptions extends DriveOptions, ModelOptions {
-  /** Whether to use the adapter's `snapshot`. Default: true if the adapter is a plain object that has one. */
+  /**
+   * Whether to use the adapter's `snapshot`. Default: true if the adapter is a plain object that has one without
+   * parameters, and no action is called Snapshot.
+   */
   readonly snapshot?: boolean | undefined;
 }
 
@@ -37,31 +45,43 @@ export interface ConformsOptions extends DriveOptions, ModelOptions {
  * @throws AssertionFailure `diverges` for the first failure, with its cause and the shortest behaviour found that reproduces it
  * @throws InputError if the model or the adapter is invalid, or the result is inconclusive
  */
-export async function assertConforms<
+export function assertConforms<
   V extends Vocabulary = AnyVocabulary,
   State = AnyState,
   Event extends { readonly type: string } = NativeEvent,
 >(
   model: Model<V> | FileReference,
   adapter: AnyAdapter<V, State, Event>,
+  options?: ConformsOptions,
+): Promise<void>;
+/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
+export function assertConforms<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V> | FileReference,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  options?: ConformsOptions,
+): Promise<void>;
+export async function assertConforms<V extends Vocabulary>(
+  model: Model<V> | FileReference,
+  adapter: UntypedAdapter,
   options: ConformsOptions = {},
 ): Promise<void> {
   checkOptions(options, { ...driveOptionKinds, ...modelOptionKinds, snapshot: 'boolean' }, 'assertConforms');
-  const isSearch = usesSnapshot(adapter, options.snapshot);
   const settings = modelSettings(options);
   const opened = await openInTime(model, settings, (each) => each.graph());
   const driveOptions = { ...options, expired: settings.expired };
-  const { conclusion, report, events } = isSearch
-    ? await new Driver(opened, adapter, driveOptions).search({
-        limit: settings.limit,
-        limitName: '"maxStates"',
-      })
-    : await driveAll(
-        opened,
-        adapter,
-        { behaviours: generateBehaviours(opened.graph(), { cover: 'steps' }).behaviours },
-        driveOptions,
-      );
+  if (!usesSnapshot(adapter, opened.space, options.snapshot)) {
+    const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
+    return assertPassed(await driveAll(opened, adapter, { behaviours }, driveOptions), false);
+  }
+  const driver = new Driver(opened, adapter, driveOptions);
+  try {
+    assertPassed(await driver.search({ limit: settings.limit, limitName: '"maxStates"' }), true);
+  } catch (error) {
+    throw options.snapshot === true ? error : withOptOut(error);
+  }
+}
+
+function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boolean): void {
   const { failure, left: abandoned } = report;
   if (conclusion.verdict === 'violated') {
     const labels = failure?.labels.join(', ') || 'no steps';
@@ -81,20 +101,38 @@ export async function assertConforms<
         ? reason === partlyObserved || waiver === 'hidden-by-option'
         : waiver !== 'nondeterminism' || isSearch,
     ),
-    opened.name,
+    report.against,
   );
 }
 
-/** A class may have a method of this name for another purpose, such as compacting a log, so it is not called unasked. */
-function usesSnapshot(adapter: object, option: boolean | undefined): boolean {
+const searchErrorCodes = new Set(['program-failed', 'nondeterministic', 'unreadable-state', 'inconclusive']);
+
+/** The user may not know that there was a search, if the method was written for another purpose. */
+function withOptOut(error: unknown): unknown {
+  if (!(error instanceof InputError) || !searchErrorCodes.has(error.code)) return error;
+  const { code, message, place, cause, events } = error as InputError & Partial<AssertionFailure>;
+  const text = `${message}\n\nThe program's own states were searched because the adapter has a snapshot method. Pass { snapshot: false } to turn that search off.`;
+  const extended = new InputError(code, text, place, cause === undefined ? {} : { cause });
+  return events === undefined ? extended : withEvents(extended, events);
+}
+
+function usesSnapshot(adapter: object, space: StateSpace, option: boolean | undefined): boolean {
   const snapshot: unknown = option === false ? undefined : Reflect.get(adapter, 'snapshot');
   if (typeof snapshot !== 'function')
     return option === true && rejectOptions('"snapshot" is true, but the adapter has no such method');
-  const prototype: unknown = Object.getPrototypeOf(adapter);
-  const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
-  if (option === true || (isPlain && snapshot.length === 0)) return true;
+  const doubt = option === true ? undefined : signOfOtherPurpose(adapter, snapshot.length, space);
+  if (doubt === undefined) return true;
   printOnce([
-    `warning: the adapter's snapshot method was not used, because it ${isPlain ? 'has parameters' : 'belongs to a class'}. Pass { snapshot: true } to search the program's own states with it, or { snapshot: false } if it has another purpose.`,
+    `warning: the adapter's snapshot method was not used, because it ${doubt}. Pass { snapshot: true } to search the program's own states with it, or { snapshot: false } if it has another purpose.`,
   ]);
   return false;
+}
+
+/** A method called `snapshot` may do something else, such as compacting a log, and must then not be called unasked. */
+function signOfOtherPurpose(adapter: object, arity: number, { actions }: StateSpace): string | undefined {
+  const prototype: unknown = Object.getPrototypeOf(adapter);
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) return 'belongs to a class';
+  if (arity > 0) return 'has parameters';
+  const action = [...actions.keys()].find((name) => name.toLowerCase() === 'snapshot');
+  return action && `may implement the action ${action}`;
 }

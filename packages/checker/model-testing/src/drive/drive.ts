@@ -3,7 +3,7 @@ import type { AnyVocabulary, Model, NativeEvent, Vocabulary } from '@synod/state
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
-import type { AnyAdapter, AnyState } from './adapter.js';
+import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
 import { driveAll } from './driver.js';
 import type { DriveOptions, DriveReport } from './report.js';
 
@@ -26,13 +26,26 @@ export const driveOptionKinds: OptionKinds<DriveOptions> = {
  *
  * @throws InputError if `observe` returns an invalid value, or the result is inconclusive, as it is without a behaviour
  */
-export async function driveBehaviours<
+export function driveBehaviours<
   V extends Vocabulary = AnyVocabulary,
   State = AnyState,
   Event extends { readonly type: string } = NativeEvent,
 >(
   model: Model<V>,
   adapter: AnyAdapter<V, State, Event>,
+  behaviours: Iterable<SpaceBehaviour>,
+  options?: DriveOptions,
+): Promise<DriveReport>;
+/** The same, for an adapter that receives the trace format. `Parameters` sees only this last signature. */
+export function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  behaviours: Iterable<SpaceBehaviour>,
+  options?: DriveOptions,
+): Promise<DriveReport>;
+export async function driveBehaviours<V extends Vocabulary>(
+  model: Model<V>,
+  adapter: UntypedAdapter,
   behaviours: Iterable<SpaceBehaviour>,
   options: DriveOptions = {},
 ): Promise<DriveReport> {

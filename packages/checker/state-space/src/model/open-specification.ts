@@ -62,7 +62,11 @@ export async function resolveModel<V extends Vocabulary>(
   model: Model<V> | FileReference,
   settings: Partial<ModelSettings> = {},
 ): Promise<Model<V>> {
-  if (!isModel(model)) return openSpecification<V>({ ...toSpecOptions(model), ...settings });
+  if (!isModel(model)) {
+    // JavaScript callers pass `{ spec, cfg }`, and an absent setting must not erase its fields.
+    const present = Object.entries(settings).filter(([, value]) => value !== undefined);
+    return openSpecification<V>({ ...toSpecOptions(model), ...Object.fromEntries(present) });
+  }
   const given = (['cfg', 'library', 'events'] as const).find((name) => settings[name] !== undefined);
   if (given !== undefined)
     rejectOptions(

@@ -1,0 +1,41 @@
+// `lint:types` checks this file.
+import {
+  type Adapter,
+  type assertConforms,
+  type ConformsOptions,
+  type driveBehaviours,
+  type EquivalenceOptions,
+  type Model,
+  type NativeAdapter,
+} from '@synod/conformance';
+import type { assertDriven, driven } from '@synod/conformance/fast-check';
+import { expectTypeOf, it } from 'vitest';
+import type { CheckModelOptions } from '../../explorer/dist/index.js';
+import type { ScheduleOptions } from '../../schedules/dist/index.js';
+import type { Lock } from './lock/lock-types.js';
+
+it('gives Parameters the adapters that receive the trace format', () => {
+  type Released = Adapter<Lock> | NativeAdapter<Lock>;
+  expectTypeOf<Parameters<typeof assertConforms<Lock>>[1]>().toEqualTypeOf<Released>();
+  expectTypeOf<Parameters<typeof driveBehaviours<Lock>>[1]>().toEqualTypeOf<Released>();
+  expectTypeOf<Parameters<typeof assertDriven<Lock>>[1]>().toEqualTypeOf<Released>();
+  expectTypeOf<Parameters<typeof driven<Lock>>[1]>().toEqualTypeOf<Released>();
+  expectTypeOf<Parameters<typeof assertConforms>[2]>().toEqualTypeOf<ConformsOptions | undefined>();
+});
+
+it('gives the other adapters their contextual types', () => {
+  expectTypeOf((assert: typeof assertConforms, model: Model<Lock>) => [
+    assert(model, { reset() {}, step: (_, { c }) => c === 'bob', observe: () => ({}), snapshot: () => 0 }),
+    assert(model, {
+      nativeValues: true,
+      reset: (initial) => void (initial['owner'] as Set<string>),
+      step: (action) => action.length > 0,
+      observe: () => ({}),
+    }),
+  ]).toBeFunction();
+});
+
+it('lets one object hold the options of several checks', () => {
+  expectTypeOf<CheckModelOptions>().toExtend<ScheduleOptions>();
+  expectTypeOf<EquivalenceOptions>().toExtend<ScheduleOptions>();
+});
