@@ -8,7 +8,7 @@ const maxPaths = 20;
 
 /** Encodes a header or an event, and notes what was dropped from it. It throws as `encodeLine` does. */
 export function encodeNotedLine(line: object): Fields {
-  const { json, dropped } = encodeLine(line);
+  const { json, dropped } = encodeLine(line, { listsSymbolKeys: true });
   if (dropped.length === 0) return json;
   const { meta } = json;
   const paths = dropped.slice(0, maxPaths).map(({ path }) => path);
@@ -28,7 +28,9 @@ export function droppedPaths(meta: unknown): readonly string[] {
 export function withoutDroppedNote<Line extends { readonly meta?: unknown }>(line: Line): Line {
   if (droppedPaths(line.meta).length === 0) return line;
   const { '#dropped': _, '#meta': wrapped, ...own } = line.meta as Fields;
-  return { ...line, meta: Object.keys(own).length > 0 ? own : wrapped };
+  const meta = Object.keys(own).length > 0 ? own : wrapped;
+  const { meta: _noted, ...rest } = line;
+  return meta === undefined ? (rest as Line) : { ...line, meta };
 }
 
 function isRecord(json: unknown): json is Fields {

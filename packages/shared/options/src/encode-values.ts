@@ -1,4 +1,5 @@
 // The one translation of a program's JavaScript values into the JSON of the trace format.
+import { isDeclaredModelValue } from './model-value-names.js';
 import { className, gettersOf, hasHiddenState, isPlainObject, tagOf } from './objects.js';
 
 /** A value that the trace format cannot hold. A field with such a value is omitted, and an element becomes `null`. */
@@ -23,6 +24,8 @@ export interface EncodeOptions {
   readonly dropsInstances?: boolean;
   /** Drops model values, as version 1.1.0 did. */
   readonly dropsModelValues?: boolean;
+  /** Lists each ignored key such as `Symbol.for('a')`. Without the model, it may be a model value after all. */
+  readonly listsSymbolKeys?: boolean;
 }
 
 interface Walk {
@@ -46,7 +49,7 @@ type Position = 'list' | 'partial' | 'exact' | 'pairs' | 'pair' | 'uncompared';
  */
 export function encodeObservation(values: unknown, path: string, options: EncodeOptions = {}): Encoded {
   const walk: Walk = { options, dropped: [], ancestors: [] };
-  return { json: encode(values, path, 'list', walk), dropped: walk.dropped };
+  return { json: encode(values, '', path, 'list', walk), dropped: walk.dropped };
 }
 
 const linePositions: ReadonlyMap<string, Position> = new Map([
@@ -63,20 +66,31 @@ export function encodeLine(
   options: EncodeOptions = {},
 ): Encoded & { readonly json: Readonly<Record<string, unknown>> } {
   const walk: Walk = { options, dropped: [], ancestors: [line] };
-  const json: Record<string, unknown> = { ...(serializable(line) as object) };
+  const json: Record<string, unknown> = { ...(serializable(line, '') as object) };
   for (const name in json) {
     const value = json[name];
     if (value !== undefined && !isPlainJson(value))
-      json[name] = encode(value, name, linePositions.get(name) ?? 'exact', walk);
+      json[name] = encode(value, name, name, linePositions.get(name) ?? 'exact', walk);
   }
   return { json, dropped: walk.dropped };
 }
 
-/** Returns undefined for a dropped value. */
-function encode(source: unknown, path: string, position: Position, walk: Walk, isField = false): unknown {
+/**
+ * Returns undefined for a dropped value.
+ *
+ * @param key the value's name or index in the JSON, for `toJSON`
+ */
+function encode(
+  source: unknown,
+  key: string | number,
+  path: string,
+  position: Position,
+  walk: Walk,
+  isField = false,
+): unknown {
   if (isScalar(source)) return source;
   const { dropsInstances = false } = walk.options;
-  const value = dropsInstances ? source : serializable(source);
+  const value = dropsInstances ? source : serializable(source, key);
   if (isScalar(value)) return value;
   if (typeof value === 'bigint')
     return Number.isSafeInteger(Number(value)) ? Number(value) : { '#bigint': String(value) };
@@ -96,14 +110,18 @@ function encode(source: unknown, path: string, position: Position, walk: Walk, i
 
 function encodeObject(value: object, path: string, position: Position, walk: Walk): unknown {
   const encodeElement = (element: unknown, index: number): unknown =>
-    encode(element, `${path}[${index}]`, elementPosition(position, index), walk) ?? null;
+    encode(element, index, `${path}[${index}]`, elementPosition(position, index), walk) ?? null;
   if (Array.isArray(value)) return Array.from(value, encodeElement);
   const tag = tagOf(value);
   if (tag === 'Set') return { '#set': Array.from(value as Set<unknown>, encodeElement) };
   if (tag === 'Map') return encodeMap(value as Map<unknown, unknown>, path, position, walk);
   const record: Record<string, unknown> = {};
   for (const [name, inner] of fieldsOf(value, walk.options))
-    setField(record, name, encode(inner, `${path}.${name}`, fieldPosition(position, name), walk, true));
+    setField(record, name, encode(inner, name, `${path}.${name}`, fieldPosition(position, name), walk, true));
+  if (position !== 'uncompared' && walk.options.listsSymbolKeys === true)
+    for (const [name] of symbolKeys(value, walk.options))
+      if (!isDeclaredModelValue(name))
+        walk.dropped.push({ path: `${path}.${name}`, description: 'a symbol key', isUnsetField: false });
   for (const name of position === 'uncompared' ? [] : gettersOf(value))
     walk.dropped.push({
       path: `${path}.${name}`,
@@ -127,16 +145,20 @@ function encodeMap(
   // `{}` would match every function, whereas `[]` matches only the empty one.
   if (map.size === 0) return [];
   const valuePosition = position === 'list' ? 'partial' : exactWithin(position);
+  // A key that only its `toJSON` makes a string is no field name: version 1.1.0 wrote `#map`, and its traces must resume.
+  const names = new Set(
+    Array.from(map.keys(), (key) => (typeof key === 'string' ? key : modelValueName(key, walk.options))),
+  );
+  const isRecord =
+    names.size === map.size && [...names].every((name) => name !== undefined && name[0] !== '#');
   const pairs = Array.from(map, ([source, value]): readonly [unknown, unknown] => {
-    const key = encode(source, `${path}[a key]`, exactWithin(position), walk) ?? null;
+    const key = encode(source, 0, `${path}[a key]`, exactWithin(position), walk) ?? null;
     const inner = typeof key === 'string' ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`;
-    return [key, encode(value, inner, valuePosition, walk)];
+    return [key, encode(value, isRecord ? (key as string) : 1, inner, valuePosition, walk)];
   });
-  const names = new Set(pairs.map(([key]) => key).filter((key) => typeof key === 'string' && key[0] !== '#'));
-  const json =
-    names.size === pairs.length
-      ? toRecord(pairs as readonly Entry[])
-      : { '#map': pairs.map(([key, value]) => [key, value ?? null]) };
+  const json = isRecord
+    ? toRecord(pairs as readonly Entry[])
+    : { '#map': pairs.map(([key, value]) => [key, value ?? null]) };
   // Without the tag, only the keys that the Map has would be compared, and a missing entry would pass.
   return position === 'partial' ? { '#exact': json } : json;
 }
@@ -174,15 +196,26 @@ function setField(record: Record<string, unknown>, name: string, json: unknown):
   else record[name] = json;
 }
 
-/** The enumerable fields of an object, including those whose key is a model value. */
+/** The enumerable fields of an object, including those whose key is a model value, but not a brand. */
 export function fieldsOf(value: object, options: EncodeOptions = {}): readonly Entry[] {
   const fields: Entry[] = Object.entries(value);
+  for (const [name, symbol] of symbolKeys(value, options))
+    if (isDeclaredModelValue(name)) fields.push([name, Reflect.get(value, symbol)]);
+  return fields;
+}
+
+/** The enumerable keys that look like model values. */
+function symbolKeys(
+  value: object,
+  options: EncodeOptions,
+): readonly (readonly [name: string, key: symbol])[] {
+  const keys: [string, symbol][] = [];
   for (const symbol of Object.getOwnPropertySymbols(value)) {
     const name = modelValueName(symbol, options);
     if (name !== undefined && Object.prototype.propertyIsEnumerable.call(value, symbol))
-      fields.push([name, Reflect.get(value, symbol)]);
+      keys.push([name, symbol]);
   }
-  return fields;
+  return keys;
 }
 
 /** `modelValue(name)` is a registered symbol. Those of libraries, such as `immer-draftable`, are not TLA+ names. */
@@ -194,9 +227,9 @@ function modelValueName(value: unknown, { dropsModelValues }: EncodeOptions): st
 const boxTags: ReadonlySet<string> = new Set(['String', 'Number', 'Boolean']);
 
 /** What `JSON.stringify` writes in place of a value. */
-function serializable(source: unknown): unknown {
-  const custom = source as { readonly toJSON?: (() => unknown) | undefined } | null | undefined;
-  const value = typeof custom?.toJSON === 'function' ? custom.toJSON() : source;
+function serializable(source: unknown, key: string | number): unknown {
+  const custom = source as { readonly toJSON?: ((key: string) => unknown) | undefined } | null | undefined;
+  const value = typeof custom?.toJSON === 'function' ? custom.toJSON(String(key)) : source;
   const isBoxed = typeof value === 'object' && value !== null && boxTags.has(tagOf(value));
   return isBoxed ? value.valueOf() : value;
 }

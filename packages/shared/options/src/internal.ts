@@ -14,4 +14,5 @@ export {
   fieldsOf,
   isMap,
 } from './encode-values.js';
+export { declareModelValue } from './model-value-names.js';
 export { className, hasHiddenState, hidesState, isPlainObject } from './objects.js';

@@ -64,7 +64,7 @@ export function traceResumer(
     const location = formatLocation(file, number);
     const value = parse(text, location);
     if (header === undefined) {
-      header = asHeader(value, location);
+      header = withoutDroppedNote<RecordedHeader & { readonly meta?: unknown }>(asHeader(value, location));
       return;
     }
     const event = asEvent(value, location);

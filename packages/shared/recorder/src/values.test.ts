@@ -106,7 +106,10 @@ it.each([[undefined], [null], ['text'], [[1]], [{}], [{ id: 7 }]])(
     trace.record({ action: 'A', params: { who: undefined }, meta });
     trace.flush();
     expect(sink.text).toContain('"#dropped":["params.who"]');
-    expect(resumeTrace(Buffer.from(sink.text)).events[0]?.meta).toEqual(meta);
+    const [event = {}] = resumeTrace(Buffer.from(sink.text)).events;
+    expect(Object.entries(event).filter(([name]) => name === 'meta')).toEqual(
+      meta === undefined ? [] : [['meta', meta]],
+    );
   },
 );
 
@@ -122,4 +125,38 @@ it('resumes a trace whose header was written without its model values', () => {
     });
   expect(() => open(1)).not.toThrow();
   expect(() => open(2)).toThrow('constants');
+});
+
+it('returns the meta of a header to a program that resumes', () => {
+  const sink = memorySink();
+  const header = { trace: 1, spec: 'S', constants: { N: undefined }, meta: 'v1' } as const;
+  const trace = recorder({ process: 'p', header, sink });
+  trace.record({ action: 'A' });
+  trace.flush();
+  expect(resumeTrace(Buffer.from(sink.text)).header?.['meta']).toBe('v1');
+});
+
+it('writes a Map whose keys have toJSON as version 1.1.0 did', () => {
+  const x = new Map<unknown, number>([
+    [new Date(0), 1],
+    [{ toJSON: () => 'n1' }, 2],
+  ]);
+  expect(traceJson({ constants: { x } })).toBe(
+    '{"constants":{"x":{"#map":[["1970-01-01T00:00:00.000Z",1],["n1",2]]}}}',
+  );
+});
+
+it('passes toJSON its key', () => {
+  const p = { toJSON: (key: string) => key.toUpperCase() };
+  const state = { p, list: [p], set: new Set([p]), named: new Map([['k', p]]), keyed: [new Map([[p, p]])] };
+  expect(JSON.parse(traceJson({ state, meta: p }))).toEqual({
+    state: {
+      p: 'P',
+      list: ['0'],
+      set: { '#set': ['0'] },
+      named: { '#exact': { k: 'K' } },
+      keyed: [{ '#map': [['0', '1']] }],
+    },
+    meta: 'META',
+  });
 });

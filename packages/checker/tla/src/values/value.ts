@@ -1,3 +1,4 @@
+import { declareModelValue } from '@synod/options/internal';
 import { quote } from '../text/characters.js';
 import { assertRecord, fieldNames } from './record.js';
 
@@ -27,6 +28,7 @@ export type TlaValue =
 
 /** Returns the model value with this name. Equal names give the same value. */
 export function modelValue(name: string): ModelValue {
+  declareModelValue(name);
   return Symbol.for(name);
 }
 
