@@ -46,6 +46,7 @@ export {
   type ActionName,
   type ActionSignature,
   type AnyVocabulary,
+  type ArrayPlace,
   type AssertionFailure,
   type Behaviour,
   behaviourTo,

@@ -13,10 +13,11 @@ export { lookAhead, lookaheadLength } from './look-ahead.js';
 export { getOrCreate, memoize, once } from './memoize.js';
 export { assertConstantsMatch, constraintNames, headerConstants } from './model/config.js';
 export { oneOf } from './one-of.js';
-export { ArrayStartGuard, hasArrays } from './space/array-starts.js';
+export { ArrayStarts, hasArrays, isArraySample } from './space/array-starts.js';
 export { type GraphSpaceOptions, graphSpace, matchingLabelMask } from './space/graph.js';
 export { countAmbiguous, interpretations } from './space/interpretations.js';
 export {
+  type ArrayPlace,
   arrayStart,
   countArrays,
   countEmptyObjects,

@@ -81,3 +81,67 @@ it('does not let an array choose a function on 0..N-1 over an equal sequence', a
   expect((await run({ '#map': [[0, 5]] })).status).toBe(0);
   expect((await run({ '#tup': [5] })).status).toBe(1);
 });
+
+const slots = `Init == x = <<>>
+Alloc == \\E s \\in {0, 1} \\ DOMAIN x : x' = x @@ (s :> 5)
+Clear == DOMAIN x = {0, 1} /\\ x' = <<>>
+Next == Alloc \\/ Clear`;
+
+it('accepts the generated traces of a step that gives either start', async () => {
+  const [module, out] = [writeModule(`VARIABLE x\n${slots}`), join(writeFiles({}), 'traces')];
+  expect((await synod(['generate', '--spec', module, '--cover', 'steps', '--out', out])).status).toBe(0);
+  expect(await synod(['validate', out, '--spec', module])).toMatchObject({ status: 0 });
+});
+
+it.each<[string, (key: number) => string, unknown]>([
+  ['a variable', (k) => `(${k} :> 5)`, [5]],
+  ['a field', (k) => `[f |-> (${k} :> 5)]`, { f: [5] }],
+  ['an item', (k) => `(0 :> (${k} :> 5))`, [[5]]],
+  ['an element', (k) => `{(${k} :> 5)}`, { '#set': [[5]] }],
+  ['a listed element', (k) => `{(${k} :> 5)}`, { '#contains': [[5]] }],
+  ['a key', (k) => `((${k} :> 5) :> 1)`, { '#map': [[[5], 1]] }],
+  ['a key of a Map', (k) => `((${k} :> 5) :> 1)`, { '#exact': { '#map': [[[5], 1]] } }],
+])('reads an array as a sequence in %s that can be one, even if the run never has one', async (_, tla, v) => {
+  const definitions = `Init == x = <<>>
+Zero(v) == x' = v
+One(v) == x' = v
+Put(k, v) == x' = v
+Next == Zero(${tla(0)}) \\/ One(${tla(1)}) \\/ Put(0, ${tla(0)}) \\/ Put(1, ${tla(1)})`;
+  const status = async (event: object): Promise<unknown> => (await validate(definitions, [], [event])).status;
+  expect(await status({ action: 'One', state: { x: v } })).toBe(0);
+  expect(await status({ action: 'Zero', state: { x: v } })).toBe(1);
+  expect(await status({ action: 'Put', params: [1, v] })).toBe(0);
+  expect(await status({ action: 'Put', params: [0, v] })).not.toBe(0);
+});
+
+it('learns from the run of a sequence that no sample of the model has', async () => {
+  const definitions = `Init == x = <<>>
+Put(k, n) == x' = (k :> n)
+Either(n) == \\E k \\in 0..1 : x' = (k :> n)
+Next == \\E n \\in Nat : Either(n) \\/ \\E k \\in 0..1 : Put(k, n)`;
+  const status = async (...events: readonly object[]): Promise<unknown> =>
+    (await validate(definitions, [], events)).status;
+  const put = (k: number): object => ({ action: 'Put', params: [k, 5], state: { x: [5] } });
+  const either = { action: 'Either', params: [6], state: { x: [6] } };
+  expect(await status(either, put(1), either)).toBe(0);
+  expect(await status(put(1), put(0))).toBe(1);
+  expect(await status(put(0), put(1))).toBe(2);
+});
+
+it('blames a constraint for a trace with arrays that start at 0', async () => {
+  const dir = writeFiles({
+    'Subject.tla': `---- MODULE Subject ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = [i \\in 0..1 |-> 0]
+Add(i) == x' = [x EXCEPT ![i] = @ + 1]
+Next == \\E i \\in 0..1 : Add(i)
+Small == x[0] + x[1] < 2
+====`,
+    'Subject.cfg': 'INIT Init\nNEXT Next\nCONSTRAINT Small\n',
+    'run.ndjson': `{"trace":1,"spec":"Subject"}\n${[1, 2].map((n) => `{"state":{"x":[${n},0]}}\n`).join('')}`,
+  });
+  const run = await synod(['validate', join(dir, 'run.ndjson'), '--spec', join(dir, 'Subject.tla')]);
+  expect(run.status).toBe(2);
+  expect(run.stdout + run.stderr).toContain('Small excludes that');
+});

@@ -24,6 +24,11 @@ const plainObservation: Difference = {
   outcomes: { assertConforms: 'rejected' },
 };
 
+const withoutModel: Difference = {
+  reason: 'a trace is written without the model, which may have a model value of that name',
+  outcomes: { toConformTo: 'listed', toCover: 'listed', validate: 'listed' },
+};
+
 const rejectedAtOnce = (...names: readonly FrontEnd[]): Difference => ({
   reason: 'these have always rejected it; recording must not throw, and a passing trace must keep passing',
   outcomes: Object.fromEntries(names.map((name) => [name, 'rejected'])),
@@ -83,6 +88,7 @@ const twins: readonly (readonly [name: string, tla: string, right: unknown, ...w
   ['an object', '[n |-> 1]', { n: 1 }, { n: 2 }, { n: 1, m: 1 }],
   ['an object with integer keys', pair, { 0: 5, 1: 6 }, { 1: 5, 2: 6 }],
   ['an object with model values as keys', '(a :> 1)', { [a]: 1 }, { [a]: 2 }, { [b]: 1 }],
+  ['a model value as an extra key', '(a :> 1)', { a: 1 }, { a: 1, [b]: 1 }],
 ];
 
 type Row = readonly [
@@ -100,6 +106,7 @@ const rows: readonly Row[] = [
     [name, tla, right, 'passes'],
     ...wrong.map((value, i): Row => [`${name}, wrong (${i + 1})`, tla, value, 'diverges']),
   ]),
+  ['an object with a brand', '[n |-> 1]', { n: 1, [Symbol.for('brand')]: true }, 'passes', withoutModel],
   ['a partial object', '[n |-> 1, m |-> 2]', { n: 1 }, 'passes', wholeObservation],
   ['a Set with two equal records', '{[n |-> 1]}', set({ n: 1 }, { n: 1 }), 'passes', exactView],
   ['a class instance', '[n |-> 1]', new Point(1), 'passes', exactView, plainObservation],
@@ -136,7 +143,7 @@ Next == Set`);
 it.each([
   ['<<5>>', '(0 :> 5)'],
   ['(0 :> 5)', '<<5>>'],
-])('an array cannot show that %s becomes %s, but a Map can', async (first, second) => {
+])('an array is a sequence if %s becomes %s', async (first, second) => {
   const module = writeModule(`VARIABLES n, x
 Init == n = 0 /\\ x = <<>>
 Fill == n = 0 /\\ n' = 1 /\\ x' = ${first}
@@ -152,7 +159,13 @@ Next == Fill \\/ Move`);
       ],
     });
   const [from, to] = [first, second].map((tla) => map([tla === '<<5>>' ? 1 : 0, 5]));
-  expect(await run([5], [5])).toEqual(expected('rejected', exactView));
+  expect(await run([5], [5])).toEqual(expected('diverges'));
+  const [filled, moved] = first === '<<5>>' ? [[5], to] : [from, [5]];
+  const zeroFirst: Difference = {
+    reason: 'assertEquivalent has always read an array from 0 where the model has the argument 0',
+    outcomes: { assertEquivalent: 'diverges' },
+  };
+  expect(await run(filled, moved)).toEqual(expected('passes', zeroFirst));
   expect(await run(from, to)).toEqual(expected('passes'));
   expect(await run(from, from)).toEqual(expected('diverges'));
 });

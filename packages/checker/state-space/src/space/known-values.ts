@@ -1,9 +1,8 @@
 import type { KnownValue, SuccessorQuery } from '@synod/compiler';
-import { mapping, nameOf, type TlaValue } from '@synod/tla';
-import { once } from '../memoize.js';
+import { isTuple, key, mapping, nameOf, TlaSet, type TlaValue } from '@synod/tla';
 import { hasArrays } from './array-starts.js';
-import { interpretations, zeroBasedVariants } from './interpretations.js';
-import { integerKey, type Pattern, resolveModelValues, traceKey } from './pattern.js';
+import { countAmbiguous, interpretations, zeroBasedVariants } from './interpretations.js';
+import { arrayStart, entriesOf, integerKey, type Pattern, resolveModelValues, traceKey } from './pattern.js';
 import type { StepQuery } from './state-space.js';
 
 /** Returns the model value that a string in a trace may also denote, if there is one. */
@@ -37,17 +36,48 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
   if (pattern.type === 'at') return new KnownEntries(pattern, modelValue);
   const values = valuesOf(pattern, modelValue);
   if (values === undefined || !hasArrays(pattern)) return values && { values, partial: false };
-  // Most steps compute the next state, and never ask for its candidates.
-  const candidates = once(() => withZeroBased(values));
-  return {
-    get values() {
-      return candidates();
-    },
-    partial: false,
+  return new KnownArrays(values);
+}
+
+/** Values whose arrays may start at 0. Most steps need one item at most, so the variants are listed on demand. */
+class KnownArrays implements KnownValue {
+  readonly partial = false;
+  readonly #asSequences: readonly TlaValue[];
+  #values: readonly TlaValue[] | undefined;
+
+  constructor(asSequences: readonly TlaValue[]) {
+    this.#asSequences = asSequences;
+  }
+
+  get values(): readonly TlaValue[] {
+    return (this.#values ??= withZeroBased(this.#asSequences));
+  }
+
+  at(argument: TlaValue): KnownValue {
+    const items: TlaValue[] = [];
+    for (const value of this.#asSequences) {
+      if (typeof value !== 'object' || value instanceof TlaSet) continue;
+      if (arrayStart(value) !== 1) return { values: this.values.flatMap(entryAt(argument)), partial: false };
+      if (typeof argument !== 'number') continue;
+      const values = isTuple(value) ? value : entriesOf(value).values;
+      for (const item of [values[argument - 1], values[argument]])
+        if (item !== undefined && !items.includes(item)) items.push(item);
+    }
+    return new KnownArrays(items);
+  }
+}
+
+function entryAt(argument: TlaValue): (value: TlaValue) => readonly TlaValue[] {
+  const wanted = key(argument);
+  return (value) => {
+    if (typeof value !== 'object' || value instanceof TlaSet) return [];
+    const { domain, values } = entriesOf(value);
+    return values.filter((_, i) => key(domain[i] as TlaValue) === wanted);
   };
 }
 
 function withZeroBased(values: readonly TlaValue[]): readonly TlaValue[] {
+  if (values.every((value) => typeof value !== 'object')) return values;
   return [...values, ...values.flatMap(zeroBasedVariants)];
 }
 
@@ -86,8 +116,8 @@ class KnownEntries implements KnownValue {
  */
 export function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);
-  const isScalar = value !== undefined && typeof value !== 'object';
-  if (isScalar && pattern.type === 'whole' && pattern.alternatives === undefined)
+  const isWhole = value !== undefined && pattern.type === 'whole' && pattern.alternatives === undefined;
+  if (isWhole && (typeof value !== 'object' || countAmbiguous(value) === 0))
     return resolveModelValues(value, modelValue);
   const resolved = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
     resolveModelValues(interpretation, modelValue),

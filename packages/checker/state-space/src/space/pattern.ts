@@ -29,8 +29,8 @@ export type Pattern =
       readonly hasIntegerKeys?: true;
       /** The JSON contains an array, which also equals a function on 0..N-1. */
       readonly hasArrays?: boolean;
-      /** Called with each value that matches, and whether an array had to start at 0 for that. */
-      readonly onMatch?: (value: TlaValue, isZeroBased: boolean) => void;
+      /** Where the arrays may start at 0. Default: anywhere. */
+      readonly arrays?: ArrayPlace;
       /** Other values that the JSON may denote, if it contains variants in ITF's encoding. */
       readonly alternatives?: readonly Pattern[];
       readonly json: Json;
@@ -48,6 +48,29 @@ export interface PatternEntry {
   /** The argument's canonical text; see `traceKey`. */
   readonly key: string;
   readonly pattern: Pattern;
+  /** Where the arrays in `argument` may start at 0. Default: anywhere. */
+  readonly arrays?: ArrayPlace;
+}
+
+/** The position of a logged value in the model, which decides what its arrays denote. */
+export interface ArrayPlace {
+  readonly path: string;
+  /** @param path `this.path`, or an `innerPath` of it */
+  mayStartAtZero(path: string): boolean;
+  /** Called with each value that matches, and whether an array had to start at 0 for that. */
+  onMatch(value: TlaValue, isZeroBased: boolean): void;
+}
+
+const anywhere: ArrayPlace = { path: '', mayStartAtZero: () => true, onMatch: () => undefined };
+
+/** The path of a set's elements, of a function's arguments, or of its value at one argument. */
+export function innerPath(
+  path: string,
+  part: 'element' | 'argument' | Pick<PatternEntry, 'argument'>,
+): string {
+  if (typeof part === 'string') return part === 'element' ? `${path}[…]` : `${path}[a key]`;
+  // A trace writes "1" for 1, and has several spellings of a composite argument.
+  return `${path}[${typeof part.argument === 'object' ? '…' : traceKey(part.argument).replaceAll('"', '')}]`;
 }
 
 /** A point at which a value does not match a pattern. */
@@ -66,8 +89,9 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
     case 'whole': {
       const isEqual = equalsWhole(pattern, value);
       if (pattern.hasArrays !== true) return isEqual;
-      const isMatch = isEqual || (hasZeroBased(value) && equalsLogged(pattern.value, value, 'either-start'));
-      if (isMatch) pattern.onMatch?.(value, !isEqual);
+      const { arrays = anywhere } = pattern;
+      const isMatch = isEqual || (hasZeroBased(value) && equalsLogged(pattern.value, value, arrays));
+      if (isMatch) arrays.onMatch(value, !isEqual);
       return isMatch;
     }
     case 'at':
@@ -151,7 +175,7 @@ export function omittedParts(pattern: Pattern, value: TlaValue, path: string): r
     const entry =
       byKey.get(traceKey(argument)) ??
       pattern.entries.find((other) =>
-        equalsLogged(integerKey(other.argument) ?? other.argument, argument, 'either-start'),
+        equalsLogged(integerKey(other.argument) ?? other.argument, argument, other.arrays ?? anywhere),
       );
     const isField = typeof argument === 'string' && /^[a-z_]\w*$/i.test(argument);
     const inner = isField ? `${path}.${argument}` : `${path}[${key(argument)}]`;
@@ -223,8 +247,12 @@ function countParts(logged: TlaValue, isCounted: (part: TlaValue) => boolean): n
       ? logged.elements
       : logged instanceof TlaFunction
         ? [...logged.domain, ...logged.values]
-        : Object.values<TlaValue>(logged);
-  return parts.reduce((sum: number, part) => sum + countParts(part, isCounted), Number(isCounted(logged)));
+        : isTuple(logged)
+          ? logged
+          : Object.values<TlaValue>(logged);
+  let count = Number(isCounted(logged));
+  for (const part of parts) if (typeof part === 'object') count += countParts(part, isCounted);
+  return count;
 }
 
 function isEmpty(value: TlaValue): boolean {
@@ -238,27 +266,36 @@ function isEmpty(value: TlaValue): boolean {
  *
  * @param arrays what a logged array may denote besides a sequence: a function on 0..N-1, or a set
  */
-export function equalsLogged(logged: TlaValue, value: TlaValue, arrays?: 'either-start' | 'or-set'): boolean {
+export function equalsLogged(
+  logged: TlaValue,
+  value: TlaValue,
+  arrays?: ArrayPlace | 'or-set',
+  path: string = typeof arrays === 'object' ? arrays.path : '',
+): boolean {
   if (isTuple(logged) && arrays === 'or-set' && value instanceof TlaSet)
     return equalsLogged(set(logged), value, arrays);
-  if (isTuple(logged) && arrays === 'either-start' && arrayStart(value) === 0) {
+  const equalsAt = (argument: TlaValue, loggedPart: TlaValue, part: TlaValue): boolean =>
+    equalsLogged(loggedPart, part, arrays, typeof part === 'object' ? innerPath(path, { argument }) : path);
+  if (isTuple(logged) && typeof arrays === 'object' && arrayStart(value) === 0) {
     const { values } = value as TlaFunction;
     return (
       values.length === logged.length &&
-      logged.every((item, i) => equalsLogged(item, values[i] as TlaValue, arrays))
+      logged.every((item, i) => equalsAt(i, item, values[i] as TlaValue)) &&
+      arrays.mayStartAtZero(path)
     );
   }
   if (typeof logged !== 'object' || typeof value !== 'object') return traceKey(logged) === traceKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);
   if (logged instanceof TlaSet || value instanceof TlaSet) {
+    const inner = innerPath(path, 'element');
     return (
       logged instanceof TlaSet &&
       value instanceof TlaSet &&
       logged.elements.every((loggedElement) =>
-        value.elements.some((element) => equalsLogged(loggedElement, element, arrays)),
+        value.elements.some((element) => equalsLogged(loggedElement, element, arrays, inner)),
       ) &&
       value.elements.every((element) =>
-        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element, arrays)),
+        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element, arrays, inner)),
       )
     );
   }
@@ -266,9 +303,10 @@ export function equalsLogged(logged: TlaValue, value: TlaValue, arrays?: 'either
   if (domain.length !== entriesOf(value).domain.length) return false;
   // A #map may have both 1 and "1", which must not match the same argument.
   const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
+  const place = typeof arrays === 'object' ? arrays : anywhere;
   return domain.every((argument, i) => {
-    const entryValue = lookUp(value, { argument, key: traceKey(argument) });
-    return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue, arrays);
+    const entryValue = lookUp(value, { argument, key: traceKey(argument), arrays: place }, path);
+    return entryValue !== undefined && equalsAt(argument, values[i] as TlaValue, entryValue);
   });
 }
 
@@ -285,22 +323,34 @@ export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | s
 }
 
 /** Applies a function to a logged argument. If a key such as `"1"` is not in the domain, tries the integer. */
-function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
-  const entryValue = valueAtExactKey(value, entry);
+function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>, path?: string): TlaValue | undefined {
+  const entryValue = valueAtExactKey(value, entry, path);
   const integer = entryValue === undefined ? integerKey(entry.argument) : undefined;
   return integer === undefined ? entryValue : apply(value, key(integer));
 }
 
-/** The value of a function at a logged argument, which may contain `{}` and arrays. */
-function valueAtExactKey(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
+/**
+ * The value of a function at a logged argument, which may contain `{}` and arrays.
+ *
+ * @param path that of the function, if it is inside the logged value that `entry.arrays` describes
+ */
+function valueAtExactKey(
+  value: TlaValue,
+  entry: Omit<PatternEntry, 'pattern'>,
+  path?: string,
+): TlaValue | undefined {
   const entryValue = apply(value, entry.key);
   if (entryValue !== undefined || !(value instanceof TlaFunction) || typeof entry.argument !== 'object')
     return entryValue;
   // If only some arguments start at 0, an array would be ambiguous.
   const isZeroBased = value.domain.every(hasZeroBased);
   if (!isZeroBased && countEmptyObjects(entry.argument) === 0) return undefined;
-  const arrays = isZeroBased ? 'either-start' : undefined;
-  return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument, arrays))];
+  const { arrays = anywhere } = entry;
+  const inner = path === undefined ? arrays.path : innerPath(path, 'argument');
+  const starts = isZeroBased ? arrays : undefined;
+  return value.values[
+    value.domain.findIndex((argument) => equalsLogged(entry.argument, argument, starts, inner))
+  ];
 }
 
 /** The value of a function, tuple or record at the argument with this `traceKey`. */
@@ -390,6 +440,7 @@ export function resolveModelValues(
     if (modelValue(name) !== undefined) occurrences.push(name);
     return name;
   });
+  if (occurrences.length === 0) return [value];
   const names = [...new Set(occurrences)];
   const perOccurrence = occurrences.length <= maxAmbiguousNames;
   if (names.length > maxAmbiguousNames) return undefined;

@@ -1,4 +1,10 @@
-import { constraintNames, limitError, renewalOf, withRenewal } from '@synod/state-space/core/internal';
+import {
+  constraintNames,
+  isArraySample,
+  limitError,
+  renewalOf,
+  withRenewal,
+} from '@synod/state-space/core/internal';
 import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { SearchOptions } from '../search/search.js';
@@ -64,7 +70,8 @@ function withBudget(space: StateSpace, budget: number): StateSpace {
   const limited: StateSpace = {
     ...space,
     steps(state, query) {
-      if (++expanded > budget) throw limitError('there are too many to try', undefined);
+      if (!isArraySample(query) && ++expanded > budget)
+        throw limitError('there are too many to try', undefined);
       return space.steps(state, query);
     },
   };

@@ -1,5 +1,5 @@
 import {
-  ArrayStartGuard,
+  ArrayStarts,
   didYouMean,
   getOrCreate,
   matches,
@@ -82,11 +82,12 @@ export class Binder {
   readonly #readers: readonly Check['read'][];
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
-  readonly #arrays = new ArrayStartGuard();
+  readonly #arrays: ArrayStarts;
 
   /** @param wildcardLabels labels that match any action */
   constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, wildcardLabels?: ReadonlySet<string>) {
     this.#space = space;
+    this.#arrays = new ArrayStarts(space);
     this.#wildcardLabels = wildcardLabels;
     this.#name = spaceName(space);
     this.#format = header.format;
@@ -112,8 +113,7 @@ export class Binder {
     const { state, derived, place } = event;
     const question = this.#query(event);
     const checks = this.observation(state, place) as Check[];
-    for (const [name, pattern] of derived)
-      checks.push(...this.#derived(name, this.#arrays.watch(pattern, name, place), place));
+    for (const [name, pattern] of derived) checks.push(...this.#derived(name, pattern, place));
     const after = this.#space.variables.map((name) => state.get(name));
     const steps = {
       action: question?.action,
@@ -196,8 +196,8 @@ export class Binder {
         const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
         throw new InputError('unknown-variable', message, place);
       }
-      const pattern = this.#arrays.watch(logged, name, place);
-      checks.push({ name, pattern, read: this.#readers[index] as Check['read'], source: index });
+      const read = this.#readers[index] as Check['read'];
+      checks.push({ name, pattern: this.#arrays.bind(logged, { name, read }, place), read, source: index });
     });
     return checks;
   }
@@ -243,10 +243,10 @@ export class Binder {
     this.#assertLabelled(action, 'action', place);
     const [name, signature] = this.#requireAction(action, 'action', place);
     const patterns = parameters === undefined ? [] : this.#parameters(name, signature, parameters, place);
-    const watched = patterns.map(
-      (pattern, i) => pattern && this.#arrays.watch(pattern, `parameter ${i + 1} of ${name}`, place),
+    const bound = patterns.map(
+      (pattern, parameter) => pattern && this.#arrays.bind(pattern, { action: name, parameter }, place),
     );
-    return { action: name, parameters: watched, or: this.#wildcardLabels };
+    return { action: name, parameters: bound, or: this.#wildcardLabels };
   }
 
   /** Throws if the graph has no action labels: a failed lookup by action would be inconclusive, not a divergence. */
@@ -294,7 +294,7 @@ export class Binder {
     return [];
   }
 
-  #derived(requested: string, pattern: Pattern, place: TraceEvent['place']): readonly Check[] {
+  #derived(requested: string, logged: Pattern, place: TraceEvent['place']): readonly Check[] {
     const { operators } = this.#space;
     if (operators === undefined) {
       this.#warnings.add(
@@ -304,7 +304,10 @@ export class Binder {
     }
     const name = qualifyOperator(requested, operators);
     const read = name === undefined ? undefined : this.#space.operator(name);
-    if (read !== undefined) return [{ name: requested, pattern, read, source: name as string }];
+    if (read !== undefined) {
+      const pattern = this.#arrays.bind(logged, { name: requested, read }, place);
+      return [{ name: requested, pattern, read, source: name as string }];
+    }
     const message = `derived.${requested}: ${this.#name} has no parameterless operator ${requested}${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
     throw new InputError('unknown-operator', message, place);
   }
