@@ -62,6 +62,8 @@ export const waivers = {
    * ignores the guard would pass.
    */
   'dropped-parameter': 'the event lacks a parameter that the guard reads',
+  /** `drive`, `assertEquivalent`, `generate`, `types`: The [range of a parameter](events-and-values.md#what-is-listed) looks like a guard, and only its own values are sent. */
+  'outside-range': 'no event has them. To test them, widen the range and add a guard to the action',
   /** `drive`, `assertEquivalent`: No state enables the action, or it changes nothing that is compared. */
   'uncompared-action': 'no step of this action was compared',
   /** `drive`, `assertEquivalent`: The option `hiddenVariables` names this variable, or a step depends on a choice that only such a variable records. */

@@ -22,7 +22,7 @@ export function droppedGuards(lowered: Lowered, naming: Naming | 'any'): Dropped
     .flatMap((candidates) => candidates.slice(0, naming === 'any' ? undefined : 1))
     .flatMap((candidate) => candidate.guards)
     // Most narrow ranges are types, so one that keeps its name is reported only to a user who has named the events.
-    .filter((guard) => lacksNames(guard) || typeof naming !== 'string');
+    .filter((guard) => lacksNames(guard) || guard.isDependent === true || typeof naming !== 'string');
   const guards = [...new Map(all.map((guard) => [JSON.stringify(guard), guard])).values()];
   return { guards, remedy: guards.some(lacksNames) ? remedyFor(lowered, usual, byStep) : undefined };
 }
@@ -49,15 +49,16 @@ function remedyFor(
     const inside = byStep.filter((candidates) =>
       candidates.some(({ event }) => event.call.action === action),
     );
-    return (
-      typeof naming === 'string' && new Set(inside.map(([first]) => first?.event.call.action)).size === 1
-    );
+    const events = new Set(inside.map(([first]) => first?.event.call.action));
+    return events.has(action) || (typeof naming === 'string' && events.size === 1);
   };
+  const hasSeveralSteps = (call: PlanLabel): boolean =>
+    byStep.filter((candidates) => candidates.some(({ event }) => event.call === call)).length > 1;
   const optionWith = (mayReplace: (call: PlanLabel) => boolean): readonly string[] =>
     eventsOption(
       byStep.map((candidates) => ({
         ...(pathOf((candidates[0] as Candidate).step) as CallPath),
-        event: losslessEvent(candidates, mayReplace),
+        event: losslessEvent(candidates, mayReplace, hasSeveralSteps),
       })),
     );
   return [isOperation, () => true].map(optionWith).find((events) => isLossless(lowered, events));
@@ -77,6 +78,7 @@ function isLossless(lowered: Lowered, events: readonly string[]): boolean {
 function losslessEvent(
   [first, ...others]: readonly Candidate[],
   mayReplace: (call: PlanLabel) => boolean,
+  hasSeveralSteps: (call: PlanLabel) => boolean,
 ): NamedEvent {
   const current = first as Candidate;
   const callers = enclosingLabels(current.event.call);
@@ -89,6 +91,8 @@ function losslessEvent(
   const inner = current.kept.flatMap((value) =>
     value.op === 'local' && !isAround(value.local, event.call) ? [value.local.name] : [],
   );
-  const names = [...event.added, ...guards.flatMap((guard) => guard.names), ...inner];
+  // In `SetMode(1) \/ SetMode(2)`, only the parameter of SetMode tells the steps apart.
+  const formals = inner.length === 0 && hasSeveralSteps(event.call) ? current.event.call.formals : [];
+  const names = [...event.added, ...guards.flatMap((guard) => guard.names), ...inner, ...formals];
   return { action: event.call.action, added: names.filter((name) => !event.call.formals.includes(name)) };
 }

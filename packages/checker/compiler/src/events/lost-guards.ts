@@ -1,6 +1,5 @@
 // In `Configure(user) == user \in Admin /\ \E m \in Modes : SetMode(m)`, the event SetMode(m) has no user. Some user
 // may take it, so a program that lets anyone take it has the same steps.
-import { key, TlaSet } from '@synod/tla';
 import { formulaText, oneLine } from '../explain/one-line.js';
 import { type Definition, type Formula, type FormulaBound, isSamePath, type Local } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
@@ -8,6 +7,7 @@ import { enclosingLabels, type Plan } from '../ir/plan.js';
 import { subformulas, subplans } from '../ir/traverse.js';
 import type { Span } from '../parse/syntax.js';
 import { type Loop, loopsInside, type PlanStep, sharedRest } from '../plan/relabel.js';
+import { includesAll, literalElements, namedSets, withoutCalls } from './named-sets.js';
 import { choicesOf, isAround, type StepEvent } from './naming.js';
 
 /** A guard that no event of an action tests. It is plain data. */
@@ -16,6 +16,8 @@ export interface LostGuard extends Pick<Span, 'file' | 'line'> {
   readonly text: string;
   /** The names that it reads and the event lacks. Empty for a range that leaves values out of the event's parameter. */
   readonly names: readonly string[];
+  /** Whether it is a range that depends on another parameter, such as `m \in Allowed[user]`. */
+  readonly isDependent?: boolean;
 }
 
 /** A bound name, a LET definition, or the text of an argument that the planner has substituted for its parameter. */
@@ -111,16 +113,21 @@ function guardsAt(
   plan: Plan,
   candidate: Walked,
   isNarrow: (bound: FormulaBound) => boolean,
-  { lowering: { facts } }: Lowered,
+  lowered: Lowered,
 ): readonly LostGuard[] {
+  const { facts } = lowered.lowering;
   const { event, kept, dropped, unused, pending } = candidate;
   const namesIn = (formula: Formula, names: Walked['dropped'] = dropped): readonly string[] =>
     sourcesIn(formula, kept, names).map((source) => names.get(source) as string);
-  const guard = (text: string, { file, line }: Span, names: readonly string[]): LostGuard[] => [
-    { action: event.call.action, text, file, line, names },
-  ];
+  const guard = (text: string, { file, line }: Span, names: readonly string[]): LostGuard => ({
+    action: event.call.action,
+    text,
+    file,
+    line,
+    names,
+  });
   const condition = (formula: Formula, names: readonly string[]): readonly LostGuard[] =>
-    names.length === 0 ? [] : guard(formulaText(formula), formula.span, names);
+    names.length === 0 ? [] : [guard(formulaText(formula), formula.span, names)];
   if (plan.step === 'assign') {
     for (const source of sourcesIn(plan.value, [], unused)) unused.delete(source);
     const reading = pending.filter((later) => facts.reads(later).next.has(plan.variable));
@@ -139,8 +146,14 @@ function guardsAt(
     const names = [
       ...new Set([...(isGuard ? locals.flatMap((local) => dropped.get(local) ?? []) : []), ...namesIn(set)]),
     ];
-    const isNeverSent = isNarrow(bound) && locals.some((local) => isAround(local, event.call));
-    return names.length > 0 || isNeverSent ? [...guard(oneLine(span.text), span, names), ...inner] : inner;
+    const isOuter = locals.some((local) => isAround(local, event.call));
+    const isAdded = !isOuter && kept.some((value) => locals.includes(sourceOf(value) as Local));
+    const isDependent = isOuter && facts.reads(set).now.size === 0 && !facts.isConstant(set);
+    const isNeverSent =
+      isDependent ||
+      (isNarrow(bound) && (isOuter || (isAdded && literalElements(set, lowered) !== undefined)));
+    if (names.length === 0 && !isNeverSent) return inner;
+    return [{ ...guard(oneLine(span.text), span, names), isDependent }, ...inner];
   });
 }
 
@@ -166,16 +179,17 @@ function sourcesIn(
 }
 
 /** Returns a test for a constant range that selects from a type, such as `Admin` beside `User`, or `User \ Banned`. */
-function narrowRangeTest({ constants, lowering: { facts } }: Lowered): (bound: FormulaBound) => boolean {
-  const types = [...constants.values()].flatMap((value) =>
-    value instanceof TlaSet ? [new Set(value.elements.map(key))] : [],
-  );
-  const isNarrow = (set: Formula): boolean => {
-    if (set.op === 'call' && !facts.isRecursive(set.definition)) return isNarrow(set.definition.body);
+function narrowRangeTest(lowered: Lowered): (bound: FormulaBound) => boolean {
+  const { facts } = lowered.lowering;
+  const types = namedSets(lowered);
+  const isNarrow = (range: Formula): boolean => {
+    const set = withoutCalls(range, lowered);
     if (set.op === 'filter' || (set.op === 'builtin' && ['\\', '\\cap'].includes(set.name))) return true;
-    if (set.op !== 'constant' || !(set.value instanceof TlaSet)) return false;
-    const { elements } = set.value;
-    return types.some((type) => type.size > elements.length && elements.every((item) => type.has(key(item))));
+    const elements = literalElements(set, lowered);
+    return (
+      elements !== undefined &&
+      types.some((type) => type.length > elements.length && includesAll(type, elements))
+    );
   };
   return ({ set, tuple }) => facts.isConstant(set) && (isNarrow(set) || (tuple && set.op !== 'product'));
 }

@@ -159,9 +159,7 @@ Next == Show \/ Cover`;
     );
 
   it('may be made by the program, and the missing steps are listed', async () => {
-    expect(listed(await check(2, 2))).toContain(
-      'hidden-by-option: whether the program has every step of Show',
-    );
+    expect(listed(await check(2, 2))).toContain('hidden-by-option: the presence of some steps of Show');
   });
 
   it('binds the program once it is seen', async () => {

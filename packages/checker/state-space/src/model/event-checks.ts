@@ -139,12 +139,7 @@ export function waiveDroppedGuards(
       waive(checklist, check, 'dropped-parameter', `the event ${[...losses].join(', ')}. ${advice}`);
     } else if (logged === undefined) {
       const check = { kind: 'transitions', name: `the values outside ${guardText(guard)}` } as const;
-      waive(
-        checklist,
-        check,
-        'no-transition',
-        'no event has them. To test them, widen the range and add a guard to the action',
-      );
+      waive(checklist, check, 'outside-range');
     }
   }
 }

@@ -25,7 +25,7 @@ export function firstDifference(
         'a hidden variable may cross a constraint in them',
       );
     else if (graph.isOptional(step))
-      doubtful.set(`whether the program has every step of ${action}`, 'that depends on a hidden choice');
+      doubtful.set(`the presence of some steps of ${action}`, 'that depends on a hidden choice');
     else return false;
     return true;
   });
