@@ -41,8 +41,8 @@ it('accepts Sets, Maps and bigints with the right contents, without a warning', 
 
 it.each<readonly [string, Record<string, TraceValue>, string]>([
   ['a Set that lacks an element', { paid: new Set([0]) }, 'paid is {"#set":[0]}, expected {0, 1}'],
-  ['a Map that lacks an entry', { cash: new Map([[0, 0]]) }, 'cash is {"#map":[[0,0]]}, expected'],
-  ['a Map that lacks a field', { total: new Map([['all', 2]]) }, 'total is {"all":2}, expected'],
+  ['a Map that lacks an entry', { cash: new Map([[0, 0]]) }, 'cash is {"#exact":{"#map":[[0,0]]}}, expected'],
+  ['a Map that lacks a field', { total: new Map([['all', 2]]) }, 'total is {"#exact":{"all":2}}, expected'],
   ['an empty Map', { cash: new Map() }, 'cash is [], expected'],
   ['a wrong bigint', { total: { all: 2n ** 64n } }, '{"#bigint":"18446744073709551616"}, expected 2'],
 ])('rejects %s', async (_, wrong, message) => {

@@ -1,5 +1,6 @@
 // Each kind of action, with a right and a wrong program, in every front end.
 import { readFileSync } from 'node:fs';
+import { assertSchedules } from '@synod/schedules';
 import { describe, expect, it } from 'vitest';
 import { synod } from '../synod.js';
 import { all, everywhere, generators, readers, runEverywhere, senders } from './reducer-runners.js';
@@ -197,4 +198,13 @@ Next == Force \/ Lock \/ \E who \in {a, b} : Unlock(who)`);
     steps: { total: 3, taken: 1 },
     sets: { actionsTaken: ['MoveTo'], actionsPerhaps: [] },
   });
+});
+
+it('assertSchedules reports the coverage of the names that the program logs', async () => {
+  const module = moduleWith(String.raw`MoveTo(position) == x' = position
+Unlock == x = "off" /\ MoveTo("on")
+Lock == x = "on" /\ MoveTo("off")
+Next == Unlock \/ Lock`);
+  const { coverage } = await assertSchedules(module, ({ log }) => [log('Unlock'), log('Lock')]);
+  expect(coverage).toMatchObject({ actions: ['Unlock', 'Lock'], missedActions: [] });
 });

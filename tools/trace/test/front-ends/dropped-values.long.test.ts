@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { assertSchedules } from '@synod/schedules';
 import { writeFiles } from '@synod/testing';
 import { modelValue } from '@synod/tla';
 import { validateTraces } from '@synod/validate';
@@ -96,4 +97,20 @@ it('lists the paths of a followed trace', async () => {
   const { status, stdout, stderr } = await synod(['validate', '-', '--follow', '--spec', door()], { input });
   expect(status).toBe(0);
   expect(stdout + stderr).toContain('the value of params.who');
+});
+
+class DoorState {
+  readonly #who = 'b';
+  readonly door = 'open';
+  get who(): string {
+    return this.#who;
+  }
+}
+
+it('lists a getter of a class, in a trace and in a schedule', async () => {
+  const state = new DoorState();
+  const file = record({ init: {}, steps: [{ action: 'Unlock', params: { who: 'a' }, state }] });
+  expect(await listed([file])).toEqual(['the value of state.who']);
+  const { unchecked } = await assertSchedules(door(), ({ log }) => log('Unlock', { who: 'a' }, state));
+  expect(unchecked).toContainEqual(expect.objectContaining({ waiver: 'dropped-value' }));
 });
