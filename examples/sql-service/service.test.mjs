@@ -34,12 +34,12 @@ const adapter = {
 
 const migrate = (schema) => db.exec(`DROP TABLE IF EXISTS bookings; ${schema}`);
 
-test('taking each transition once misses the bug', async () => {
+void test('taking each transition once misses the bug', async () => {
   await migrate(schemas.buggy);
   await assertConforms(spec, adapter, { strict: true, snapshot: false });
 });
 
-test('the snapshot finds it', async () => {
+void test('the snapshot finds it', async () => {
   await migrate(schemas.buggy);
   await assert.rejects(assertConforms(spec, adapter, { strict: true }), {
     code: 'diverges',
@@ -47,7 +47,7 @@ test('the snapshot finds it', async () => {
   });
 });
 
-test('the fixed service conforms', async () => {
+void test('the fixed service conforms', async () => {
   await migrate(schemas.fixed);
   await assertConforms(spec, adapter, { strict: true });
 });

@@ -44,7 +44,11 @@ it.each<[string, Scenario, RegExp]>([
   ],
   ['an exception in a microtask', () => queueMicrotask(fail), /^diverges: .*uncaught exception/],
   ['an unknown action', ({ log }) => log('Sett'), /^inconclusive: .*no action Sett/s],
-  ['an undefined parameter', ({ log }) => log('Set', { n: undefined }), /^inconclusive: .*params\.n is undefined/s],
+  [
+    'an undefined parameter',
+    ({ log }) => log('Set', { n: undefined }),
+    /^inconclusive: .*params\.n is undefined/s,
+  ],
   ['NaN', ({ log }) => log('Set', { n: Number.NaN }), /^inconclusive/],
   ['a step that may violate an invariant', ({ log }) => log('Set'), /^inconclusive: .*may be violated/s],
   ['a generator, which would never run', ({ spawn }) => spawn('a', function* () {}), /^inconclusive/],

@@ -32,13 +32,12 @@ export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { infinityIn, stateLimitError } from './model/enumeration.js';
 export {
-  eventsFlagText,
-  eventsOptionText,
   type LoggedActions,
   waiveDroppedGuards,
   waiveUnnamedSteps,
   wasLogged,
 } from './model/event-checks.js';
+export { eventsFlagText, eventsOptionText } from './model/event-facts.js';
 export {
   headerCheckOf,
   isCompiledModel,

@@ -26,7 +26,15 @@ describe('a recorder', () => {
     a.flush();
     expect(lines(sink.text)).toEqual([
       { trace: 1, spec: 'P', order: 'clock', meta: { seed: 1 } },
-      { meta: { '#dropped': ['state.x'] }, process: 'a', seq: 0, clock: { a: 1 }, action: 'A', params: { n: 1 }, state: {} },
+      {
+        meta: { '#dropped': ['state.x'] },
+        process: 'a',
+        seq: 0,
+        clock: { a: 1 },
+        action: 'A',
+        params: { n: 1 },
+        state: {},
+      },
       { process: 'a', seq: 1, clock: { a: 2, b: 4 }, derived: { d: true }, meta: 'm' },
     ]);
   });

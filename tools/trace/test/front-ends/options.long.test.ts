@@ -16,7 +16,7 @@ Next == Toggle`;
 const program = { next: (x) => (x === 'off' ? 'on' : 'off'), run: [{ type: 'Toggle' }, { type: 'Toggle' }] };
 const plainModule = (): string => writeModule(`On == "on"\n${toggle}`);
 
-const commands: readonly Name[] = ['drive', 'validate', 'coverage', 'generate', 'types'];
+const commands = new Set<Name>(['drive', 'validate', 'coverage', 'generate', 'types']);
 
 function withLibrary() {
   const directory = writeFiles({ 'Names.tla': '---- MODULE Names ----\nOn == "on"\n====\n' });
@@ -35,7 +35,7 @@ it('a missing module names the option of a function, and the flag of a command',
   expect(outcomes).toEqual(everywhere('rejected'));
   for (const [name, { message }] of Object.entries(errors))
     expect(message.match(/--library|"libraries"/g), name).toEqual([
-      commands.includes(name as Name) ? '--library' : '"libraries"',
+      commands.has(name as Name) ? '--library' : '"libraries"',
     ]);
 });
 

@@ -86,6 +86,19 @@ async function generator(args: readonly string[], subject: Reducer, { deny, ...o
   if (deny?.some((waiver) => output.includes(texts[waiver]))) throw new SynodError('inconclusive', output);
 }
 
+async function toConformTo(subject: Reducer, { deny, ...options }) {
+  expect(logOf(subject)).toConformTo(await openSpecification({ spec: subject.module, ...options }), {
+    deny,
+  });
+}
+
+async function toCover(subject: Reducer, { deny, ...options }) {
+  expect([logOf(subject)]).toCover(await openSpecification({ spec: subject.module, ...options }), {
+    actions: 1,
+    deny,
+  });
+}
+
 /** Each throws unless the subject passes. */
 export const reducerRunners = {
   assertEquivalent: ({ module, next }: Reducer, options) =>
@@ -108,15 +121,8 @@ export const reducerRunners = {
       },
       options,
     ),
-  toConformTo: async (subject: Reducer, { deny, ...options }) =>
-    expect(logOf(subject)).toConformTo(await openSpecification({ spec: subject.module, ...options }), {
-      deny,
-    }),
-  toCover: async (subject: Reducer, { deny, ...options }) =>
-    expect([logOf(subject)]).toCover(await openSpecification({ spec: subject.module, ...options }), {
-      actions: 1,
-      deny,
-    }),
+  toConformTo,
+  toCover,
   validateTraces: async (subject: Reducer, options) => {
     const result = await validateTraces([traceOf(subject)], { spec: subject.module, ...options });
     if (result.verdict !== 'conforms')

@@ -13,6 +13,8 @@ export interface DroppedGuards {
 }
 
 const lacksNames = ({ names }: LostGuard): boolean => names.length > 0;
+const losses = ({ guards }: Candidate): number => guards.filter(lacksNames).length;
+const isNext = ({ within }: PlanLabel): boolean => within?.within === undefined;
 
 /** @param naming `any` if a step answers to every definition on its call path, as in a trace */
 export function droppedGuards(lowered: Lowered, naming: Naming | 'any'): DroppedGuards {
@@ -82,11 +84,9 @@ function losslessEvent(
 ): NamedEvent {
   const current = first as Candidate;
   const callers = enclosingLabels(current.event.call);
-  const isNext = ({ within }: PlanLabel): boolean => within?.within === undefined;
   const outer = others.filter(
     ({ event: { call } }) => callers.includes(call) && !isNext(call) && mayReplace(call),
   );
-  const losses = ({ guards }: Candidate): number => guards.filter(lacksNames).length;
   const { event, guards } = outer.reduce((a, b) => (losses(b) < losses(a) ? b : a), current);
   const inner = current.kept.flatMap((value) =>
     value.op === 'local' && !isAround(value.local, event.call) ? [value.local.name] : [],

@@ -35,13 +35,11 @@ export function choicesOf(step: PlanStep, call: PlanLabel): ReadonlyMap<string, 
     step.loops
       .flatMap((loop) => loop.bound.locals.filter((local) => test(local, loop)))
       .map((local) => [local.name, localUse(local, call.span ?? unknownSpan)]);
-  const formals = (calls: readonly PlanLabel[]): readonly (readonly [string, Formula])[] =>
-    calls.flatMap((other) => other.formals.map((name, i) => [name, other.parameters[i] as Formula] as const));
   // If a name is bound twice, the binding that is nearest to the definition's own text wins, and a guard's witness comes last.
   const nearestFirst = [
     ...locals((local, { isGuard }) => isGuard !== true && !isAround(local, call)),
-    ...formals(labels.slice(position + 1)),
-    ...formals(labels.slice(0, position).toReversed()),
+    ...argumentsOf(labels.slice(position + 1)),
+    ...argumentsOf(labels.slice(0, position).toReversed()),
     ...locals((local) => isAround(local, call)).toReversed(),
     ...locals((_, { isGuard }) => isGuard === true),
   ];
@@ -49,6 +47,12 @@ export function choicesOf(step: PlanStep, call: PlanLabel): ReadonlyMap<string, 
   for (const [name, value] of nearestFirst)
     if (!choices.has(name) && !call.formals.includes(name) && value.op !== 'lambda') choices.set(name, value);
   return choices;
+}
+
+function argumentsOf(calls: readonly PlanLabel[]): readonly (readonly [string, Formula])[] {
+  return calls.flatMap(({ formals, parameters }) =>
+    formals.map((name, i) => [name, parameters[i] as Formula] as const),
+  );
 }
 
 /** Whether an `\E` around a call binds a name. */

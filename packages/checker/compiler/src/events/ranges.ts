@@ -1,4 +1,4 @@
-import { product, type TlaValue } from '@synod/tla';
+import { product } from '@synod/tla';
 import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { labelsIn } from '../ir/traverse.js';
@@ -50,7 +50,7 @@ export function eventRanges(
       };
     return {
       ...range,
-      tuples: Array.from(product(factors), (parts) => (parts as readonly (readonly TlaValue[])[]).flat()),
+      tuples: Array.from(product(factors), (parts) => parts.flat()),
     };
   });
 }

@@ -15,7 +15,7 @@ export function fallsThrough(
   const { action } = failed.label;
   const known = labels.filter((label) => !neverEnabled.has(label)).map((label) => label.action);
   if (known.includes(action)) return false;
-  const branches = readBranches(String(adapter.step));
+  const branches = readBranches(adapter.step.toString());
   if (branches === undefined || branches.names.has(action)) return false;
   // If every known action has its own branch, any further code is there for a forbidden one.
   return known.some((name) => !branches.names.has(name)) || endsWithBranches(branches.outline);

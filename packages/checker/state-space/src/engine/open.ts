@@ -10,7 +10,7 @@ import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
 import { whileOpening } from '../interrupt.js';
 import { once } from '../memoize.js';
-import { eventFacts } from '../model/event-checks.js';
+import { eventFacts } from '../model/event-facts.js';
 import { type FileReference, pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import type { EventsOption } from '../model/model-options.js';

@@ -1,105 +1,7 @@
 // What a model's events leave unchecked.
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
-import { type Lowered, lower } from '@synod/compiler';
-import {
-  type Call,
-  type CallPath,
-  callPaths,
-  type DroppedGuards,
-  droppedGuards,
-  eventsOption,
-  type Naming,
-  unnamedSteps,
-} from '@synod/compiler/internal';
-import { InputError } from '@synod/tla';
-import { withRelativePath } from '../conjunct.js';
-import { getOrCreate, once } from '../memoize.js';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
-import type { OpenedModule } from './module.js';
-
-/** How a front end names steps unless the option `events` does. `any` accepts each definition on the call path. */
-export type DefaultNaming = Exclude<Naming, readonly string[]> | 'any';
-
-/** The analysis of a module's events. It runs on first use. */
-export interface EventFacts {
-  /** The definitions whose steps the option `events` leaves out of the model. */
-  readonly unnamedSteps: () => readonly string[];
-  readonly droppedGuards: (naming: DefaultNaming) => DroppedGuards;
-  /** The ways through Next, each with its event. */
-  readonly paths: (naming: Exclude<DefaultNaming, 'any'>) => readonly CallPath[];
-  /** The option `events` that adds these choices to an action, by default all. Undefined if it has none of them. */
-  readonly withChoices: (action: string, names?: readonly string[]) => readonly string[] | undefined;
-  /** A sentence for a program that has logged these parameters, if some of them are choices. Otherwise empty. */
-  readonly choiceAdvice: (action: string, names: readonly string[]) => string;
-  /** The guards around an event that read the names which the option adds to it, each with its location. */
-  readonly guardsOnAdded: (action: string) => readonly string[];
-  /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
-  readonly lowered: () => Lowered | undefined;
-}
-
-export function eventFacts({
-  modules,
-  root,
-  config,
-}: Pick<OpenedModule, 'modules' | 'root' | 'config'>): EventFacts {
-  const events = config?.events;
-  const lowered = once(() => {
-    try {
-      return config && lower(modules, root, config);
-    } catch (error) {
-      if (error instanceof InputError) return undefined;
-      throw error;
-    }
-  });
-  const guards = new Map<DefaultNaming, DroppedGuards>();
-  const paths: EventFacts['paths'] = (naming) => {
-    const model = lowered();
-    return model === undefined ? [] : callPaths(model, events ?? naming);
-  };
-  const withChoices: EventFacts['withChoices'] = (action, names) => {
-    const extended = addChoices(paths('no-helpers'), action, ({ choices }) => names ?? choices);
-    return extended.join() === addChoices(paths('no-helpers'), action, () => []).join()
-      ? undefined
-      : extended;
-  };
-  return {
-    lowered,
-    paths,
-    withChoices,
-    guardsOnAdded(action) {
-      const names = events?.map((event) => event.replace(/\(.*/s, ''));
-      const found = names === undefined ? [] : droppedGuards(lowered() as Lowered, names).guards;
-      return found.filter((guard) => guard.action === action && guard.names.length > 0).map(guardText);
-    },
-    choiceAdvice(action, names) {
-      const option = withChoices(action, names);
-      return option === undefined ? '' : ` To compare that choice, pass ${inBothForms(option)}.`;
-    },
-    unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
-    droppedGuards: (naming) =>
-      getOrCreate(guards, naming, () => {
-        const model = lowered();
-        return model === undefined
-          ? { guards: [], remedy: undefined }
-          : droppedGuards(model, events ?? naming);
-      }),
-  };
-}
-
-function addChoices(
-  paths: readonly CallPath[],
-  action: string,
-  added: (call: Call) => readonly string[],
-): readonly string[] {
-  return eventsOption(
-    paths.map((path) => {
-      const call = path.calls.find((other) => other.action === action);
-      return call === undefined
-        ? path
-        : { ...path, event: { action, added: [...path.event.added, ...added(call)] } };
-    }),
-  );
-}
+import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
 
 type WithEvents = ExtendedSpace | { readonly checks?: Pick<SpaceChecks, 'events'> | undefined };
 
@@ -142,26 +44,6 @@ export function waiveDroppedGuards(
       waive(checklist, check, 'outside-range');
     }
   }
-}
-
-function guardText(guard: DroppedGuards['guards'][number]): string {
-  const { text, file, line } = withRelativePath(guard);
-  return `${text} (${file}:${line})`;
-}
-
-/** The option as a program passes it. */
-export function eventsOptionText(events: readonly string[]): string {
-  return `events: [${events.map((event) => `'${event}'`).join(', ')}]`;
-}
-
-/** The option as a command takes it. */
-export function eventsFlagText(events: readonly string[]): string {
-  return `--events '${events.join(', ')}'`;
-}
-
-/** For a message that both functions and commands print. */
-function inBothForms(events: readonly string[]): string {
-  return `${eventsOptionText(events)}, or ${eventsFlagText(events)}`;
 }
 
 function waive(checklist: Checklist, check: Check, waiver: Waiver, reason?: string): void {

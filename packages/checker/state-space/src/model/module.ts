@@ -17,7 +17,7 @@ import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../space/guards.js';
 import type { StateSpace } from '../space/state-space.js';
 import { assertConstantsMatch } from './config.js';
-import { type EventFacts, eventFacts } from './event-checks.js';
+import { type EventFacts, eventFacts } from './event-facts.js';
 import type { TraceHeader } from './trace-header.js';
 
 /** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */

@@ -3,7 +3,7 @@ import type { ConfigWithEvents, ModelChecks } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
-import type { EventFacts } from '../model/event-checks.js';
+import type { EventFacts } from '../model/event-facts.js';
 import type { Pattern } from './pattern.js';
 
 /** Explains why a query found no matching transition, or may have missed some. */
