@@ -16,6 +16,7 @@ export {
   withCallPathLabels,
 } from './events/call-paths.js';
 export { type DroppedGuards, droppedGuards } from './events/dropped-guards.js';
+export { namedSets, otherNames } from './events/named-sets.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
 export { eventRanges } from './events/ranges.js';
 export type { ConfigWithEvents } from './events/signature.js';

@@ -75,3 +75,33 @@ it('restarts a process that has not answered an abandoned request', async () => 
   expect(await adapter.observe()).not.toEqual(before);
   expect(await abandoned).toBe('ended');
 });
+
+describe('an adapter that reads a choice which it was not sent', async () => {
+  const meter = await modelOfText(
+    String.raw`---- MODULE Meter ----
+EXTENDS Integers
+VARIABLES level, label
+Init == level = 0 /\ label = "none"
+Fill == level = 0 /\ \E amount \in 1..2 : level' = level + amount /\ UNCHANGED label
+Name == level > 0 /\ \E text \in {"a", "b"} : label' = text /\ UNCHANGED level
+Next == Fill \/ Name
+====`,
+    'INIT Init NEXT Next CHECK_DEADLOCK FALSE',
+  );
+
+  it('is told all of the events, although it stores NaN and undefined', async () => {
+    let state = { level: 0, label: 'none' };
+    const adapter = {
+      reset: () => void (state = { level: 0, label: 'none' }),
+      step(action, { amount, text }) {
+        if ((action === 'Fill') !== (state.level === 0)) return false;
+        state = action === 'Fill' ? { ...state, level: state.level + amount } : { ...state, label: text };
+        return true;
+      },
+      observe: () => state,
+    };
+    await expect(assertConforms(meter, adapter)).rejects.toThrow(
+      /NaN.*The last request was Fill\..*events: \['Fill\(amount\)', 'Name\(text\)'\]/s,
+    );
+  });
+});

@@ -76,7 +76,7 @@ it.each<readonly [string, () => unknown]>([
 it.each<readonly [string, () => unknown]>([
   ['a threshold named as in the report', () => expect([ask]).toCover(model, { transitions: 100 } as never)],
   ['a cfg file', () => openSpecification({ spec, cfgFile: 'Missing.cfg' } as never)],
-  ['an option of another function', () => assertConforms(spec, adapter(), { cfg: 'Missing.cfg' } as never)],
+  ['an option of another function', () => assertConforms(spec, adapter(), { maxSchedules: 1 } as never)],
 ])('rejects %s under an unknown name', async (_, call) => {
   await expect((async () => void (await call()))()).rejects.toMatchObject({ code: 'unknown-option' });
 });

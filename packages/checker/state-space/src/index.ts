@@ -35,9 +35,10 @@ export {
   type LoggedActions,
   waiveDroppedGuards,
   waiveUnnamedSteps,
+  waiveUnsentNames,
   wasLogged,
 } from './model/event-checks.js';
-export { eventsFlagText, eventsOptionText } from './model/event-facts.js';
+export { eventsFlagText, eventsOptionText, inBothForms } from './model/event-facts.js';
 export {
   headerCheckOf,
   isCompiledModel,

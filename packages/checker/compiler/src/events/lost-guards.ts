@@ -144,14 +144,18 @@ function guardsAt(
     pending.push(set);
     const isGuard = facts.reads(set).now.size > 0 || isNarrow(bound);
     const names = [
-      ...new Set([...(isGuard ? locals.flatMap((local) => dropped.get(local) ?? []) : []), ...namesIn(set)]),
+      ...new Set([
+        ...(isGuard ? locals.flatMap((local) => dropped.get(local) ?? []) : []),
+        ...(isNarrow(bound) ? own.values() : []),
+        ...namesIn(set),
+      ]),
     ];
     const isOuter = locals.some((local) => isAround(local, event.call));
     const isAdded = !isOuter && kept.some((value) => locals.includes(sourceOf(value) as Local));
     const isDependent = isOuter && facts.reads(set).now.size === 0 && !facts.isConstant(set);
-    const isNeverSent =
-      isDependent ||
-      (isNarrow(bound) && (isOuter || (isAdded && literalElements(set, lowered) !== undefined)));
+    // In `qty \in 1..stock`, the first number that is too large may be in the range of no state.
+    const isLimit = !facts.isConstant(set) && set.op === 'builtin' && set.name === '..';
+    const isNeverSent = isDependent || ((isOuter || isAdded) && (isNarrow(bound) || isLimit));
     if (names.length === 0 && !isNeverSent) return inner;
     return [{ ...guard(oneLine(span.text), span, names), isDependent }, ...inner];
   });
@@ -185,6 +189,9 @@ function narrowRangeTest(lowered: Lowered): (bound: FormulaBound) => boolean {
   const isNarrow = (range: Formula): boolean => {
     const set = withoutCalls(range, lowered);
     if (set.op === 'filter' || (set.op === 'builtin' && ['\\', '\\cap'].includes(set.name))) return true;
+    const isBuiltOfSets = ['product', 'functionSet', 'recordSet'].includes(set.op);
+    if (isBuiltOfSets || (set.op === 'builtin' && set.name === 'SUBSET'))
+      return subformulas(set).some(isNarrow);
     const elements = literalElements(set, lowered);
     return (
       elements !== undefined &&

@@ -41,7 +41,14 @@ export function namedSets(lowered: Lowered): readonly Elements[] {
   ].toSorted((a, b) => a.length - b.length);
 }
 
-export function areNames(elements: Elements): boolean {
+/** If these are names, the other elements of the smallest set that has them all, and more. */
+export function otherNames(sets: readonly Elements[], values: Elements): Elements {
+  const keys = new Set(values.map(key));
+  const larger = sets.find((set) => areNames(values) && set.length > keys.size && includesAll(set, values));
+  return larger?.filter((item) => !keys.has(key(item))) ?? [];
+}
+
+function areNames(elements: Elements): boolean {
   return (
     elements.length > 0 && elements.every((item) => typeof item === 'string' || typeof item === 'symbol')
   );

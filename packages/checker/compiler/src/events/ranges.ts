@@ -3,13 +3,11 @@ import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { labelsIn } from '../ir/traverse.js';
 import { maxTuples, type ParameterRange, parameterRanges } from '../ranges/enumerate.js';
-import { areNames, includesAll, namedSets } from './named-sets.js';
 import { withLabels } from './naming.js';
 
 /**
  * Like `parameterRanges`, but each added parameter varies on its own. In `Configure(u) == \E m \in Allowed[u] : …`, the
- * range is the guard, so `Configure(u, m)` must be requested with the modes of the other users too. Likewise, with
- * `\E agent \in online`, it must be requested with an agent that is never online.
+ * range is the guard, so `Configure(u, m)` must be requested with the modes of the other users too.
  */
 export function eventRanges(
   lowered: Lowered,
@@ -33,16 +31,10 @@ export function eventRanges(
     rangesOf((all, own) => all.slice(0, own)),
     ...Array.from({ length: mostAdded }, (_, i) => rangesOf((all, own) => all.slice(own + i, own + i + 1))),
   ];
-  const types = namedSets(lowered);
-  const widened = (tuples: ParameterRange['tuples']): ParameterRange['tuples'] => {
-    const values = tuples.flat();
-    const type = areNames(values) ? types.find((set) => includesAll(set, values)) : undefined;
-    return type === undefined || type.length === values.length ? tuples : type.map((value) => [value]);
-  };
   return dependent.map((range) => {
-    const factors = columns
-      .map((column) => column.find(({ action }) => action === range.action)?.tuples ?? [])
-      .map((tuples, index) => (index === 0 ? tuples : widened(tuples)));
+    const factors = columns.map(
+      (column) => column.find(({ action }) => action === range.action)?.tuples ?? [],
+    );
     if (factors.reduce((count, { length }) => count * length, 1) > maxTuples)
       return {
         ...range,

@@ -110,3 +110,35 @@ it.each([
 ])('lists nothing for %s', async (_, actions) => {
   expect(await listed(moduleWith(actions))).toBe('');
 });
+
+describe('the range of a parameter of a named event', () => {
+  const door = (actions: string): string =>
+    writeModule(String.raw`Users == {"a", "b"}
+VARIABLE mode
+Init == mode = 0
+Act == mode' = 1
+${actions}
+${actions.includes('Next') ? '' : 'Next == Open'}`);
+  const open = { initial: { mode: 0 }, reduce: () => ({ mode: 1 }) };
+
+  it.each([
+    String.raw`Open == \E u \in (1..3) \ {2} : Act`,
+    String.raw`Open == \E u \in {i \in 1..3 : i > 2} : Act`,
+    String.raw`Open == \E u \in SUBSET (Users \ {"b"}) : Act`,
+    String.raw`Open == \E u \in 0..(2 + mode \div 2) : Act`,
+    String.raw`Open(u) == Act
+Next == Open("a")`,
+  ])('is listed for %s', async (actions) => {
+    const file = door(actions);
+    expect(await listed(file, open, ['Open(u)'])).toMatch(/^outside-range/);
+  });
+
+  it.each(['Users', '1..3', 'SUBSET Users'])('is not listed if it is %s', async (range) => {
+    expect(await listed(door(String.raw`Open == \E u \in ${range} : Act`), open, ['Open(u)'])).toBe('');
+  });
+
+  it('is a dropped guard if it is narrow and the event lacks the parameter', async () => {
+    const file = door(String.raw`Open == \E u \in Users \ {"b"} : mode' = 1`);
+    expect(await listed(file, open)).toMatch(/^dropped-parameter: .*'Open\(u\)'/);
+  });
+});

@@ -31,10 +31,12 @@ Next == Assign`);
     expect(await check(file, (agent) => (agent === 'x' ? 'y' : undefined))).toMatch(/^diverges/);
   });
 
-  it('is sent with a value that its range never has', async () => {
+  it('is listed with the names that its range never has', async () => {
     const file = desk(String.raw`Assign == \E agent \in online : Give(agent)`);
     expect(await check(file, (agent) => (agent === 'x' ? agent : undefined))).toBe('passed');
-    expect(await check(file, (agent) => agent)).toMatch(/^diverges: .*Assign\("y"\)/);
+    expect(console.warn).toHaveBeenCalledWith(
+      expect.stringContaining('not checked: the event Assign with agent in {"y"}'),
+    );
   });
 
   it('takes any value of its constant range in a step that does not choose it', async () => {

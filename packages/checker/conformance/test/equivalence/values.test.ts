@@ -17,7 +17,7 @@ class Point {
 
 it.each<[string, unknown[], unknown[]]>([
   ['0', [0, -0, 0n], ['0', false, 0.5, Number.NaN, null, undefined]],
-  ['null', ['null'], [null, Symbol.for('null')]],
+  ['null', ['null', Symbol.for('null')], [null, Symbol('null')]],
   [
     '<<7, 8>>',
     [[7, 8], { 1: 7, 2: 8 }],

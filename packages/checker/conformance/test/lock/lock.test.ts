@@ -4,4 +4,6 @@ import { adapter } from './lock-adapter.js';
 
 const module = new URL('Lock.tla', import.meta.url);
 
-it('the lock conforms to Lock.tla', () => assertConforms(module, adapter(), { strict: true }), 30_000);
+const options = { events: ['Ask', 'Grant', 'Release', 'GiveUp'], strict: true };
+
+it('the lock conforms to Lock.tla', () => assertConforms(module, adapter(), options), 30_000);

@@ -6,6 +6,7 @@ import {
   type SpaceStep,
   type StateSpace,
   waiveDroppedGuards,
+  waiveUnsentNames,
 } from '@synod/state-space/internal';
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
@@ -80,7 +81,12 @@ export function waiveUntested(
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
-export function waiveUnrequested(checklist: Checklist, { unenumerated, unsupported }: DriveContext): void {
+export function waiveUnrequested(
+  checklist: Checklist,
+  { model, labels, unenumerated, unsupported }: DriveContext,
+): void {
+  const space: ExtendedSpace = model.space;
+  if (space.unbounded === undefined) waiveUnsentNames(checklist, space, labels);
   if (unenumerated === undefined)
     waive(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
   const reasons = new Map(

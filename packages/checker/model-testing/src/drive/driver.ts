@@ -3,10 +3,12 @@ import type { Label } from '@synod/spec';
 import {
   type Deadline,
   type ExtendedSpace,
+  inBothForms,
   isCompiledModel,
   type Model,
   modelChecklist,
   type NativeEvent,
+  otherEventsText,
   type SpaceStep,
   suggestEvents,
   type Vocabulary,
@@ -34,7 +36,13 @@ import { assertVariables } from './hidden-variables.js';
 import { assertAritiesKnown, requestsOf } from './labels.js';
 import { createObserver } from './observer.js';
 import type { DriveFailure, DriveOptions, DriveReport } from './report.js';
-import { type DriveContext, knowsDisabledSteps, type RunOutcome, runPlan } from './run.js';
+import {
+  type DriveContext,
+  knowsDisabledSteps,
+  type RunOutcome,
+  runPlan,
+  UnreadableAfterStep,
+} from './run.js';
 import { type SearchOptions, SnapshotSearch } from './search.js';
 import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink.js';
 import { openUnconstrained } from './unconstrained.js';
@@ -99,7 +107,9 @@ export class Driver {
     probed: Set<number> = this.#probed,
   ): Promise<DriveFailure | undefined> {
     const context = this.#context;
-    const run = await runBehaviour(context, behaviour, this.#refusals && this.#canProbe ? probed : undefined);
+    const run = await this.#withAdvice(
+      runBehaviour(context, behaviour, this.#refusals && this.#canProbe ? probed : undefined),
+    );
     if (probed !== this.#probed) for (const state of probed) this.#probed.add(state);
     this.#count(run);
     const { failed } = run;
@@ -122,7 +132,7 @@ export class Driver {
       probed: this.#refusals && this.#canProbe ? this.#probed : undefined,
       onRun: (run) => this.#count(run),
     });
-    const { failure, undecided, skippedVariants } = await search.run();
+    const { failure, undecided, skippedVariants } = await this.#withAdvice(search.run());
     if (failure !== undefined) await this.#fail(failure.run, failure.run.requests.length, () => failure);
     if (undecided !== undefined) this.#checklist.leaveUndecided(steps, undecided);
     if (skippedVariants === true) waiveVariants(this.#checklist);
@@ -133,8 +143,14 @@ export class Driver {
 
   /** Adds the option `events` to the latest failure, if the implementation knows its steps by other names. */
   async suggestEvents(): Promise<void> {
+    if (this.failure === undefined || this.#failedAction === undefined) return;
+    const suggestedEvents = await this.#otherEvents(this.#failedAction);
+    if (suggestedEvents !== undefined) this.failure = { ...this.failure, suggestedEvents };
+  }
+
+  async #otherEvents(failedAction: string): Promise<readonly string[] | undefined> {
     const { model, adapter, connection } = this.#context;
-    if (this.failure === undefined || this.#failedAction === undefined || !isCompiledModel(model)) return;
+    if (!isCompiledModel(model)) return undefined;
     const space: ExtendedSpace = model.space;
     const { trial, hasTimedOut } = adapterTrials(
       adapter,
@@ -142,9 +158,20 @@ export class Driver {
       connection.slowestMs(),
       this.#options.expired,
     );
-    const suggestedEvents = await suggestEvents(space.checks, 'innermost', this.#failedAction, trial);
+    const events = await suggestEvents(space.checks, 'innermost', failedAction, trial);
     // The trials that were given up might have found other names.
-    if (suggestedEvents !== undefined && !hasTimedOut()) this.failure = { ...this.failure, suggestedEvents };
+    return hasTimedOut() ? undefined : events;
+  }
+
+  async #withAdvice<T>(work: Promise<T>): Promise<T> {
+    try {
+      return await work;
+    } catch (error) {
+      const events = error instanceof UnreadableAfterStep ? await this.#otherEvents(error.action) : undefined;
+      if (events === undefined) throw error;
+      const { code, message, place } = error as InputError;
+      throw new InputError(code, `${message}\n\n${otherEventsText} ${inBothForms(events)}`, place);
+    }
   }
 
   /** A step as a reducer would receive it. */

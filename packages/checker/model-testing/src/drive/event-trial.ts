@@ -11,6 +11,7 @@ import {
   ValueLayout,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue, toJson } from '@synod/tla';
+import { encodeObservation } from '@synod/tla/internal';
 import type { Awaitable, UntypedAdapter } from './adapter.js';
 import { createObserver } from './observer.js';
 import { callInTime } from './time-limit.js';
@@ -53,12 +54,17 @@ export function adapterTrials(
     // Each call is limited, not the whole trial, so that a late answer leads to no further call.
     const inTime = <T>(call: () => Awaitable<T>): Promise<T> => callInTime(deadline, 'a trial', call);
     await inTime(() => adapter.reset(stateOf(initial)));
+    const unsetAtFirst = countUnset(await inTime(() => adapter.observe()));
     for (const step of steps)
       if ((await inTime(() => adapter.step(step.action, paramsOf(step), stateOf(step.after)))) === false)
         return false;
     const { after } = steps.at(-1) as TrialStep;
-    const { checks } = observer.read(await inTime(() => adapter.observe()));
-    return checks.every(({ name, pattern }) => matches(pattern, after[name] as TlaValue));
+    const observed = await inTime(() => adapter.observe());
+    // A program that stores a parameter which it was not sent has `undefined`, and that would match anything.
+    if (countUnset(observed) > unsetAtFirst) return false;
+    return observer
+      .read(observed)
+      .checks.every(({ name, pattern }) => matches(pattern, after[name] as TlaValue));
   };
   let hasTimedOut = false;
   const trial: Trial = (initial, steps) =>
@@ -69,4 +75,8 @@ export function adapterTrials(
       return false;
     });
   return { trial, hasTimedOut: () => hasTimedOut };
+}
+
+function countUnset(observed: unknown): number {
+  return encodeObservation(observed, 'observe()', { dropsInstances: true }).dropped.length;
 }

@@ -119,9 +119,24 @@ function requestStep(
   return attempt(() => context.connection.step(label, expected));
 }
 
-async function observe({ context }: RunState): Promise<Attempt<Observation>> {
+/** An observation that cannot be read after a step. A step that lacked a parameter may have left NaN behind. */
+export class UnreadableAfterStep extends InputError {
+  readonly action: string;
+
+  constructor({ code, message, place }: InputError, { action, key }: Label) {
+    super(code, `${message} The last request was ${key}.`, place);
+    this.action = action;
+  }
+}
+
+async function observe({ context, requests }: RunState): Promise<Attempt<Observation>> {
   const result = await attempt(() => context.connection.observe());
-  return 'error' in result ? result : { value: context.observer.read(result.value) };
+  try {
+    return 'error' in result ? result : { value: context.observer.read(result.value) };
+  } catch (error) {
+    const last = requests.at(-1);
+    throw error instanceof InputError && last !== undefined ? new UnreadableAfterStep(error, last) : error;
+  }
 }
 
 /**

@@ -1,5 +1,6 @@
 // What a model's events leave unchecked.
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Label } from '@synod/spec';
 import type { ExtendedSpace, SpaceChecks } from '../space/state-space.js';
 import { type DefaultNaming, guardText, inBothForms } from './event-facts.js';
 
@@ -44,6 +45,16 @@ export function waiveDroppedGuards(
       waive(checklist, check, 'outside-range');
     }
   }
+}
+
+/** With the option `events`, lists the names that no request has, although a set of the model has them beside those sent. */
+export function waiveUnsentNames(
+  checklist: Checklist,
+  { checks }: WithEvents,
+  labels: readonly Label[],
+): void {
+  for (const name of checks?.events?.unsentNames(labels) ?? [])
+    waive(checklist, { kind: 'transitions', name }, 'outside-range');
 }
 
 function waive(checklist: Checklist, check: Check, waiver: Waiver, reason?: string): void {

@@ -9,9 +9,13 @@ import {
   droppedGuards,
   eventsOption,
   type Naming,
+  namedSets,
+  otherNames,
   unnamedSteps,
+  withEventLabels,
 } from '@synod/compiler/internal';
-import { InputError } from '@synod/tla';
+import type { Label } from '@synod/spec';
+import { InputError, key, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';
 import { getOrCreate, once } from '../memoize.js';
 
@@ -31,6 +35,8 @@ export interface EventFacts {
   readonly choiceAdvice: (action: string, names: readonly string[]) => string;
   /** The guards around an event that read the names which the option adds to it, each with its location. */
   readonly guardsOnAdded: (action: string) => readonly string[];
+  /** Describes each parameter to which these labels give only a part of a set of names. Empty without the option `events`. */
+  readonly unsentNames: (labels: readonly Label[]) => readonly string[];
   /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
   readonly lowered: () => Lowered | undefined;
 }
@@ -77,6 +83,7 @@ export function eventFacts({
       const option = withChoices(action, names);
       return option === undefined ? '' : ` To compare that choice, pass ${inBothForms(option)}.`;
     },
+    unsentNames: (labels) => (events === undefined ? [] : unsentNames(lowered() as Lowered, events, labels)),
     unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
     droppedGuards: (naming) =>
       getOrCreate(guards, naming, () => {
@@ -86,6 +93,32 @@ export function eventFacts({
           : droppedGuards(model, events ?? naming);
       }),
   };
+}
+
+function unsentNames(
+  lowered: Lowered,
+  events: readonly string[],
+  labels: readonly Label[],
+): readonly string[] {
+  const sets = namedSets(lowered);
+  // A range that is listed as a guard needs no second line.
+  const listed = new Set(
+    droppedGuards(lowered, events).guards.flatMap(({ action, names }) =>
+      names.length === 0 ? [action] : [],
+    ),
+  );
+  return withEventLabels(lowered, events).actions.flatMap(({ name, formals }) => {
+    const own = listed.has(name) ? [] : labels.filter(({ action }) => action === name);
+    return formals.flatMap((formal, index) => {
+      const others = otherNames(
+        sets,
+        own.map(({ parameters }) => parameters[index] as TlaValue),
+      );
+      return others.length === 0
+        ? []
+        : [`the event ${name} with ${formal} in {${others.map(key).join(', ')}}`];
+    });
+  });
 }
 
 function addChoices(

@@ -9,6 +9,7 @@ import {
   noColours,
   waiveDroppedGuards,
   waiveUnnamedSteps,
+  waiveUnsentNames,
   withEvents,
 } from '@synod/state-space/internal';
 import {
@@ -196,6 +197,7 @@ function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
   waiveUnnamedSteps(checklist, { checks: spec });
   waiveDroppedGuards(checklist, { checks: spec }, 'no-helpers');
+  waiveUnsentNames(checklist, { checks: spec }, reference.labels);
   for (const name of graph.hidden) waive(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
     waive(checklist, name, 'uncompared-action', reason);
