@@ -41,6 +41,13 @@ export { checkAssumptions } from './search/failure.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
+export {
+  eitherOption,
+  librariesOf,
+  type SpecificationOptions,
+  specificationOptionKinds,
+  timeoutKind,
+} from './specification-options.js';
 export { type Probe, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
 export type { ConcreteValue } from './values/types.js';

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
-import { type LoadedModel, librariesOf, loadModel } from '@synod/compiler/node/internal';
+import { librariesOf } from '@synod/compiler/internal';
+import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
 import type { Phases, StopCause } from './phases.js';
 import type { CheckResult } from './result.js';

@@ -1,9 +1,5 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
-import {
-  type SpecificationOptions,
-  specificationOptionKinds,
-  timeoutKind,
-} from '@synod/compiler/node/internal';
+import { type SpecificationOptions, specificationOptionKinds, timeoutKind } from '@synod/compiler/internal';
 import type { OptionKinds, OptionRule } from '@synod/options/internal';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 

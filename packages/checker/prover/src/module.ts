@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { type Checklist, type Conclusion, describeCheck } from '@synod/checklist/internal';
-import { checklistFor, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
-import { librariesOf, loadConfig, loadSpecification } from '@synod/compiler/node/internal';
+import { checklistFor, librariesOf, lowerTheory, syntaxWarnings } from '@synod/compiler/internal';
+import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, counted, InputError } from '@synod/tla';
 import { provePolicy, theoremCheck } from './checklist.js';
 import { CrossChecker, type CrossCheckResult, type ProvableClaim } from './cross-check.js';

@@ -1,5 +1,5 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
-import { type SpecificationOptions, specificationOptionKinds } from '@synod/compiler/node/internal';
+import { type SpecificationOptions, specificationOptionKinds } from '@synod/compiler/internal';
 import type { OptionKinds } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';

@@ -16,9 +16,12 @@ it.each(baselines)('the API of %s keeps its exports and the members of their typ
 const superseded: ReadonlySet<string> = new Set(['4f5dd073', '817fec1b', '16bca250']);
 
 const unimplementable = 'the class has private fields and is not exported, so only Synod creates it';
+const optIn = 'it is optional, and an adapter without it receives JSON as before';
 
 /** Additions to what users implement, each with the reason why existing implementations still compile and run. */
 const acceptedAdditions: Readonly<Record<string, string>> = {
+  'Adapter.nativeValues': optIn,
+  'NativeAdapter.nativeValues': optIn,
   'Binder.resolve': unimplementable,
   'Matcher.space': unimplementable,
   '@synod/conformance: beyondModel(argument 1).search.binder.markRepeats(argument 2)': unimplementable,

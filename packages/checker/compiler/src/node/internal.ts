@@ -16,12 +16,5 @@ export {
   toPath,
   withStarterConfig,
 } from './load.js';
-export {
-  eitherOption,
-  librariesOf,
-  type SpecificationOptions,
-  specificationOptionKinds,
-  timeoutKind,
-} from './options.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
 export { type ModuleTranslation, translateModule } from './translate-module.js';

@@ -1,11 +1,7 @@
 import { basename } from 'node:path';
 import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
-import {
-  librariesOf,
-  loadSpecification,
-  type SpecificationOptions,
-  withStarterConfig,
-} from '@synod/compiler/node/internal';
+import { librariesOf, type SpecificationOptions } from '@synod/compiler/internal';
+import { loadSpecification, withStarterConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
 import { whileOpening } from '../interrupt.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { librariesOf, type SpecificationOptions } from '@synod/compiler/node/internal';
+import { librariesOf, type SpecificationOptions } from '@synod/compiler/internal';
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';

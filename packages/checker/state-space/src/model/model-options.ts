@@ -4,7 +4,7 @@ import {
   type SpecificationOptions,
   specificationOptionKinds,
   timeoutKind,
-} from '@synod/compiler/node/internal';
+} from '@synod/compiler/internal';
 import type { OptionKinds } from '@synod/tla/internal';
 import { type Deadline, deadlineAt } from '../deadline.js';
 import { type FileReference, pathOf } from './files.js';

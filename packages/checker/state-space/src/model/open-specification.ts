@@ -1,4 +1,4 @@
-import { eitherOption } from '@synod/compiler/node/internal';
+import { eitherOption } from '@synod/compiler/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
