@@ -22,9 +22,7 @@ export function droppedGuards(lowered: Lowered, naming: Naming | 'any'): Dropped
   const byStep = candidatesByStep(lowered, usual);
   const all = byStep
     .flatMap((candidates) => candidates.slice(0, naming === 'any' ? undefined : 1))
-    .flatMap((candidate) => candidate.guards)
-    // Most narrow ranges are types, so one that keeps its name is reported only to a user who has named the events.
-    .filter((guard) => lacksNames(guard) || guard.isDependent === true || typeof naming !== 'string');
+    .flatMap((candidate) => candidate.guards);
   const guards = [...new Map(all.map((guard) => [JSON.stringify(guard), guard])).values()];
   return { guards, remedy: guards.some(lacksNames) ? remedyFor(lowered, usual, byStep) : undefined };
 }

@@ -16,8 +16,6 @@ export interface LostGuard extends Pick<Span, 'file' | 'line'> {
   readonly text: string;
   /** The names that it reads and the event lacks. Empty for a range that leaves values out of the event's parameter. */
   readonly names: readonly string[];
-  /** Whether it is a range that depends on another parameter, such as `m \in Allowed[user]`. */
-  readonly isDependent?: boolean;
 }
 
 /** A bound name, a LET definition, or the text of an argument that the planner has substituted for its parameter. */
@@ -157,7 +155,7 @@ function guardsAt(
     const isLimit = !facts.isConstant(set) && set.op === 'builtin' && set.name === '..';
     const isNeverSent = isDependent || ((isOuter || isAdded) && (isNarrow(bound) || isLimit));
     if (names.length === 0 && !isNeverSent) return inner;
-    return [{ ...guard(oneLine(span.text), span, names), isDependent }, ...inner];
+    return [guard(oneLine(span.text), span, names), ...inner];
   });
 }
 

@@ -133,6 +133,14 @@ Next == Open("a")`,
     expect(await listed(file, open, ['Open(u)'])).toMatch(/^outside-range/);
   });
 
+  it.each([
+    String.raw`\E u \in Users \ {"b"} : Open(u)`,
+    String.raw`\E u \in 0..(2 + mode \div 2) : Open(u)`,
+    'Open("a")',
+  ])('is listed without the option too, for %s', async (next) => {
+    expect(await listed(door(`Open(u) == Act\nNext == ${next}`), open)).toMatch(/^outside-range/);
+  });
+
   it.each(['Users', '1..3', 'SUBSET Users'])('is not listed if it is %s', async (range) => {
     expect(await listed(door(String.raw`Open == \E u \in ${range} : Act`), open, ['Open(u)'])).toBe('');
   });

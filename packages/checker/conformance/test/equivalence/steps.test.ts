@@ -289,8 +289,8 @@ Next == (\E u \in {"admin", "guest"} : Reset(u)) \/ \E u \in {"admin"} : Raise(u
       initial: { n: 0 },
       reduce: ({ n }, { type, u }) => ({ n: type === 'Reset' ? 0 : admins.includes(u) ? 1 : n }),
     });
-  expect((await check(['admin'])).unchecked).toEqual([]);
-  expect((await check(['admin', 'guest'])).unchecked[0]?.reason).toContain(
+  expect((await check(['admin'])).unchecked).toMatchObject([{ waiver: 'outside-range' }]);
+  expect((await check(['admin', 'guest'])).unchecked[1]?.reason).toContain(
     "accepts { type: 'Raise', u: 'guest' }",
   );
   expect(await outcome(check([]))).toContain('events are Reset(u), Raise(u).');

@@ -86,7 +86,7 @@ export function waiveUnrequested(
   { model, labels, unenumerated, unsupported }: DriveContext,
 ): void {
   const space: ExtendedSpace = model.space;
-  if (space.unbounded === undefined) waiveUnsentNames(checklist, space, labels);
+  if (space.unbounded === undefined) waiveUnsentNames(checklist, space, 'innermost', labels);
   if (unenumerated === undefined)
     waive(checklist, 'transitions', 'the steps that no state enables', ['no-module']);
   const reasons = new Map(

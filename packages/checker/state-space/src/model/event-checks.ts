@@ -47,13 +47,14 @@ export function waiveDroppedGuards(
   }
 }
 
-/** With the option `events`, lists the names that no request has, although a set of the model has them beside those sent. */
+/** Lists the names that no request has, although a set of the model has them beside those sent. */
 export function waiveUnsentNames(
   checklist: Checklist,
   { checks }: WithEvents,
+  naming: Exclude<DefaultNaming, 'any'>,
   labels: readonly Label[],
 ): void {
-  for (const name of checks?.events?.unsentNames(labels) ?? [])
+  for (const name of checks?.events?.unsentNames(naming, labels) ?? [])
     waive(checklist, { kind: 'transitions', name }, 'outside-range');
 }
 

@@ -35,8 +35,11 @@ export interface EventFacts {
   readonly choiceAdvice: (action: string, names: readonly string[]) => string;
   /** The guards around an event that read the names which the option adds to it, each with its location. */
   readonly guardsOnAdded: (action: string) => readonly string[];
-  /** Describes each parameter to which these labels give only a part of a set of names. Empty without the option `events`. */
-  readonly unsentNames: (labels: readonly Label[]) => readonly string[];
+  /** Describes each parameter to which these labels give only a part of a set of names. */
+  readonly unsentNames: (
+    naming: Exclude<DefaultNaming, 'any'>,
+    labels: readonly Label[],
+  ) => readonly string[];
   /** The module with all of its steps. Undefined if the compiler does not support it, although TLC may. */
   readonly lowered: () => Lowered | undefined;
 }
@@ -83,7 +86,10 @@ export function eventFacts({
       const option = withChoices(action, names);
       return option === undefined ? '' : ` To compare that choice, pass ${inBothForms(option)}.`;
     },
-    unsentNames: (labels) => (events === undefined ? [] : unsentNames(lowered() as Lowered, events, labels)),
+    unsentNames(naming, labels) {
+      const model = lowered();
+      return model === undefined ? [] : unsentNames(model, events ?? naming, labels);
+    },
     unnamedSteps: once(() => (events === undefined ? [] : unnamedSteps(lowered() as Lowered, events))),
     droppedGuards: (naming) =>
       getOrCreate(guards, naming, () => {
@@ -95,20 +101,18 @@ export function eventFacts({
   };
 }
 
-function unsentNames(
-  lowered: Lowered,
-  events: readonly string[],
-  labels: readonly Label[],
-): readonly string[] {
+function unsentNames(lowered: Lowered, naming: Naming, labels: readonly Label[]): readonly string[] {
   const sets = namedSets(lowered);
   // A range that is listed as a guard needs no second line.
   const listed = new Set(
-    droppedGuards(lowered, events).guards.flatMap(({ action, names }) =>
+    droppedGuards(lowered, naming).guards.flatMap(({ action, names }) =>
       names.length === 0 ? [action] : [],
     ),
   );
-  return withEventLabels(lowered, events).actions.flatMap(({ name, formals }) => {
-    const own = listed.has(name) ? [] : labels.filter(({ action }) => action === name);
+  return withEventLabels(lowered, naming).actions.flatMap(({ name, formals }) => {
+    const own = listed.has(name)
+      ? []
+      : labels.filter(({ action, parameters }) => action === name && parameters.length === formals.length);
     return formals.flatMap((formal, index) => {
       const others = otherNames(
         sets,

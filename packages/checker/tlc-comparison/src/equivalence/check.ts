@@ -197,7 +197,7 @@ function waiveOutsideModel(checklist: Checklist, reference: Reference): void {
   const { spec, engine, graph, events, unenumerated } = reference;
   waiveUnnamedSteps(checklist, { checks: spec });
   waiveDroppedGuards(checklist, { checks: spec }, 'no-helpers');
-  waiveUnsentNames(checklist, { checks: spec }, reference.labels);
+  waiveUnsentNames(checklist, { checks: spec }, 'no-helpers', reference.labels);
   for (const name of graph.hidden) waive(checklist, `the variable ${name}`, 'hidden-by-option');
   for (const { name, reason } of uncomparedActions(reference))
     waive(checklist, name, 'uncompared-action', reason);
