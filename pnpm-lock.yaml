@@ -201,37 +201,6 @@ importers:
         specifier: workspace:*
         version: link:../tla
 
-  packages/checker/schedules:
-    dependencies:
-      '@sinonjs/fake-timers':
-        specifier: 15.5.0
-        version: 15.5.0
-      '@synod/checklist':
-        specifier: workspace:*
-        version: link:../../shared/checklist
-      '@synod/model-testing':
-        specifier: workspace:*
-        version: link:../model-testing
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../spec
-      '@synod/state-space':
-        specifier: workspace:*
-        version: link:../state-space
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../tla
-      '@synod/trace-validation':
-        specifier: workspace:*
-        version: link:../trace-validation
-    devDependencies:
-      '@synod/explorer':
-        specifier: workspace:*
-        version: link:../explorer
-      '@synod/testing':
-        specifier: workspace:*
-        version: link:../../shared/testing
-
   packages/checker/spec:
     dependencies:
       '@synod/tla':
@@ -436,7 +405,7 @@ importers:
         version: link:../roles
       '@synod/schedules':
         specifier: workspace:*
-        version: link:../../checker/schedules
+        version: link:../../schedules
       '@synod/testing':
         specifier: workspace:*
         version: link:../../shared/testing
@@ -589,6 +558,37 @@ importers:
       '@synod/voting':
         specifier: workspace:*
         version: link:../voting
+
+  packages/schedules:
+    dependencies:
+      '@sinonjs/fake-timers':
+        specifier: 15.5.0
+        version: 15.5.0
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../shared/checklist
+      '@synod/model-testing':
+        specifier: workspace:*
+        version: link:../checker/model-testing
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../checker/state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../checker/trace-validation
+    devDependencies:
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../checker/explorer
+      '@synod/testing':
+        specifier: workspace:*
+        version: link:../shared/testing
 
   packages/shared/checklist: {}
 
@@ -788,7 +788,7 @@ importers:
         version: link:../../../packages/cluster/runtime
       '@synod/schedules':
         specifier: workspace:*
-        version: link:../../../packages/checker/schedules
+        version: link:../../../packages/schedules
       '@synod/services':
         specifier: workspace:*
         version: link:../../../packages/cluster/services
@@ -1160,7 +1160,7 @@ importers:
         version: link:../../packages/shared/recorder
       '@synod/schedules':
         specifier: workspace:*
-        version: link:../../packages/checker/schedules
+        version: link:../../packages/schedules
       '@synod/testing':
         specifier: workspace:*
         version: link:../../packages/shared/testing

@@ -87,7 +87,7 @@ const compilations = {
   workspace: [['.']],
   // Only the TypeScript specifications are type-checked, because users edit them. No command imports `schedules`, but the
   // tarball needs it.
-  cli: [['packages/paxos'], ['--noCheck', 'tools/trace', 'packages/checker/schedules']],
+  cli: [['packages/paxos'], ['--noCheck', 'tools/trace', 'packages/schedules']],
 };
 
 /** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */

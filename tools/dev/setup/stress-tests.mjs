@@ -96,7 +96,7 @@ const platformCommands = (seed) => [
   // Without the packages that test JSON.parse with random field names, which Node 24 once parsed incorrectly.
   [
     'Node 24, tests',
-    `.ci/under-node 24 bash -c 'npm test -- packages/{consensus,voting,paxos} packages/checker/{spec,compiler,liveness,explorer,schedules} && npm test -- async-code.long.test.ts'`,
+    `.ci/under-node 24 bash -c 'npm test -- packages/{consensus,voting,paxos,schedules} packages/checker/{spec,compiler,liveness,explorer} && npm test -- async-code.long.test.ts'`,
   ],
 ];
 

@@ -49,7 +49,7 @@ const course: Exclusion = {
   unlessUsed: /synod\/course\b|(?:['`#]|synod )learn\b/,
 };
 const schedules: Exclusion = {
-  paths: [/^packages\/checker\/schedules\//],
+  paths: [/^packages\/schedules\//],
   unlessUsed: /synod\/schedules\b|examples\/async-/,
 };
 const equivalence: Exclusion = {
@@ -103,7 +103,7 @@ export const testExclusions: readonly (readonly [tests: RegExp, exclusions: read
       prose,
       {
         paths: [
-          /^packages\/(?:checker\/(?:prover|schedules)|course)\/(?:src|test|exercises|models)\//,
+          /^packages\/(?:checker\/prover|schedules|course)\/(?:src|test|exercises|models)\//,
           /^docs\/learn\//,
         ],
       },

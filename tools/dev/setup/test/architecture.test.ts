@@ -29,7 +29,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':
     'checklist tla spec compiler state-space tlc-comparison trace-validation model-testing',
-  'packages/checker/schedules': 'checklist tla spec state-space trace-validation model-testing',
+  'packages/schedules': 'checklist tla spec state-space trace-validation model-testing',
   'packages/checker/linearizable': 'options',
   'packages/checker/tlc': 'signals tla',
   'packages/consensus': 'tla spec',

@@ -79,7 +79,7 @@ it.each(['knip.jsonc', 'packages/paxos/api/paxos.api.md'])(
 
 it.each([
   [
-    'packages/checker/schedules/src/events.ts',
+    'packages/schedules/src/events.ts',
     'lock-schedules docs/async-code verdict-table test/install compatibility-api',
     'test/recovery-point',
   ],

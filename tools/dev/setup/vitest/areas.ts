@@ -16,7 +16,8 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   study: [/^(?:packages\/course|tools\/page|tools\/trace\/test\/paxos)\//],
   traces: [
     /^packages\/(?:models|monitors|validate)\//,
-    /^packages\/checker\/(?:conformance|linearizable|model-testing|schedules|trace-validation)\//,
+    /^packages\/checker\/(?:conformance|linearizable|model-testing|trace-validation)\//,
+    /^packages\/schedules\//,
     /^tools\/trace\/test\/checker\//,
   ],
   checker: [

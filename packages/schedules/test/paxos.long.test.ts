@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { assertSchedules } from '../src/index.js';
 import { outcome } from './steps.js';
 
-const example = new URL('../../../../examples/async-paxos/', import.meta.url);
+const example = new URL('../../../examples/async-paxos/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, example), 'utf8');
 
 async function check(source: string): ReturnType<typeof assertSchedules> {
