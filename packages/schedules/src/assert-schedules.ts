@@ -5,19 +5,16 @@ import { printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
-import { loggedEvents } from '@synod/trace-validation/internal';
 import { checklistOf, schedulesCheck } from './conclude.js';
-import type { LoggedEvent } from './events.js';
-import { boundsOf, checkArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
+import { boundsOf, readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { Sandbox } from './run/sandbox.js';
 import { Turns } from './run/turns.js';
 import type { Scenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
 import { Search } from './search/search.js';
-import { openModel } from './specifications.js';
+import { openValidator } from './specifications.js';
 import { failureText, runText } from './story.js';
-import { Validator } from './validator.js';
 
 /** What a passing search covered. */
 export interface ScheduleReport {
@@ -38,50 +35,55 @@ export interface ScheduleReport {
 }
 
 /**
+ * Runs a scenario under every order of its tasks, mocked I/O and timers. It prints what it did not check.
+ *
+ * @throws SynodError `diverges` for a failed assertion, a hang or an unhandled error, with the schedule and a replay token
+ * @throws InputError if an option is invalid, or the result is `inconclusive`, as it is after real I/O
+ */
+export function assertSchedules(scenario: Scenario, options?: ScheduleOptions): Promise<ScheduleReport>;
+/**
  * Runs a scenario under every order of its tasks, mocked I/O and timers, and validates the steps that each run logs
  * against a specification and the invariants and safety properties of its cfg file. It prints what it did not check.
  *
- * @param module the path or URL of a TLA+ module, or `Limiter`, `Pool` or `SingleFlight`
+ * @param module the path or URL of a TLA+ module, or `Limiter`, `Pool`, `SingleFlight`, `Paxos`, `ObservedPaxos` or
+ * `ObservedRaft`
  * @throws SynodError `diverges` for a violation, a hang or an unhandled error, with the schedule and a replay token
  * @throws InputError if the model or an option is invalid, or the result is `inconclusive`, as it is after real I/O
  */
-export async function assertSchedules(
+export function assertSchedules(
   module: FileReference,
   scenario: Scenario,
-  options: ScheduleOptions = {},
-): Promise<ScheduleReport> {
-  checkArguments(module, scenario, options);
+  options?: ScheduleOptions,
+): Promise<ScheduleReport>;
+export async function assertSchedules(...args: readonly unknown[]): Promise<ScheduleReport> {
+  const { module, scenario, options } = readArguments(args);
   if (Sandbox.active !== undefined)
     throw new InputError('options', 'a scenario cannot call assertSchedules.');
   const { replay, seed, saveTrace } = options;
   const settings = modelSettings(options);
-  const model = await openModel(module, settings);
-  const validator = new Validator(model);
-  const { table, space } = validator;
-  const logsIdle = options.idle !== false && space.actions.get('Idle')?.arity === 0;
-  const idle = logsIdle ? (table.intern('Idle') as LoggedEvent) : undefined;
+  const validator = await openValidator(module, options, settings);
+  const { name, table, idle } = validator;
   const bounds = boundsOf(options);
   const search = new Search({ scenario, bounds, table, idle, doubts: {}, turns: new Turns() }, validator);
   await withGlobals(() => (replay === undefined ? search.explore(options, settings) : search.replay(replay)));
 
   const conclusion = checklistOf(search, options).conclude({ deny: options.deny });
   if (conclusion.verdict === 'inconclusive')
-    throw new InputError('inconclusive', `${model.name}: ${inconclusiveText(conclusion, search)}`);
+    throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {
     const failure = search.failure as Failure;
     const saved =
-      saveTrace === undefined ? '' : `\n${await save(pathOf(saveTrace), table.text(failure.run.events))}`;
-    const message = `${model.name}: ${failureText(failure)}${saved}`;
+      saveTrace === undefined
+        ? ''
+        : `\n${await save(pathOf(saveTrace), validator.traceText(failure.run.events))}`;
+    const message = `${name}: ${failureText(failure)}${saved}`;
     const logged = failure.run.events.slice(0, failure.story.filter((entry) => 'line' in entry).length);
-    const events = loggedEvents(
-      logged.map(({ parsed }) => parsed),
-      space,
-    );
+    const events = validator.nativeEvents(logged);
     throw divergenceError(message, events, 'cause' in failure ? { cause: failure.cause } : {});
   }
   search.setup.doubts.hasPassed = true;
   const { unchecked } = conclusion;
-  printUnchecked(unchecked, model.name);
+  printUnchecked(unchecked, name);
   const mode = replay !== undefined ? 'replay' : seed !== undefined ? 'random' : 'exhaustive';
   return { mode, schedules: search.schedules, bounds, coverage: validator.coverage(), unchecked };
 }

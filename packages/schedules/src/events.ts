@@ -1,7 +1,7 @@
-import type { TraceHeader } from '@synod/state-space/internal';
+import type { NativeEvent, TraceHeader } from '@synod/state-space/internal';
 import { encodeLine } from '@synod/tla/internal';
 import type { Trace, TraceEvent } from '@synod/trace-validation/internal';
-import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
+import { TraceParser } from '@synod/trace-validation/schemas/internal';
 
 export interface LoggedEvent {
   /** The event in the trace format. */
@@ -23,11 +23,14 @@ export class EventTable {
   /** The first few getters of logged instances. They are not compared. */
   readonly droppedPaths: Set<string> = new Set();
   readonly #headerLine: string;
+  readonly #rawParameters: boolean;
   readonly #root: Entry = { children: new Map() };
   #size = 0;
 
-  constructor(spec: string) {
-    this.#headerLine = JSON.stringify({ trace: 1, spec });
+  /** @param fields those of the header */
+  constructor(fields: object, { rawParameters = false }: { readonly rawParameters?: boolean } = {}) {
+    this.#rawParameters = rawParameters;
+    this.#headerLine = JSON.stringify({ trace: 1, ...fields });
     this.header = { ...this.#parse('{"action":"Idle"}').header, place: {} };
   }
 
@@ -82,7 +85,9 @@ export class EventTable {
   }
 
   #parse(line: string): Trace {
-    return readExecutionSync(this.text([{ line }]), 'log');
+    const parser = new TraceParser({ file: 'log', rawParameters: this.#rawParameters });
+    parser.push(this.text([{ line }]));
+    return parser.finish();
   }
 }
 
@@ -96,4 +101,22 @@ function flatKeys(action: string, params: object = {}): readonly unknown[] | und
     keys.push(name, value);
   }
   return keys;
+}
+
+/** A trace whose line numbers count the events from 1. */
+export function traceOf(header: TraceHeader, events: readonly LoggedEvent[]): Trace {
+  const numbered = events.map(({ parsed }, index) => ({
+    ...parsed,
+    place: { file: 'event', line: index + 1 },
+  }));
+  return { header, events: numbered, warnings: [] };
+}
+
+/** Without a model, the parameters keep their JSON form, and positional ones are numbered. */
+export function plainEvents(events: readonly LoggedEvent[]): readonly NativeEvent[] {
+  return events.map(({ line }) => {
+    const { action, params } = JSON.parse(line) as { action: string; params?: { type?: unknown } };
+    const { type, ...fields } = params ?? {};
+    return { type: action, ...fields, ...(type !== undefined && { $type: type }) };
+  });
 }

@@ -1,6 +1,7 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { type FileReference, type ModelOptions, modelOptionKinds } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
+import type { Scenario } from './scenario.js';
 
 /** The bounds within which a search is exhaustive. */
 export interface ScheduleBounds {
@@ -18,6 +19,10 @@ export interface ScheduleBounds {
 export interface ScheduleOptions extends DenyOption, ModelOptions, Partial<ScheduleBounds> {
   /** Whether to log the action `Idle`, if the specification has it, whenever the program waits. Default: true. */
   readonly idle?: boolean | undefined;
+  /** For `Paxos`, `ObservedPaxos` and `ObservedRaft`: the constants of a trace's header, such as `Acceptor` or `Voters`. */
+  readonly constants?: { readonly [name: string]: unknown } | undefined;
+  /** For `Paxos`: the actions that a retransmission may log again, as in a trace's header. */
+  readonly repeatable?: readonly string[] | undefined;
   /** An exhaustive search that needs more is inconclusive. Default: 100,000, or 1,000 with `seed`. */
   readonly maxSchedules?: number | undefined;
   /** Runs `maxSchedules` random schedules instead of all. */
@@ -39,6 +44,8 @@ const optionKinds: OptionKinds<ScheduleOptions> = {
   deny: denyKind,
   ...modelOptionKinds,
   idle: 'boolean',
+  constants: ['a plain object', (value) => Object.prototype.toString.call(value) === '[object Object]'],
+  repeatable: 'strings',
   maxOverlaps: 'count',
   maxMicrotasks: 'count',
   maxRepeats: 'count',
@@ -49,11 +56,24 @@ const optionKinds: OptionKinds<ScheduleOptions> = {
   saveTrace: 'path',
 };
 
+interface Arguments {
+  readonly module: FileReference | undefined;
+  readonly scenario: Scenario;
+  readonly options: ScheduleOptions;
+}
+
 /** @throws InputError `unknown-option`, `options` */
-export function checkArguments(module: unknown, scenario: unknown, options: ScheduleOptions): void {
-  checkOptions(options, optionKinds, 'assertSchedules');
-  if ((typeof module !== 'string' && !('href' in Object(module))) || typeof scenario !== 'function')
-    rejectOptions('assertSchedules takes the name, path or URL of a specification, and then a function.');
+export function readArguments(args: readonly unknown[]): Arguments {
+  const hasModule = typeof args[0] !== 'function';
+  const [module, scenario, options = {}] = hasModule ? args : [undefined, ...args];
+  checkOptions(options as ScheduleOptions, optionKinds, 'assertSchedules');
+  // An undefined specification is a mistake, which must not turn validation off.
+  const isValid = hasModule ? typeof module === 'string' || 'href' in Object(module) : args[2] === undefined;
+  if (!isValid || typeof scenario !== 'function')
+    rejectOptions(
+      'assertSchedules takes the name, path or URL of a specification, if any, and then a function.',
+    );
+  return { module, scenario, options } as Arguments;
 }
 
 export function boundsOf(options: ScheduleOptions): ScheduleBounds {

@@ -10,8 +10,8 @@ import {
 } from '@synod/conformance';
 import type { assertDriven, driven } from '@synod/conformance/fast-check';
 import { expectTypeOf, it } from 'vitest';
+import type { ScheduleOptions } from '../../../schedules/dist/index.js';
 import type { CheckModelOptions } from '../../explorer/dist/index.js';
-import type { ScheduleOptions } from '../../schedules/dist/index.js';
 import type { Lock } from './lock/lock-types.js';
 
 it('gives Parameters the adapters that receive the trace format', () => {

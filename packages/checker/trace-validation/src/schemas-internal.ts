@@ -8,3 +8,4 @@
 export { type Mapping, readMapping } from './mapping/compile.js';
 export { readExecutionSync } from './read/any-format-sync.js';
 export { traceSchema } from './read/json-schema.js';
+export { TraceParser } from './read/parser.js';

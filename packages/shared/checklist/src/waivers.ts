@@ -204,6 +204,8 @@ export const waivers = {
   'timer-bound': 'a repeating timer was cut off',
   /** `assertSchedules`: A rerun had the same steps but other microtasks, so not every schedule started from the same state. */
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
+  /** `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. */
+  'no-specification': 'there is no specification; pass one before the scenario',
   /** `assertSchedules`: No schedule logged this action of the specification. */
   'not-logged': 'not logged in any schedule',
   /** `explore`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */

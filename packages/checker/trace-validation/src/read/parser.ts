@@ -2,6 +2,7 @@ import { IntList } from '@synod/spec';
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import type { ParameterOptions } from '../pattern/read.js';
 import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
 import { eventOf, FastEventParser } from './fast-path/events.js';
 import { TraceLineReader } from './line-reader.js';
@@ -23,7 +24,7 @@ export class TraceParser {
   /** Whether the fast path applies, which depends on the header. */
   #usesFastPath = false;
 
-  constructor(source: Pick<TraceSource, 'file' | 'part'>) {
+  constructor(source: Pick<TraceSource, 'file' | 'part'> & ParameterOptions) {
     this.#source = source;
     this.#lines = new LineSplitter(source.file);
     this.#reader = new TraceLineReader(source);
