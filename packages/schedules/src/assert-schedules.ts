@@ -4,15 +4,16 @@ import { type Conclusion, type Unchecked, uncheckedLines } from '@synod/checklis
 import { printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
-import { InputError } from '@synod/tla';
+import { InputError, thousands } from '@synod/tla';
 import { checklistOf, schedulesCheck } from './conclude.js';
-import { boundsOf, readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
+import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { Sandbox } from './run/sandbox.js';
-import { Turns } from './run/turns.js';
 import type { Scenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
-import { Search } from './search/search.js';
+import type { ScheduleSample } from './search/random.js';
+import { runSearch } from './search/run-search.js';
+import type { Search } from './search/search.js';
 import { openValidator } from './specifications.js';
 import { failureText, runText } from './story.js';
 
@@ -30,6 +31,8 @@ export interface ScheduleReport {
     readonly actions: readonly string[];
     readonly missedActions: readonly string[];
   };
+  /** Only for a random search. */
+  readonly sample?: ScheduleSample;
   /** What the verdict does not cover, and why. */
   readonly unchecked: readonly Unchecked[];
 }
@@ -59,15 +62,15 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const { module, scenario, options } = readArguments(args);
   if (Sandbox.active !== undefined)
     throw new InputError('options', 'a scenario cannot call assertSchedules.');
-  const { replay, seed, saveTrace } = options;
+  const { replay, saveTrace } = options;
   const settings = modelSettings(options);
   const validator = await openValidator(module, options, settings);
-  const { name, table, idle } = validator;
-  const bounds = boundsOf(options);
-  const search = new Search({ scenario, bounds, table, idle, doubts: {}, turns: new Turns() }, validator);
-  await withGlobals(() => (replay === undefined ? search.explore(options, settings) : search.replay(replay)));
+  const { name } = validator;
+  const result = await withGlobals(() => runSearch(scenario, validator, options, settings));
+  const { search, sample } = result;
+  const { schedules, setup } = search;
 
-  const conclusion = checklistOf(search, options).conclude({ deny: options.deny });
+  const conclusion = checklistOf(result, options).conclude({ deny: options.deny });
   if (conclusion.verdict === 'inconclusive')
     throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {
@@ -76,16 +79,27 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
       saveTrace === undefined
         ? ''
         : `\n${await save(pathOf(saveTrace), validator.traceText(failure.run.events))}`;
-    const message = `${name}: ${failureText(failure)}${saved}`;
+    const found =
+      sample === undefined
+        ? ''
+        : `\nFound in schedule ${thousands(schedules)} of a random search with seed ${sample.seed}.`;
+    const message = `${name}: ${failureText(failure)}${found}${saved}`;
     const logged = failure.run.events.slice(0, failure.story.filter((entry) => 'line' in entry).length);
     const events = validator.nativeEvents(logged);
     throw divergenceError(message, events, 'cause' in failure ? { cause: failure.cause } : {});
   }
-  search.setup.doubts.hasPassed = true;
+  setup.doubts.hasPassed = true;
   const { unchecked } = conclusion;
   printUnchecked(unchecked, name);
-  const mode = replay !== undefined ? 'replay' : seed !== undefined ? 'random' : 'exhaustive';
-  return { mode, schedules: search.schedules, bounds, coverage: validator.coverage(), unchecked };
+  const mode = replay !== undefined ? 'replay' : sample !== undefined ? 'random' : 'exhaustive';
+  return {
+    mode,
+    schedules,
+    bounds: setup.bounds,
+    coverage: validator.coverage(),
+    ...(sample && { sample }),
+    unchecked,
+  };
 }
 
 function inconclusiveText({ unchecked }: Conclusion, { failure, escapedRun, undecided }: Search): string {

@@ -1,13 +1,17 @@
 import { type Check, type Checklist, type Waiver, waivers } from '@synod/checklist/internal';
+import { thousands } from '@synod/tla';
 import type { ScheduleOptions } from './options.js';
 import { locationText } from './run/location.js';
+import type { ScheduleSample } from './search/random.js';
+import type { SearchResult } from './search/run-search.js';
 import type { Search } from './search/search.js';
 import { waive } from './validator.js';
 
 export const schedulesCheck: Check = { kind: 'search', name: 'the schedules' };
 
 /** Decides the checks of a finished search. */
-export function checklistOf(search: Search, options: ScheduleOptions): Checklist {
+export function checklistOf(result: SearchResult, options: ScheduleOptions): Checklist {
+  const { search } = result;
   const { setup, validator, failure, undecided, hasLogged } = search;
   const checklist = validator.checklist();
   checklist.add(schedulesCheck);
@@ -20,7 +24,7 @@ export function checklistOf(search: Search, options: ScheduleOptions): Checklist
     checklist.leaveUndecided(schedulesCheck, 'the scenario logged no step of the specification');
   else {
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
-    waiveUnexplored(checklist, search, options);
+    waiveUnexplored(checklist, result, options);
     validator.conclude(checklist);
     for (const path of validator.table.droppedPaths)
       waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');
@@ -30,15 +34,23 @@ export function checklistOf(search: Search, options: ScheduleOptions): Checklist
 
 function waiveUnexplored(
   checklist: Checklist,
-  { setup, schedules }: Search,
-  { seed, replay }: ScheduleOptions,
+  { search, sample, initializations }: SearchResult,
+  { replay, maxLatenessMs }: ScheduleOptions,
 ): void {
-  const { clockRead, randomDraw, timerBound, retainsState } = setup.doubts;
+  const { setup, validator, unfinishedStalls } = search;
+  const { clockRead, randomDraw, timerBound, lateTimers, retainsState, caughtFailure } = setup.doubts;
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
   if (replay !== undefined) skip('the other schedules', 'not-reproduced');
-  else if (seed !== undefined)
-    skip('the other schedules', 'simulation', `only ${schedules} random ones were run, with seed ${seed}`);
+  else if (sample !== undefined) skip('the other schedules', 'simulation', sampleText(search, sample));
+  if (search.isSerial)
+    skip(
+      'races between the tasks',
+      'no-concurrency',
+      'each was spawned after the last had finished. Await them together',
+    );
+  else if (!search.hasDecided && !validator.needsEvents) skip('races', 'no-concurrency');
+  if (caughtFailure !== undefined) skip(`the failure of ${caughtFailure}`, 'caught-failure');
   if (clockRead !== undefined)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
   if (randomDraw !== undefined) skip(`the other random values${locationText(randomDraw)}`, 'random-values');
@@ -48,5 +60,24 @@ function waiveUnexplored(
       'timer-bound',
       `${waivers['timer-bound']} ("${timerBound}" is ${setup.bounds[timerBound]})`,
     );
+  if (unfinishedStalls !== undefined)
+    skip(
+      'some schedules with slow I/O',
+      timerBound === undefined ? 'virtual-time' : 'timer-bound',
+      unfinishedStalls,
+    );
+  if (lateTimers !== undefined && maxLatenessMs === undefined)
+    skip('late timers', 'late-timers', `${lateTimers}. Set "maxLatenessMs" to explore that`);
   if (retainsState === true) skip('the schedules from a fresh state', 'retained-state');
+  for (const work of initializations)
+    skip(`races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');
+}
+
+function sampleText(
+  { schedules, validator }: Search,
+  { seed, longest, lastNewState }: ScheduleSample,
+): string {
+  const text = `only ${thousands(schedules)} random ones were run, of up to ${thousands(longest)} turns, with seed ${seed}`;
+  if (lastNewState === 0) return text;
+  return `${text}. They reached ${thousands(validator.stateCount)} states, the last in schedule ${thousands(lastNewState)}`;
 }

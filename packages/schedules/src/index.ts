@@ -1,5 +1,5 @@
 /**
- * Runs async code under every schedule, and validates each run against a TLA+ specification.
+ * Runs async code under every schedule, and checks each run with assertions or against a TLA+ specification.
  *
  * @packageDocumentation
  */
@@ -7,3 +7,4 @@
 export { assertSchedules, type ScheduleReport } from './assert-schedules.js';
 export type { ScheduleBounds, ScheduleOptions } from './options.js';
 export type { Scenario, ScenarioContext } from './scenario.js';
+export type { ScheduleSample } from './search/random.js';

@@ -9,7 +9,7 @@ export interface ScheduleBounds {
   readonly maxOverlaps: number;
   /** How many microtasks after that step such a task may start. Default: 4. */
   readonly maxMicrotasks: number;
-  /** How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3. */
+  /** How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3, or `maxTurns` in a random search. */
   readonly maxRepeats: number;
   /** The most turns of the event loop in one schedule. Default: 200. */
   readonly maxTurns: number;
@@ -23,10 +23,14 @@ export interface ScheduleOptions extends DenyOption, ModelOptions, Partial<Sched
   readonly constants?: { readonly [name: string]: unknown } | undefined;
   /** For `Paxos`: the actions that a retransmission may log again, as in a trace's header. */
   readonly repeatable?: readonly string[] | undefined;
-  /** An exhaustive search that needs more is inconclusive. Default: 100,000, or 1,000 with `seed`. */
+  /** An exhaustive search that needs more is inconclusive. Default: 100,000, 1,000 with `seed`, and no limit with `budgetMs`. */
   readonly maxSchedules?: number | undefined;
   /** Runs `maxSchedules` random schedules instead of all. */
   readonly seed?: number | undefined;
+  /** Runs random schedules for this long. The seed is 1, unless given. */
+  readonly budgetMs?: number | undefined;
+  /** How long after its deadline a timer may fire. Default: 0, and the result lists timers for which that matters. */
+  readonly maxLatenessMs?: number | undefined;
   /** The token of a failure. Runs only that schedule, once. */
   readonly replay?: string | undefined;
   /** Where to write the trace of a failure, for `synod page` or `synod validate`. */
@@ -52,6 +56,8 @@ const optionKinds: OptionKinds<ScheduleOptions> = {
   maxTurns: integerUpTo(100_000),
   maxSchedules: integerUpTo(Number.MAX_SAFE_INTEGER),
   seed: 'count',
+  budgetMs: integerUpTo(2 ** 31),
+  maxLatenessMs: ['a non-negative integer', (value) => Number.isSafeInteger(value) && Number(value) >= 0],
   replay: 'string',
   saveTrace: 'path',
 };
@@ -76,7 +82,12 @@ export function readArguments(args: readonly unknown[]): Arguments {
   return { module, scenario, options } as Arguments;
 }
 
-export function boundsOf(options: ScheduleOptions): ScheduleBounds {
-  const { maxOverlaps = 1, maxMicrotasks = 4, maxRepeats = 3, maxTurns = 200 } = options;
+export function boundsOf(options: ScheduleOptions, isRandom: boolean): ScheduleBounds {
+  const {
+    maxOverlaps = 1,
+    maxMicrotasks = 4,
+    maxTurns = 200,
+    maxRepeats = isRandom ? maxTurns : 3,
+  } = options;
   return { maxOverlaps, maxMicrotasks, maxRepeats, maxTurns };
 }

@@ -1,9 +1,17 @@
 /** The functions with which a scenario leaves decisions to the scheduler, and records what happened. */
 export interface ScenarioContext {
-  /** Starts a task at any later point. The schedule fails if the task throws, rejects or never finishes. */
-  readonly spawn: (label: string, task: () => unknown) => void;
+  /**
+   * Starts a task at any later point, and resolves to its result. The schedule fails if the task never finishes, fails an
+   * assertion, or throws an error that nobody catches.
+   */
+  readonly spawn: <Result>(label: string, task: () => Result) => Promise<Awaited<Result>>;
   /** Stands for I/O: the promise resolves in any later turn of the event loop. */
   readonly pause: (label: string) => Promise<void>;
+  /**
+   * Does real work, such as a query of an embedded database, in any later turn. Nothing else in the scenario runs until
+   * that work has finished.
+   */
+  readonly perform: <Result>(label: string, work: () => Result) => Promise<Awaited<Result>>;
   /** Returns any of the values. Put the ordinary one first. */
   readonly choose: <const Value>(values: readonly Value[]) => Value;
   /**

@@ -1,8 +1,9 @@
 import { inspect } from 'node:util';
+import { thousands } from '@synod/tla';
 import type { LoggedEvent } from './events.js';
 import type { Run, StoryEntry } from './run/run.js';
 import type { Failure } from './search/failure.js';
-import { tokenOf } from './search/plans.js';
+import { tokenOf } from './search/token.js';
 
 /** A longer story is shown without its middle. */
 const maxLines = 60;
@@ -23,10 +24,19 @@ function replayText(run: Run): string {
 function storyText(story: readonly StoryEntry[]): string {
   const lines: string[] = [];
   let steps = 0;
+  let repeated = { label: '', count: 0, line: -1 };
   for (const [index, entry] of story.entries()) {
-    if ('job' in entry)
-      lines.push(`${String(++steps).padStart(3)}. ${entry.job.label}${overlapText(entry.microtasks)}`);
-    else if ('chosen' in entry) lines.push(`       choose ${valueText(entry.chosen)}`);
+    if ('job' in entry) {
+      const { label, isTimer } = entry.job;
+      if (isTimer && label === repeated.label && repeated.line === lines.length - 1) repeated.count += 1;
+      else {
+        repeated = { label, count: 1, line: lines.length };
+        steps += 1;
+      }
+      const suffix =
+        repeated.count > 1 ? `, ${thousands(repeated.count)} times` : overlapText(entry.microtasks);
+      lines[repeated.line] = `${String(steps).padStart(3)}. ${label}${suffix}`;
+    } else if ('chosen' in entry) lines.push(`       choose ${valueText(entry.chosen)}`);
     else if (entry.parsed.action !== 'Idle' || index === story.length - 1)
       lines.push(`       ${eventText(entry)}`);
   }

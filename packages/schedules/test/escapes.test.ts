@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { createHash, pbkdf2, pbkdf2Sync, randomBytes, randomUUID, subtle } from 'node:crypto';
 import { once } from 'node:events';
-import { stat, statSync } from 'node:fs';
+import { stat, statSync, write } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { type AddressInfo, connect, createServer, Socket } from 'node:net';
 import { Readable } from 'node:stream';
@@ -37,8 +37,6 @@ const escaping: Record<string, Work> = {
   'a saved setImmediate': (finish) => saved.setImmediate(finish),
   'a saved sleep': (finish) => saved.sleep(1).then(finish),
   'asynchronous crypto': (finish) => pbkdf2('a', 'b', 1, 8, 'sha256', finish),
-  'asynchronous random bytes': (finish) => randomBytes(4, finish),
-  'Web Crypto': (finish) => subtle.digest('SHA-256', new Uint8Array(1)).then(finish),
   'asynchronous zlib': (finish) => gzip('a', finish),
   fetch: (finish) => fetch('data:,a').then(finish),
   'an older timer': () => olderTimer.refresh(),
@@ -72,6 +70,10 @@ const controlled: Record<string, Work> = {
   'a promisified setTimeout': (finish) => promisify(setTimeout)(1e9).then(finish),
   'AbortSignal.timeout': (finish) => AbortSignal.timeout(1e9).addEventListener('abort', finish),
   'an older promise that has settled': (finish) => settled.then(finish),
+  'asynchronous random bytes': (finish) => randomBytes(4, finish),
+  'Web Crypto': (finish) => subtle.digest('SHA-256', new Uint8Array(1)).then(finish),
+  'a write to stdout': (finish) => process.stdout.write('', finish),
+  'a write to its descriptor': (finish) => write(1, '', finish),
   'a stream': (finish) => Readable.from(['a']).toArray().then(finish),
   'synchronous work': (finish) => {
     structuredClone([

@@ -259,5 +259,5 @@ it('keeps the order of timers consistent with a time that was read', async () =>
     const expected = Date.now() - start < 50 ? 'short' : 'long';
     expect(await Promise.race([long, sleep(50, 'short')])).toBe(expected);
   });
-  expect(waiversOf(report)).toEqual(['virtual-time']);
+  expect(waiversOf(report)).toEqual(['virtual-time', 'late-timers']);
 });

@@ -1,4 +1,4 @@
-import { beforeEach, vi } from 'vitest';
+import { beforeEach, expect, vi } from 'vitest';
 import {
   assertSchedules,
   type Scenario,
@@ -45,4 +45,20 @@ export async function orders(program: Program, options: ScheduleOptions = {}): P
     return program((name) => void marks.push(name), context);
   }, options);
   return [...new Set(runs.map((marks) => marks.join('')))].toSorted();
+}
+
+/** Returns the message of the failure. Its token must give the same one, without the seed. */
+export async function expectReplayableFailure(
+  scenario: Scenario,
+  options: ScheduleOptions = {},
+): Promise<string> {
+  const text = await outcome(check(scenario, options));
+  expect(text).toMatch(/^diverges/);
+  const replay = /replay: '(.*)'/.exec(text)?.[1];
+  expect(await outcome(check(scenario, { ...options, seed: undefined, replay }))).toBe(withoutSeed(text));
+  return text;
+}
+
+export function withoutSeed(text: string): string {
+  return text.replace(/\nFound in schedule .*/, '');
 }

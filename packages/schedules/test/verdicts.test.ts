@@ -6,7 +6,7 @@ import { reportTrace } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { assertSchedules, type Scenario } from '../src/index.js';
-import { check, outcome, silenceWarnings, steps, waiversOf } from './steps.js';
+import { check, outcome, silenceWarnings, steps, waiversOf, withoutSeed } from './steps.js';
 
 silenceWarnings();
 
@@ -114,7 +114,7 @@ describe('a failure', () => {
     expect(await outcome(check(race, options))).toBe(text);
     const replay = /replay: '(.*)'/.exec(text)?.[1];
     const counted = vi.fn<Scenario>(race);
-    expect(await outcome(check(counted, { ...options, replay }))).toBe(text);
+    expect(await outcome(check(counted, { ...options, replay }))).toBe(withoutSeed(text));
     expect(counted).toHaveBeenCalledOnce();
     expect(await outcome(check(({ pause }) => pause('io'), { replay }))).toMatch(
       /^inconclusive: .*other code/s,

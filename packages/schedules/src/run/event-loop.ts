@@ -14,6 +14,10 @@ export class Job extends AsyncResource {
   /** Whether a timer queued it. */
   isRepeat = false;
   isCancelled = false;
+  /** The first job that a turn queues continues the thread of that turn's job. */
+  thread: Job = this;
+  /** Real work that must finish before the callback runs. */
+  work: (() => Promise<unknown>) | undefined;
 
   constructor(kind: JobKind, label: string, callback: () => void, delay = 0) {
     super('SynodJob', { requireManualDestroy: true });
@@ -30,15 +34,39 @@ export class Job extends AsyncResource {
 
 /** The orders that Node's event loop allows. It cycles through timers, I/O (`poll`) and immediates (`check`). */
 export class EventLoop {
-  readonly zone: Zone = new Zone();
+  readonly zone: Zone;
   /** Spawned tasks and pauses, which count as I/O. */
   readonly io: Job[] = [];
   readonly timers: Job[] = [];
   readonly #immediates: Job[] = [];
   turn = 0;
+  /** The job whose turn it is. */
+  current: Job | undefined;
+  /** How many jobs this turn has queued. */
+  #queued = 0;
+  /** Whether the program has logged a step in this turn. */
+  hasEffect = false;
   /** Anything can follow this phase, as it can follow a main module. */
   #phase: 'timers' | 'poll' | 'check' = 'check';
   #phaseStart = 0;
+
+  constructor(lateness: number) {
+    this.zone = new Zone(lateness);
+  }
+
+  get hasImmediates(): boolean {
+    return this.#immediates.length > 0;
+  }
+
+  /** Whether the last turn was a timer's, and did nothing visible but set a timer again. */
+  get wasQuiet(): boolean {
+    return (
+      this.#phase === 'timers' &&
+      !this.hasEffect &&
+      this.#queued === 1 &&
+      this.timers.at(-1)?.queuedIn === this.turn
+    );
+  }
 
   /** Whether the program is waiting, and has not merely deferred work with an immediate or a zero timeout. */
   get isIdle(): boolean {
@@ -53,6 +81,7 @@ export class EventLoop {
     if (job.isCancelled) return;
     this.#remove(job);
     job.queuedIn = this.turn;
+    if (this.#queued++ === 0) job.thread = this.current?.thread ?? job;
     job.isRepeat = job.isTimer && this.#phase === 'timers';
     this.#queueOf(job).push(job);
     if (job.isTimer) this.zone.add(job.delay);
@@ -64,9 +93,8 @@ export class EventLoop {
   }
 
   /** The jobs that can take the next turn. */
-  ready(): readonly Job[] {
+  ready(timers: readonly Job[] = this.timers.filter((_, i) => this.zone.canExpire(i))): readonly Job[] {
     const immediate = this.#immediates[0];
-    const timers = this.timers.filter((_, index) => this.zone.canExpire(index));
     if (immediate === undefined) return [...this.io, ...timers];
     if (this.#phase === 'poll') return [...this.io, immediate];
     if (this.#phase === 'timers')
@@ -74,9 +102,18 @@ export class EventLoop {
     return this.#precedesPhase(immediate) ? [immediate] : [...this.io, immediate, ...timers];
   }
 
+  /** An older timer that must fire after this one only because no timer was late when this one was set. */
+  overtakenBy(job: Job): Job | undefined {
+    if (!job.isTimer) return undefined;
+    return this.timers.find((older, index) => older.queuedIn < job.queuedIn && !this.zone.canExpire(index));
+  }
+
   /** Moves to the phase and the time of a ready job. */
   beginTurn(job: Job): void {
     this.turn += 1;
+    this.current = job;
+    this.#queued = 0;
+    this.hasEffect = false;
     const phase = job.isTimer ? 'timers' : job.kind === 'immediate' ? 'check' : 'poll';
     const continuesPhase = phase === this.#phase && this.#precedesPhase(job);
     // With no immediate pending, the loop may have gone round unnoticed.

@@ -1,8 +1,6 @@
-// Replaces Node's sources of nondeterminism. Outside a run, each replacement calls the original, so the test runner and
-// concurrent tests are not affected.
+// Replaces Node's sources of nondeterminism.
 import { createHook } from 'node:async_hooks';
 import { ChildProcess } from 'node:child_process';
-import crypto from 'node:crypto';
 import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
@@ -14,22 +12,28 @@ import zlib from 'node:zlib';
 import { type Clock, createClock } from '@sinonjs/fake-timers';
 import { InputError } from '@synod/tla';
 import { captureStack } from './location.js';
+import { replaceOutput } from './output.js';
+import { replaceRandomness } from './randomness.js';
+import { RealWork } from './real-work.js';
+import { activeSandbox, type Callable, define, type Replacement, replace, restoreAll } from './replace.js';
 import { realWorkText } from './resources.js';
 import { Sandbox } from './sandbox.js';
 import { Timer, type TimerKind, timeoutSignal, timerPromise } from './timers.js';
-
-type Callable = (...args: unknown[]) => unknown;
-type Replacement = (sandbox: Sandbox, args: unknown[], callOriginal: () => unknown, self: unknown) => unknown;
 
 const startTime = Date.UTC(2030, 0, 1);
 /** `performance.now()` is never 0 in a real program, and some code takes 0 for "not set". */
 const uptimeMs = 1000;
 
 const hook = createHook({
-  init: (id, type, triggerId, resource) => Sandbox.active?.resources.onInit(id, type, triggerId, resource),
-  before: (id) => Sandbox.active?.resources.onCallback(id),
+  init(id, type, triggerId, resource: object) {
+    if (Sandbox.active !== undefined) Sandbox.active.resources.onInit(id, type, triggerId, resource);
+    else for (const work of RealWork.running) work.onInit(id, type, resource);
+  },
+  before(id) {
+    if (Sandbox.active !== undefined) Sandbox.active.resources.onCallback(id);
+    else for (const work of RealWork.running) work.onCallback(id);
+  },
 });
-const restorers: (() => void)[] = [];
 let searches = 0;
 let installedTimers: readonly unknown[] = [];
 
@@ -60,9 +64,10 @@ function install(): void {
   Reflect.get(globalThis, 'Response');
   replaceTimers();
   replaceClocks();
-  watchRandomness();
+  replaceRandomness();
   watchUntrackedWork();
-  interceptErrorsAndOutput();
+  interceptErrors();
+  replaceOutput();
   installedTimers = currentTimers();
   syncBuiltinESMExports();
   hook.enable();
@@ -70,35 +75,8 @@ function install(): void {
 
 function uninstall(): void {
   hook.disable();
-  for (const restore of restorers.splice(0).toReversed()) restore();
+  restoreAll();
   syncBuiltinESMExports();
-}
-
-function activeSandbox(): Sandbox | undefined {
-  return Sandbox.active?.resources.isPrinting === false ? Sandbox.active : undefined;
-}
-
-function define(owner: object, name: string, value: unknown): void {
-  const original = Object.getOwnPropertyDescriptor(owner, name);
-  const enumerable = original?.enumerable ?? false;
-  if (!Reflect.defineProperty(owner, name, { value, enumerable, configurable: true, writable: true })) return;
-  restorers.push(() =>
-    original ? Reflect.defineProperty(owner, name, original) : Reflect.deleteProperty(owner, name),
-  );
-}
-
-/** Replaces those of the named functions that this version of Node has. */
-function replace(owner: object | undefined, names: readonly string[], replacement: Replacement): void {
-  if (owner === undefined) return;
-  const apply = (original: Callable, self: unknown, args: unknown[]): unknown => {
-    const sandbox = activeSandbox();
-    const callOriginal = (): unknown => Reflect.apply(original, self, args);
-    return sandbox === undefined ? callOriginal() : replacement(sandbox, args, callOriginal, self);
-  };
-  for (const name of names) {
-    const original: unknown = Reflect.get(owner, name);
-    if (typeof original === 'function') define(owner, name, new Proxy(original as Callable, { apply }));
-  }
 }
 
 function timerSetter(kind: TimerKind): Replacement {
@@ -168,18 +146,6 @@ function replaceClocks(): void {
   define(Date.prototype, 'constructor', Date);
 }
 
-const draw: Replacement = (sandbox, _, generate) => {
-  sandbox.doubts.randomDraw ??= captureStack();
-  return generate();
-};
-
-function watchRandomness(): void {
-  const isMocked = !String(Math.random).includes('[native code]');
-  replace(Math, ['random'], isMocked ? draw : (sandbox, args) => draw(sandbox, args, sandbox.random, Math));
-  replace(crypto, ['randomBytes', 'randomFillSync', 'randomInt', 'randomUUID'], draw);
-  replace(crypto.webcrypto, ['getRandomValues', 'randomUUID'], draw);
-}
-
 /** These start background work, or use a channel that is already open, without creating an asynchronous resource. */
 function watchUntrackedWork(): void {
   // Reading these opens them, which must not happen during a run.
@@ -210,24 +176,23 @@ function watchUntrackedWork(): void {
   watch('postMessage', MessagePort.prototype, ['postMessage']);
   watch('postMessage', BroadcastChannel.prototype, ['postMessage']);
   watch('Atomics.waitAsync', Atomics, ['waitAsync']);
-  watch('WebAssembly', Reflect.get(globalThis, 'WebAssembly'), ['compile', 'instantiate']);
-  watch('Web Crypto', crypto.subtle, Object.keys(Object.getPrototypeOf(crypto.subtle)));
+  replace(Reflect.get(globalThis, 'WebAssembly'), ['compile', 'instantiate'], (sandbox, _, callOriginal) => {
+    const compilation = { type: 'WebAssembly', resource: callOriginal() as object, stack: captureStack() };
+    sandbox.escape(realWorkText(compilation.type, compilation.stack));
+    sandbox.resources.compilations.push(compilation);
+    return compilation.resource;
+  });
 }
 
-function interceptErrorsAndOutput(): void {
+function interceptErrors(): void {
   // A listener would not keep the error from the test runner's listeners. Jest gives a test only a copy of `process`.
-  replace(runInThisContext('process'), ['emit'], (sandbox, [event, cause], callOriginal) => {
-    if (event === 'unhandledRejection') sandbox.errors.push({ title: 'unhandled rejection', cause });
-    else if (event === 'uncaughtException') sandbox.errors.push({ title: 'uncaught exception', cause });
+  replace(runInThisContext('process'), ['emit'], ({ tasks }, [event, cause], callOriginal) => {
+    if (event === 'unhandledRejection') tasks.fail('unhandled rejection', cause);
+    else if (event === 'uncaughtException') tasks.fail('uncaught exception', cause);
     else return callOriginal();
     return true;
   });
-  replace(console, ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir'], ({ resources }, _, print) => {
-    resources.isInConsole = true;
-    try {
-      return print();
-    } finally {
-      resources.isInConsole = false;
-    }
-  });
+  replace(Promise, ['race', 'any'], ({ tasks }, [values], race) =>
+    tasks.watchRace(values, race() as Promise<unknown>),
+  );
 }

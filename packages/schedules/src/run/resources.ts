@@ -1,7 +1,7 @@
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 import { captureStack, locationText } from './location.js';
 
-interface Suspect {
+export interface Suspect {
   readonly type: string;
   readonly resource: object;
   readonly stack: Error;
@@ -11,35 +11,55 @@ interface Suspect {
 export class ResourceTracker {
   /** The number of callbacks that have run, including promise reactions. */
   callbacks = 0;
-  /** Set during a call of `console`. A test runner forwards the output with real I/O, for which the program does not wait. */
-  isInConsole = false;
-  readonly #consoleIds = new Set<number>();
+  #isUntracked = false;
+  readonly #untrackedIds = new Set<number>();
+  /** Background work that has no asynchronous resource. */
+  readonly compilations: Suspect[] = [];
   #firstId: number | undefined;
   /** Indexed from `#firstId`, because a Set would double the cost of a promise. */
   readonly #isOwn: boolean[] = [];
   /** By ID: real resources, and reactions to older promises that have not run yet. */
   readonly #suspects = new Map<number, Suspect>();
 
-  get isPrinting(): boolean {
-    return this.isInConsole || (this.#consoleIds.size > 0 && this.#consoleIds.has(executionAsyncId()));
+  get isUntracked(): boolean {
+    return this.#isUntracked || (this.#untrackedIds.size > 0 && this.#untrackedIds.has(executionAsyncId()));
   }
 
   onInit(id: number, type: string, triggerId: number, resource: object): void {
     this.#firstId ??= id;
     this.#isOwn[id - this.#firstId] = true;
-    if (this.isPrinting) this.#consoleIds.add(id);
+    if (this.isUntracked) this.#untrackedIds.add(id);
     else if (type === 'PROMISE' ? this.#isOlderPromise(triggerId) : isReal(type, resource))
       this.#suspects.set(id, { type, resource, stack: captureStack() });
   }
 
   onCallback(id: number): void {
-    if (!this.isPrinting) this.callbacks += 1;
+    if (!this.isUntracked) this.callbacks += 1;
     if (this.#suspects.size > 0 && this.#suspects.get(id)?.type === 'PROMISE') this.#suspects.delete(id);
+  }
+
+  owns(id: number): boolean {
+    return this.#isOwn[id - (this.#firstId ?? Infinity)] === true && !this.#untrackedIds.has(id);
+  }
+
+  /** By ID. */
+  get escapes(): ReadonlyMap<number, Suspect> {
+    return new Map([...this.#suspects].filter(([, suspect]) => !wasSynchronous(suspect)));
+  }
+
+  /** Calls a function with the real globals, and ignores the work that it starts. */
+  untracked<Result>(call: () => Result): Result {
+    this.#isUntracked = true;
+    try {
+      return call();
+    } finally {
+      this.#isUntracked = false;
+    }
   }
 
   /** Describes the first escape. Call it when the run has ended. */
   finish(): string | undefined {
-    const escapes = [...this.#suspects.values()].filter((suspect) => !wasSynchronous(suspect));
+    const escapes = this.#suspects.size === 0 ? [] : [...this.escapes.values()];
     // The abandoned run will never clear its intervals, which would keep the process alive.
     for (const { type, resource } of escapes) if (type === 'Timeout') (resource as NodeJS.Timeout).unref();
     return escapes[0] && describe(escapes[0]);
@@ -53,12 +73,12 @@ export class ResourceTracker {
 }
 
 /** An AsyncResource only carries a context. Any unknown type counts as real. */
-function isReal(type: string, resource: object): boolean {
+export function isReal(type: string, resource: object): boolean {
   return type !== 'TickObject' && !(resource instanceof AsyncResource);
 }
 
 /** The synchronous functions of node:crypto and node:zlib create resources too, but give them no callback. */
-function wasSynchronous({ type, resource }: Suspect): boolean {
+export function wasSynchronous({ type, resource }: Omit<Suspect, 'stack'>): boolean {
   if (type === 'ZLIB') return !('cb' in resource);
   return type.endsWith('REQUEST') && 'run' in resource && !('ondone' in resource);
 }
@@ -68,10 +88,14 @@ function describe({ type, stack }: Suspect): string {
   if (type === 'PROMISE')
     return `the code${location} waits for a promise from outside the schedule. Create it in the scenario, or await it first`;
   if (type === 'Timeout' || type === 'Immediate')
-    return `a real timer was set${location}. Call the global timer functions, not a copy that was saved earlier`;
-  return realWorkText(type, stack);
+    return `a real timer was set${location}. The code saved a timer function before the search, as promisify(setTimeout) does. Load that module only in the scenario, with import()`;
+  return realWorkText(isImport(stack) ? 'import' : type, stack);
 }
 
 export function realWorkText(name: string, stack: Error): string {
-  return `real I/O or background work (${name}) was started${locationText(stack)}. Mock it with pause()`;
+  return `real I/O or background work (${name}) was started${locationText(stack)}. Mock it with pause(), wrap it in perform(), or do it once before the search`;
+}
+
+export function isImport({ stack = '' }: Error): boolean {
+  return /node:internal\/modules\/esm\//.test(stack);
 }

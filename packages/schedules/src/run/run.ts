@@ -5,29 +5,12 @@ import type { Scenario, ScenarioContext } from '../scenario.js';
 import { Job } from './event-loop.js';
 import { areTimersReplaced } from './globals.js';
 import { captureStack, locationText } from './location.js';
+import type { Branch, Decision, Plan } from './plan.js';
+import { runToCompletion } from './real-work.js';
 import { type Doubts, Sandbox } from './sandbox.js';
-import type { Turns } from './turns.js';
-
-/** A point at which a run can continue in several ways. Option 0 is the simplest. */
-export interface Branch {
-  readonly kind: 'job' | 'value' | 'overlap';
-  readonly count: number;
-  /** Identifies an option across different schedules. */
-  readonly nameOf: (option: number) => string;
-}
-
-export interface Decision {
-  readonly branch: Branch;
-  readonly option: number;
-  readonly historyLength: number;
-}
-
-/** Determines a schedule. */
-export interface Plan {
-  readonly pick: (branch: Branch, depth: number) => number;
-  /** How the run's history must start. */
-  readonly expected?: readonly string[];
-}
+import { Scheduler } from './scheduler.js';
+import { StallScheduler } from './stalls/scheduler.js';
+import type { Steps, Turns } from './turns.js';
 
 export type StoryEntry =
   | { readonly job: Job; readonly microtasks: number | undefined }
@@ -38,6 +21,7 @@ export type StoryEntry =
 export interface Setup {
   readonly scenario: Scenario;
   readonly bounds: ScheduleBounds;
+  readonly maxLatenessMs: number;
   readonly table: EventTable;
   readonly idle: LoggedEvent | undefined;
   readonly doubts: Doubts;
@@ -53,91 +37,96 @@ export class Run {
   readonly decisions: Decision[] = [];
   readonly story: StoryEntry[] = [];
   readonly events: LoggedEvent[] = [];
-  /** The labels of the tasks that have started, but not finished. */
-  readonly unfinished: string[] = [];
-  /** Whether it reached `maxTurns` with work left. */
-  isTruncated = false;
+  readonly scheduler: Scheduler;
+  readonly plan: Plan;
+  /** Whether a task started in the turn of a timer or an immediate. */
+  hasTimerOverlap = false;
   readonly #setup: Setup;
-  readonly #plan: Plan;
+  /** How many choices the steps with each label have made. */
+  readonly #choices = new Map<string | undefined, number>();
   #overlaps = 0;
-  #repeats = 0;
 
   private constructor(setup: Setup, plan: Plan) {
+    const { doubts, bounds, maxLatenessMs } = setup;
+    const decide = (branch: Branch): number => this.#decide(branch);
     this.#setup = setup;
-    this.#plan = plan;
-    this.sandbox = new Sandbox(setup.doubts, plan.expected ?? []);
+    this.plan = plan;
+    this.sandbox = new Sandbox(doubts, plan.expected ?? [], maxLatenessMs, decide);
+    const context = { sandbox: this.sandbox, bounds, plan, decide };
+    this.scheduler =
+      plan.rules.foreground === undefined
+        ? new Scheduler(context)
+        : new StallScheduler(context, this.decisions);
   }
 
   static execute(setup: Setup, plan: Plan): Promise<Run> {
-    return setup.turns.drive(setup.bounds.maxTurns + maxDrainTurns + 2, new Run(setup, plan).#turns());
+    return setup.turns.drive(setup.bounds.maxTurns + maxDrainTurns + 4, new Run(setup, plan).#turns());
   }
 
-  *#turns(): Generator<void, Run> {
+  *#turns(): Steps<Run> {
     const { sandbox } = this;
-    const { scenario, idle } = this.#setup;
+    const { tasks } = sandbox;
+    const { scenario, doubts, turns } = this.#setup;
     Sandbox.active = sandbox;
     try {
-      void this.#track('the scenario', () => scenario(this.#context()));
+      tasks.startScenario(() => scenario(this.#context()));
       // A caller may use an object before the microtasks of its constructor have run.
       this.#offerOverlap();
       yield;
-      while (sandbox.errors.length === 0) {
+      while (tasks.errors.length === 0) {
         if (areTimersReplaced()) sandbox.escape('the timer functions were replaced during the search');
-        if (idle !== undefined && sandbox.loop.isIdle) this.#addEvent(idle);
-        const job = this.#nextJob();
+        this.#logIdle();
+        const job = doubts.escape === undefined ? this.scheduler.next() : undefined;
         if (job === undefined) break;
-        sandbox.loop.beginTurn(job);
+        this.#announce(job);
+        if (job.work !== undefined || turns.left <= maxDrainTurns) yield* this.#suspend(job);
         this.#start(job);
         yield;
       }
-      for (let turn = 0; turn < Math.min(sandbox.errors.length, maxDrainTurns); turn++) yield;
-      sandbox.record(sandbox.errors[0]?.title ?? `the end, with ${this.unfinished.length} tasks unfinished`);
+      for (let turn = 0; turn < Math.min(tasks.errors.length, maxDrainTurns); turn++) yield;
+      sandbox.record(tasks.errors[0]?.title ?? `the end, with ${tasks.unfinished.length} tasks unfinished`);
     } finally {
       Sandbox.active = undefined;
     }
+    doubts.caughtFailure ??= tasks.firstFailure;
     sandbox.escape(sandbox.resources.finish());
     return this;
   }
 
-  #nextJob(): Job | undefined {
-    const { bounds, doubts } = this.#setup;
-    const { loop } = this.sandbox;
-    const ready = loop.ready();
-    if (ready.length === 0 || doubts.escape !== undefined) return undefined;
-    const hasOnlyTimers = ready.every((job) => job.isTimer);
-    if (loop.turn === bounds.maxTurns) {
-      this.isTruncated = !hasOnlyTimers || this.unfinished.length > 0;
-      doubts.timerBound ??= 'maxTurns';
-      return undefined;
-    }
-    // A repeat is free if only the passing of time can bring progress.
-    const mustWait =
-      hasOnlyTimers &&
-      (this.unfinished.length > 0 ||
-        loop.timers.some(({ kind, isRepeat }) => kind === 'timeout' || !isRepeat));
-    const jobs = mustWait || this.#repeats < bounds.maxRepeats ? ready : ready.filter((job) => !job.isRepeat);
-    if (jobs.length < ready.length) doubts.timerBound ??= 'maxRepeats';
-    const job =
-      jobs[this.#decide({ kind: 'job', count: jobs.length, nameOf: (i) => (jobs[i] as Job).label })];
-    if (job?.isRepeat === true && !mustWait) this.#repeats += 1;
-    return job;
+  /** Lets the real event loop continue, for as long as the job has real work. */
+  *#suspend(job: Job): Steps<void> {
+    Sandbox.active = undefined;
+    yield job.work === undefined ? Promise.resolve() : runToCompletion(job, this.sandbox);
+    Sandbox.active = this.sandbox;
   }
 
-  #start(job: Job, microtasks?: number): void {
+  #logIdle(): void {
+    const { idle } = this.#setup;
+    const { loop } = this.sandbox;
+    const isRedundant = this.scheduler.isTick && this.events.at(-1) === idle;
+    if (idle !== undefined && !isRedundant && loop.isIdle) this.#addEvent(idle);
+  }
+
+  #announce(job: Job, microtasks?: number): void {
     this.sandbox.record(job.label);
     this.story.push({ job, microtasks });
+  }
+
+  #start(job: Job): void {
     try {
       this.sandbox.loop.run(job);
     } catch (cause) {
-      this.sandbox.errors.push({ title: 'uncaught exception', cause });
+      this.sandbox.tasks.fail('uncaught exception', cause);
     }
     if (job.kind === 'task' || job.kind === 'pause') this.#offerOverlap();
+    else if (this.plan.rules.isLegacy !== true && !this.scheduler.isTick && this.#offerOverlap())
+      this.hasTimerOverlap = true;
   }
 
   /** A caller can start a task at any microtask. I/O and timers cannot interrupt a turn, so they never overlap. */
-  #offerOverlap(): void {
+  #offerOverlap(): boolean {
     const { maxOverlaps, maxMicrotasks } = this.#setup.bounds;
-    if (this.#overlaps === maxOverlaps) return;
+    if (this.#overlaps === maxOverlaps) return false;
     const tasks = this.sandbox.loop.io.filter(({ kind }) => kind === 'task');
     const taskOf = (option: number): Job => tasks[(option - 1) % tasks.length] as Job;
     const gapOf = (option: number): number => Math.floor((option - 1) / tasks.length);
@@ -146,29 +135,39 @@ export class Run {
       count: 1 + tasks.length * (maxMicrotasks + 1),
       nameOf: (i) => (i === 0 ? '' : `${taskOf(i).label} +${gapOf(i)}`),
     });
-    if (option === 0) return;
+    if (option === 0) return false;
     this.#overlaps += 1;
-    afterMicrotasks(gapOf(option), () => this.#start(taskOf(option), gapOf(option)));
+    afterMicrotasks(gapOf(option), () => {
+      this.#announce(taskOf(option), gapOf(option));
+      this.#start(taskOf(option));
+    });
+    return true;
   }
 
   #decide(branch: Branch): number {
     if (branch.count <= 1) return 0;
     this.sandbox.record(`${branch.count} options`);
-    const picked = this.#plan.pick(branch, this.decisions.length);
+    const picked = this.plan.pick(branch, this.decisions.length, this.scheduler.turns);
     // A plan that does not fit is detected from the history, or from the replay token's checksum.
     const option = picked < branch.count ? picked : 0;
-    this.decisions.push({ branch, option, historyLength: this.sandbox.history.length });
+    this.decisions.push({
+      branch,
+      option,
+      historyLength: this.sandbox.history.length,
+      storyLength: this.story.length,
+    });
     return option;
   }
 
-  async #track(label: string, task: () => unknown): Promise<void> {
-    this.unfinished.push(label);
-    try {
-      await task();
-    } catch (cause) {
-      this.sandbox.errors.push({ title: `${label} failed`, cause });
-    }
-    this.unfinished.splice(this.unfinished.indexOf(label), 1);
+  #choose<Value>(values: readonly Value[]): Value {
+    const step = this.sandbox.loop.current?.label;
+    const ordinal = this.#choices.get(step) ?? 0;
+    this.#choices.set(step, ordinal + 1);
+    const nameOf = (option: number): string =>
+      option === 0 ? '' : `${step}: choice ${ordinal} is ${option}`;
+    const chosen = values[this.#decide({ kind: 'value', count: values.length, first: values[0], nameOf })];
+    this.story.push({ chosen });
+    return chosen as Value;
   }
 
   #addEvent(event: LoggedEvent): void {
@@ -182,29 +181,35 @@ export class Run {
     // The program under test might catch an exception, and pass.
     const reject = (message: string): void =>
       sandbox.escape(`invalid call${locationText(captureStack())}: ${message}`);
+    const rejectCall = (name: string): Promise<never> =>
+      new Promise(() => reject(`${name} takes a label and a plain or async function`));
     return {
-      spawn: (label, task) => {
-        if (typeof task !== 'function' || types.isGeneratorFunction(task))
-          reject('spawn takes a label and a plain or async function');
-        else
-          sandbox.queue(new Job('task', `start ${label}`, () => void this.#track(`task "${label}"`, task)));
+      spawn: <Result>(label: string, task: () => Result) => {
+        if (!isCallable(task)) return rejectCall('spawn');
+        const { start, result } = sandbox.tasks.create(`task "${label}"`, task);
+        sandbox.queue(new Job('task', `start ${label}`, start));
+        return this.plan.rules.isLegacy === true ? (undefined as never) : result;
       },
-      pause: (label) =>
-        new Promise((resolve) => sandbox.queue(new Job('pause', `complete ${label}`, resolve))),
+      perform: (label, work) => (isCallable(work) ? sandbox.perform(label, work) : rejectCall('perform')),
+      pause: (label) => new Promise((resolve) => sandbox.pause(label, resolve)),
       choose: <Value>(values: readonly Value[]) => {
         if (!Array.isArray(values) || values.length === 0) reject('choose takes a non-empty array');
         if (!sandbox.record('choose()')) return values[0] as Value;
-        const chosen = values[this.#decide({ kind: 'value', count: values.length, nameOf: String })];
-        this.story.push({ chosen });
-        return chosen as Value;
+        return this.#choose(values);
       },
       log: (action, params, state) => {
         const event = this.#setup.table.intern(action, params, state);
+        sandbox.loop.hasEffect = true;
         if (typeof event === 'string') reject(event);
         else this.#addEvent(event);
       },
     };
   }
+}
+
+/** A generator would never run. */
+function isCallable(task: unknown): boolean {
+  return typeof task === 'function' && !types.isGeneratorFunction(task);
 }
 
 function afterMicrotasks(count: number, callback: () => void): void {

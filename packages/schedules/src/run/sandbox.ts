@@ -1,7 +1,9 @@
 import { randomNumbers } from '@synod/spec';
-import { EventLoop, type Job } from './event-loop.js';
+import { EventLoop, Job } from './event-loop.js';
 import { captureStack, locationText } from './location.js';
+import type { Branch } from './plan.js';
 import { ResourceTracker } from './resources.js';
+import { Tasks } from './tasks.js';
 
 /** What the runs of one search found that limits its verdict. */
 export interface Doubts {
@@ -9,6 +11,12 @@ export interface Doubts {
   escape?: string | undefined;
   /** Where the program first read a time that could have been later. */
   clockRead?: Error;
+  /** Whether such a reading fixed the time while timers were pending, which can rule out some of their orders. */
+  hasFixedTime?: boolean;
+  /** The first order of two timers that lateness could change. */
+  lateTimers?: string;
+  /** The first failure of a task that the scenario caught. */
+  caughtFailure?: string | undefined;
   /** Where it first drew a random value. */
   randomDraw?: Error;
   /** The bound that kept a timer from firing. */
@@ -26,20 +34,33 @@ const maxClockReads = 100_000;
 export class Sandbox {
   static active: Sandbox | undefined;
 
-  readonly loop: EventLoop = new EventLoop();
+  readonly loop: EventLoop;
+  readonly tasks: Tasks = new Tasks();
   readonly resources: ResourceTracker = new ResourceTracker();
   readonly random: () => number = randomNumbers(1);
+  /** A sequence of its own, so that adding a UUID does not change the values of `Math.random`. */
+  readonly cryptoRandom: () => number = randomNumbers(2);
   /** The timers that the program has converted to numbers. */
   readonly numberedTimers: object[] = [];
   /** Everything that the scheduler has seen the program do. */
   readonly history: string[] = [];
-  readonly errors: { readonly title: string; readonly cause: unknown }[] = [];
   readonly doubts: Doubts;
   readonly #expected: readonly string[];
+  readonly #decide: (branch: Branch) => number;
+  /** Set while the work of `perform` runs. The sandbox is not active then. */
+  isPerforming = false;
+  /** In this turn. */
   #clockReads = 0;
 
   /** @param expected how the history must start, because an earlier run made the same choices */
-  constructor(doubts: Doubts, expected: readonly string[]) {
+  constructor(
+    doubts: Doubts,
+    expected: readonly string[],
+    lateness: number,
+    decide: (branch: Branch) => number,
+  ) {
+    this.loop = new EventLoop(lateness);
+    this.#decide = decide;
     this.doubts = doubts;
     this.#expected = expected;
   }
@@ -50,10 +71,12 @@ export class Sandbox {
 
   /** Adds to the history. Returns false if the run is over. */
   record(entry: string): boolean {
-    if (Sandbox.active !== this) {
+    if (Sandbox.active !== this && !this.isPerforming) {
       const reason = `${entry}${locationText(captureStack())} came after its schedule had ended. Create all objects in the scenario, and mock their I/O`;
       if (this.doubts.hasPassed === true) throw new Error(`assertSchedules passed too early: ${reason}`);
       this.escape(reason);
+      // The active run may belong to another search.
+      Sandbox.active?.escape(reason);
       return false;
     }
     const expected = this.#expected[this.history.length] ?? entry;
@@ -64,17 +87,58 @@ export class Sandbox {
   }
 
   queue(job: Job): void {
-    if (this.record(`"${job.label}"`)) this.loop.add(job);
+    if (this.isPerforming && !job.isTimer) {
+      const place = locationText(captureStack());
+      this.escape(
+        `the work of perform() calls spawn, pause or perform${place}. Wrap only the innermost calls`,
+      );
+      // That work may wait for the job.
+      void Promise.resolve(job.work?.()).then(job.callback);
+    } else if (this.record(`"${job.label}"`)) this.loop.add(job);
+  }
+
+  pause(label: string, callback: () => void): void {
+    this.queue(new Job('pause', `complete ${label}`, callback));
+  }
+
+  /** Queues real work, and settles as that does. */
+  perform<Result>(label: string, work: () => Result): Promise<Awaited<Result>> {
+    return new Promise((resolve, reject) => {
+      let settle: (() => void) | undefined;
+      const job = new Job('pause', `perform ${label}`, () => settle?.());
+      job.work = async () => {
+        try {
+          const result = await work();
+          settle = () => resolve(result);
+        } catch (error) {
+          settle = () => reject(error);
+        }
+      };
+      this.queue(job);
+    });
+  }
+
+  beginTurn(job: Job): void {
+    const older = this.doubts.lateTimers === undefined ? this.loop.overtakenBy(job) : undefined;
+    if (older !== undefined) this.doubts.lateTimers = `the ${older.label} could fire before the ${job.label}`;
+    this.#clockReads = 0;
+    this.loop.beginTurn(job);
   }
 
   /** The milliseconds since the run began. */
   readClock(): number {
+    const { zone, turn, timers } = this.loop;
     if (++this.#clockReads > maxClockReads) {
       this.doubts.escape ??= `the code${locationText(captureStack())} keeps reading the clock. Wait with a timer`;
-      return this.loop.zone.read() + this.#clockReads - maxClockReads;
+      return zone.earliest + this.#clockReads - maxClockReads;
     }
     // I/O takes any time, and a real timer can be late.
-    if (this.loop.turn > 0) this.doubts.clockRead ??= captureStack();
-    return this.loop.zone.read();
+    if (turn > 0) this.doubts.clockRead ??= captureStack();
+    if (zone.earliest === zone.latest) return zone.earliest;
+    if (timers.length > 0) this.doubts.hasFixedTime = true;
+    const count = zone.lateness > 0 ? 2 : 1;
+    const isLate =
+      this.#decide({ kind: 'lateness', count, nameOf: (i) => (i === 0 ? 'on time' : 'late') }) === 1;
+    return zone.fix(zone.earliest + (isLate ? zone.lateness : 0));
   }
 }

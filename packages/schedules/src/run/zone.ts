@@ -16,11 +16,27 @@ export class Zone {
     [0, 0],
   ];
 
-  /** Fixes the current time at its earliest possible value, and returns that. */
-  read(): number {
-    const earliest = Math.abs(this.#max(origin, now));
-    this.#constrain(now, origin, earliest);
-    return earliest;
+  /** How long after its deadline a timer may fire. */
+  readonly lateness: number;
+
+  constructor(lateness: number) {
+    this.lateness = lateness;
+  }
+
+  get earliest(): number {
+    return Math.abs(this.#max(origin, now));
+  }
+
+  get latest(): number {
+    return this.#max(now, origin);
+  }
+
+  /** Fixes the current time at the possible value that is nearest to `time`, and returns that. */
+  fix(time: number): number {
+    const nearest = Math.min(Math.max(time, this.earliest), this.latest);
+    this.#constrain(now, origin, nearest);
+    this.#constrain(origin, now, -nearest);
+    return nearest;
   }
 
   add(delay: number): void {
@@ -33,13 +49,13 @@ export class Zone {
     for (const row of this.#rows) row.splice(firstDeadline + timer, 1);
   }
 
-  /** Lets any amount of time pass, up to the earliest deadline. */
+  /** Lets any amount of time pass, until some timer must fire. */
   elapse(): void {
     const row = this.#row(now);
     for (let j = 0; j < row.length; j++) {
       let max = Infinity;
       for (let i = firstDeadline; i < row.length; i++) max = Math.min(max, this.#max(i, j));
-      row[j] = j === now ? 0 : max;
+      row[j] = j === now ? 0 : max + this.lateness;
     }
   }
 
@@ -53,16 +69,18 @@ export class Zone {
   expire(timer: number): void {
     const own = firstDeadline + timer;
     for (let i = firstDeadline; i < this.#rows.length; i++) this.#constrain(own, i, i < own ? -1 : 0);
-    for (const row of this.#rows) row[now] = row[own] as number;
-    this.#rows[now] = [...this.#row(own)];
+    this.elapse();
+    this.#constrain(own, now, 0);
   }
 
   /** Adds the constraint a - b <= max, and all that follow from it. */
   #constrain(a: number, b: number, max: number): void {
     if (this.#max(a, b) <= max) return;
-    for (const [i, row] of this.#rows.entries()) {
-      for (let j = 0; j < row.length; j++)
-        row[j] = Math.min(this.#max(i, j), this.#max(i, a) + max + this.#max(b, j));
+    const fromB = this.#row(b);
+    for (const row of this.#rows) {
+      const toB = (row[a] as number) + max;
+      if (toB >= (row[b] as number)) continue;
+      for (let j = 0; j < row.length; j++) row[j] = Math.min(row[j] as number, toB + (fromB[j] as number));
     }
   }
 

@@ -1,8 +1,8 @@
-import { inspect, types } from 'node:util';
 import { conjunctText, noColours } from '@synod/state-space/text/internal';
 import { firstMismatch, mismatchText, shorten, type TraceReport } from '@synod/trace-validation/internal';
 import { locationText } from '../run/location.js';
 import type { Run, StoryEntry } from '../run/run.js';
+import { errorText } from '../run/tasks.js';
 
 export interface Failure {
   readonly run: Run;
@@ -18,15 +18,22 @@ export interface Failure {
 /** @param report the validator's, if the events do not conform */
 export function failureOf(run: Run, report: TraceReport | undefined): Failure | undefined {
   if (report?.verdict === 'diverges') return violationOf(run, report) ?? divergenceOf(run, report);
-  const { story, unfinished, sandbox } = run;
-  const [error] = sandbox.errors;
+  const { story, sandbox } = run;
+  const { unfinished, errors } = sandbox.tasks;
+  const [error] = errors;
   if (error !== undefined) {
     const { title, cause } = error;
-    const text = types.isNativeError(cause) || cause instanceof Error ? String(cause) : inspect(cause);
-    return { run, story, kind: title, title: title + locationText(cause), details: [text], cause };
+    return {
+      run,
+      story,
+      kind: title,
+      title: title + locationText(cause),
+      details: [errorText(cause)],
+      cause,
+    };
   }
-  if (unfinished.length === 0 || run.isTruncated) return undefined;
-  const title = `hang: ${unfinished.join(', ')} never finished`;
+  if (unfinished.length === 0 || run.scheduler.isTruncated) return undefined;
+  const title = `hang: ${sandbox.tasks.unfinishedText} never finished`;
   const details = [
     'No task, pause or timer is left to run. Timers and connections from outside the scenario do not run.',
   ];

@@ -1,7 +1,6 @@
-import { createHash } from 'node:crypto';
-import { randomNumbers } from '@synod/spec';
-import { rejectOptions } from '@synod/tla/internal';
-import type { Decision, Plan, Run } from '../run/run.js';
+import type { Decision, Plan, Rules } from '../run/plan.js';
+import type { Run } from '../run/run.js';
+import { StallScheduler } from '../run/stalls/scheduler.js';
 
 export type Execute = (plan: Plan) => Promise<Run>;
 
@@ -19,13 +18,17 @@ const smallPass = 50;
  * Yields every schedule once, by iterative deepening on the number of deviations (limited discrepancy search). It stores
  * only the previous run.
  */
-export async function* allSchedules(execute: Execute, isStopped: () => boolean): AsyncGenerator<Run> {
+export async function* allSchedules(
+  rules: Rules,
+  execute: Execute,
+  isStopped: () => boolean,
+): AsyncGenerator<Run> {
   let covered = -1;
   let previousSize = 0;
   for (let limit = 0; ; ) {
     let size = 0;
     let isPruned = false;
-    for (let plan: Plan | undefined = { pick: () => 0 }; plan !== undefined; size++) {
+    for (let plan: Plan | undefined = { rules, pick: () => 0 }; plan !== undefined; size++) {
       const run: Run = await execute(plan);
       const deviations = deviationsOf(run.decisions);
       if (deviations > covered || isStopped()) yield run;
@@ -40,50 +43,64 @@ export async function* allSchedules(execute: Execute, isStopped: () => boolean):
 }
 
 /** The next schedule in depth-first order, with at most `spare` more deviations than this one. */
-function backtrack({ decisions, sandbox }: Run, spare: number): Plan | undefined {
+function backtrack({ decisions, sandbox, plan }: Run, spare: number): Plan | undefined {
   let canDeviate = spare > 0;
   for (let last = decisions.length - 1; last >= 0; last--) {
     const { option, branch, historyLength } = decisions[last] as Decision;
     canDeviate ||= option > 0;
     if (!canDeviate || option + 1 === branch.count) continue;
     const options = [...optionsOf(decisions.slice(0, last)), option + 1];
-    return fixedPlan(options, sandbox.history.slice(0, historyLength));
+    return fixedPlan(plan.rules, options, sandbox.history.slice(0, historyLength));
   }
   return undefined;
-}
-
-/** A uniform choice would nearly always spend the overlaps on the first turns. */
-const overlapProbability = 0.25;
-
-export async function* randomSchedules(execute: Execute, seed: number, total: number): AsyncGenerator<Run> {
-  const random = randomNumbers(seed);
-  const pick: Plan['pick'] = ({ kind, count }) =>
-    kind === 'overlap' && random() > overlapProbability ? 0 : Math.floor(random() * count);
-  for (let i = 0; i < total; i++) yield await execute({ pick });
 }
 
 function optionsOf(decisions: readonly Decision[]): readonly number[] {
   return decisions.map(({ option }) => option);
 }
 
-function fixedPlan(options: readonly number[], expected: readonly string[] = []): Plan {
-  return { pick: (_, depth) => options[depth] ?? 0, expected };
+function fixedPlan(rules: Rules, options: readonly number[], expected: readonly string[]): Plan {
+  return { rules, pick: (_, depth) => options[depth] ?? 0, expected };
 }
 
-export function rerunPlan({ decisions, sandbox }: Run): Plan {
-  return fixedPlan(optionsOf(decisions), sandbox.history);
+export function rerunPlan({ decisions, sandbox, plan }: Run): Plan {
+  return { ...fixedPlan(plan.rules, optionsOf(decisions), sandbox.history), times: plan.times };
 }
 
-/** A checksum of the steps, then the options up to the last deviation. */
-export function tokenOf({ decisions, story }: Run): string {
-  const labels = story.flatMap((entry) => ('job' in entry ? [entry.job.label, entry.microtasks] : []));
-  const checksum = createHash('sha256').update(JSON.stringify(labels)).digest('hex').slice(0, 6);
-  const options = optionsOf(decisions);
-  return [checksum, ...options.slice(0, options.findLastIndex((option) => option > 0) + 1)].join('-');
+function conflictOf({ scheduler }: Run): StallScheduler['conflict'] {
+  return scheduler instanceof StallScheduler ? scheduler.conflict : undefined;
 }
 
-export function replayPlan(token: string): Plan {
-  if (!/^[\da-f]{6}(?:-\d+)*$/.test(token))
-    rejectOptions(`"replay" must be the token that a failure printed, got "${token}".`);
-  return fixedPlan(token.split('-').slice(1).map(Number));
+/** Repeats a run up to a timer that could not fire next, with times that let it. After that, `pick` decides. */
+export function retimedPlan(run: Run, pick: Plan['pick']): Plan | undefined {
+  const conflict = conflictOf(run);
+  // If the same step fails again, the program's timers depend on the time.
+  if (conflict === undefined || conflict.times.length <= (run.plan.times?.length ?? 0)) return undefined;
+  const options = optionsOf(run.decisions.slice(0, conflict.depth));
+  return {
+    rules: run.plan.rules,
+    times: conflict.times,
+    pick(branch, depth, turn) {
+      const picked = pick(branch, depth, turn);
+      return options[depth] ?? picked;
+    },
+  };
+}
+
+/** Runs a plan, and again with other times until its timers fire in the order that it picks, or a run `isFinal`. */
+export async function executeInTime(
+  plan: Plan,
+  execute: Execute,
+  isFinal: (run: Run) => boolean,
+): Promise<Run> {
+  for (let run = await execute(plan); ; ) {
+    const retimed = retimedPlan(run, plan.pick);
+    if (retimed === undefined || isFinal(run)) return run;
+    const next = await execute(retimed);
+    const shared = run.decisions.slice(0, conflictOf(run)?.depth);
+    // A program that acts on the time may take another path, from which a search could not backtrack.
+    if (shared.some(({ branch }, depth) => next.decisions[depth]?.branch.count !== branch.count))
+      return isFinal(next) ? next : run;
+    run = next;
+  }
 }

@@ -1,110 +1,148 @@
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla';
-import type { TraceReport } from '@synod/trace-validation/internal';
-import type { ScheduleOptions } from '../options.js';
-import { type Plan, Run, type Setup } from '../run/run.js';
+import type { Plan } from '../run/plan.js';
+import { finishInitialization } from '../run/real-work.js';
+import { Run, type Setup } from '../run/run.js';
+import { maxTicks } from '../run/scheduler.js';
+import { StallScheduler } from '../run/stalls/scheduler.js';
 import type { Validator } from '../validator.js';
 import { type Failure, failureOf } from './failure.js';
-import { allSchedules, randomSchedules, replayPlan, rerunPlan, tokenOf } from './plans.js';
+import { executeInTime, rerunPlan } from './plans.js';
 import { shrink } from './shrink.js';
+import { replayPlan, tokenOf } from './token.js';
 
 /** One schedule in this many is run twice, to detect nondeterminism after its last decision. */
 const rerunInterval = 32;
 /** The search continues after an undecided schedule, because a failure is more useful, but only this often. */
 const maxUndecided = 100;
 
-/** Runs schedules until one fails or work escapes, and collects the evidence for a verdict. */
+/** Judges the runs of a search, and collects the evidence for a verdict. */
 export class Search {
   schedules = 0;
+  /** These two include reruns. */
+  runs = 0;
+  turns = 0;
   /** Whether the scenario itself has logged an event. */
   hasLogged = false;
+  hasDecided = false;
+  /** Whether the tasks of every schedule ran one after another. */
+  isSerial = true;
   failure: Failure | undefined;
   /** Why the search is incomplete, with the schedule that shows it. */
   undecided: { readonly reason: string; readonly run?: Run } | undefined;
+  /** Why the search of stalls is incomplete. They lie beyond the bounds, so that is only a waiver. */
+  unfinishedStalls: string | undefined;
   /** The run during which an escape was noticed. */
   escapedRun: Run | undefined;
+  /** Names the escaped work if that has finished, and so may not be needed again. */
+  initialization: string | undefined;
+  readonly tickers: Set<string> = new Set();
   readonly setup: Setup;
   readonly validator: Validator;
+  readonly #settings: ModelSettings;
+  #first: Run | undefined;
   #undecidedCount = 0;
+  #isOutOfResources = false;
 
-  constructor(setup: Setup, validator: Validator) {
+  constructor(setup: Setup, validator: Validator, settings: ModelSettings) {
     this.setup = setup;
     this.validator = validator;
+    this.#settings = settings;
   }
 
+  /** Whether no further run can change the verdict. */
+  get isOver(): boolean {
+    return this.#hasEscaped || this.failure !== undefined || this.#isOutOfResources;
+  }
+
+  get isStopped(): boolean {
+    return this.isOver || this.#undecidedCount >= maxUndecided;
+  }
+
+  readonly execute = async (plan: Plan): Promise<Run> => {
+    const run = await Run.execute(this.setup, plan);
+    const { sandbox, scheduler } = run;
+    this.runs += 1;
+    this.turns += sandbox.loop.turn;
+    if (scheduler instanceof StallScheduler)
+      for (const name of scheduler.tickers.names) this.tickers.add(name);
+    if (this.#hasEscaped && this.escapedRun === undefined) {
+      this.escapedRun = run;
+      const work = await finishInitialization(sandbox);
+      // An error may come from a race for the initialization, which no later run could show.
+      const isClean = sandbox.tasks.errors.length === 0 && this.validator.check(run.events) === undefined;
+      if (isClean && this.failure === undefined) this.initialization = work;
+    }
+    return run;
+  };
+
   async replay(token: string): Promise<void> {
-    const run = await this.#execute(replayPlan(token));
+    const run = await this.execute(replayPlan(token));
     this.#examine(run);
     if (tokenOf(run) !== token)
       this.undecided ??= { reason: 'the token is for other code or other bounds. Remove "replay"', run };
   }
 
-  async explore(
-    { seed, maxSchedules = seed === undefined ? 100_000 : 1000 }: ScheduleOptions,
-    { limit: maxStates = Infinity, expired }: ModelSettings,
-  ): Promise<void> {
-    const runs =
-      seed === undefined
-        ? allSchedules(this.#execute, this.#isStopped)
-        : randomSchedules(this.#execute, seed, maxSchedules);
-    let first: Run | undefined;
-    for await (const run of runs) {
-      first ??= run;
-      const reason = this.#exceededLimit(maxSchedules, expired);
-      if (reason !== undefined) {
-        this.undecided ??= { reason };
-        break;
-      }
-      this.#examine(run);
-      if (this.failure !== undefined || this.schedules % rerunInterval === 1) await this.#rerun(run);
-      if (this.#isStopped()) break;
-      if (this.validator.stateCount > maxStates) {
-        this.undecided ??= {
-          reason: `they reach more than ${thousands(maxStates)} states. Raise "maxStates"`,
-        };
-        break;
-      }
-    }
-    // State that has built up over the runs may have hidden a failure, or caused one.
-    if (first !== undefined) await this.#rerun(first);
-    if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
+  /** Counts and judges a schedule. */
+  async visit(run: Run): Promise<void> {
+    const { limit: maxStates = Infinity, expired } = this.#settings;
+    if (expired?.() === true)
+      return this.#giveUp(`timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`);
+    this.#first ??= run;
+    this.#examine(run);
+    if (this.failure !== undefined || this.schedules % rerunInterval === 1) await this.#rerun(run);
+    if (this.validator.stateCount > maxStates)
+      this.#giveUp(`they reach more than ${thousands(maxStates)} states. Raise "maxStates"`);
   }
 
-  #exceededLimit(maxSchedules: number, expired: ModelSettings['expired']): string | undefined {
-    if (this.schedules === maxSchedules)
-      return `there are more than ${thousands(maxSchedules)}. Use a smaller scenario, raise "maxSchedules", or set "seed" for a random sample`;
-    return expired?.() === true
-      ? `timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`
-      : undefined;
+  /** Whether visiting this run would end the search. */
+  isFinal(run: Run): boolean {
+    return this.#hasEscaped || this.#failureOf(run) !== undefined;
+  }
+
+  async finish(): Promise<void> {
+    // State that has built up over the runs may have hidden a failure, or caused one.
+    if (this.#first !== undefined) await this.#rerun(this.#first);
+    if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
   }
 
   get #hasEscaped(): boolean {
     return this.setup.doubts.escape !== undefined;
   }
 
-  readonly #isStopped = (): boolean =>
-    this.#hasEscaped || this.failure !== undefined || this.#undecidedCount === maxUndecided;
+  #giveUp(reason: string): void {
+    this.undecided ??= { reason };
+    this.#isOutOfResources = true;
+  }
 
-  readonly #execute = async (plan: Plan): Promise<Run> => {
-    const run = await Run.execute(this.setup, plan);
-    if (this.#hasEscaped) this.escapedRun ??= run;
-    return run;
-  };
+  #failureOf(run: Run): Failure | undefined {
+    return failureOf(run, this.validator.check(run.events));
+  }
 
   #examine(run: Run): void {
     if (this.#hasEscaped) return;
+    const { scheduler, sandbox, events, decisions } = run;
     this.schedules += 1;
-    this.hasLogged ||= run.events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
-    const report = this.validator.check(run.events);
+    this.hasDecided ||= decisions.length > 0;
+    this.isSerial &&= sandbox.tasks.wereSerial;
+    this.hasLogged ||= events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
+    const report = this.validator.check(events);
     this.failure = failureOf(run, report);
-    if (this.failure !== undefined || (report === undefined && !run.isTruncated)) return;
-    this.#undecidedCount += 1;
-    this.undecided ??= { reason: undecidedReason(run, report), run };
+    if (this.failure !== undefined || (report === undefined && !scheduler.isTruncated)) return;
+    const reason =
+      report === undefined
+        ? truncationText(run)
+        : (report.reason ?? 'inconclusive').replace(/^event:\d+: /, '');
+    if (scheduler instanceof StallScheduler && !scheduler.mayHang) this.unfinishedStalls ??= reason;
+    else {
+      this.#undecidedCount += Math.max(1, (maxUndecided * sandbox.loop.turn) / maxTicks);
+      this.undecided ??= { reason, run };
+    }
   }
 
   async #rerun(run: Run): Promise<void> {
     if (this.#hasEscaped) return;
-    const { sandbox } = await this.#execute(rerunPlan(run));
+    const { sandbox } = await this.execute(rerunPlan(run));
     if (sandbox.resources.callbacks !== run.sandbox.resources.callbacks)
       this.setup.doubts.retainsState = true;
   }
@@ -113,15 +151,15 @@ export class Search {
     // The failure is confirmed, so an escape in another schedule only ends the shrinking.
     const setup: Setup = { ...this.setup, doubts: {} };
     const isControlled = (): boolean => setup.doubts.escape === undefined;
+    const execute = (plan: Plan): Promise<Run> => Run.execute(setup, plan);
     return shrink(failure, async (plan) => {
-      const run = isControlled() ? await Run.execute(setup, plan) : undefined;
-      return run && isControlled() ? failureOf(run, this.validator.check(run.events)) : undefined;
+      const run = isControlled() ? await executeInTime(plan, execute, () => !isControlled()) : undefined;
+      return run && isControlled() ? this.#failureOf(run) : undefined;
     });
   }
 }
 
-function undecidedReason({ unfinished, sandbox }: Run, report: TraceReport | undefined): string {
-  if (report !== undefined) return (report.reason ?? 'inconclusive').replace(/^event:\d+: /, '');
-  const subject = unfinished.join(', ') || 'background work';
-  return `${subject} had not finished after ${sandbox.loop.turn} turns, and may hang. Bound the retries and loops, or raise "maxTurns"`;
+function truncationText({ sandbox }: Run): string {
+  const subject = sandbox.tasks.unfinishedText || 'background work';
+  return `${subject} had not finished after ${thousands(sandbox.loop.turn)} turns, and may hang. Bound the retries and loops, or raise "maxTurns"`;
 }

@@ -1,44 +1,54 @@
-import type { Plan } from '../run/run.js';
+import type { Plan } from '../run/plan.js';
 import type { Failure } from './failure.js';
 import { deviationsOf } from './plans.js';
 
 const maxAttempts = 300;
+/** Long schedules get fewer attempts. */
+const maxTurns = 300_000;
 
-/** Drops or postpones one decision at a time, for as long as that gives a simpler failure of the same kind. */
+/** Drops or postpones ever smaller groups of decisions, for as long as that gives a simpler failure of the same kind. */
 export async function shrink(
   failure: Failure,
   attempt: (plan: Plan) => Promise<Failure | undefined>,
 ): Promise<Failure> {
   let best = failure;
-  let tried = 0;
-  for (let attempts = 0; attempts < maxAttempts; attempts++) {
-    const names = best.run.decisions.map(({ branch, option }) => branch.nameOf(option)).filter(Boolean);
-    const simplified = simplify(names, tried++);
-    if (simplified === undefined) break;
-    const candidate = await attempt(preferring(simplified));
-    if (candidate?.kind !== best.kind || !isSimpler(candidate, best)) continue;
+  let attemptsLeft = Math.min(maxAttempts, maxTurns / failure.run.sandbox.loop.turn);
+  const improves = async (names: readonly string[]): Promise<boolean> => {
+    if (attemptsLeft-- <= 0) return false;
+    const candidate = await attempt({ rules: failure.run.plan.rules, pick: preferring(names) });
+    if (candidate?.kind !== best.kind || !isSimpler(candidate, best)) return false;
     best = candidate;
-    tried = 0;
+    return true;
+  };
+  for (let size = Math.ceil(namesOf(best).length / 4); attemptsLeft > 0; size = Math.ceil(size / 4)) {
+    const before = best;
+    // This gives each overlapping task its own turn.
+    await improves(namesOf(best).map((name) => name.replace(/ \+\d+$/, '')));
+    for (let start = 0; attemptsLeft > 0 && start < namesOf(best).length; )
+      if (!(await improves(namesOf(best).toSpliced(start, size)))) start += size;
+    if (size <= 1 && best === before) break;
   }
   return best;
 }
 
-/** The first candidate gives each overlapping task its own turn, and each later one drops a decision. */
-function simplify(names: readonly string[], candidate: number): string[] | undefined {
-  if (candidate === 0) return names.map((name) => name.replace(/ \+\d+$/, ''));
-  return candidate > names.length ? undefined : names.toSpliced(candidate - 1, 1);
+/** The decisions that led to the failure. */
+function namesOf({ run, story }: Failure): readonly string[] {
+  return run.decisions
+    .filter(({ storyLength }) => storyLength <= story.length)
+    .map(({ branch, option }) => branch.nameOf(option))
+    .filter(Boolean);
 }
 
 /** Takes the earliest of the named options that is available. Positions would shift when a step is dropped. */
-function preferring(names: string[]): Plan {
-  return {
-    pick({ kind, count, nameOf }) {
-      const offered = Array.from({ length: count }, (_, option) => nameOf(option));
-      const index = names.findIndex((name) => offered.includes(name));
-      // An overlap belongs to the step before it.
-      if (index < 0 || (kind === 'overlap' && index > 0)) return 0;
-      return offered.indexOf(names.splice(index, 1)[0] as string);
-    },
+function preferring(names: readonly string[]): Plan['pick'] {
+  let left: string[] = [];
+  return ({ kind, count, nameOf }, depth) => {
+    if (depth === 0) left = [...names];
+    const offered = Array.from({ length: count }, (_, option) => nameOf(option));
+    const index = left.findIndex((name) => offered.includes(name));
+    // An overlap belongs to the step before it.
+    if (index < 0 || (kind === 'overlap' && index > 0)) return 0;
+    return offered.indexOf(left.splice(index, 1)[0] as string);
   };
 }
 

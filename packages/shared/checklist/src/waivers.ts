@@ -202,7 +202,14 @@ export const waivers = {
   'random-values': 'only one was drawn. If it affects the behaviour, mock it with choose()',
   /** `assertSchedules`: An interval or a chain of timers was cut off at `maxRepeats` or `maxTurns`. */
   'timer-bound': 'a repeating timer was cut off',
-  /** `assertSchedules`: A rerun had the same steps but other microtasks, so not every schedule started from the same state. */
+  /** `assertSchedules`: Two timers could fire in another order if timers were late, and `maxLatenessMs` is not set. */
+  'late-timers': 'every timer fired on time',
+  /** `assertSchedules`: A task threw an error other than a failed assertion, and the scenario caught it. */
+  'caught-failure': 'the scenario caught it. If it is expected, catch it inside the task',
+  /** `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. */
+  'no-concurrency':
+    'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',
+  /** `assertSchedules`: One-time initialization ran before the search, or a rerun had the same steps but other microtasks. */
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
   /** `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. */
   'no-specification': 'there is no specification; pass one before the scenario',

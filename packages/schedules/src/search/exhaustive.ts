@@ -1,0 +1,70 @@
+import { thousands } from '@synod/tla';
+import type { Plan, Rules } from '../run/plan.js';
+import type { Run } from '../run/run.js';
+import { allSchedules, executeInTime } from './plans.js';
+import type { Search } from './search.js';
+
+const defaultMaxSchedules = 100_000;
+/** The search of stalls may cost this many times as much as the main search, and at least that many runs. */
+const [stallFactor, minStallRuns] = [4, 10_000];
+/** This many turns cost as much as another run. */
+const turnsPerRun = 100;
+
+/** Runs every schedule within the bounds, and then those that tickers or clock readings may have hidden. */
+export async function searchExhaustively(search: Search, maxSchedules: number | undefined): Promise<void> {
+  const limit = maxSchedules ?? defaultMaxSchedules;
+  let counted = 0;
+  for await (const run of allSchedules({}, search.execute, () => search.isStopped)) {
+    // A scenario that fitted the limit in 1.1.0, which had no such overlaps, must still fit.
+    if (!run.hasTimerOverlap && ++counted > limit) {
+      search.undecided ??= {
+        reason: `there are more than ${thousands(limit)}. Use a smaller scenario, raise "maxSchedules", or set "seed" or "budgetMs" for a random search`,
+      };
+      break;
+    }
+    await search.visit(run);
+    if (search.isStopped) break;
+  }
+  await searchStalls(search, Math.max(minStallRuns, maxSchedules ?? 0, stallFactor * costOf(search)));
+}
+
+function costOf({ runs, turns }: Search): number {
+  return runs + turns / turnsPerRun;
+}
+
+async function searchStalls(search: Search, budget: number): Promise<void> {
+  const end = costOf(search) + budget;
+  const isOver = (): boolean => search.isOver;
+  // The times of the previous run may differ, so its history need not be a prefix of this one's.
+  const execute = (plan: Plan): Promise<Run> =>
+    executeInTime({ ...plan, expected: undefined }, search.execute, (run) => search.isFinal(run));
+  for (const rules of stallRules(search)) {
+    if (isOver()) return;
+    // One large search must leave something for the others.
+    const ownEnd = (costOf(search) + end) / 2;
+    const isStopped = (): boolean => isOver() || costOf(search) > ownEnd;
+    for await (const run of allSchedules(rules, execute, isStopped)) {
+      await search.visit(run);
+      if (!isStopped()) continue;
+      search.unfinishedStalls ??=
+        'there are too many. Raise "maxSchedules", or add a random search with "seed"';
+      break;
+    }
+    if (costOf(search) > end) return;
+  }
+}
+
+/** Which tickers matter is unknown. So it tries none, all but one, and only one, as the runs discover them. */
+function* stallRules({ setup, tickers }: Search): Generator<Rules> {
+  const { doubts, bounds } = setup;
+  const hasCutTicks = doubts.timerBound !== undefined && bounds.maxRepeats > 0;
+  if (!hasCutTicks && doubts.hasFixedTime !== true) return;
+  yield { foreground: [] };
+  if (tickers.size === 0) return;
+  yield { foreground: [], awaitsTicks: true };
+  const names = [...tickers];
+  if (names.length > 1)
+    for (const name of names) yield { foreground: names.filter((other) => other !== name) };
+  if (doubts.hasFixedTime === true) yield { foreground: names };
+  if (names.length > 2) for (const name of names) yield { foreground: [name] };
+}

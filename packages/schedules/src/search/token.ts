@@ -1,0 +1,49 @@
+// A token is CHECKSUM.RULES.OPTIONS.TIMES, without its empty last parts. One of 1.1.0 is CHECKSUM-OPTIONS.
+import { createHash } from 'node:crypto';
+import { rejectOptions } from '@synod/tla/internal';
+import type { Plan } from '../run/plan.js';
+import type { Run } from '../run/run.js';
+
+const legacyFormat = /^[\da-f]{6}((?:-\d+)*)$/;
+const format = /^[\da-f]{6}\.([er])(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
+
+/** The checksum covers the steps, so that a token is not mistaken for a schedule of other code. */
+export function tokenOf({ decisions, story, plan }: Run): string {
+  const labels = story.flatMap((entry) => ('job' in entry ? [entry.job.label, entry.microtasks] : []));
+  const checksum = createHash('sha256').update(JSON.stringify(labels)).digest('hex').slice(0, 6);
+  const options = withoutLastZeros(decisions.map(({ option }) => option));
+  const { isLegacy, isRandom, foreground, awaitsTicks } = plan.rules;
+  if (isLegacy === true) return [checksum, ...options].join('-');
+  const stalls = foreground === undefined ? '' : [awaitsTicks === true ? 'w' : 's', ...foreground].join('-');
+  const rules = (isRandom === true ? 'r' : 'e') + stalls;
+  const times = withoutLastZeros(plan.times ?? []);
+  return [checksum, rules, options.join('-'), times.join('-')].join('.').replace(/\.+$/, '');
+}
+
+/** @throws InputError `options` */
+export function replayPlan(token: string): Plan {
+  const legacy = legacyFormat.exec(token);
+  if (legacy !== null) return { rules: { isLegacy: true }, pick: picking(legacy[1]) };
+  const [, mode, stalls, foreground, options, times] =
+    format.exec(token) ?? rejectOptions(`"replay" must be the token that a failure printed, got "${token}".`);
+  const stallRules =
+    stalls === undefined ? {} : { foreground: listOf(foreground), awaitsTicks: stalls === 'w' };
+  return {
+    rules: { isRandom: mode === 'r', ...stallRules },
+    pick: picking(options),
+    times: listOf(times).map(Number),
+  };
+}
+
+function picking(text: string | undefined): Plan['pick'] {
+  const options = listOf(text).map(Number);
+  return (_, depth) => options[depth] ?? 0;
+}
+
+function listOf(text = ''): readonly string[] {
+  return text.split('-').filter(Boolean);
+}
+
+function withoutLastZeros(numbers: readonly number[]): readonly number[] {
+  return numbers.slice(0, numbers.findLastIndex((number) => number > 0) + 1);
+}

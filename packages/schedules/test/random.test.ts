@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import type { Scenario } from '../src/index.js';
+import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+
+silenceWarnings();
+
+it.each([1, 2, 3])('delays one reply behind forty requests that all succeed, with seed %i', async (seed) => {
+  const scenario: Scenario = async ({ pause, choose }) => {
+    let hasReply = false;
+    void pause('reply').then(() => (hasReply = true));
+    for (let i = 0; i < 40; i++) if (await pause('request').then(() => choose([false, true]))) return;
+    assert.ok(hasReply);
+  };
+  expect(await expectReplayableFailure(scenario, { seed })).toContain(`random search with seed ${seed}.`);
+});
+
+it.each<[string, Scenario]>([
+  [
+    'retries after a timeout',
+    async ({ pause }) => {
+      while (await Promise.race([pause('request'), sleep(50, true)]));
+    },
+  ],
+  [
+    'polls until a timeout',
+    async ({ pause }) => {
+      for (const signal = AbortSignal.timeout(50); !signal.aborted; ) await pause('poll');
+    },
+  ],
+  [
+    'polls until a second value',
+    async ({ pause, choose }) => {
+      while (choose([true, false])) await pause('poll');
+    },
+  ],
+  ['sends heartbeats for ever', ({ pause }) => setInterval(() => ['a', 'b', 'c'].map(pause), 50)],
+])('an unfair strategy does not starve code that %s', async (_, scenario) => {
+  expect(await outcome(check(scenario, { seed: 1, maxSchedules: 100, maxTurns: 40 }))).toBe('passed');
+});
+
+it('ends at its budget or at maxSchedules, and says what it covered', async () => {
+  const scenario: Scenario = ({ pause, log }) => pause('io').then(() => log('Set', [1]));
+  const report = await check(scenario, { budgetMs: 20 });
+  expect(report).toMatchObject({ mode: 'random', sample: { seed: 1, longest: 1, lastNewState: 1 } });
+  expect(report.sample?.elapsedMs).toBeGreaterThanOrEqual(20);
+  expect(waiversOf(report)).toEqual(['simulation']);
+  expect((await check(scenario, { budgetMs: 1e9, maxSchedules: 5 })).schedules).toBe(5);
+  expect(await outcome(check(scenario, { budgetMs: 0 }))).toMatch(/^options/);
+});

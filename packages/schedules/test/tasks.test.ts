@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { expect, it } from 'vitest';
+import { assertSchedules, type Scenario } from '../src/index.js';
+import { check, outcome, silenceWarnings, waiversOf } from './steps.js';
+
+silenceWarnings();
+
+const withdrawals =
+  (checksAgain: boolean): Scenario =>
+  async ({ spawn, pause }) => {
+    let balance = 100;
+    async function withdraw(): Promise<number> {
+      if (balance < 100) return 0;
+      await pause('pay');
+      if (checksAgain && balance < 100) return 0;
+      balance -= 100;
+      return 100;
+    }
+    const paid = await Promise.all([spawn('ada', withdraw), spawn('bob', withdraw)]);
+    assert.ok(balance >= 0, 'overdrawn');
+    assert.deepEqual(paid.toSorted(), [0, 100]);
+  };
+
+it('runs an assertion after the tasks that the scenario awaits', async () => {
+  for (const search of [check, (scenario: Scenario) => assertSchedules(scenario)]) {
+    expect(await outcome(search(withdrawals(false)))).toMatch(/^diverges: .*overdrawn/s);
+    expect(waiversOf(await search(withdrawals(true)))).toEqual([]);
+  }
+});
+
+function fail(): never {
+  throw new Error('planted');
+}
+
+it.each<[string, Scenario]>([
+  ['nobody awaits it', ({ spawn }) => void spawn('a', fail)],
+  ['the scenario awaits it', ({ spawn }) => spawn('a', fail)],
+  ['only its result is used', ({ spawn }) => void spawn('a', fail).then(String)],
+  ['it has lost a race', ({ spawn }) => Promise.race([spawn('a', fail), 'first'])],
+  ['it is a caught assertion', ({ spawn }) => Promise.allSettled([spawn('a', () => assert.fail())])],
+  ['it is a caught expectation', ({ spawn }) => spawn('a', () => expect(1).toBe(2)).catch(String)],
+])('the failure of a task fails the run if %s', async (_, scenario) => {
+  expect(await outcome(assertSchedules(scenario))).toMatch(/^diverges: .*task "a" failed/);
+});
+
+it.each<[string, Scenario]>([
+  ['allSettled', ({ spawn }) => Promise.allSettled([spawn('a', fail)])],
+  ['assert.rejects', ({ spawn }) => assert.rejects(spawn('a', fail))],
+  ['a race that it wins', ({ spawn }) => Promise.race([spawn('a', fail)]).catch(String)],
+])('a failure that is caught by %s is listed', async (_, scenario) => {
+  const { unchecked } = await assertSchedules(scenario);
+  expect(unchecked).toMatchObject([{ waiver: 'caught-failure', name: expect.stringContaining('planted') }]);
+});
+
+it('lists a scenario in which nothing can race', async () => {
+  const serial: Scenario = async ({ spawn, pause }) => {
+    for (const name of 'ab') await spawn(name, () => pause(name));
+  };
+  expect(waiversOf(await check(serial))).toEqual(['no-concurrency']);
+  expect(waiversOf(await assertSchedules(async () => undefined))).toEqual(['no-concurrency']);
+});

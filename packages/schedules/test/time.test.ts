@@ -1,0 +1,141 @@
+import assert from 'node:assert/strict';
+import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+import { assertSchedules, type Scenario } from '../src/index.js';
+import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+
+silenceWarnings();
+
+const modes = [{}, { seed: 1, maxSchedules: 200 }, { seed: 1, maxSchedules: 200, maxRepeats: 100 }];
+
+describe.each(modes)('with %j', (options) => {
+  const worker =
+    (period: number, waitsForJob: boolean): Scenario =>
+    async ({ pause }) => {
+      const heartbeat = setInterval(() => undefined, period);
+      let isDone = false;
+      const job = pause('job').then(() => (isDone = true));
+      await Promise.race([job, sleep(30_000)]);
+      clearInterval(heartbeat);
+      if (waitsForJob) await job;
+      assert.ok(isDone, 'the job is still running');
+    };
+
+  it.each([1000, 10])('I/O loses against a timeout beside a heartbeat of %i ms', async (period) => {
+    expect(await expectReplayableFailure(worker(period, false), options)).toMatch(/ms, [\d,]+ times/);
+    expect(await outcome(check(worker(period, true), options))).toBe('passed');
+  });
+
+  it('I/O loses against a timeout that counts ticks', async () => {
+    const scenario: Scenario = async ({ pause }) => {
+      let ticks = 0;
+      const ticker = setInterval(() => ticks++, 100);
+      await pause('reply');
+      clearInterval(ticker);
+      assert.ok(ticks < 30);
+    };
+    await expectReplayableFailure(scenario, options);
+  });
+
+  const lease =
+    (margin: number): Scenario =>
+    async ({ pause }) => {
+      const expiry = Date.now() + 100;
+      let isHeld = true;
+      setTimeout(() => (isHeld = false), 100);
+      await pause('load');
+      if (new Date().getTime() + margin >= expiry) return;
+      await sleep(20);
+      assert.ok(isHeld, 'wrote without the lease');
+    };
+
+  it('a lease expires after a reading of the clock, unless the margin is enough', async () => {
+    await expectReplayableFailure(lease(0), options);
+    await expectReplayableFailure(lease(19), options);
+    expect(await outcome(check(lease(20), options))).toBe('passed');
+  });
+
+  it('a heartbeat renews its lease during a stall', async () => {
+    const scenario: Scenario = async ({ pause }) => {
+      const expiry = setTimeout(() => assert.fail('expired'), 250);
+      const heartbeat = setInterval(() => expiry.refresh(), 100);
+      await Promise.race([pause('job'), sleep(2000)]);
+      for (const timer of [expiry, heartbeat]) clearTimeout(timer);
+    };
+    expect(await outcome(check(scenario, options))).toBe('passed');
+  });
+
+  it('a long sleep beside a heartbeat is no hang, but an endless wait may be', async () => {
+    const waiting =
+      (onTimeout: () => unknown): Scenario =>
+      async ({ pause }) => {
+        const heartbeat = setInterval(() => undefined, 100);
+        if (await Promise.race([pause('job'), sleep(30_000, true)])) await onTimeout();
+        await sleep(30_000);
+        clearInterval(heartbeat);
+      };
+    expect(await outcome(check(waiting(String), options))).toBe('passed');
+    const hanging = waiting(() => new Promise(() => undefined));
+    expect(await outcome(check(hanging, options))).toMatch(/^inconclusive: .*may hang/s);
+  });
+});
+
+it.each([
+  ['a timer', () => sleep(10)],
+  ['an immediate', () => immediate()],
+])('a task can start in the turn of %s', async (_, wait) => {
+  const lock =
+    (handsOver: boolean): Scenario =>
+    ({ spawn, log }) => {
+      const waiters: (() => void)[] = [];
+      let isBusy = false;
+      for (const job of 'abc') {
+        void spawn(job, async () => {
+          log('Submit', { job });
+          if (isBusy) await new Promise<void>((resolve) => waiters.push(resolve));
+          isBusy = true;
+          log('Start', { job });
+          await wait();
+          log('Finish', { job });
+          isBusy = handsOver && waiters.length > 0;
+          waiters.shift()?.();
+        });
+      }
+    };
+  expect(await outcome(assertSchedules('Limiter', lock(false)))).toMatch(/^diverges: .*microtasks? later/s);
+  // 1.1.0 needed 330 schedules for the timer.
+  expect((await assertSchedules('Limiter', lock(true), { maxSchedules: 330 })).schedules).toBeGreaterThan(
+    330,
+  );
+});
+
+describe('late timers', () => {
+  const work = (leaseMs: number) => async () => {
+    let isHeld = true;
+    const lease = setTimeout(() => (isHeld = false), leaseMs);
+    for (let step = 0; step < 50; step++) await sleep(2);
+    clearTimeout(lease);
+    assert.ok(isHeld, 'wrote without the lease');
+  };
+
+  it('are listed only if they could change an order', async () => {
+    expect(waiversOf(await check(work(105)))).toEqual(['late-timers']);
+    expect(waiversOf(await check(() => Promise.all([sleep(5), sleep(10)]).then(() => sleep(1))))).toEqual([]);
+  });
+
+  it('are explored up to maxLatenessMs', async () => {
+    await expectReplayableFailure(work(105), { maxLatenessMs: 1 });
+    await expectReplayableFailure(work(149), { maxLatenessMs: 1 });
+    expect(waiversOf(await check(work(150), { maxLatenessMs: 1 }))).toEqual([]);
+  });
+
+  it('show on the clock', async () => {
+    const scenario: Scenario = async () => {
+      const start = Date.now();
+      await sleep(100);
+      assert.ok(Date.now() - start < 105);
+    };
+    await expectReplayableFailure(scenario, { maxLatenessMs: 5 });
+    expect(await outcome(check(scenario, { maxLatenessMs: 4 }))).toBe('passed');
+  });
+});
