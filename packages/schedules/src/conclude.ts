@@ -45,11 +45,11 @@ function waiveUnexplored(
   else if (sample !== undefined) skip('the other schedules', 'simulation', sampleText(search, sample));
   if (search.isSerial)
     skip(
-      'races between the tasks',
+      'the races between the tasks',
       'no-concurrency',
       'each was spawned after the last had finished. Await them together',
     );
-  else if (!search.hasDecided && !validator.needsEvents) skip('races', 'no-concurrency');
+  else if (!search.hasDecided && !validator.needsEvents) skip('the races', 'no-concurrency');
   if (caughtFailure !== undefined) skip(`the failure of ${caughtFailure}`, 'caught-failure');
   if (clockRead !== undefined)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
@@ -62,15 +62,15 @@ function waiveUnexplored(
     );
   if (unfinishedStalls !== undefined)
     skip(
-      'some schedules with slow I/O',
+      'the other schedules with slow I/O',
       timerBound === undefined ? 'virtual-time' : 'timer-bound',
       unfinishedStalls,
     );
   if (lateTimers !== undefined && maxLatenessMs === undefined)
-    skip('late timers', 'late-timers', `${lateTimers}. Set "maxLatenessMs" to explore that`);
+    skip('the orders of late timers', 'late-timers', `${lateTimers}. Set "maxLatenessMs" to explore that`);
   if (retainsState === true) skip('the schedules from a fresh state', 'retained-state');
   for (const work of initializations)
-    skip(`races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');
+    skip(`the races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');
 }
 
 function sampleText(

@@ -35,7 +35,6 @@ const escaping: Record<string, Work> = {
   'a MessageChannel': (finish) => new MessageChannel().port1.on('close', finish).close(),
   'a saved setTimeout': (finish) => saved.setTimeout(finish, 1),
   'a saved setImmediate': (finish) => saved.setImmediate(finish),
-  'a saved sleep': (finish) => saved.sleep(1).then(finish),
   'asynchronous crypto': (finish) => pbkdf2('a', 'b', 1, 8, 'sha256', finish),
   'asynchronous zlib': (finish) => gzip('a', finish),
   fetch: (finish) => fetch('data:,a').then(finish),
@@ -74,6 +73,8 @@ const controlled: Record<string, Work> = {
   'Web Crypto': (finish) => subtle.digest('SHA-256', new Uint8Array(1)).then(finish),
   'a write to stdout': (finish) => process.stdout.write('', finish),
   'a write to its descriptor': (finish) => write(1, '', finish),
+  'a saved sleep': (finish) => saved.sleep(1e9).then(finish),
+  'an aborted saved sleep': (finish) => saved.sleep(1e9, 0, { signal: AbortSignal.timeout(1) }).catch(finish),
   'a stream': (finish) => Readable.from(['a']).toArray().then(finish),
   'synchronous work': (finish) => {
     structuredClone([

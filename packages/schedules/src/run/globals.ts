@@ -18,7 +18,7 @@ import { RealWork } from './real-work.js';
 import { activeSandbox, type Callable, define, type Replacement, replace, restoreAll } from './replace.js';
 import { realWorkText } from './resources.js';
 import { Sandbox } from './sandbox.js';
-import { Timer, type TimerKind, timeoutSignal, timerPromise } from './timers.js';
+import { adoptTimer, Timer, type TimerKind, timeoutSignal, timerPromise } from './timers.js';
 
 const startTime = Date.UTC(2030, 0, 1);
 /** `performance.now()` is never 0 in a real program, and some code takes 0 for "not set". */
@@ -26,8 +26,10 @@ const uptimeMs = 1000;
 
 const hook = createHook({
   init(id, type, triggerId, resource: object) {
-    if (Sandbox.active !== undefined) Sandbox.active.resources.onInit(id, type, triggerId, resource);
-    else for (const work of RealWork.running) work.onInit(id, type, resource);
+    const sandbox = Sandbox.active;
+    if (sandbox === undefined) for (const work of RealWork.running) work.onInit(id, type, resource);
+    else if (type !== 'Timeout' || sandbox.resources.isUntracked || !adoptTimer(sandbox, resource))
+      sandbox.resources.onInit(id, type, triggerId, resource);
   },
   before(id) {
     if (Sandbox.active !== undefined) Sandbox.active.resources.onCallback(id);

@@ -14,13 +14,19 @@ export function captureStack(): Error {
   return error;
 }
 
+/** The frames outside this package, innermost first. */
+export function framesOf(error: unknown): readonly { readonly file: string; readonly line: string }[] {
+  const stack = String((error as Partial<Error> | undefined)?.stack);
+  return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)]
+    .map(([, source = '', line = '']) => ({
+      file: source.startsWith('file:') ? fileURLToPath(source) : source,
+      line,
+    }))
+    .filter(({ file }) => !ownDirectories.some((directory) => file.startsWith(directory)));
+}
+
 /** ` at FILE:LINE` for the innermost frame of the program under test; empty if the stack has none. */
 export function locationText(error: unknown): string {
-  const stack = String((error as Partial<Error> | undefined)?.stack);
-  for (const [, source = '', line] of stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)) {
-    const file = source.startsWith('file:') ? fileURLToPath(source) : source;
-    if (isAbsolute(file) && !ownDirectories.some((directory) => file.startsWith(directory)))
-      return ` at ${relative('.', file)}:${line}`;
-  }
-  return '';
+  const frame = framesOf(error).find(({ file }) => isAbsolute(file));
+  return frame === undefined ? '' : ` at ${relative('.', frame.file)}:${frame.line}`;
 }

@@ -50,6 +50,9 @@ export class RealWork {
 
   close(): void {
     RealWork.running.delete(this);
+    // Nothing will clear these, so they would keep the process alive.
+    for (const { type, resource } of this.pending)
+      if (type === 'Timeout') (resource as NodeJS.Timeout).unref();
   }
 }
 
@@ -78,7 +81,6 @@ export async function runToCompletion(job: Job, sandbox: Sandbox): Promise<void>
   work.close();
   const escape = (reason: string): void => sandbox.escape(`the step "${job.label}" ${reason}`);
   const pending = [...requests, ...work.pending];
-  for (const { type, resource } of pending) if (type === 'Timeout') (resource as NodeJS.Timeout).unref();
   if (!hasFinished)
     escape(
       `did not finish in ${maxWaitMs / 1000} s. It cannot wait for another task, or for a lock that one holds`,
@@ -117,6 +119,7 @@ export async function finishInitialization(sandbox: Sandbox): Promise<string | u
   do await sleep(1);
   while (work.pending.some(isRequest) && performance.now() < deadline);
   work.close();
-  if (work.pending.length > 0) return undefined;
+  // The abandoned run goes on with real timers, until it calls a function of the scenario.
+  if (work.pending.some(({ type }) => type !== 'Timeout' && type !== 'Immediate')) return undefined;
   return isImport(first.stack) ? firstImport : `the initialization${locationText(first.stack)}`;
 }

@@ -1,11 +1,14 @@
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
-import { captureStack, locationText } from './location.js';
+import { isAbsolute } from 'node:path';
+import { captureStack, framesOf, locationText } from './location.js';
 
 export interface Suspect {
   readonly type: string;
   readonly resource: object;
   readonly stack: Error;
 }
+
+const loaderFiles = /^node:internal\/modules\/esm\/|[/\\]node_modules[/\\](?:vite|vitest|vite-node)[/\\]/;
 
 /** Finds the work that escapes one run, from the asynchronous resources that Node creates during it. */
 export class ResourceTracker {
@@ -28,7 +31,7 @@ export class ResourceTracker {
   onInit(id: number, type: string, triggerId: number, resource: object): void {
     this.#firstId ??= id;
     this.#isOwn[id - this.#firstId] = true;
-    if (this.isUntracked) this.#untrackedIds.add(id);
+    if (this.isUntracked || (type === 'Timeout' && isDateCache(resource))) this.#untrackedIds.add(id);
     else if (type === 'PROMISE' ? this.#isOlderPromise(triggerId) : isReal(type, resource))
       this.#suspects.set(id, { type, resource, stack: captureStack() });
   }
@@ -74,7 +77,13 @@ export class ResourceTracker {
 
 /** An AsyncResource only carries a context. Any unknown type counts as real. */
 export function isReal(type: string, resource: object): boolean {
-  return type !== 'TickObject' && !(resource instanceof AsyncResource);
+  return type !== 'TickObject' && !(resource instanceof AsyncResource) && !isDateCache(resource);
+}
+
+/** node:http caches its Date header for a second, even for an injected request. */
+function isDateCache(resource: object): boolean {
+  const { _onTimeout: callback } = resource as { _onTimeout?: () => void };
+  return callback?.name === 'resetCache' && String(captureStack().stack).includes('(node:internal/http:');
 }
 
 /** The synchronous functions of node:crypto and node:zlib create resources too, but give them no callback. */
@@ -85,17 +94,22 @@ export function wasSynchronous({ type, resource }: Omit<Suspect, 'stack'>): bool
 
 function describe({ type, stack }: Suspect): string {
   const location = locationText(stack);
+  if (isImport(stack)) return realWorkText(type, stack);
   if (type === 'PROMISE')
     return `the code${location} waits for a promise from outside the schedule. Create it in the scenario, or await it first`;
   if (type === 'Timeout' || type === 'Immediate')
-    return `a real timer was set${location}. The code saved a timer function before the search, as promisify(setTimeout) does. Load that module only in the scenario, with import()`;
-  return realWorkText(isImport(stack) ? 'import' : type, stack);
+    return `a real timer was set${location}. The code saved a timer function before the search. Load that module only in the scenario, with perform('load', () => import(…))`;
+  return realWorkText(type, stack);
 }
 
 export function realWorkText(name: string, stack: Error): string {
+  if (isImport(stack))
+    return `import()${locationText(stack)} does real work in every run, as it does under a loader such as tsx or vitest. Let Node itself load the importing file, or wrap the call that imports in perform()`;
   return `real I/O or background work (${name}) was started${locationText(stack)}. Mock it with pause(), wrap it in perform(), or do it once before the search`;
 }
 
-export function isImport({ stack = '' }: Error): boolean {
-  return /node:internal\/modules\/esm\//.test(stack);
+/** Whether the innermost frame, apart from Node's I/O and this package, is that of a module loader. */
+export function isImport(stack: Error): boolean {
+  const isLoader = (file: string): boolean => loaderFiles.test(file);
+  return isLoader(framesOf(stack).find(({ file }) => isLoader(file) || isAbsolute(file))?.file ?? '');
 }

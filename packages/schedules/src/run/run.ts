@@ -88,8 +88,7 @@ export class Run {
     } finally {
       Sandbox.active = undefined;
     }
-    doubts.caughtFailure ??= tasks.firstFailure;
-    sandbox.escape(sandbox.resources.finish());
+    sandbox.finish();
     return this;
   }
 

@@ -42,6 +42,7 @@ export class Sandbox {
   readonly cryptoRandom: () => number = randomNumbers(2);
   /** The timers that the program has converted to numbers. */
   readonly numberedTimers: object[] = [];
+  readonly adoptedTimers: NodeJS.Timeout[] = [];
   /** Everything that the scheduler has seen the program do. */
   readonly history: string[] = [];
   readonly doubts: Doubts;
@@ -67,6 +68,14 @@ export class Sandbox {
 
   escape(reason: string | undefined): void {
     this.doubts.escape ??= reason;
+  }
+
+  /** Call it when the run has ended. */
+  finish(): void {
+    for (const timer of this.adoptedTimers) timer.close();
+    this.tasks.isOver = true;
+    this.doubts.caughtFailure ??= this.tasks.firstFailure;
+    this.escape(this.resources.finish());
   }
 
   /** Adds to the history. Returns false if the run is over. */

@@ -12,6 +12,8 @@ export class Tasks {
   /** The labels of those that have started, but not finished. */
   readonly unfinished: string[] = [];
   readonly errors: RunError[] = [];
+  /** A task may still fail after escaped work, and a rejection would then reach the test runner. */
+  isOver = false;
   /** The task that first threw each error. */
   readonly #throwers = new Map<unknown, string>();
   /** By the promise that `spawn` returned. */
@@ -52,7 +54,8 @@ export class Tasks {
     const result = new Promise<Awaited<Result>>((resolve, reject) => {
       const onError = (cause: unknown): void => {
         if (!this.#throwers.has(cause)) this.#throwers.set(cause, label);
-        if (isAssertionError(cause) || this.#hasLostRace.get(result) === true) this.fail(label, cause);
+        if (this.isOver || isAssertionError(cause) || this.#hasLostRace.get(result) === true)
+          this.fail(label, cause);
         else reject(cause);
       };
       start = () => void this.#track(label, task, resolve, onError);

@@ -1,6 +1,7 @@
 // Node's timer API on the scheduler's event loop. A fake clock's own timers would fire in one order only.
 import type { TimerOptions } from 'node:timers';
 import { Job } from './event-loop.js';
+import { captureStack, framesOf } from './location.js';
 import type { Sandbox } from './sandbox.js';
 
 export type TimerKind = 'timeout' | 'interval' | 'immediate';
@@ -102,6 +103,30 @@ export function timerPromise(
     };
     signal.addEventListener('abort', abort);
   }).finally(() => signal.removeEventListener('abort', abort));
+}
+
+/**
+ * Takes over a real timer that is being created by a saved `setTimeout` of node:timers/promises, which is what
+ * `promisify(setTimeout)` returns. The program never gets its handle. Returns false for any other timer.
+ */
+export function adoptTimer(sandbox: Sandbox, resource: object): boolean {
+  const {
+    _onTimeout: resolve,
+    _timerArgs: args,
+    _idleTimeout: delay,
+    _repeat: repeat,
+  } = resource as Record<string, unknown>;
+  if (typeof resolve !== 'function' || !Array.isArray(args) || repeat !== null) return false;
+  const creator = framesOf(captureStack()).find(({ file }) => !file.startsWith('node:internal/'));
+  if (creator?.file !== 'node:timers/promises') return false;
+  const timer = new Timer(sandbox, 'timeout', () => resolve(...args), delay);
+  // An abort clears the real timer, which assigns this property.
+  Object.defineProperty(resource, '_onTimeout', {
+    get: () => Function.prototype,
+    set: () => void timer.close(),
+  });
+  sandbox.adoptedTimers.push(resource as NodeJS.Timeout);
+  return true;
 }
 
 function abortError({ reason }: AbortSignal): Error {
