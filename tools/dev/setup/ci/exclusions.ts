@@ -63,7 +63,7 @@ const validation: Exclusion = {
     handlers('checker/(?:coverage|drive|generate|validate)'),
   ],
   unlessUsed:
-    /synod\/(?:conformance|model-testing|monitors|trace-validation|validate)\b|'(?:coverage|drive|generate|validate)'/,
+    /synod\/(?:conformance|model-testing|monitors|schedules|trace-validation|validate)\b|'(?:coverage|drive|generate|validate)'/,
 };
 
 /** Packages on which little else depends. */

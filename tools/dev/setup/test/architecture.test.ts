@@ -29,7 +29,6 @@ const allowedDependencies: Record<string, string> = {
   'packages/checker/model-testing': 'checklist tla spec compiler state-space trace-validation',
   'packages/checker/conformance':
     'checklist tla spec compiler state-space tlc-comparison trace-validation model-testing',
-  'packages/schedules': 'checklist tla spec state-space trace-validation model-testing',
   'packages/checker/linearizable': 'options',
   'packages/checker/tlc': 'signals tla',
   'packages/consensus': 'tla spec',
@@ -39,6 +38,8 @@ const allowedDependencies: Record<string, string> = {
   'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
   'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
   'packages/validate': 'checklist tla tlc state-space trace-validation models monitors',
+  'packages/schedules':
+    'checklist tla spec state-space trace-validation model-testing models monitors validate',
   'packages/course': 'tla compiler explorer prover conformance',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
@@ -50,7 +51,7 @@ const allowedDependencies: Record<string, string> = {
 
 /**
  * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models`, `monitors`,
- * `validate` and `course` are directly under `packages`.
+ * `validate`, `schedules` and `course` are directly under `packages`.
  */
 const allowedGroups: Record<string, RegExp> = {
   'packages/shared': /^packages\/shared$/,
