@@ -570,6 +570,12 @@ importers:
       '@synod/model-testing':
         specifier: workspace:*
         version: link:../checker/model-testing
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../models
+      '@synod/monitors':
+        specifier: workspace:*
+        version: link:../monitors
       '@synod/spec':
         specifier: workspace:*
         version: link:../checker/spec
@@ -582,6 +588,9 @@ importers:
       '@synod/trace-validation':
         specifier: workspace:*
         version: link:../checker/trace-validation
+      '@synod/validate':
+        specifier: workspace:*
+        version: link:../validate
     devDependencies:
       '@synod/explorer':
         specifier: workspace:*
@@ -680,6 +689,9 @@ importers:
       '@synod/paxos':
         specifier: workspace:*
         version: link:../../../packages/paxos
+      '@synod/schedules':
+        specifier: workspace:*
+        version: link:../../../packages/schedules
       '@synod/services':
         specifier: workspace:*
         version: link:../../../packages/cluster/services
@@ -701,6 +713,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       zod:
         specifier: 4.6.7
         version: 4.6.7

@@ -18,6 +18,7 @@ export { constantTexts, type Model, openModel } from './model.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
+export { loggedAcceptors } from './open/infer-constants.js';
 export { raftTarget } from './open/raft-target.js';
 export {
   type ModelCatalogue,

@@ -1,5 +1,5 @@
 import type { NativeEvent, TraceHeader } from '@synod/state-space/internal';
-import { encodeLine } from '@synod/tla/internal';
+import { encodeLine, rejectOptions } from '@synod/tla/internal';
 import type { Trace, TraceEvent } from '@synod/trace-validation/internal';
 import { TraceParser } from '@synod/trace-validation/schemas/internal';
 
@@ -22,7 +22,7 @@ export class EventTable {
   readonly header: TraceHeader;
   /** The first few getters of logged instances. They are not compared. */
   readonly droppedPaths: Set<string> = new Set();
-  readonly #headerLine: string;
+  readonly #fields: object;
   readonly #rawParameters: boolean;
   readonly #root: Entry = { children: new Map() };
   #size = 0;
@@ -30,7 +30,9 @@ export class EventTable {
   /** @param fields those of the header */
   constructor(fields: object, { rawParameters = false }: { readonly rawParameters?: boolean } = {}) {
     this.#rawParameters = rawParameters;
-    this.#headerLine = JSON.stringify({ trace: 1, ...fields });
+    const { json, dropped } = encodeLine({ trace: 1, ...fields });
+    for (const { path, description } of dropped) rejectOptions(`${path} is ${description}.`);
+    this.#fields = json;
     this.header = { ...this.#parse('{"action":"Idle"}').header, place: {} };
   }
 
@@ -53,8 +55,9 @@ export class EventTable {
   }
 
   /** The text of a trace file. */
-  text(events: readonly Pick<LoggedEvent, 'line'>[]): string {
-    return [this.#headerLine, ...events.map(({ line }) => line), ''].join('\n');
+  text(events: readonly Pick<LoggedEvent, 'line'>[], headerFields: object = {}): string {
+    const header = JSON.stringify({ ...this.#fields, ...headerFields });
+    return [header, ...events.map(({ line }) => line), ''].join('\n');
   }
 
   #serialize(source: object): string {

@@ -5,10 +5,13 @@ import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import type { ScheduleOptions } from './options.js';
 import type { Validator } from './validator.js';
+import { ConsensusValidator } from './validators/consensus.js';
 import { ModelValidator } from './validators/model.js';
 import { withoutSpecification } from './validators/none.js';
 
 const libraryNames = ['Limiter', 'Pool', 'SingleFlight'];
+const protocolNames = ['Paxos', 'ObservedPaxos', 'ObservedRaft'];
+const bundledNames = [...libraryNames, ...protocolNames];
 
 const modelOptions = ['idle', ...Object.keys(modelOptionKinds).filter((name) => name !== 'timeoutMs')];
 
@@ -27,11 +30,16 @@ export async function openValidator(
     if (given !== undefined) rejectOptions(`the option "${given}" ${problem}.`);
   };
   const name = typeof module === 'string' && !module.endsWith('.tla') ? module : undefined;
-  if (name !== undefined && !libraryNames.includes(name)) {
-    const message = `unknown specification "${name}". Pass a .tla file, or one of ${libraryNames.join(', ')}.`;
+  if (name !== undefined && !bundledNames.includes(name)) {
+    const message = `unknown specification "${name}". Pass a .tla file, or one of ${bundledNames.join(', ')}.`;
     throw new InputError('spec', message);
   }
   if (name !== 'Paxos') reject(['repeatable'], 'applies only to the name Paxos');
+  if (name !== undefined && protocolNames.includes(name)) {
+    reject(modelOptions, `does not apply to the name ${name}, which has no bounded model`);
+    const { openEngine } = await import('./validators/engines.js');
+    return new ConsensusValidator(name, await openEngine(name), options);
+  }
   reject(['constants'], 'applies only to the names Paxos, ObservedPaxos and ObservedRaft');
   if (module === undefined) {
     reject([...modelOptions, 'saveTrace'], 'needs a specification as the first argument');

@@ -10,6 +10,7 @@ export {
   divergenceText,
   orderedMismatches,
   remediesText,
+  ruleText,
   shrunkTitle,
   suggestionText,
 } from './text/divergence.js';

@@ -102,17 +102,20 @@ export function inferConstants(
     (name) => candidates[name] === undefined && !(name === 'Quorum' && missing.includes('Acceptor')),
   );
   if (unknown.length === 0) return new Map(missing.map((name) => [name, candidates[name] as Json]));
-  // A numeric acceptor may appear both as 1 and, in a JSON object key, as "1". Keep the form that was seen first.
-  const loggedAcceptors = [...mentions.Acceptor].filter(
-    (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
-  );
+  const logged = loggedAcceptors(trace);
   const fields = unknown.map(
-    (name) =>
-      `"${name}":${name === 'Acceptor' && loggedAcceptors.length > 0 ? JSON.stringify(loggedAcceptors) : '[...]'}`,
+    (name) => `"${name}":${name === 'Acceptor' && logged.length > 0 ? JSON.stringify(logged) : '[...]'}`,
   );
   const note = unknown.includes('Acceptor') ? ' List every acceptor, including any that logged nothing.' : '';
   const message = `constants: cannot infer ${unknown.join(', ')}, which ${module} requires. Add "constants":{${fields.join(',')}} to the trace header or mapping.${note}`;
   throw new InputError('no-constants', message, place);
+}
+
+/** A numeric acceptor may appear both as 1 and, in a JSON object key, as "1". The form that was seen first is kept. */
+export function loggedAcceptors(trace: Trace): readonly Json[] {
+  return [...findMentions(trace).Acceptor].filter(
+    (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
+  );
 }
 
 function isSameName(a: Json, b: Json): boolean {

@@ -3,7 +3,12 @@
 import { join, relative } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import { readModuleText } from '@synod/tla/node';
-import { type DivergenceReport, type EventReport, eventReport } from '@synod/trace-validation/internal';
+import {
+  type DivergenceReport,
+  type EventReport,
+  eventReport,
+  type RuleReport,
+} from '@synod/trace-validation/internal';
 import { singlePrefixDivergence } from '../divergence.js';
 import { loggingHints } from './logging-hints.js';
 import { machineRules } from './machine/rules.js';
@@ -13,12 +18,13 @@ import type { Safety } from './safety.js';
 
 export async function divergenceReport(
   { cursors, matched }: MergeResult,
-  { line, server: rejectedBy, rule, message, evidence }: Failure,
-  { name, rules }: ObservedSpecification,
+  failure: Failure,
+  specification: ObservedSpecification,
   safety: Safety,
   { specs }: Project,
 ): Promise<DivergenceReport> {
-  const path = join(specs, `${rule in machineRules ? 'ObservedStateMachine' : name}.tla`);
+  const { line, server: rejectedBy, rule, message } = failure;
+  const path = join(specs, `${rule in machineRules ? 'ObservedStateMachine' : specification.name}.tla`);
   const moduleLines = ((await readModuleText(path)) ?? '').split('\n');
   const definition = moduleLines.findIndex((text) => text.startsWith(`${rule}(`)) + 1;
   const first = lineReport(line, rejectedBy);
@@ -33,18 +39,26 @@ export async function divergenceReport(
   });
   return {
     ...singlePrefixDivergence(matched, next, lanes),
-    rule: {
-      name: rule,
-      requirement: rules[rule] as string,
-      safety,
-      loggingHint: loggingHints[rule] as string,
-      evidence: evidence.flatMap(([place, note]) =>
-        place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
-      ),
-    },
+    rule: ruleReport(failure, specification, safety),
   };
 }
 
-function lineReport({ event, index }: Line, server: string | undefined): EventReport {
+export function ruleReport(
+  { rule, evidence }: Failure,
+  { rules }: ObservedSpecification,
+  safety?: Safety,
+): RuleReport {
+  return {
+    name: rule,
+    requirement: rules[rule] as string,
+    ...(safety && { safety }),
+    loggingHint: loggingHints[rule] as string,
+    evidence: evidence.flatMap(([place, note]) =>
+      place === undefined ? [] : [{ file: place.file ?? '', line: place.line ?? 0, note }],
+    ),
+  };
+}
+
+export function lineReport({ event, index }: Line, server: string | undefined): EventReport {
   return eventReport(server === undefined ? event : { ...event, process: server }, index, undefined);
 }

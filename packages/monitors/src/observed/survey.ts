@@ -8,8 +8,8 @@ import {
   type TraceEvent,
   type TraceStream,
 } from '@synod/trace-validation/internal';
-import { clientActions } from './machine/state-machines.js';
 import { type Leniency, serverList } from './monitor.js';
+import { type AnyStep, askForVoters, configuredVoters, Roster } from './roster.js';
 import type { Step } from './steps.js';
 
 /** A trace file that can be read more than once. */
@@ -40,13 +40,7 @@ export interface Survey extends Leniency {
   readonly truncatedProcess: string | undefined;
   /** For each server that has lines, its parts in order. */
   readonly servers: ReadonlyMap<string, readonly Part[]>;
-  /** Those that are not only clients. */
-  readonly replicas: ReadonlySet<string>;
-  /** The servers that received a vote. */
-  readonly candidates: ReadonlySet<string>;
-  /** The latest configurations from before FirstIndex. There is more than one if the servers disagree. */
-  readonly initialVoters: readonly (readonly string[])[];
-  readonly changesMembership: boolean;
+  readonly roster: Roster;
   readonly hasClocks: boolean;
   readonly hasTimestamps: boolean;
   /** Whether every line has a timestamp. */
@@ -55,12 +49,6 @@ export interface Survey extends Leniency {
 
 /** Each server's lines are read separately, from a file that stays open. */
 const maxServers = 200;
-
-type AnyStep = Step & {
-  readonly candidate?: string | null;
-  readonly index?: number;
-  readonly voters?: readonly string[];
-};
 
 /**
  * @param onEvent called with the number of events so far, so that it can throw at a deadline
@@ -73,14 +61,11 @@ export async function surveyRun(
   onEvent: (events: number) => void,
 ): Promise<Survey> {
   const servers = new Map<string, Part[]>();
-  const replicas = new Set<string>();
-  const candidates = new Set<string>();
+  const roster = new Roster(firstIndex);
   const configurations = new Map<number, { readonly voters: readonly string[]; readonly place: Place }>();
-  const initial = { index: Number.NEGATIVE_INFINITY, voters: new Map<string, readonly string[]>() };
   const found = {
     events: 0,
     emptyFiles: [] as string[],
-    changesMembership: false,
     hasClocks: false,
     hasTimestamps: false,
     isFullyTimed: true,
@@ -91,21 +76,15 @@ export async function surveyRun(
     const offset = found.events;
     try {
       for await (const event of stream.events) {
-        const { action, server, candidate, voters, index = 0 }: AnyStep = readStep(event);
+        const step: AnyStep = readStep(event);
+        const { server, voters, index = 0 } = step;
         const parts = getOrCreate(servers, server, () => []);
         if (servers.size > maxServers)
           throw new InputError('limit', `a run can have at most ${maxServers} servers.`, event.place);
         if (parts.at(-1)?.source !== source) parts.push({ source, offset, first: event, count: 0 });
         (parts.at(-1) as Part).count += 1;
-        if (!clientActions.has(action)) replicas.add(server);
-        if (typeof candidate === 'string') candidates.add(candidate);
+        roster.add(step);
         if (voters !== undefined) getOrCreate(configurations, index, () => ({ voters, place: event.place }));
-        if (voters !== undefined && index >= firstIndex) found.changesMembership = true;
-        else if (voters !== undefined && voters.length > 0 && index >= initial.index) {
-          if (index > initial.index) initial.voters.clear();
-          initial.index = index;
-          initial.voters.set(JSON.stringify(voters), voters);
-        }
         numbering.add(event, source);
         found.events += 1;
         found.hasClocks ||= event.clock !== undefined;
@@ -124,15 +103,7 @@ export async function surveyRun(
   if (found.events === 0) throw noEvents ?? new InputError('no-events', 'the logs have no events.');
   for (const [server, parts] of servers) sortParts(server, parts);
   const truncatedProcess = numbering.finish();
-  return {
-    ...found,
-    truncatedProcess,
-    servers,
-    replicas,
-    candidates,
-    configurations,
-    initialVoters: [...initial.voters.values()],
-  };
+  return { ...found, truncatedProcess, servers, roster, configurations };
 }
 
 /** Checks the optional sequence numbers and clocks, across files. */
@@ -182,14 +153,10 @@ function sortParts(server: string, parts: Part[]): void {
 
 /** @throws InputError if the trace does not show the initial voters */
 export function inferVoters(survey: Survey, file: string): readonly string[] {
-  const { replicas, candidates, initialVoters, changesMembership } = survey;
-  const fail = (problem: string): never => {
-    const message = `${problem}. List the initial voters in the header: "constants": {"Voters": [...]}.`;
-    throw new InputError('no-constants', message, { file });
-  };
-  if (initialVoters.length > 1) fail('the servers report different initial configurations');
-  if (initialVoters[0] !== undefined) return initialVoters[0];
-  if (changesMembership) fail('the membership changes, so not every server may be an initial voter');
+  const configured = configuredVoters(survey.roster, file);
+  if (configured !== undefined) return configured;
+  const { replicas, candidates } = survey.roster;
+  const fail = (problem: string): never => askForVoters(problem, file);
   const names = [...new Set([...replicas, ...candidates])].toSorted();
   if (replicas.size <= 1)
     fail(

@@ -16,7 +16,7 @@ export function uncheckedProperties({
   committedCount,
   situations,
   isRealTime,
-}: Attempt): readonly Unchecked[] {
+}: Pick<Attempt, 'committedCount' | 'situations' | 'isRealTime'>): readonly Unchecked[] {
   const checklist = new Checklist();
   const listed = (name: string) => {
     const check = { kind: 'comparison', name } as const;

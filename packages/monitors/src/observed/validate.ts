@@ -15,6 +15,7 @@ import type { LogOptions } from '../replicated-log/validate.js';
 import { serverList } from './monitor.js';
 import { type Attempt, askForOrder, checkInOrder, dependsOnOrder, failureText } from './orders.js';
 import { divergenceReport } from './report.js';
+import { placeholderVote } from './roster.js';
 import { type ObservedContext, openRun, type Run } from './run.js';
 import { assessSafety } from './safety.js';
 import type { ObservedSource } from './survey.js';
@@ -109,7 +110,9 @@ async function verdictOf(
   }
   const gap = run.streams.find(({ header }) => header.gap !== undefined)?.header.gap;
   const doubt =
-    (dependsOnOrder(failure) ? missingLines(run) : undefined) ?? placeholderVote(run) ?? attempt.doubt;
+    (dependsOnOrder(failure) ? missingLines(run) : undefined) ??
+    (run.survey && placeholderVote(run.survey.roster.candidates, run.survey.servers)) ??
+    attempt.doubt;
   const skipped = { leftOut: run.streams.flatMap(({ leftOut }) => leftOut), header: run.streams[0].header };
   const reason =
     (gap && gapText(gap)) ??
@@ -138,12 +141,4 @@ function serversWithoutFile({ survey, sources, constants }: Run): readonly strin
   const silent = constants.voters.filter((voter) => !survey.servers.has(voter));
   const isSplit = sources.length > 1 || survey.servers.size === 1;
   return isSplit && silent.length > survey.emptyFiles.length ? silent : [];
-}
-
-/** Libraries save "no vote" as one of these values. A real candidate would have logged its own vote. */
-function placeholderVote({ survey }: Run): string | undefined {
-  const name = ['0', '-1', 'null', 'nil'].find(
-    (id) => survey?.candidates.has(id) === true && !survey.servers.has(id),
-  );
-  return name && `But the candidate ${name} has no lines. If it stands for no vote, log "None" instead`;
 }

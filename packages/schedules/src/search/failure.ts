@@ -1,5 +1,11 @@
 import { conjunctText, noColours } from '@synod/state-space/text/internal';
-import { firstMismatch, mismatchText, shorten, type TraceReport } from '@synod/trace-validation/internal';
+import {
+  firstMismatch,
+  mismatchText,
+  ruleText,
+  shorten,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
 import { locationText } from '../run/location.js';
 import type { Run, StoryEntry } from '../run/run.js';
 import { errorText } from '../run/tasks.js';
@@ -53,12 +59,18 @@ function divergenceOf(run: Run, { divergence, matched, reason }: TraceReport): F
   if (found === undefined) return { run, story, kind: 'diverges', title: reason ?? 'diverges', details: [] };
   const { mismatch, prefix } = found;
   const { action = '', text } = mismatch.event;
+  const { rule, bound } = divergence ?? {};
+  const notes = bound === undefined ? [] : [bound];
+  if (rule !== undefined) {
+    const details = [mismatch.message, ...ruleText(rule, noColours), ...notes];
+    return { run, story, kind: rule.name, title: `${text} violates ${rule.name}`, details };
+  }
   const conjuncts = mismatch.conjuncts
     .slice(0, 4)
     .map((conjunct) => `false conjunct: ${conjunctText(conjunct)}`);
   const details = [
     ...(conjuncts.length > 0 ? conjuncts : mismatchText(mismatch, noColours)),
-    ...(divergence?.bound === undefined ? [] : [divergence.bound]),
+    ...notes,
     prefix.stateCount > 1 ? 'one possible state before that step:' : 'state before that step:',
     ...Object.entries(prefix.states[0] ?? {}).map(([name, value]) => `  ${name} = ${shorten(value, 200)}`),
   ];

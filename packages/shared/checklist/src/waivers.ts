@@ -213,6 +213,8 @@ export const waivers = {
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
   /** `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. */
   'no-specification': 'there is no specification; pass one before the scenario',
+  /** `assertSchedules`: The option `constants` lists no `Acceptor` or `Voters`. If a member never logs, a quorum that is too small can pass. */
+  'inferred-members': 'quorums are taken to be majorities of the logged members',
   /** `assertSchedules`: No schedule logged this action of the specification. */
   'not-logged': 'not logged in any schedule',
   /** `explore`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */

@@ -85,7 +85,7 @@ export function remediesText(report: TraceReport, colours: Colours): readonly st
   ];
 }
 
-function ruleText(
+export function ruleText(
   { name, requirement, evidence, safety, loggingHint }: RuleReport,
   colours: Colours,
 ): readonly string[] {

@@ -1,0 +1,114 @@
+// Checks a run of ObservedRaft synchronously. Its lines are in total order and none is missing, so nothing is merged.
+
+import { formatError } from '@synod/tla';
+import {
+  concludeTrace,
+  type MatchReport,
+  type Trace,
+  type TraceReport,
+  traceReportFields,
+} from '@synod/trace-validation/internal';
+import { singlePrefixDivergence } from '../divergence.js';
+import { EntryTable } from './entry-table.js';
+import { declaredConstants } from './header.js';
+import type { Failure } from './merge.js';
+import { type Monitor, serverList } from './monitor.js';
+import { failureText } from './orders.js';
+import { observedRaft } from './raft/specification.js';
+import { lineReport, ruleReport } from './report.js';
+import { configuredVoters, placeholderVote, Roster } from './roster.js';
+import { Situations } from './situations.js';
+import { type Step, stepReader } from './steps.js';
+import { uncheckedProperties } from './unchecked.js';
+
+export const raftActions: readonly string[] = Object.keys(observedRaft.signatures);
+
+const readStep = stepReader(observedRaft.name, observedRaft.signatures);
+
+function rosterOf(steps: readonly Step[], firstIndex: number): Roster {
+  const roster = new Roster(firstIndex);
+  for (const step of steps) roster.add(step);
+  return roster;
+}
+
+/** What a run shows of the servers that form its quorums. */
+export interface Members<Name> {
+  readonly names: readonly Name[];
+  /** Those that cannot be learners. Default: all. */
+  readonly voting?: readonly Name[];
+  /** Whether the run itself says that there are no others. */
+  readonly isComplete?: boolean;
+}
+
+/** @throws InputError for invalid input, or if the initial voters have to be declared */
+export function raftMembers({ header, events }: Trace): Members<string> {
+  const roster = rosterOf(events.map(readStep), declaredConstants(header).firstIndex);
+  const configured = configuredVoters(roster, undefined);
+  if (configured !== undefined) return { names: configured, isComplete: true };
+  const { replicas, candidates, electors } = roster;
+  return {
+    names: [...new Set([...replicas, ...candidates])],
+    voting: [...new Set([...electors, ...candidates])],
+  };
+}
+
+/**
+ * @param trace its header must list the voters
+ * @throws InputError for invalid input
+ */
+export function checkRaftRun(trace: Trace, files: readonly string[]): TraceReport {
+  const { voters = [], firstIndex, quorums } = declaredConstants(trace.header);
+  const steps = trace.events.map(readStep);
+  const [table, situations] = [new EntryTable(), new Situations()];
+  try {
+    const constants = { voters, firstIndex, quorums };
+    const monitor = observedRaft.createMonitor({ constants, table, situations, order: 'total' });
+    const failure = firstFailure(monitor, steps);
+    const skipped = failure === undefined ? monitor.skippedEntry?.() : undefined;
+    const report = concludeTrace({
+      ...traceReportFields(files, trace),
+      against: `voters ${serverList(voters)}`,
+      engine: 'window',
+      matched: failure?.line.index ?? steps.length,
+      warnings: [],
+      seconds: 0,
+      verdict: 'conforms',
+      ...(skipped && { verdict: 'could not tell', reason: formatError(skipped) }),
+      ...(failure && rejection(failure, rosterOf(steps, firstIndex))),
+    });
+    if (report.verdict !== 'conforms') return report;
+    const { committedCount } = monitor;
+    return { ...report, unchecked: uncheckedProperties({ committedCount, situations, isRealTime: true }) };
+  } finally {
+    table.close();
+  }
+}
+
+function firstFailure(monitor: Monitor, steps: readonly Step[]): Failure | undefined {
+  for (const [index, step] of steps.entries()) {
+    let violation = monitor.step(step, false);
+    if (violation?.status === 'deferred') violation = monitor.step(step, true);
+    if (violation === undefined) continue;
+    const line = { event: step.event, step, index };
+    return { server: undefined, line, rule: violation.rule, isFinal: true, ...violation.explain() };
+  }
+  return undefined;
+}
+
+function rejection(
+  failure: Failure,
+  { candidates, replicas }: Roster,
+): Pick<MatchReport, 'verdict' | 'reason' | 'divergence'> {
+  const doubt = placeholderVote(candidates, replicas);
+  if (doubt !== undefined) return { verdict: 'could not tell', reason: `${failureText(failure)}. ${doubt}.` };
+  const { line, message } = failure;
+  const next = {
+    event: lineReport(line, undefined),
+    kind: 'action',
+    message,
+    conjuncts: [],
+    possible: [],
+  } as const;
+  const rule = ruleReport(failure, observedRaft);
+  return { verdict: 'diverges', divergence: { ...singlePrefixDivergence(line.index, [next], []), rule } };
+}

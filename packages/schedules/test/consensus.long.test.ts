@@ -1,0 +1,130 @@
+import { join } from 'node:path';
+import { temporaryDir } from '@synod/testing';
+import { type TraceReport, validateTraces } from '@synod/validate';
+import { describe, expect, it } from 'vitest';
+import { assertSchedules, type Scenario, type ScheduleOptions } from '../src/index.js';
+import { type Line, protocols, raftRun } from './consensus-runs.js';
+import { outcome, silenceWarnings } from './steps.js';
+
+silenceWarnings();
+
+const anyOf =
+  (...runs: (readonly Line[])[]): Scenario =>
+  ({ choose, log }) => {
+    for (const line of runs[choose([...runs.keys()])] ?? []) log(...line);
+  };
+
+const five = ['n-1', 'n-2', 'n-3', 'n-4', 'n-5'];
+const [two, three] = [five.slice(0, 2), five.slice(0, 3)];
+
+const election =
+  (votesBeforeWrite: boolean): Scenario =>
+  ({ spawn, pause, log }) => {
+    let votedFor: string | undefined;
+    for (const candidate of ['s1', 's3'])
+      void spawn(candidate, async () => {
+        log('Vote', [candidate, candidate, 1]);
+        await pause(`request of ${candidate}`);
+        if (votedFor !== undefined) return;
+        if (votesBeforeWrite) votedFor = candidate;
+        await pause('write');
+        votedFor = candidate;
+        log('Vote', ['s2', candidate, 1]);
+      });
+  };
+
+it('finds a second vote, and passes the fix', async () => {
+  expect(await outcome(assertSchedules('ObservedRaft', election(false)))).toMatch(
+    /^diverges: .* violates OneVotePerTerm/,
+  );
+  expect(await outcome(assertSchedules('ObservedRaft', election(true)))).toBe('passed');
+});
+
+describe.each(protocols)('$name', ({ name, constant, run }) => {
+  const check = (runs: (readonly Line[])[], options?: ScheduleOptions) =>
+    outcome(assertSchedules(name, anyOf(...runs), options));
+  const constants = { [constant]: five };
+  const deny = ['inferred-members'] as const;
+
+  it('lists inferred members, and not declared ones', async () => {
+    expect(await check([run(two)], { deny })).toMatch(/^inconclusive.*"n-1", "n-2"/s);
+    expect(await check([run(three)], { deny, constants })).toBe('passed');
+    expect(await check([run(two)], { constants: { [constant]: new Set(five) } })).toMatch(/^diverges/);
+  });
+
+  it('passes schedules that each mention only some members', async () => {
+    expect(await check([run(three).slice(0, 1), run(three), run(five.slice(2)), []])).toBe('passed');
+    expect(await check([run([1, 2]), run([2, 3])])).toBe('passed');
+  });
+
+  it('does not pass a quorum that an earlier or later schedule shows to be too small', async () => {
+    expect(await check([run(two), run(five)])).toMatch(/^inconclusive.*Declare all members/s);
+    expect(await check([run(five), run(two)])).toMatch(/^inconclusive.*Declare all members/s);
+  });
+
+  it('replays a failure, and saves a trace on which validate fails too', async () => {
+    const runs = [run(five), [...run(three), ...run(three, 1, 'other')]];
+    const saveTrace = join(temporaryDir(), 'run.ndjson');
+    const message = await check(runs, { saveTrace });
+    const [{ divergence }] = (await validateTraces([saveTrace])).executions as [TraceReport];
+    const [title = ''] = message.split('\n');
+    expect(title).toContain(divergence?.first.text);
+    expect(title).toContain(divergence?.rule?.name ?? 'does not allow');
+    expect(await check(runs, { replay: /replay: '(.*?)'/.exec(message)?.[1] ?? '' })).toContain(title);
+  });
+
+  it('passes nothing that it does not understand', async () => {
+    const [action, params] = run(three)[0] as Line;
+    const lines: Line[] = [['Unknown'], [action, { unknown: 1 }], [action, params ?? {}, { unknown: 1 }]];
+    for (const line of lines)
+      expect(await check([run(three), [line, ...run(three)]])).toMatch(/^inconclusive/);
+    expect(await check([[]])).toMatch(/^inconclusive/);
+    expect(await check([run(three)], { constants: { Unknown: 1 } })).toMatch(/^inconclusive.*Unknown/s);
+    for (const options of [
+      { cfg: 'A.cfg' },
+      { maxStates: 5 },
+      { constants: { Quorum: 2 } },
+      { constants: { [constant]: () => {} } },
+    ])
+      expect(await check([run(three)], options)).toMatch(/^options/);
+  });
+});
+
+it('takes the voters from a Configure line, and asks for them if they change', async () => {
+  const check = (lines: Line[], constants = {}) =>
+    outcome(assertSchedules('ObservedRaft', anyOf(lines), { constants, deny: ['inferred-members'] }));
+  expect(await check([['Configure', ['n-1', 0, three, []]], ...raftRun(two)])).toBe('passed');
+  expect(await check([['Configure', ['n-1', 0, five, []]], ...raftRun(two)])).toMatch(/^diverges/);
+  const change: Line[] = [...raftRun(two), ['Store', ['n-1', 2, 1, 'c']], ['Configure', ['n-1', 2, two, []]]];
+  expect(await check(change)).toMatch(/^inconclusive.*in the options/s);
+  expect(await check(change, { Voters: three })).toBe('passed');
+});
+
+it('does not fail a run because of servers that may be learners', async () => {
+  const scenario = anyOf([
+    ...raftRun(two),
+    ...five.slice(2).map((server): Line => ['Store', [server, 1, 1, 'x']]),
+  ]);
+  expect(await outcome(assertSchedules('ObservedRaft', scenario))).toMatch(/^inconclusive/);
+  expect(await outcome(assertSchedules('ObservedRaft', scenario, { constants: { Voters: two } }))).toBe(
+    'passed',
+  );
+});
+
+it('lists a lack of evidence in every schedule, and any other waiver of one', async () => {
+  const { run } = protocols[1];
+  const waivers = async (...runs: (readonly Line[])[]) =>
+    (await assertSchedules('ObservedPaxos', anyOf(...runs))).unchecked.map(({ waiver }) => waiver);
+  const undecided = run(two).slice(0, -1);
+  expect(await waivers(undecided, undecided.slice(0, 2))).toContain('nothing-to-check');
+  expect(await waivers(undecided, run(two), undecided.slice(0, 2))).not.toContain('nothing-to-check');
+  const late: Line[] = [...run(two, 2), ['Accept', ['n-3', [2, 'p'], 'x']], ['Promise', ['n-3', [1, 'p']]]];
+  expect(await waivers(run(two), late, run(three))).toContain('vote-is-no-promise');
+});
+
+it('allows a retransmission in Paxos only on request', async () => {
+  const lines = protocols[0].run(three);
+  const scenario = anyOf(lines, lines.toSpliced(1, 0, lines[1] as Line));
+  expect(await outcome(assertSchedules('Paxos', scenario))).toMatch(/^diverges/);
+  expect(await outcome(assertSchedules('Paxos', scenario, { repeatable: ['Phase1b'] }))).toBe('passed');
+});
