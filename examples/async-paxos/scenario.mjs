@@ -1,52 +1,46 @@
-function createAcceptor(name, log) {
-  let promised = -1;
-  let vote;
-  return {
-    name,
-    prepare(ballot) {
-      if (ballot <= promised) throw new Error('preempted');
-      promised = ballot;
-      log('Phase1b', { a: name }, { maxBal: { [name]: ballot } });
-      return vote;
-    },
-    accept(ballot, value) {
-      if (ballot < promised) throw new Error('preempted');
-      promised = ballot;
-      vote = { ballot, value };
-      log('Phase2b', { a: name }, { maxVBal: { [name]: ballot } });
-    },
-  };
+import assert from 'node:assert/strict';
+import { createNetwork } from './network.mjs';
+
+export const acceptors = ['a1', 'a2', 'a3'];
+const proposers = ['p0', 'p1'];
+
+/** Each step of Paxos.tla sends a message, so the code under test needs no logging. */
+function logStep(log, a, to, { type, ballot: b, value: v }) {
+  // A broadcast is one step.
+  if (type === 'prepare' && to === acceptors[0]) log('Phase1a', { b });
+  if (type === 'accept' && to === acceptors[0]) log('Phase2a', { b, v });
+  if (type === 'promise') log('Phase1b', { a }, { maxBal: { [a]: b } });
+  if (type === 'accepted') log('Phase2b', { a }, { maxVBal: { [a]: b }, maxVal: { [a]: v } });
 }
 
-/** `deliver` resolves when a request arrives, and rejects if it is lost. */
-function createNetwork(acceptors, log, deliver) {
-  const broadcast = (method, ...args) =>
-    acceptors.map(async (acceptor) => {
-      await deliver(`${method} at ${acceptor.name}`);
-      return acceptor[method](...args);
+/** Two proposers compete, and one node restarts at any point. */
+export function scenario({ createAcceptor, createProposer }) {
+  return ({ spawn, pause, choose, log }) => {
+    const network = createNetwork(
+      { pause, choose },
+      {
+        describe: ({ type, ballot }) => `${type} ${ballot}`,
+        onSend: (from, to, message) => logStep(log, from, to, message),
+      },
+    );
+    const decided = new Set();
+
+    async function propose(name, value) {
+      const { node, crashed } = network.start(name, (io) =>
+        createProposer(io, { name, proposers, acceptors }),
+      );
+      const chosen = await Promise.race([node.propose(value), crashed]);
+      if (chosen !== undefined) decided.add(chosen);
+      assert.ok(decided.size <= 1, 'two values were decided');
+    }
+
+    for (const name of acceptors) network.start(name, createAcceptor);
+    spawn('p0', () => propose('p0', 'v1'));
+    spawn('p1', () => propose('p1', 'v2'));
+    spawn('restart', async () => {
+      const name = choose([...acceptors, 'p0']);
+      if (name === 'p0') await propose(name, 'v3');
+      else network.start(name, createAcceptor);
     });
-  return {
-    prepare(b) {
-      log('Phase1a', { b });
-      return broadcast('prepare', b);
-    },
-    accept(b, v) {
-      log('Phase2a', { b, v });
-      return broadcast('accept', b, v);
-    },
   };
 }
-
-/** Two ballots fail and leave one vote each. The requests of a third arrive in any order. */
-export const scenario =
-  (propose) =>
-  async ({ pause, log }) => {
-    const acceptors = ['a1', 'a2', 'a3'].map((name) => createAcceptor(name, log));
-    const failBallot = (ballot, value, delivered) => {
-      const deliver = (request) => delivered.includes(request) || Promise.reject(new Error('lost'));
-      return propose(createNetwork(acceptors, log, deliver), ballot, value).catch(() => undefined);
-    };
-    await failBallot(0, 'v1', ['prepare at a1', 'prepare at a2', 'accept at a1']);
-    await failBallot(1, 'v2', ['prepare at a2', 'prepare at a3', 'accept at a2']);
-    await propose(createNetwork(acceptors, log, pause), 2, 'v1');
-  };

@@ -1,28 +1,38 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { assertSchedules } from '../src/index.js';
-import { outcome } from './steps.js';
+import { outcome, silenceWarnings } from './steps.js';
 
-const example = new URL('../../../examples/async-paxos/', import.meta.url);
-const read = (name: string): string => readFileSync(new URL(name, example), 'utf8');
+silenceWarnings();
 
-async function check(source: string): ReturnType<typeof assertSchedules> {
-  const file = join(temporaryDir(), 'proposer.mjs');
-  writeFileSync(file, source);
-  const { propose } = await import(file);
-  const { scenario } = await import(new URL('scenario.mjs', example).href);
-  return assertSchedules(new URL('../../specs/Paxos.tla', example), scenario(propose), {
-    cfg: new URL('Paxos.cfg', example),
+const load = (name: string) =>
+  import(new URL(`../../../examples/async-paxos/${name}.mjs`, import.meta.url).href);
+const [paxos, { acceptors, scenario }, { bugs, withBug }] = await Promise.all([
+  load('paxos'),
+  load('scenario'),
+  load('bugs'),
+]);
+const declared = { constants: { Acceptor: acceptors } };
+
+/** These need thousands of schedules, so they are left to `npm run trials`. */
+const deepBugs = ['reply-before-save', 'ballot-reused', 'last-vote-wins'];
+
+it.each([declared, {}])('passes examples/async-paxos with %j', async (options) => {
+  const { coverage } = await assertSchedules('Paxos', scenario(paxos), {
+    ...options,
+    seed: 1,
+    maxSchedules: 2000,
   });
-}
+  expect(coverage.missedActions).toEqual([]);
+});
 
-it('passes the proposer of examples/async-paxos, and finds the bug in its README', async () => {
-  const readme = read('README.md');
-  const { schedules } = await check(read('proposer.mjs'));
-  expect(readme).toContain(`all ${schedules} schedules`);
-  const [, before = '', after = ''] = /^```diff\n-(.*)\n\+(.*)$/m.exec(readme) ?? [];
-  const [, story] = /^```text\n(.*?)^```/ms.exec(readme) ?? [];
-  expect(await outcome(check(read('proposer.mjs').replace(before, after)))).toContain(story);
+it.each(Object.keys(bugs).filter((bug) => !deepBugs.includes(bug)))(
+  'finds %s, without constants',
+  async (bug) => {
+    const result = assertSchedules('Paxos', scenario(await withBug(bug)), { seed: 1, maxSchedules: 20_000 });
+    expect(await outcome(result)).toMatch(/^diverges: Paxos: the specification does not allow Phase/);
+  },
+);
+
+it.each(deepBugs)('can seed %s', async (bug) => {
+  expect(await withBug(bug)).toHaveProperty('createProposer');
 });
