@@ -51,6 +51,7 @@ const testCommands = (seed) => [
   ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all mutants/test/course.long'],
   ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
   ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
+  ['async Paxos', `node tools/dev/bench/dist/schedules/paxos-main.js --first-seed ${seed}`],
   ['protocol mutants', `${synod} mutants --protocol`],
   [
     'compiler vs. TLC',
