@@ -8,7 +8,9 @@ export interface Suspect {
   readonly stack: Error;
 }
 
-const loaderFiles = /^node:internal\/modules\/esm\/|[/\\]node_modules[/\\](?:vite|vitest|vite-node)[/\\]/;
+const importText =
+  'import() does real work each time under a loader such as tsx or vitest. If the code keeps the module, call it once before the search. Otherwise let Node load the importing file (in vitest, with server.deps.external)';
+const loaderFiles = /^node:internal\/modules\/esm\//;
 
 /** Finds the work that escapes one run, from the asynchronous resources that Node creates during it. */
 export class ResourceTracker {
@@ -95,6 +97,8 @@ export function wasSynchronous({ type, resource }: Omit<Suspect, 'stack'>): bool
 function describe({ type, stack }: Suspect): string {
   const location = locationText(stack);
   if (isImport(stack)) return realWorkText(type, stack);
+  if (type === 'PROMISE' && location === '')
+    return `the code waits for a promise from outside the schedule. Await it first. ${importText}`;
   if (type === 'PROMISE')
     return `the code${location} waits for a promise from outside the schedule. Create it in the scenario, or await it first`;
   if (type === 'Timeout' || type === 'Immediate')
@@ -103,12 +107,11 @@ function describe({ type, stack }: Suspect): string {
 }
 
 export function realWorkText(name: string, stack: Error): string {
-  if (isImport(stack))
-    return `import()${locationText(stack)} does real work in every run, as it does under a loader such as tsx or vitest. Let Node itself load the importing file, or wrap the call that imports in perform()`;
+  if (isImport(stack)) return importText;
   return `real I/O or background work (${name}) was started${locationText(stack)}. Mock it with pause(), wrap it in perform(), or do it once before the search`;
 }
 
-/** Whether the innermost frame, apart from Node's I/O and this package, is that of a module loader. */
+/** Whether the innermost frame, apart from Node's I/O and this package, is that of Node's loader. */
 export function isImport(stack: Error): boolean {
   const isLoader = (file: string): boolean => loaderFiles.test(file);
   return isLoader(framesOf(stack).find(({ file }) => isLoader(file) || isAbsolute(file))?.file ?? '');

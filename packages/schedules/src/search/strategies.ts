@@ -68,21 +68,36 @@ const delays: Strategy = (random, length) => {
   };
 };
 
+/** Relative to the ordinary value. */
+const faultWeights = [0.01, 0.1, 0.5, 3];
 const mixture = [uniform, partialOrderSampling, pct, pct, delays, delays, delays, delays];
 
-/** Swarm testing: each schedule draws how often each kind of choice leaves its ordinary value. */
+/**
+ * Swarm testing: each schedule draws the weight of each value of each `choose`. So some have no loss and many duplicates,
+ * and others the reverse.
+ */
 function faults(random: Random, isUniform: boolean): (branch: Branch) => number {
-  const overlapRate = isUniform ? 0.25 : oneOf(random, [0, 0.02, 0.1, 0.25]);
-  const rates = new Map<string, number>();
-  const rateOf = (branch: Branch): number => {
-    if (branch.kind === 'overlap') return overlapRate;
-    if (isUniform) return 1;
+  const overlapRate = isUniform ? 0.25 : oneOf(random, [0, 0, 0.02, 0.25]);
+  const weights = new Map<string, readonly number[]>();
+  return (branch) => {
+    const { kind, count } = branch;
+    if (kind === 'overlap') return random() < overlapRate ? below(random, count) : 0;
+    if (isUniform) return below(random, count);
     // The options stand for the call site, which would be slow to find.
-    const first =
-      branch.kind === 'value' && Object(branch.first) !== branch.first ? branch.first : branch.kind;
-    return getOrCreate(rates, `${branch.count} ${String(first)}`, () => oneOf(random, [0.05, 0.3, 1]));
+    const first = kind === 'value' && Object(branch.first) !== branch.first ? branch.first : kind;
+    const drawn = getOrCreate(weights, `${count} ${String(first)}`, () =>
+      Array.from({ length: count }, (_, option) => (option === 0 ? 1 : oneOf(random, faultWeights))),
+    );
+    return weighted(random, drawn);
   };
-  return (branch) => (random() < rateOf(branch) ? below(random, branch.count) : 0);
+}
+
+function weighted(random: Random, weights: readonly number[]): number {
+  let rest = random() * weights.reduce((a, b) => a + b);
+  return Math.max(
+    0,
+    weights.findIndex((weight) => (rest -= weight) < 0),
+  );
 }
 
 /** Draws the strategy of one schedule. */
