@@ -29,6 +29,9 @@ const root = 'ObservedPaxosTrace';
 /** The number of steps after which their states are dropped. Most runs are shorter, and never need a second engine. */
 const maxSteps = isStressTest ? 2 : 2000;
 
+/** A compiled model keeps every value that it has seen, so it is replaced after this many runs. */
+const maxRuns = 5000;
+
 /** A line that the module does not allow. */
 export interface Violation {
   readonly line: Line;
@@ -58,7 +61,10 @@ export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache)
   const { modules } = await openModule(file, undefined, undefined, cache);
   const config = parseConfig(await readText(cfg), cfg);
   const models = new Map<string, OpenedEngine>();
+  let runs = 0;
   return (settings) => {
+    runs += 1;
+    if (runs % maxRuns === 0) models.clear();
     const constants = moduleConstants(settings);
     const compile = (): OpenedEngine =>
       compiledEngine(openedModule(root, modules, { ...config, constants }), file, true);
