@@ -172,8 +172,6 @@ export class ConsensusValidator implements Validator {
 
 /** A lack of evidence stays listed only while every run has it. Any other waiver stays for good. */
 function mergeUnchecked(earlier: readonly Unchecked[], latest: readonly Unchecked[]): readonly Unchecked[] {
-  const isLack = ({ waiver }: Unchecked): boolean =>
-    waiver === 'nothing-to-check' || waiver === 'not-recorded';
   const kept = earlier.flatMap((check) => {
     if (!isLack(check)) return check;
     const again = latest.find((other) => other.name === check.name && isLack(other));
@@ -183,4 +181,8 @@ function mergeUnchecked(earlier: readonly Unchecked[], latest: readonly Unchecke
   const isNew = ({ name, waiver }: Unchecked): boolean =>
     !kept.some((other) => other.name === name && other.waiver === waiver);
   return [...kept, ...latest.filter((check) => !isLack(check) && isNew(check))];
+}
+
+function isLack({ waiver }: Unchecked): boolean {
+  return waiver === 'nothing-to-check' || waiver === 'not-recorded';
 }

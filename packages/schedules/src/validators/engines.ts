@@ -11,7 +11,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/trace-validation/internal';
-import { checkPaxosRun, loadObservedPaxos, paxosAcceptors, paxosSignatures } from '@synod/validate/internal';
+import { checkRun, loadObservedPaxos, paxosAcceptors, signatures } from '@synod/validate/internal';
 
 /** Its functions throw an InputError for invalid input. */
 export interface Engine {
@@ -46,10 +46,10 @@ async function openObservedPaxos(): Promise<Engine> {
   const createMatcher = await observedPaxos;
   return {
     constant: 'Acceptor',
-    actions: Object.keys(paxosSignatures),
+    actions: Object.keys(signatures),
     rawParameters: true,
     membersOf: ({ events }) => ({ names: paxosAcceptors(events) }),
-    check: (trace) => checkPaxosRun({ trace, logs: [files] }, { createMatcher, search: {}, strict: true }),
+    check: (trace) => checkRun({ trace, logs: [files] }, { createMatcher, search: {}, strict: true }),
   };
 }
 

@@ -57,9 +57,9 @@ async function run(
   const original = { setTimeout, clearTimeout };
   let lastTimer: Promise<unknown> = Promise.resolve();
   Object.assign(globalThis, {
-    setTimeout(callback: () => void) {
+    setTimeout(fire: () => void) {
       const timer = { isActive: true };
-      lastTimer = lastTimer.then(() => timer.isActive && spawn('timer', () => timer.isActive && callback()));
+      lastTimer = lastTimer.then(() => timer.isActive && spawn('timer', () => timer.isActive && fire()));
       return timer;
     },
     clearTimeout: (timer: { isActive: boolean }) => void (timer.isActive = false),
