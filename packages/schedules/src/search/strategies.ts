@@ -9,7 +9,7 @@ export type Random = () => number;
 /** @param length the expected number of turns */
 type Strategy = (random: Random, length: number) => (jobs: readonly Job[], turn: number) => number;
 
-export function oneOf<Value>(random: Random, values: readonly Value[]): Value {
+function oneOf<Value>(random: Random, values: readonly Value[]): Value {
   return values[below(random, values.length)] as Value;
 }
 

@@ -5,7 +5,7 @@ import { isExpectedSkip } from './expected-skips.js';
 const slowestCount = 10;
 
 /**
- * Ends a run with the time of each area, the slowest files and the line `N passed, N failed`.
+ * Ends a run with the time of each area, the slowest files, the failed tests and the line `N passed, N failed`.
  *
  * `.ci/run` sets `SYNOD_CI_MISSING` to the prerequisites that it was allowed to run without, usually none. If the
  * variable is set, an unexpected skip fails the run.
@@ -23,6 +23,7 @@ export default class SummaryReporter implements Reporter {
       ...section('Long tests by area, summed over the workers:', areaTimes(modules)),
       ...section('Slowest files:', slowestFiles(modules)),
       ...section('Unexpected skips (see tools/dev/setup/vitest/expected-skips.ts):', unexpected),
+      ...section('Failed:', failedTests(modules)),
       `${count('passed')} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
     ];
     // Print on exit, so that this follows the summaries of the other reporters.
@@ -55,6 +56,16 @@ function slowestFiles(modules: readonly TestModule[]): readonly string[] {
     .toSorted((a, b) => secondsOf(b) - secondsOf(a))
     .slice(0, slowestCount)
     .map((module) => `${secondsOf(module).toFixed(1).padStart(5)} s  ${module.relativeModuleId}`);
+}
+
+/** A CI system may show only the end of the output. */
+function failedTests(modules: readonly TestModule[]): readonly string[] {
+  return modules.flatMap(({ children, relativeModuleId: file }) =>
+    [...children.allTests('failed')].map(
+      (test) =>
+        `${file} > ${test.fullName}: ${test.result().errors?.[0]?.message.split('\n', 1)[0]?.slice(0, 300)}`,
+    ),
+  );
 }
 
 function unexpectedSkips(
