@@ -52,6 +52,7 @@ const testCommands = (seed) => [
   ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
   ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
   ['async Paxos', `node tools/dev/bench/dist/schedules/paxos-main.js --first-seed ${seed}`],
+  ['async Raft', `node tools/dev/bench/dist/schedules/raft-main.js --seed ${seed}`],
   ['protocol mutants', `${synod} mutants --protocol`],
   [
     'compiler vs. TLC',

@@ -10,7 +10,7 @@ export class Network {
   isolated: string | undefined;
   snapshotsSent = 0;
   private readonly stalledUntil = new Map<string, number>();
-  private readonly messages = new Subject<{ readonly to: string; readonly json: string }>();
+  protected readonly messages = new Subject<{ readonly to: string; readonly json: string }>();
   private readonly joins = new Subject<[unknown, () => void]>();
 
   /** Holds back the messages that a server sends. */

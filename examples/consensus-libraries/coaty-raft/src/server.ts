@@ -12,6 +12,7 @@ export interface Cluster {
   readonly network: Network;
   readonly configuration: RaftConfiguration;
   readonly writeLine: (line: string) => void;
+  readonly beforeWrite?: (id: string, key: string) => Promise<void>;
 }
 
 class CommandList implements RaftStateMachine {
@@ -75,7 +76,11 @@ export class Server extends TracedController {
 
   protected override getRaftPersistencyImplementation(): RaftPersistency {
     return {
-      persistData: async (data: unknown, key: string) => void this.disk.set(key, JSON.stringify(data)),
+      persistData: async (data: unknown, key: string) => {
+        const json = JSON.stringify(data);
+        if (this.cluster.beforeWrite !== undefined) await this.cluster.beforeWrite(this.id, key);
+        this.disk.set(key, json);
+      },
       getPersistedData: async (key: string): Promise<unknown> => JSON.parse(this.disk.get(key) ?? 'null'),
       close: () => Promise.resolve(),
     };
