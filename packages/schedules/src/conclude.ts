@@ -38,7 +38,8 @@ function waiveUnexplored(
   { replay, maxLatenessMs }: ScheduleOptions,
 ): void {
   const { setup, validator, unfinishedStalls } = search;
-  const { clockRead, randomDraw, timerBound, lateTimers, retainsState, caughtFailure } = setup.doubts;
+  const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailure } =
+    setup.doubts;
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
   if (replay !== undefined) skip('the other schedules', 'not-reproduced');
@@ -53,7 +54,8 @@ function waiveUnexplored(
   if (caughtFailure !== undefined) skip(`the failure of ${caughtFailure}`, 'caught-failure');
   if (clockRead !== undefined)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
-  if (randomDraw !== undefined) skip(`the other random values${locationText(randomDraw)}`, 'random-values');
+  for (const draw of [randomDraw, cryptoDraw])
+    if (draw !== undefined) skip(`the other random values${locationText(draw)}`, 'random-values');
   if (timerBound !== undefined)
     skip(
       'the later timers',

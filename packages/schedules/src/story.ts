@@ -5,8 +5,8 @@ import type { Run, StoryEntry } from './run/run.js';
 import type { Failure } from './search/failure.js';
 import { tokenOf } from './search/token.js';
 
-/** A longer story is shown without its middle. */
-const maxLines = 60;
+/** A longer story is shown without its ordinary choices, and then without the part after its start. */
+const [maxLines, startLines] = [100, 10];
 
 export function failureText({ title, story, details, run }: Failure): string {
   return [title, storyText(story), details.join('\n'), replayText(run)].filter(Boolean).join('\n\n');
@@ -26,6 +26,7 @@ function storyText(story: readonly StoryEntry[]): string {
   let steps = 0;
   let repeated = { label: '', count: 0, line: -1 };
   for (const [index, entry] of story.entries()) {
+    if ('chosen' in entry && entry.isOrdinary && story.length > maxLines / 2) continue;
     if ('job' in entry) {
       const { label, isTimer } = entry.job;
       if (isTimer && label === repeated.label && repeated.line === lines.length - 1) repeated.count += 1;
@@ -41,7 +42,7 @@ function storyText(story: readonly StoryEntry[]): string {
       lines.push(`       ${eventText(entry)}`);
   }
   const excess = lines.length - maxLines;
-  if (excess > 1) lines.splice(maxLines / 2, excess, `     (${excess} more lines)`);
+  if (excess > 1) lines.splice(startLines, excess, `     (${excess} more lines)`);
   return lines.length === 0 ? '' : ['schedule:', ...lines].join('\n');
 }
 

@@ -128,6 +128,14 @@ describe('crypto', () => {
     expect([...values]).toEqual([expect.stringMatching(format), expect.stringMatching(format)]);
   });
 
+  it('compares and replays schedules without the UUIDs that it cannot seed', async () => {
+    const scenario: Scenario = async ({ perform, pause }) =>
+      pause(await perform('insert', () => randomUUID()));
+    expect(await outcome(check(scenario))).toBe('passed');
+    const text = await outcome(check(async (context) => assert.ok(await scenario(context), 'planted')));
+    expect((await check(scenario, { replay: /replay: '(.*)'/.exec(text)?.[1] })).mode).toBe('replay');
+  });
+
   it('keeps a mock', async () => {
     vi.spyOn(crypto, 'randomUUID').mockReturnValue('a-b-c-d-e');
     expect(await orders((mark) => mark(crypto.randomUUID()))).toEqual(['a-b-c-d-e']);

@@ -31,7 +31,7 @@ const originals = [crypto, crypto.webcrypto].flatMap((owner) =>
 export function replaceRandomness(): void {
   const isMocked = !String(Math.random).includes('[native code]');
   replace(Math, ['random'], (sandbox, _, callOriginal) => {
-    noteDraw(sandbox);
+    sandbox.doubts.randomDraw ??= captureStack();
     return isMocked ? callOriginal() : sandbox.random();
   });
   for (const { owner, name, original } of originals) {
@@ -70,7 +70,7 @@ function scheduleWebCrypto(): void {
 }
 
 function noteDraw({ doubts }: Sandbox): void {
-  doubts.randomDraw ??= captureStack();
+  doubts.cryptoDraw ??= captureStack();
 }
 
 function seedBuffer(

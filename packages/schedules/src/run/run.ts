@@ -14,7 +14,7 @@ import type { Steps, Turns } from './turns.js';
 
 export type StoryEntry =
   | { readonly job: Job; readonly microtasks: number | undefined }
-  | { readonly chosen: unknown }
+  | { readonly chosen: unknown; readonly isOrdinary: boolean }
   | LoggedEvent;
 
 /** What the runs of a search share. */
@@ -165,7 +165,7 @@ export class Run {
     const nameOf = (option: number): string =>
       option === 0 ? '' : `${step}: choice ${ordinal} is ${option}`;
     const chosen = values[this.#decide({ kind: 'value', count: values.length, first: values[0], nameOf })];
-    this.story.push({ chosen });
+    this.story.push({ chosen, isOrdinary: chosen === values[0] });
     return chosen as Value;
   }
 

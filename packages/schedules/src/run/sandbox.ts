@@ -17,7 +17,8 @@ export interface Doubts {
   lateTimers?: string;
   /** The first failure of a task that the scenario caught. */
   caughtFailure?: string | undefined;
-  /** Where it first drew a random value. */
+  /** Where it first called a random function of `crypto`, and `Math.random`. */
+  cryptoDraw?: Error;
   randomDraw?: Error;
   /** The bound that kept a timer from firing. */
   timerBound?: 'maxRepeats' | 'maxTurns';
@@ -29,6 +30,11 @@ export interface Doubts {
 
 /** A busy wait would never end, because time passes only between turns. */
 const maxClockReads = 100_000;
+
+/** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */
+export function withoutUuids(text: string): string {
+  return text.replaceAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi, 'UUID');
+}
 
 /** The surroundings of the program during one run. The replaced globals act on the active sandbox. */
 export class Sandbox {
@@ -90,8 +96,8 @@ export class Sandbox {
     }
     const expected = this.#expected[this.history.length] ?? entry;
     this.history.push(entry);
-    if (entry !== expected)
-      this.doubts.escape ??= `a rerun behaved differently: expected ${expected}, got ${entry}${locationText(captureStack())}. Create all state in the scenario, and use choose() for random decisions`;
+    if (entry !== expected && withoutUuids(entry) !== withoutUuids(expected))
+      this.doubts.escape ??= `a rerun behaved differently: expected ${expected}, got ${entry}${locationText(captureStack())}. Create all state in the scenario, use choose() for random decisions, and keep IDs from counters or nanoid out of labels and events`;
     return true;
   }
 

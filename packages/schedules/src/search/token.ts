@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { rejectOptions } from '@synod/tla/internal';
 import type { Plan } from '../run/plan.js';
 import type { Run } from '../run/run.js';
+import { withoutUuids } from '../run/sandbox.js';
 
 const legacyFormat = /^[\da-f]{6}((?:-\d+)*)$/;
 const format = /^[\da-f]{6}\.([er])(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
@@ -10,9 +11,13 @@ const format = /^[\da-f]{6}\.([er])(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(
 /** The checksum covers the steps, so that a token is not mistaken for a schedule of other code. */
 export function tokenOf({ decisions, story, plan }: Run): string {
   const labels = story.flatMap((entry) => ('job' in entry ? [entry.job.label, entry.microtasks] : []));
-  const checksum = createHash('sha256').update(JSON.stringify(labels)).digest('hex').slice(0, 6);
-  const options = withoutLastZeros(decisions.map(({ option }) => option));
   const { isLegacy, isRandom, foreground, awaitsTicks } = plan.rules;
+  const steps = JSON.stringify(labels);
+  const checksum = createHash('sha256')
+    .update(isLegacy === true ? steps : withoutUuids(steps))
+    .digest('hex')
+    .slice(0, 6);
+  const options = withoutLastZeros(decisions.map(({ option }) => option));
   if (isLegacy === true) return [checksum, ...options].join('-');
   const stalls = foreground === undefined ? '' : [awaitsTicks === true ? 'w' : 's', ...foreground].join('-');
   const rules = (isRandom === true ? 'r' : 'e') + stalls;
