@@ -38,7 +38,7 @@ function waiveUnexplored(
   { replay, maxLatenessMs }: ScheduleOptions,
 ): void {
   const { setup, validator, unfinishedStalls } = search;
-  const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailure } =
+  const { clockRead, randomDraw, cryptoDraw, timerBound, lateTimers, retainsState, caughtFailures } =
     setup.doubts;
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
@@ -51,7 +51,8 @@ function waiveUnexplored(
       'each was spawned after the last had finished. Await them together',
     );
   else if (!search.hasDecided && !validator.needsEvents) skip('the races', 'no-concurrency');
-  if (caughtFailure !== undefined) skip(`the failure of ${caughtFailure}`, 'caught-failure');
+  if (search.endsEarly && !validator.needsEvents) skip('the final state', 'unawaited-tasks');
+  for (const failure of caughtFailures?.values() ?? []) skip(`the failure of ${failure}`, 'caught-failure');
   if (clockRead !== undefined)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
   for (const draw of [randomDraw, cryptoDraw])

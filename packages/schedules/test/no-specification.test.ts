@@ -39,7 +39,10 @@ it('reports a hang', async () => {
 });
 
 it('lists logged steps as unchecked', async () => {
-  expect((await assertSchedules(withdrawals(5))).unchecked).toMatchObject([{ waiver: 'no-specification' }]);
+  expect((await assertSchedules(withdrawals(5))).unchecked).toMatchObject([
+    { waiver: 'unawaited-tasks' },
+    { waiver: 'no-specification' },
+  ]);
   expect(await outcome(assertSchedules(withdrawals(5), { deny: ['all'] }))).toMatch(/^inconclusive/);
 });
 

@@ -136,6 +136,19 @@ describe('crypto', () => {
     expect((await check(scenario, { replay: /replay: '(.*)'/.exec(text)?.[1] })).mode).toBe('replay');
   });
 
+  it('gives new values to a scenario that needs them, and still finds its failure', async () => {
+    const dir = temporaryDir();
+    const scenario =
+      (last: string): Scenario =>
+      ({ choose, log }) => {
+        writeFileSync(join(dir, randomUUID()), '', { flag: 'wx' });
+        log(choose(['Ok', last]));
+      };
+    for (const options of [{}, { seed: 1, maxSchedules: 20 }])
+      expect(await outcome(check(scenario('Ok'), options))).toBe('passed');
+    expect(await outcome(check(scenario('Bad')))).toMatch(/^diverges: .*allow Bad/);
+  });
+
   it('keeps a mock', async () => {
     vi.spyOn(crypto, 'randomUUID').mockReturnValue('a-b-c-d-e');
     expect(await orders((mark) => mark(crypto.randomUUID()))).toEqual(['a-b-c-d-e']);

@@ -36,9 +36,9 @@ it.each<[string, Scenario]>([
   ['nobody awaits it', ({ spawn }) => void spawn('a', fail)],
   ['the scenario awaits it', ({ spawn }) => spawn('a', fail)],
   ['only its result is used', ({ spawn }) => void spawn('a', fail).then(String)],
-  ['it has lost a race', ({ spawn }) => Promise.race([spawn('a', fail), 'first'])],
+  ['it has lost a race', ({ spawn }) => Promise.race([spawn('a', fail), Promise.resolve()])],
   ['it is a caught assertion', ({ spawn }) => Promise.allSettled([spawn('a', () => assert.fail())])],
-  ['it is a caught expectation', ({ spawn }) => spawn('a', () => expect(1).toBe(2)).catch(String)],
+  ['it is a caught expectation', ({ spawn }) => Promise.allSettled([spawn('a', () => expect(1).toBe(2))])],
 ])('the failure of a task fails the run if %s', async (_, scenario) => {
   expect(await outcome(assertSchedules(scenario))).toMatch(/^diverges: .*task "a" failed/);
 });
@@ -46,10 +46,29 @@ it.each<[string, Scenario]>([
 it.each<[string, Scenario]>([
   ['allSettled', ({ spawn }) => Promise.allSettled([spawn('a', fail)])],
   ['assert.rejects', ({ spawn }) => assert.rejects(spawn('a', fail))],
-  ['a race that it wins', ({ spawn }) => Promise.race([spawn('a', fail)]).catch(String)],
+  ['Promise.any', ({ spawn }) => Promise.any([spawn('a', fail), spawn('b', String)])],
+  [
+    'a handler beside a lost race',
+    ({ spawn }) => {
+      const task = spawn('a', fail);
+      return Promise.all([Promise.race([task, Promise.resolve()]), assert.rejects(task)]);
+    },
+  ],
+  ['a race that it wins', ({ spawn }) => Promise.race([spawn('a', fail), new Promise(String)]).catch(String)],
 ])('a failure that is caught by %s is listed', async (_, scenario) => {
   const { unchecked } = await assertSchedules(scenario);
   expect(unchecked).toMatchObject([{ waiver: 'caught-failure', name: expect.stringContaining('planted') }]);
+});
+
+it('does not let an expected failure hide another', async () => {
+  const scenario: Scenario = ({ spawn }) =>
+    Promise.allSettled([spawn('a', fail), spawn('b', () => JSON.parse(''))]);
+  expect(waiversOf(await assertSchedules(scenario))).toEqual(['caught-failure', 'caught-failure']);
+});
+
+it('lists a scenario that does not await its tasks', async () => {
+  const report = await assertSchedules(({ spawn }) => ['a', 'b'].map((name) => spawn(name, String)));
+  expect(waiversOf(report)).toEqual(['unawaited-tasks']);
 });
 
 it('lists a scenario in which nothing can race', async () => {

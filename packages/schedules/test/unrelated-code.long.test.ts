@@ -34,8 +34,8 @@ function programOf(chains: readonly (readonly number[])[], added: readonly Noise
     let isDone = false;
     const run = async (delays: readonly number[], name: number): Promise<void> => {
       for (const [index, delay] of delays.entries()) {
-        const { kind, period = 0, position = 0 } = added[name] ?? {};
-        if (kind !== undefined && position % delays.length === index) void noises[kind](period, () => isDone);
+        const own = added.at(name);
+        if (own && own.position % delays.length === index) void noises[own.kind](own.period, () => isDone);
         await (delay === 0 ? pause('io') : sleep(delay));
         mark(`${name}`);
       }

@@ -8,9 +8,9 @@ import { assertEquivalent } from '../../../packages/checker/conformance/src/asse
 import { toCover } from '../../../packages/checker/conformance/src/vitest/to-cover.js';
 import { toConformTo } from '../../../packages/checker/conformance/src/vitest/trace-matchers.js';
 import { assertConforms } from '../../../packages/checker/model-testing/src/drive/assert-conforms.js';
-import { assertSchedules } from '../../../packages/schedules/src/index.js';
 import { openSpecification } from '../../../packages/checker/state-space/src/model/open-specification.js';
 import { checkTranscription } from '../../../packages/checker/tlc-comparison/src/transcription/check.js';
+import { assertSchedules } from '../../../packages/schedules/src/index.js';
 import { findCounterexample } from '../../page/src/worker/find-counterexample.js';
 import { runAction } from './docs/workflow.js';
 import { main, root, synod, withFolder } from './synod.js';

@@ -13,9 +13,6 @@ import { type Budget, linearize, type PlacedOperation, type StuckResult } from '
 import type { OperationSpan } from './search/schedule.js';
 import { exactKey } from './values.js';
 
-/** Saved, so that the time limit stays real under a virtual clock, such as that of `assertSchedules`. */
-const now = Date.now.bind(Date);
-
 /** Resource limits of a check. If one is reached, the verdict is `unknown`. */
 export interface Limits {
   /**
@@ -233,16 +230,19 @@ function withKeyInArguments(operation: Operation, model: Model): Operation {
 }
 
 function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): TimedBudget {
-  const deadline = now() + seconds * 1000;
-  return { maxConfigurations: configurations, deadline, isExpired: () => now() > deadline };
+  // Under `assertSchedules`, reading the clock would be listed as a doubt about the program.
+  if (seconds === Infinity)
+    return { maxConfigurations: configurations, deadline: Infinity, isExpired: () => false };
+  const deadline = Date.now() + seconds * 1000;
+  return { maxConfigurations: configurations, deadline, isExpired: () => Date.now() > deadline };
 }
 
 /** Splits the remaining time between the two strategies of `minimizeCounterexample`. Each gets at least one second. */
 function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
-  const durationMs = Math.max(1000, (deadline - now()) / 2);
+  const durationMs = Math.max(1000, (deadline - Date.now()) / 2);
   return () => {
-    const endsAt = now() + durationMs;
-    return () => now() > endsAt;
+    const endsAt = Date.now() + durationMs;
+    return () => Date.now() > endsAt;
   };
 }
 

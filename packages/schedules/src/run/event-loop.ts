@@ -44,7 +44,7 @@ export class EventLoop {
   current: Job | undefined;
   /** How many jobs this turn has queued. */
   #queued = 0;
-  /** Whether the program has logged a step in this turn. */
+  /** Whether the program has logged a step or started I/O in this turn. */
   hasEffect = false;
   /** Anything can follow this phase, as it can follow a main module. */
   #phase: 'timers' | 'poll' | 'check' = 'check';
@@ -56,16 +56,6 @@ export class EventLoop {
 
   get hasImmediates(): boolean {
     return this.#immediates.length > 0;
-  }
-
-  /** Whether the last turn was a timer's, and did nothing visible but set a timer again. */
-  get wasQuiet(): boolean {
-    return (
-      this.#phase === 'timers' &&
-      !this.hasEffect &&
-      this.#queued === 1 &&
-      this.timers.at(-1)?.queuedIn === this.turn
-    );
   }
 
   /** Whether the program is waiting, and has not merely deferred work with an immediate or a zero timeout. */
@@ -85,6 +75,7 @@ export class EventLoop {
     job.isRepeat = job.isTimer && this.#phase === 'timers';
     this.#queueOf(job).push(job);
     if (job.isTimer) this.zone.add(job.delay);
+    else if (job.kind !== 'immediate') this.hasEffect = true;
   }
 
   cancel(job: Job): void {

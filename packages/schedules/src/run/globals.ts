@@ -194,7 +194,10 @@ function interceptErrors(): void {
     else return callOriginal();
     return true;
   });
-  replace(Promise, ['race', 'any'], ({ tasks }, [values], race) =>
-    tasks.watchRace(values, race() as Promise<unknown>),
+  replace(Promise, ['race'], ({ tasks }, args, callOriginal) =>
+    tasks.race(args[0], (entrants) => {
+      args[0] = entrants;
+      return callOriginal() as Promise<unknown>;
+    }),
   );
 }

@@ -16,6 +16,8 @@ export interface Decision {
   readonly option: number;
   readonly historyLength: number;
   readonly storyLength: number;
+  /** Whether the run has since shown that the other options add nothing. */
+  isRedundant?: boolean;
 }
 
 /** Which options a run has. Replay tokens number the options, so the meaning of released rules must never change. */
@@ -26,7 +28,7 @@ export interface Rules {
   readonly isRandom?: boolean;
   /** Selects the `StallScheduler`, and names the tickers whose ticks are still decisions. */
   readonly foreground?: readonly string[];
-  /** Whether that scheduler can also stall I/O without a deadline, until a tick has an effect. */
+  /** Whether that scheduler also stalls the I/O of ticks, and can stall without a deadline, until a tick has an effect. */
   readonly awaitsTicks?: boolean;
 }
 

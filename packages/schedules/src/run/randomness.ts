@@ -43,7 +43,8 @@ export function replaceRandomness(): void {
       const takesCallback =
         (name === 'randomBytes' || name === 'randomInt') && typeof args.at(-1) === 'function';
       const callback = takesCallback ? (args.pop() as Callable) : undefined;
-      const value = seed(sandbox.cryptoRandom, callOriginal(), args);
+      const { cryptoRandom } = sandbox;
+      const value = cryptoRandom === undefined ? callOriginal() : seed(cryptoRandom, callOriginal(), args);
       if (callback === undefined) return value;
       return sandbox.pause(`crypto.${name}`, () => callback(null, value));
     });

@@ -10,7 +10,7 @@ export interface Suspect {
 
 const importText =
   'import() does real work each time under a loader such as tsx or vitest. If the code keeps the module, call it once before the search. Otherwise let Node load the importing file (in vitest, with server.deps.external)';
-const loaderFiles = /^node:internal\/modules\/esm\//;
+const isLoader = (file: string): boolean => file.startsWith('node:internal/modules/esm/');
 
 /** Finds the work that escapes one run, from the asynchronous resources that Node creates during it. */
 export class ResourceTracker {
@@ -113,6 +113,5 @@ export function realWorkText(name: string, stack: Error): string {
 
 /** Whether the innermost frame, apart from Node's I/O and this package, is that of Node's loader. */
 export function isImport(stack: Error): boolean {
-  const isLoader = (file: string): boolean => loaderFiles.test(file);
   return isLoader(framesOf(stack).find(({ file }) => isLoader(file) || isAbsolute(file))?.file ?? '');
 }

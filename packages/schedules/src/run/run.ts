@@ -7,7 +7,7 @@ import { areTimersReplaced } from './globals.js';
 import { captureStack, locationText } from './location.js';
 import type { Branch, Decision, Plan } from './plan.js';
 import { runToCompletion } from './real-work.js';
-import { type Doubts, Sandbox } from './sandbox.js';
+import { Sandbox, type SandboxOptions } from './sandbox.js';
 import { Scheduler } from './scheduler.js';
 import { StallScheduler } from './stalls/scheduler.js';
 import type { Steps, Turns } from './turns.js';
@@ -18,13 +18,11 @@ export type StoryEntry =
   | LoggedEvent;
 
 /** What the runs of a search share. */
-export interface Setup {
+export interface Setup extends SandboxOptions {
   readonly scenario: Scenario;
   readonly bounds: ScheduleBounds;
-  readonly maxLatenessMs: number;
   readonly table: EventTable;
   readonly idle: LoggedEvent | undefined;
-  readonly doubts: Doubts;
   readonly turns: Turns;
 }
 
@@ -47,11 +45,11 @@ export class Run {
   #overlaps = 0;
 
   private constructor(setup: Setup, plan: Plan) {
-    const { doubts, bounds, maxLatenessMs } = setup;
+    const { bounds } = setup;
     const decide = (branch: Branch): number => this.#decide(branch);
     this.#setup = setup;
     this.plan = plan;
-    this.sandbox = new Sandbox(doubts, plan.expected ?? [], maxLatenessMs, decide);
+    this.sandbox = new Sandbox(setup, plan.expected ?? [], decide);
     const context = { sandbox: this.sandbox, bounds, plan, decide };
     this.scheduler =
       plan.rules.foreground === undefined
@@ -80,8 +78,7 @@ export class Run {
         if (job === undefined) break;
         this.#announce(job);
         if (job.work !== undefined || turns.left <= maxDrainTurns) yield* this.#suspend(job);
-        this.#start(job);
-        yield;
+        yield* this.#takeTurn(job);
       }
       for (let turn = 0; turn < Math.min(tasks.errors.length, maxDrainTurns); turn++) yield;
       sandbox.record(tasks.errors[0]?.title ?? `the end, with ${tasks.unfinished.length} tasks unfinished`);
@@ -90,6 +87,18 @@ export class Run {
     }
     sandbox.finish();
     return this;
+  }
+
+  *#takeTurn(job: Job): Steps<void> {
+    const { resources } = this.sandbox;
+    const depth = this.decisions.length;
+    this.#start(job);
+    const { callbacks } = resources;
+    yield;
+    // The next turn is one callback. With no microtask to interrupt, a task may as well start there.
+    if (!job.isTimer || resources.callbacks > callbacks + 1) return;
+    const overlap = this.decisions.slice(depth).find(({ branch }) => branch.kind === 'overlap');
+    if (overlap?.option === 0) overlap.isRedundant = true;
   }
 
   /** Lets the real event loop continue, for as long as the job has real work. */

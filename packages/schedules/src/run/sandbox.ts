@@ -3,7 +3,7 @@ import { EventLoop, Job } from './event-loop.js';
 import { captureStack, locationText } from './location.js';
 import type { Branch } from './plan.js';
 import { ResourceTracker } from './resources.js';
-import { Tasks } from './tasks.js';
+import { errorText, isAssertionError, Tasks } from './tasks.js';
 
 /** What the runs of one search found that limits its verdict. */
 export interface Doubts {
@@ -15,8 +15,8 @@ export interface Doubts {
   hasFixedTime?: boolean;
   /** The first order of two timers that lateness could change. */
   lateTimers?: string;
-  /** The first failure of a task that the scenario caught. */
-  caughtFailure?: string | undefined;
+  /** The errors of tasks that something caught, one for each line that threw. */
+  caughtFailures?: Map<string, string>;
   /** Where it first called a random function of `crypto`, and `Math.random`. */
   cryptoDraw?: Error;
   randomDraw?: Error;
@@ -28,8 +28,16 @@ export interface Doubts {
   hasPassed?: boolean;
 }
 
+export interface SandboxOptions {
+  readonly doubts: Doubts;
+  readonly maxLatenessMs: number;
+  /** Without it, the random functions of `crypto` are real. */
+  readonly cryptoSeed: number | undefined;
+}
+
 /** A busy wait would never end, because time passes only between turns. */
 const maxClockReads = 100_000;
+const maxCaughtFailures = 20;
 
 /** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */
 export function withoutUuids(text: string): string {
@@ -45,7 +53,7 @@ export class Sandbox {
   readonly resources: ResourceTracker = new ResourceTracker();
   readonly random: () => number = randomNumbers(1);
   /** A sequence of its own, so that adding a UUID does not change the values of `Math.random`. */
-  readonly cryptoRandom: () => number = randomNumbers(2);
+  readonly cryptoRandom: (() => number) | undefined;
   /** The timers that the program has converted to numbers. */
   readonly numberedTimers: object[] = [];
   readonly adoptedTimers: NodeJS.Timeout[] = [];
@@ -61,12 +69,12 @@ export class Sandbox {
 
   /** @param expected how the history must start, because an earlier run made the same choices */
   constructor(
-    doubts: Doubts,
+    { doubts, maxLatenessMs, cryptoSeed }: SandboxOptions,
     expected: readonly string[],
-    lateness: number,
     decide: (branch: Branch) => number,
   ) {
-    this.loop = new EventLoop(lateness);
+    this.loop = new EventLoop(maxLatenessMs);
+    this.cryptoRandom = cryptoSeed === undefined ? undefined : randomNumbers(cryptoSeed);
     this.#decide = decide;
     this.doubts = doubts;
     this.#expected = expected;
@@ -80,7 +88,12 @@ export class Sandbox {
   finish(): void {
     for (const timer of this.adoptedTimers) timer.close();
     this.tasks.isOver = true;
-    this.doubts.caughtFailure ??= this.tasks.firstFailure;
+    for (const [cause, label] of this.tasks.throwers) {
+      const caught = (this.doubts.caughtFailures ??= new Map());
+      const text = errorText(cause).split('\n', 1)[0] as string;
+      const key = `${text.split(':', 1)[0]}${locationText(cause)}`;
+      if (!caught.has(key) && caught.size < maxCaughtFailures) caught.set(key, `${label} (${text})`);
+    }
     this.escape(this.resources.finish());
   }
 
@@ -126,7 +139,8 @@ export class Sandbox {
           const result = await work();
           settle = () => resolve(result);
         } catch (error) {
-          settle = () => reject(error);
+          settle = () =>
+            isAssertionError(error) ? this.tasks.fail(`${job.label} failed`, error) : reject(error);
         }
       };
       this.queue(job);
@@ -154,6 +168,6 @@ export class Sandbox {
     const count = zone.lateness > 0 ? 2 : 1;
     const isLate =
       this.#decide({ kind: 'lateness', count, nameOf: (i) => (i === 0 ? 'on time' : 'late') }) === 1;
-    return zone.fix(zone.earliest + (isLate ? zone.lateness : 0));
+    return zone.fix(zone.earliest + (isLate ? zone.lateness * turn : 0));
   }
 }

@@ -104,7 +104,8 @@ export class Scheduler {
     const { sandbox, plan } = this.context;
     const { loop, tasks } = sandbox;
     return (
-      loop.wasQuiet &&
+      !loop.hasEffect &&
+      loop.io.length === 0 &&
       plan.rules.isLegacy !== true &&
       ready.length === 1 &&
       loop.turn - this.turns < maxTicks &&

@@ -15,10 +15,12 @@ export class Tasks {
   /** A task may still fail after escaped work, and a rejection would then reach the test runner. */
   isOver = false;
   /** The task that first threw each error. */
-  readonly #throwers = new Map<unknown, string>();
-  /** By the promise that `spawn` returned. */
-  readonly #hasLostRace = new Map<unknown, boolean>();
-  #finished = 0;
+  readonly throwers: Map<unknown, string> = new Map();
+  /** Whether the scenario ended before some task. */
+  hasEndedEarly = false;
+  /** What to call when a task ends, by the promise that `spawn` returned. A reaction would count as handling its error. */
+  readonly #live = new Map<unknown, (() => void)[]>();
+  #count = 0;
   #mostLive = 0;
 
   /** The scenario usually just waits for its tasks, so it is named only if they have finished. */
@@ -28,51 +30,66 @@ export class Tasks {
 
   /** Whether there were several tasks, but each was spawned only after the one before had finished. */
   get wereSerial(): boolean {
-    return this.#hasLostRace.size > 1 && this.#mostLive === 1;
+    return this.#count > 1 && this.#mostLive === 1;
   }
 
   /** Describes the first error of a task. If the run has not failed, then something caught it. */
   get firstFailure(): string | undefined {
-    const [first] = this.#throwers;
+    const [first] = this.throwers;
     return first && `${first[1]} (${errorText(first[0]).split('\n', 1)[0]})`;
   }
 
   /** Fails the run. The error is blamed on the task that threw it, however it has propagated since. */
   fail(title: string, cause: unknown): void {
-    const thrower = this.#throwers.get(cause);
+    const thrower = this.throwers.get(cause);
     this.errors.push({ title: thrower === undefined ? title : `${thrower} failed`, cause });
   }
 
   startScenario(scenario: () => unknown): void {
     const onError = (cause: unknown): void => this.fail('the scenario failed', cause);
-    void this.#track(scenarioLabel, scenario, () => undefined, onError);
+    void this.#track(scenarioLabel, scenario, () => (this.hasEndedEarly = this.#live.size > 0), onError);
   }
 
   /** If nobody handles a rejection of the result, Node reports it, and that fails the run. */
   create<Result>(label: string, task: () => Result): { start: () => void; result: Promise<Awaited<Result>> } {
     let start!: () => void;
     const result = new Promise<Awaited<Result>>((resolve, reject) => {
-      const onError = (cause: unknown): void => {
-        if (!this.#throwers.has(cause)) this.#throwers.set(cause, label);
-        if (this.isOver || isAssertionError(cause) || this.#hasLostRace.get(result) === true)
-          this.fail(label, cause);
-        else reject(cause);
+      const onResult = (value: Awaited<Result>): void => {
+        resolve(value);
+        this.#end(result);
       };
-      start = () => void this.#track(label, task, resolve, onError);
+      const onError = (cause: unknown): void => {
+        if (!this.throwers.has(cause)) this.throwers.set(cause, label);
+        if (this.isOver || isAssertionError(cause)) this.fail(label, cause);
+        else reject(cause);
+        this.#end(result);
+      };
+      start = () => void this.#track(label, task, onResult, onError);
     });
-    this.#hasLostRace.set(result, false);
-    this.#mostLive = Math.max(this.#mostLive, this.#hasLostRace.size - this.#finished);
+    this.#live.set(result, []);
+    this.#count += 1;
+    this.#mostLive = Math.max(this.#mostLive, this.#live.size);
     return { start, result };
   }
 
-  /** `Promise.race` and `Promise.any` swallow the errors of their losers, which nobody awaits any more. */
-  watchRace(values: unknown, race: Promise<unknown>): Promise<unknown> {
+  /** `Promise.race` would swallow the errors of its losers, so it sees a task only if that ends in time. */
+  race(values: unknown, race: (entrants: unknown) => Promise<unknown>): Promise<unknown> {
     const entrants: unknown[] = Array.isArray(values) || values instanceof Set ? [...values] : [];
-    const results = entrants.filter((value) => this.#hasLostRace.has(value));
-    if (results.length === 0) return race;
-    return race.finally(() => {
-      for (const result of results) this.#hasLostRace.set(result, true);
-    });
+    if (!entrants.some((value) => this.#live.has(value))) return race(values);
+    let isOpen = true;
+    const standIn = (result: Promise<unknown>): Promise<unknown> =>
+      new Promise((resolve, reject) => {
+        this.#live.get(result)?.push(() => void (isOpen && result.then(resolve, reject)));
+      });
+    const standIns = entrants.map((value) =>
+      this.#live.has(value) ? standIn(value as Promise<unknown>) : value,
+    );
+    return race(standIns).finally(() => (isOpen = false));
+  }
+
+  #end(result: unknown): void {
+    for (const listener of this.#live.get(result) ?? []) listener();
+    this.#live.delete(result);
   }
 
   async #track<Result>(
@@ -88,12 +105,11 @@ export class Tasks {
       onError(cause);
     }
     this.unfinished.splice(this.unfinished.indexOf(label), 1);
-    if (label !== scenarioLabel) this.#finished += 1;
   }
 }
 
 /** Recognizes those of node:assert, Chai, vitest and Jest. */
-function isAssertionError(cause: unknown): boolean {
+export function isAssertionError(cause: unknown): boolean {
   const error: Partial<Error> = Object(cause);
   return error.name === 'AssertionError' || 'matcherResult' in error;
 }

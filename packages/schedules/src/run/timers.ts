@@ -123,7 +123,9 @@ export function adoptTimer(sandbox: Sandbox, resource: object): boolean {
   // An abort clears the real timer, which assigns this property.
   Object.defineProperty(resource, '_onTimeout', {
     get: () => Function.prototype,
-    set: () => void timer.close(),
+    set() {
+      timer.close();
+    },
   });
   sandbox.adoptedTimers.push(resource as NodeJS.Timeout);
   return true;

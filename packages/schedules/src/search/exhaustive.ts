@@ -5,10 +5,8 @@ import { allSchedules, executeInTime } from './plans.js';
 import type { Search } from './search.js';
 
 const defaultMaxSchedules = 100_000;
-/** The search of stalls may cost this many times as much as the main search, and at least that many runs. */
-const [stallFactor, minStallRuns] = [4, 10_000];
-/** This many turns cost as much as another run. */
-const turnsPerRun = 100;
+/** The search of stalls may cost this many times as much as the main search, and at least that much. */
+const [stallFactor, minStallCost] = [3, 10_000];
 
 /** Runs every schedule within the bounds, and then those that tickers or clock readings may have hidden. */
 export async function searchExhaustively(search: Search, maxSchedules: number | undefined): Promise<void> {
@@ -25,15 +23,11 @@ export async function searchExhaustively(search: Search, maxSchedules: number | 
     await search.visit(run);
     if (search.isStopped) break;
   }
-  await searchStalls(search, Math.max(minStallRuns, maxSchedules ?? 0, stallFactor * costOf(search)));
-}
-
-function costOf({ runs, turns }: Search): number {
-  return runs + turns / turnsPerRun;
+  await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0, stallFactor * search.cost));
 }
 
 async function searchStalls(search: Search, budget: number): Promise<void> {
-  const end = costOf(search) + budget;
+  const end = search.cost + budget;
   const isOver = (): boolean => search.isOver;
   // The times of the previous run may differ, so its history need not be a prefix of this one's.
   const execute = (plan: Plan): Promise<Run> =>
@@ -41,8 +35,8 @@ async function searchStalls(search: Search, budget: number): Promise<void> {
   for (const rules of stallRules(search)) {
     if (isOver()) return;
     // One large search must leave something for the others.
-    const ownEnd = (costOf(search) + end) / 2;
-    const isStopped = (): boolean => isOver() || costOf(search) > ownEnd;
+    const ownEnd = (search.cost + end) / 2;
+    const isStopped = (): boolean => isOver() || search.cost > ownEnd;
     for await (const run of allSchedules(rules, execute, isStopped)) {
       await search.visit(run);
       if (!isStopped()) continue;
@@ -50,7 +44,7 @@ async function searchStalls(search: Search, budget: number): Promise<void> {
         'there are too many. Raise "maxSchedules", or add a random search with "seed"';
       break;
     }
-    if (costOf(search) > end) return;
+    if (search.cost > end) return;
   }
 }
 

@@ -46,9 +46,9 @@ export async function* allSchedules(
 function backtrack({ decisions, sandbox, plan }: Run, spare: number): Plan | undefined {
   let canDeviate = spare > 0;
   for (let last = decisions.length - 1; last >= 0; last--) {
-    const { option, branch, historyLength } = decisions[last] as Decision;
+    const { option, branch, historyLength, isRedundant } = decisions[last] as Decision;
     canDeviate ||= option > 0;
-    if (!canDeviate || option + 1 === branch.count) continue;
+    if (!canDeviate || isRedundant === true || option + 1 === branch.count) continue;
     const options = [...optionsOf(decisions.slice(0, last)), option + 1];
     return fixedPlan(plan.rules, options, sandbox.history.slice(0, historyLength));
   }

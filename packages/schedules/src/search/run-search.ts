@@ -37,8 +37,9 @@ export async function runSearch(
     turns: new Turns(),
   };
   const initializations: string[] = [];
+  let cryptoSeed: number | undefined = 2;
   for (;;) {
-    const search = new Search({ ...setup, doubts: {} }, validator, settings);
+    const search: Search = new Search({ ...setup, cryptoSeed, doubts: {} }, validator, settings);
     let sample: ScheduleSample | undefined;
     if (replay !== undefined) await search.replay(replay);
     else {
@@ -48,7 +49,10 @@ export async function runSearch(
     }
     const work = search.initialization;
     const isNew = work !== undefined && (work === firstImport || !initializations.includes(work));
-    if (!isNew || initializations.length === maxInitializations) return { search, sample, initializations };
-    initializations.push(work);
+    // A token that fits runs only once.
+    const mayRerun = replay === undefined || search.undecided !== undefined;
+    if (isNew && initializations.length < maxInitializations) initializations.push(work);
+    else if (mayRerun && (await search.needsUniqueValues())) cryptoSeed = undefined;
+    else return { search, sample, initializations };
   }
 }

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla';
 import type { Plan } from '../run/plan.js';
@@ -15,18 +16,20 @@ import { replayPlan, tokenOf } from './token.js';
 const rerunInterval = 32;
 /** The search continues after an undecided schedule, because a failure is more useful, but only this often. */
 const maxUndecided = 100;
+const [turnsPerRun, ticksPerRun] = [10, 100];
 
 /** Judges the runs of a search, and collects the evidence for a verdict. */
 export class Search {
   schedules = 0;
-  /** These two include reruns. */
-  runs = 0;
-  turns = 0;
+  /** The work done so far, in units of an empty run. Unlike time, it is the same on every machine. */
+  cost = 0;
   /** Whether the scenario itself has logged an event. */
   hasLogged = false;
   hasDecided = false;
   /** Whether the tasks of every schedule ran one after another. */
   isSerial = true;
+  /** Whether the scenario has always ended before some of its tasks. */
+  endsEarly = true;
   failure: Failure | undefined;
   /** Why the search is incomplete, with the schedule that shows it. */
   undecided: { readonly reason: string; readonly run?: Run } | undefined;
@@ -62,8 +65,7 @@ export class Search {
   readonly execute = async (plan: Plan): Promise<Run> => {
     const run = await Run.execute(this.setup, plan);
     const { sandbox, scheduler } = run;
-    this.runs += 1;
-    this.turns += sandbox.loop.turn;
+    this.cost += 1 + scheduler.turns / turnsPerRun + (sandbox.loop.turn - scheduler.turns) / ticksPerRun;
     if (scheduler instanceof StallScheduler)
       for (const name of scheduler.tickers.names) this.tickers.add(name);
     if (this.#hasEscaped && this.escapedRun === undefined) {
@@ -106,6 +108,23 @@ export class Search {
     if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
   }
 
+  /** Whether a run went wrong only because an earlier one drew the same values, as for the name of a directory. */
+  async needsUniqueValues(): Promise<boolean> {
+    const run = this.failure?.run ?? this.escapedRun;
+    if (
+      run === undefined ||
+      this.setup.cryptoSeed === undefined ||
+      this.setup.doubts.cryptoDraw === undefined
+    )
+      return false;
+    const setup: Setup = { ...this.setup, doubts: {}, cryptoSeed: randomInt(2 ** 32) };
+    const first = await Run.execute(setup, { ...rerunPlan(run), expected: undefined });
+    const hasEscaped = (): boolean => setup.doubts.escape !== undefined;
+    if (hasEscaped() || this.#failureOf(first) !== undefined) return false;
+    await Run.execute(setup, rerunPlan(first));
+    return hasEscaped();
+  }
+
   get #hasEscaped(): boolean {
     return this.setup.doubts.escape !== undefined;
   }
@@ -125,6 +144,7 @@ export class Search {
     this.schedules += 1;
     this.hasDecided ||= decisions.length > 0;
     this.isSerial &&= sandbox.tasks.wereSerial;
+    this.endsEarly &&= sandbox.tasks.hasEndedEarly;
     this.hasLogged ||= events.some((event) => event.parsed.action !== this.setup.idle?.parsed.action);
     const report = this.validator.check(events);
     this.failure = failureOf(run, report);

@@ -13,18 +13,19 @@ export async function shrink(
 ): Promise<Failure> {
   let best = failure;
   let attemptsLeft = Math.min(maxAttempts, maxTurns / failure.run.sandbox.loop.turn);
+  const mayTry = (): boolean => attemptsLeft > 0;
   const improves = async (names: readonly string[]): Promise<boolean> => {
-    if (attemptsLeft-- <= 0) return false;
+    attemptsLeft -= 1;
     const candidate = await attempt({ rules: failure.run.plan.rules, pick: preferring(names) });
     if (candidate?.kind !== best.kind || !isSimpler(candidate, best)) return false;
     best = candidate;
     return true;
   };
-  for (let size = Math.ceil(namesOf(best).length / 4); attemptsLeft > 0; size = Math.ceil(size / 4)) {
+  for (let size = Math.ceil(namesOf(best).length / 4); mayTry(); size = Math.ceil(size / 4)) {
     const before = best;
     // This gives each overlapping task its own turn.
     await improves(namesOf(best).map((name) => name.replace(/ \+\d+$/, '')));
-    for (let start = 0; attemptsLeft > 0 && start < namesOf(best).length; )
+    for (let start = 0; mayTry() && start < namesOf(best).length; )
       if (!(await improves(namesOf(best).toSpliced(start, size)))) start += size;
     if (size <= 1 && best === before) break;
   }

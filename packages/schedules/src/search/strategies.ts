@@ -37,11 +37,11 @@ const partialOrderSampling: Strategy = (random) => {
 /** Probabilistic concurrency testing (PCT): threads have random priorities, and a few turns demote the running one. */
 const pct: Strategy = (random, length) => {
   const priorities = new Map<Job, number>();
-  const changePoints = Array.from({ length: below(random, 4) }, () => 1 + below(random, length));
+  const changePoints = new Set(Array.from({ length: below(random, 4) }, () => 1 + below(random, length)));
   return (jobs, turn) => {
     const option = least(jobs, ({ thread }) => getOrCreate(priorities, thread, random));
     const { thread, kind, isRepeat } = jobs[option] as Job;
-    if (changePoints.includes(turn)) priorities.set(thread, turn);
+    if (changePoints.has(turn)) priorities.set(thread, turn);
     // A ticker never ends, so it would starve every thread below it.
     else if (kind === 'interval' || isRepeat) priorities.delete(thread);
     return option;

@@ -205,7 +205,9 @@ export const waivers = {
   /** `assertSchedules`: Two timers could fire in another order if timers were late, and `maxLatenessMs` is not set. */
   'late-timers': 'every timer fired on time',
   /** `assertSchedules`: A task threw an error other than a failed assertion, and the scenario caught it. */
-  'caught-failure': 'the scenario caught it. If it is expected, catch it inside the task',
+  'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
+  /** `assertSchedules`: A scenario without a specification ends before its tasks, and so would an assertion at its end. */
+  'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
   /** `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. */
   'no-concurrency':
     'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',

@@ -83,8 +83,11 @@ export class StallScheduler extends Scheduler {
   *#stallUntil(job: Job): Generator<Job, void> {
     const { loop } = this.context.sandbox;
     const { queuedIn } = job;
+    const stallsAll = this.context.plan.rules.awaitsTicks === true;
     const first = this.#firstDeadline();
-    if (job.isTimer && job !== first) this.#noteConflict(job);
+    // A pending immediate lets each ticker fire only once, so the stall must come before it.
+    const isHeldUp = loop.hasImmediates && !loop.ready().includes(job) && this.#deadlineOf(job) > this.#now;
+    if (job.isTimer && (job !== first || isHeldUp)) this.#noteConflict(job);
     const latest = this.#deadlineOf(first) + loop.zone.lateness;
     const time = Math.min(this.context.plan.times?.[this.turns - 1] ?? 0, latest);
     while (!job.isCancelled && job.queuedIn === queuedIn) {
@@ -98,6 +101,23 @@ export class StallScheduler extends Scheduler {
         return;
       }
       yield this.#begin(timer ?? (ready.find(({ kind }) => kind === 'immediate') as Job));
+      yield* this.#finishTick(!stallsAll);
+    }
+  }
+
+  /** Runs what the last tick has queued, such as a logger's immediate or a ping. Returns whether the tick had an effect. */
+  *#finishTick(completesIo: boolean): Generator<Job, boolean> {
+    const { sandbox, bounds } = this.context;
+    const { loop } = sandbox;
+    const { turn } = loop;
+    const isOwn = ({ kind, queuedIn }: Job): boolean =>
+      queuedIn >= turn && (kind === 'immediate' || (completesIo && kind === 'pause'));
+    for (let hasEffect = false; ; ) {
+      hasEffect ||=
+        loop.hasEffect || loop.timers.some((job) => job.queuedIn === loop.turn && !this.#isBackground(job));
+      const next = loop.turn - turn < bounds.maxTurns ? loop.ready([]).find(isOwn) : undefined;
+      if (next === undefined) return hasEffect;
+      yield this.#begin(next);
     }
   }
 
@@ -105,7 +125,7 @@ export class StallScheduler extends Scheduler {
   *#awaitEffect(isForced: boolean, isNeeded: boolean): Generator<Job, boolean> {
     const { sandbox, bounds } = this.context;
     const { loop, tasks } = sandbox;
-    const unfinished = tasks.unfinished.length;
+    const [unfinished, timers] = [tasks.unfinished.length, loop.timers.length];
     const period = Math.max(
       ...loop.timers.filter((job) => this.#isBackground(job)).map(({ delay }) => delay),
     );
@@ -117,8 +137,8 @@ export class StallScheduler extends Scheduler {
     for (let tick = this.#nextTick(); tick !== undefined; tick = this.#nextTick()) {
       if (this.#deadlineOf(tick) > end) return false;
       yield this.#begin(tick);
-      const isQuiet = loop.wasQuiet && this.#isBackground(loop.timers.at(-1) as Job);
-      if (!isQuiet || tasks.unfinished.length !== unfinished) break;
+      const hasEffect = yield* this.#finishTick(!isNeeded && isForced);
+      if (hasEffect || tasks.unfinished.length !== unfinished || loop.timers.length !== timers) break;
     }
     this.#timeline.takeAt(this.#now);
     return true;
@@ -133,7 +153,10 @@ export class StallScheduler extends Scheduler {
   }
 
   #noteConflict(timer: Job): void {
-    const solved = this.conflict === undefined ? this.#timeline.timesFor(timer) : undefined;
+    const solved =
+      this.conflict === undefined
+        ? this.#timeline.timesFor(timer, this.context.sandbox.loop.hasImmediates)
+        : undefined;
     if (solved === undefined) return;
     const times = Array.from(this.#steps, (step: number | undefined) => solved[step ?? 0] as number);
     this.conflict = { depth: this.#decisions.length, times };

@@ -67,9 +67,11 @@ export class Timeline {
   }
 
   /** The earliest times of the steps so far with which the timer fires next. */
-  timesFor(timer: Job): readonly number[] | undefined {
+  timesFor(timer: Job, isPrompt: boolean): readonly number[] | undefined {
     const required = [...this.#constraints, ...this.#constraintsOf(timer)];
-    return solve([...required, ...this.#preferences], this.step + 2) ?? solve(required, this.step + 2);
+    const preferred = [...required, ...this.#preferences];
+    if (isPrompt) preferred.push([this.step + 1, this.step, 0]);
+    return solve(preferred, this.step + 2) ?? solve(required, this.step + 2);
   }
 
   #constraintsOf(next: Job | undefined): readonly Constraint[] {

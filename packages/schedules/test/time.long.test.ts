@@ -2,7 +2,15 @@ import assert from 'node:assert/strict';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { assertSchedules, type Scenario } from '../src/index.js';
-import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+import {
+  check,
+  expectReplayableFailure,
+  orders,
+  outcome,
+  type Program,
+  silenceWarnings,
+  waiversOf,
+} from './steps.js';
 
 silenceWarnings();
 
@@ -53,6 +61,21 @@ describe.each(modes)('with %j', (options) => {
     await expectReplayableFailure(lease(0), options);
     await expectReplayableFailure(lease(19), options);
     expect(await outcome(check(lease(20), options))).toBe('passed');
+  });
+
+  it.each<[string, Scenario]>([
+    ['defers its log line', () => setImmediate(String)],
+    ['sets a timeout', () => setTimeout(String, 1)],
+    ['sends a ping', ({ pause }) => pause('ping')],
+  ])('a lease expires beside a heartbeat that %s', async (_, tick) => {
+    await expectReplayableFailure(
+      async (context) => {
+        const heartbeat = setInterval(tick, 3, context);
+        await lease(0)(context);
+        clearInterval(heartbeat);
+      },
+      { ...options, maxTurns: 40 },
+    );
   });
 
   it('a heartbeat renews its lease during a stall', async () => {
@@ -107,6 +130,25 @@ it.each([
   expect((await assertSchedules('Limiter', lock(true), { maxSchedules: 330 })).schedules).toBeGreaterThan(
     330,
   );
+});
+
+it('a timeout fires between two immediates, beside a heartbeat', async () => {
+  await expectReplayableFailure(async ({ pause }) => {
+    const heartbeat = setInterval(String, 3);
+    const expiry = AbortSignal.timeout(2000);
+    await pause('load');
+    const { aborted } = expiry;
+    await immediate().then(immediate);
+    clearInterval(heartbeat);
+    assert.equal(expiry.aborted, aborted);
+  });
+});
+
+it('a task follows a tick without microtasks in every order, without overlapping it', async () => {
+  const program: Program = (mark, { spawn }) => [setTimeout(mark, 5, 't'), spawn('a', () => mark('a'))];
+  expect(await orders(program)).toEqual(['at', 'ta']);
+  // Two orders, and five overlaps with the scenario.
+  expect((await check((context) => program(String, context))).schedules).toBe(7);
 });
 
 describe('late timers', () => {
