@@ -151,6 +151,15 @@ it('a task follows a tick without microtasks in every order, without overlapping
   expect((await check((context) => program(String, context))).schedules).toBe(7);
 });
 
+it('an unknown action is inconclusive even if only a stall reaches it', async () => {
+  const scenario: Scenario = async ({ pause, log }) => {
+    const heartbeat = setInterval(String, 1000);
+    log(await Promise.race([pause('job').then(() => 'Ok'), sleep(30_000, 'Unknown')]));
+    clearInterval(heartbeat);
+  };
+  expect(await outcome(check(scenario))).toMatch(/^inconclusive: .*no action Unknown/s);
+});
+
 describe('late timers', () => {
   const work = (leaseMs: number) => async () => {
     let isHeld = true;

@@ -153,7 +153,8 @@ export class Search {
       report === undefined
         ? truncationText(run)
         : (report.reason ?? 'inconclusive').replace(/^event:\d+: /, '');
-    if (scheduler instanceof StallScheduler && !scheduler.mayHang) this.unfinishedStalls ??= reason;
+    if (report === undefined && scheduler instanceof StallScheduler && !scheduler.mayHang)
+      this.unfinishedStalls ??= reason;
     else {
       this.#undecidedCount += Math.max(1, (maxUndecided * sandbox.loop.turn) / maxTicks);
       this.undecided ??= { reason, run };
