@@ -71,6 +71,12 @@ function waiveUnexplored(
     );
   if (lateTimers !== undefined && maxLatenessMs === undefined)
     skip('the orders of late timers', 'late-timers', `${lateTimers}. Set "maxLatenessMs" to explore that`);
+  if (setup.seedsCrypto && replay === undefined)
+    skip(
+      'the state that outlives a run',
+      'retained-state',
+      'reruns differed, so the search began again with the same IDs in every run. Reset whatever stores them',
+    );
   if (retainsState === true) skip('the schedules from a fresh state', 'retained-state');
   for (const work of initializations)
     skip(`the races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');

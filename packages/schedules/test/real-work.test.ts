@@ -44,6 +44,23 @@ describe('perform', () => {
     expect([report.schedules, waiversOf(report)]).toEqual([20, []]);
   });
 
+  it('reports an unhandled rejection in the work', async () => {
+    const scenario: Scenario = ({ perform }) => perform('a', () => void Promise.reject(new Error('lost')));
+    expect(await outcome(check(scenario))).toMatch(/^diverges: .*unhandled rejection/);
+  });
+
+  it('does not expire a promisified timer', async () => {
+    const savedSleep = promisify(setTimeout);
+    const found = await orders(async (mark, { perform }) => {
+      const controller = new AbortController();
+      savedSleep(1, 't', { signal: controller.signal }).then(mark, () => mark('!'));
+      await perform('slow', () => sleep(5));
+      mark('a');
+      controller.abort();
+    });
+    expect(found).toEqual(['a!', 'ta']);
+  });
+
   it('passes on errors, logged steps and the context of the caller', async () => {
     const storage = new AsyncLocalStorage<string>();
     const scenario: Scenario = async ({ perform, log }) => {
@@ -89,6 +106,22 @@ describe('one-time initialization', () => {
     expect(await outcome(check(lazy('Bad')))).toMatch(/^diverges/);
   });
 
+  it('releases the locks of its run', async () => {
+    let config: unknown;
+    let lock = Promise.resolve();
+    const scenario: Scenario = async ({ pause }) => {
+      config ??= await readFile(steps);
+      await (lock = lock.then(() => pause('write')));
+    };
+    expect(await outcome(check(scenario))).toBe('passed');
+  });
+
+  it('keeps its errors from the test runner', async () => {
+    let config: unknown;
+    const scenario: Scenario = () => void (config ??= readFile(steps).then(() => assert.fail()));
+    expect(await outcome(check(scenario))).toMatch(/^inconclusive/);
+  });
+
   it('cannot keep the functions of its run', async () => {
     let client: Promise<(action: string) => void> | undefined;
     const scenario: Scenario = async ({ log }) => (await (client ??= readFile(steps).then(() => log)))('Bad');
@@ -121,11 +154,12 @@ describe('crypto', () => {
     ['getRandomValues of node:crypto', () => crypto.getRandomValues(new Uint32Array(2)), /^\d+,\d+$/],
     ['randomFillSync', () => crypto.randomFillSync(new Uint32Array(3), 1, 1), /^0,\d{2,},0$/],
   ])('seeds %s', async (_, draw, format) => {
-    const values = new Set<string>();
+    let values: string[] = [];
     await check(async ({ pause }) => {
-      for (const value of [await draw(), await draw()].map(String)) await pause(values.add(value) && value);
+      values = [await draw(), await draw()].map(String);
+      await pause(btoa(values.join()));
     });
-    expect([...values]).toEqual([expect.stringMatching(format), expect.stringMatching(format)]);
+    expect([...new Set(values)]).toEqual([expect.stringMatching(format), expect.stringMatching(format)]);
   });
 
   it('compares and replays schedules without the UUIDs that it cannot seed', async () => {
@@ -148,6 +182,20 @@ describe('crypto', () => {
       expect(await outcome(check(scenario('Ok'), options))).toBe('passed');
     expect(await outcome(check(scenario('Bad')))).toMatch(/^diverges: .*allow Bad/);
   });
+
+  it('does not let repeated IDs hide a failure', async () => {
+    const paid = new Set<string>();
+    await expectReplayableFailure(({ choose, log }) => {
+      const key = randomUUID();
+      log(choose([false, true]) && !paid.has(key) ? 'Bad' : 'Ok');
+      paid.add(key);
+    });
+  });
+
+  it('replays a failure with the same values', () =>
+    expectReplayableFailure(({ pause }) =>
+      pause(randomBytes(8).toString('hex')).then(() => assert.fail(randomUUID())),
+    ));
 
   it('keeps a mock', async () => {
     vi.spyOn(crypto, 'randomUUID').mockReturnValue('a-b-c-d-e');

@@ -60,6 +60,13 @@ it.each<[string, Scenario]>([
   expect(unchecked).toMatchObject([{ waiver: 'caught-failure', name: expect.stringContaining('planted') }]);
 });
 
+it('keeps the winner of a race', async () => {
+  await assertSchedules(async ({ spawn }) => {
+    const task = spawn('a', () => 'task');
+    assert.equal(await Promise.race([task.then(() => 'derived'), task]), 'task');
+  });
+});
+
 it('does not let an expected failure hide another', async () => {
   const scenario: Scenario = ({ spawn }) =>
     Promise.allSettled([spawn('a', fail), spawn('b', () => JSON.parse(''))]);

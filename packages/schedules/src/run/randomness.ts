@@ -1,4 +1,4 @@
-// Gives every run the same random values. The original is always called first, so that it validates the arguments.
+// Gives every run the same random values, for `crypto` only on request. The original is always called first, so that it validates the arguments.
 import crypto from 'node:crypto';
 import { captureStack } from './location.js';
 import { type Callable, replace } from './replace.js';

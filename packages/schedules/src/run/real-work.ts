@@ -9,6 +9,8 @@ type Resource = Omit<Suspect, 'stack'>;
 
 /** Only catches work that never ends. */
 const maxWaitMs = 30_000;
+/** The rest of an escaped run has real timers, so it may take far too long. */
+const windDownMs = 10_000;
 
 /** Node's loader does not reveal who imports. */
 export const firstImport: string = 'the first import of a module';
@@ -46,6 +48,14 @@ export class RealWork {
     }
     const called = this.resources.get(id);
     if (called !== undefined && isRequest(called)) this.resources.delete(id);
+  }
+
+  /** Fails the run if this work caused the error that Node is reporting. */
+  claims(title: string, cause: unknown): boolean {
+    const id = executionAsyncId();
+    const isOwn = this.ids.has(id) || this.#sandbox.resources.owns(id);
+    if (isOwn) this.#sandbox.tasks.fail(title, cause);
+    return isOwn;
   }
 
   close(): void {
@@ -114,12 +124,22 @@ export async function finishInitialization(sandbox: Sandbox): Promise<string | u
   if (first === undefined || !requests.every(([, entry]) => isRequest(entry))) return undefined;
   const work = new RealWork(sandbox);
   for (const [id, entry] of requests) work.resources.set(id, entry);
-  const deadline = performance.now() + maxWaitMs;
+  const start = performance.now();
+  const isBusy = (): boolean =>
+    work.pending.some(isRequest)
+      ? performance.now() - start < maxWaitMs
+      : work.pending.length > 0 &&
+        sandbox.tasks.unfinished.length > 0 &&
+        performance.now() - start < windDownMs;
+  sandbox.isWindingDown = true;
+  for (const job of sandbox.loop.io) job.runInAsyncScope(() => sandbox.queue(job));
   await settlesInTime(Promise.allSettled(compilations.map(({ resource }) => Promise.resolve(resource))));
   do await sleep(1);
-  while (work.pending.some(isRequest) && performance.now() < deadline);
+  while (isBusy());
+  sandbox.isWindingDown = false;
   work.close();
-  // The abandoned run goes on with real timers, until it calls a function of the scenario.
+  if (sandbox.tasks.unfinished.length > 0) return undefined;
+  // A timer may be the module's own.
   if (work.pending.some(({ type }) => type !== 'Timeout' && type !== 'Immediate')) return undefined;
   return isImport(first.stack) ? firstImport : `the initialization${locationText(first.stack)}`;
 }

@@ -24,6 +24,8 @@ export interface Doubts {
   timerBound?: 'maxRepeats' | 'maxTurns';
   /** Whether a rerun had the same history, but another number of callbacks. */
   retainsState?: boolean;
+  /** Whether a rerun had another history. */
+  isNondeterministic?: boolean;
   /** Set once the search has passed, when it is too late to record a doubt. */
   hasPassed?: boolean;
 }
@@ -31,8 +33,8 @@ export interface Doubts {
 export interface SandboxOptions {
   readonly doubts: Doubts;
   readonly maxLatenessMs: number;
-  /** Without it, the random functions of `crypto` are real. */
-  readonly cryptoSeed: number | undefined;
+  /** Whether the random functions of `crypto` give the same values in every run. */
+  readonly seedsCrypto: boolean;
 }
 
 /** A busy wait would never end, because time passes only between turns. */
@@ -42,6 +44,10 @@ const maxCaughtFailures = 20;
 /** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */
 export function withoutUuids(text: string): string {
   return text.replaceAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi, 'UUID');
+}
+
+function runUnscheduled(job: Job): void {
+  void Promise.resolve(job.work?.()).then(job.callback);
 }
 
 /** The surroundings of the program during one run. The replaced globals act on the active sandbox. */
@@ -64,17 +70,19 @@ export class Sandbox {
   readonly #decide: (branch: Branch) => number;
   /** Set while the work of `perform` runs. The sandbox is not active then. */
   isPerforming = false;
+  /** Set while an escaped run finishes on the real event loop, so that it releases the locks that it holds. */
+  isWindingDown = false;
   /** In this turn. */
   #clockReads = 0;
 
   /** @param expected how the history must start, because an earlier run made the same choices */
   constructor(
-    { doubts, maxLatenessMs, cryptoSeed }: SandboxOptions,
+    { doubts, maxLatenessMs, seedsCrypto }: SandboxOptions,
     expected: readonly string[],
     decide: (branch: Branch) => number,
   ) {
     this.loop = new EventLoop(maxLatenessMs);
-    this.cryptoRandom = cryptoSeed === undefined ? undefined : randomNumbers(cryptoSeed);
+    this.cryptoRandom = seedsCrypto ? randomNumbers(2) : undefined;
     this.#decide = decide;
     this.doubts = doubts;
     this.#expected = expected;
@@ -109,19 +117,22 @@ export class Sandbox {
     }
     const expected = this.#expected[this.history.length] ?? entry;
     this.history.push(entry);
-    if (entry !== expected && withoutUuids(entry) !== withoutUuids(expected))
+    if (entry !== expected && withoutUuids(entry) !== withoutUuids(expected)) {
+      this.doubts.isNondeterministic = true;
       this.doubts.escape ??= `a rerun behaved differently: expected ${expected}, got ${entry}${locationText(captureStack())}. Create all state in the scenario, use choose() for random decisions, and keep IDs from counters or nanoid out of labels and events`;
+    }
     return true;
   }
 
   queue(job: Job): void {
-    if (this.isPerforming && !job.isTimer) {
+    if (this.isWindingDown && !job.isTimer) setImmediate(runUnscheduled, job);
+    else if (this.isPerforming && !job.isTimer) {
       const place = locationText(captureStack());
       this.escape(
         `the work of perform() calls spawn, pause or perform${place}. Wrap only the innermost calls`,
       );
       // That work may wait for the job.
-      void Promise.resolve(job.work?.()).then(job.callback);
+      runUnscheduled(job);
     } else if (this.record(`"${job.label}"`)) this.loop.add(job);
   }
 

@@ -5,6 +5,8 @@ export interface RunError {
   readonly cause: unknown;
 }
 
+type Listener = (isFulfilled: boolean, outcome: unknown) => void;
+
 const scenarioLabel = 'the scenario';
 
 /** The scenario and the tasks of one run, and the errors that fail it. */
@@ -19,7 +21,7 @@ export class Tasks {
   /** Whether the scenario ended before some task. */
   hasEndedEarly = false;
   /** What to call when a task ends, by the promise that `spawn` returned. A reaction would count as handling its error. */
-  readonly #live = new Map<unknown, (() => void)[]>();
+  readonly #live = new Map<unknown, Listener[]>();
   #count = 0;
   #mostLive = 0;
 
@@ -56,13 +58,13 @@ export class Tasks {
     const result = new Promise<Awaited<Result>>((resolve, reject) => {
       const onResult = (value: Awaited<Result>): void => {
         resolve(value);
-        this.#end(result);
+        this.#end(result, true, value);
       };
       const onError = (cause: unknown): void => {
         if (!this.throwers.has(cause)) this.throwers.set(cause, label);
         if (this.isOver || isAssertionError(cause)) this.fail(label, cause);
         else reject(cause);
-        this.#end(result);
+        this.#end(result, false, cause);
       };
       start = () => void this.#track(label, task, onResult, onError);
     });
@@ -72,23 +74,27 @@ export class Tasks {
     return { start, result };
   }
 
-  /** `Promise.race` would swallow the errors of its losers, so it sees a task only if that ends in time. */
+  /** `Promise.race` would swallow the errors of its losers, so it gets a stand-in for each task. */
   race(values: unknown, race: (entrants: unknown) => Promise<unknown>): Promise<unknown> {
     const entrants: unknown[] = Array.isArray(values) || values instanceof Set ? [...values] : [];
     if (!entrants.some((value) => this.#live.has(value))) return race(values);
-    let isOpen = true;
     const standIn = (result: Promise<unknown>): Promise<unknown> =>
       new Promise((resolve, reject) => {
-        this.#live.get(result)?.push(() => void (isOpen && result.then(resolve, reject)));
+        this.#live.get(result)?.push((isFulfilled, outcome) => {
+          if (isFulfilled) return resolve(outcome);
+          if (isPending(winner)) result.catch(() => undefined);
+          return reject(outcome);
+        });
       });
     const standIns = entrants.map((value) =>
       this.#live.has(value) ? standIn(value as Promise<unknown>) : value,
     );
-    return race(standIns).finally(() => (isOpen = false));
+    const winner = race(standIns);
+    return winner;
   }
 
-  #end(result: unknown): void {
-    for (const listener of this.#live.get(result) ?? []) listener();
+  #end(result: unknown, isFulfilled: boolean, outcome: unknown): void {
+    for (const listener of this.#live.get(result) ?? []) listener(isFulfilled, outcome);
     this.#live.delete(result);
   }
 
@@ -106,6 +112,11 @@ export class Tasks {
     }
     this.unfinished.splice(this.unfinished.indexOf(label), 1);
   }
+}
+
+/** A reaction could also tell, but it would count as handling a rejection. */
+function isPending(promise: Promise<unknown>): boolean {
+  return /^Promise \{\s*<pending>/.test(inspect(promise, { depth: 0, colors: false }));
 }
 
 /** Recognizes those of node:assert, Chai, vitest and Jest. */

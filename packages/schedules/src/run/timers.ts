@@ -120,6 +120,8 @@ export function adoptTimer(sandbox: Sandbox, resource: object): boolean {
   const creator = framesOf(captureStack()).find(({ file }) => !file.startsWith('node:internal/'));
   if (creator?.file !== 'node:timers/promises') return false;
   const timer = new Timer(sandbox, 'timeout', () => resolve(...args), delay);
+  // Node ignores an abort once the real timer has fired.
+  Reflect.set(resource, '_idleTimeout', 2 ** 31 - 1);
   // An abort clears the real timer, which assigns this property.
   Object.defineProperty(resource, '_onTimeout', {
     get: () => Function.prototype,

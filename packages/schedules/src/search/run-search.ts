@@ -1,10 +1,12 @@
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { boundsOf, type ScheduleOptions } from '../options.js';
+import { locationText } from '../run/location.js';
 import { firstImport } from '../run/real-work.js';
 import { Turns } from '../run/turns.js';
 import type { Scenario } from '../scenario.js';
 import type { Validator } from '../validator.js';
 import { searchExhaustively } from './exhaustive.js';
+import type { Failure } from './failure.js';
 import { type ScheduleSample, searchAtRandom } from './random.js';
 import { Search } from './search.js';
 import { replayPlan } from './token.js';
@@ -18,7 +20,10 @@ export interface SearchResult {
   readonly initializations: readonly string[];
 }
 
-/** Runs the search that the options select. After one-time initialization it starts again, so no judged run has escaped. */
+/**
+ * Runs the search that the options select. The random values of `crypto` are real at first, because a scenario may rely
+ * on new IDs to isolate its runs, and repeated ones could hide a race. It seeds them if reruns differ, or to reproduce a failure.
+ */
 export async function runSearch(
   scenario: Scenario,
   validator: Validator,
@@ -26,20 +31,15 @@ export async function runSearch(
   settings: ModelSettings,
 ): Promise<SearchResult> {
   const { replay, budgetMs, seed = budgetMs === undefined ? undefined : 1, maxLatenessMs = 0 } = options;
-  const isRandom = replay === undefined ? seed !== undefined : replayPlan(replay).rules.isRandom === true;
+  const plan = replay === undefined ? undefined : replayPlan(replay);
+  const bounds = boundsOf(options, plan === undefined ? seed !== undefined : plan.rules.isRandom === true);
   const { table, idle } = validator;
-  const setup = {
-    scenario,
-    bounds: boundsOf(options, isRandom),
-    maxLatenessMs,
-    table,
-    idle,
-    turns: new Turns(),
-  };
+  const setup = { scenario, bounds, maxLatenessMs, table, idle, turns: new Turns() };
   const initializations: string[] = [];
-  let cryptoSeed: number | undefined = 2;
-  for (;;) {
-    const search: Search = new Search({ ...setup, cryptoSeed, doubts: {} }, validator, settings);
+
+  /** After one-time initialization it starts again, so no judged run has escaped. */
+  async function searchWith(seedsCrypto: boolean): Promise<SearchResult> {
+    const search = new Search({ ...setup, seedsCrypto, doubts: {} }, validator, settings);
     let sample: ScheduleSample | undefined;
     if (replay !== undefined) await search.replay(replay);
     else {
@@ -49,10 +49,25 @@ export async function runSearch(
     }
     const work = search.initialization;
     const isNew = work !== undefined && (work === firstImport || !initializations.includes(work));
-    // A token that fits runs only once.
-    const mayRerun = replay === undefined || search.undecided !== undefined;
-    if (isNew && initializations.length < maxInitializations) initializations.push(work);
-    else if (mayRerun && (await search.needsUniqueValues())) cryptoSeed = undefined;
-    else return { search, sample, initializations };
+    if (!isNew || initializations.length === maxInitializations) return { search, sample, initializations };
+    initializations.push(work);
+    return searchWith(seedsCrypto);
   }
+
+  const real = await searchWith(plan?.seedsCrypto === true);
+  const { failure } = real.search;
+  const { cryptoDraw, isNondeterministic } = real.search.setup.doubts;
+  const needsSeed = cryptoDraw !== undefined && (failure !== undefined || isNondeterministic === true);
+  if (plan !== undefined || !needsSeed) return real;
+  const seeded = await searchWith(true);
+  return failure === undefined || reproduces(seeded.search, failure) ? seeded : real;
+}
+
+function reproduces({ failure, setup }: Search, original: Failure): boolean {
+  const signatureOf = ({ kind, cause }: Failure): string => kind + locationText(cause);
+  return (
+    failure !== undefined &&
+    setup.doubts.escape === undefined &&
+    signatureOf(failure) === signatureOf(original)
+  );
 }

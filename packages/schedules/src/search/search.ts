@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto';
 import type { ModelSettings } from '@synod/state-space/node/internal';
 import { thousands } from '@synod/tla';
 import type { Plan } from '../run/plan.js';
@@ -106,23 +105,6 @@ export class Search {
     // State that has built up over the runs may have hidden a failure, or caused one.
     if (this.#first !== undefined) await this.#rerun(this.#first);
     if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
-  }
-
-  /** Whether a run went wrong only because an earlier one drew the same values, as for the name of a directory. */
-  async needsUniqueValues(): Promise<boolean> {
-    const run = this.failure?.run ?? this.escapedRun;
-    if (
-      run === undefined ||
-      this.setup.cryptoSeed === undefined ||
-      this.setup.doubts.cryptoDraw === undefined
-    )
-      return false;
-    const setup: Setup = { ...this.setup, doubts: {}, cryptoSeed: randomInt(2 ** 32) };
-    const first = await Run.execute(setup, { ...rerunPlan(run), expected: undefined });
-    const hasEscaped = (): boolean => setup.doubts.escape !== undefined;
-    if (hasEscaped() || this.#failureOf(first) !== undefined) return false;
-    await Run.execute(setup, rerunPlan(first));
-    return hasEscaped();
   }
 
   get #hasEscaped(): boolean {

@@ -6,10 +6,10 @@ import type { Run } from '../run/run.js';
 import { withoutUuids } from '../run/sandbox.js';
 
 const legacyFormat = /^[\da-f]{6}((?:-\d+)*)$/;
-const format = /^[\da-f]{6}\.([er])(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
+const format = /^[\da-f]{6}\.([er])(c?)(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
 
 /** The checksum covers the steps, so that a token is not mistaken for a schedule of other code. */
-export function tokenOf({ decisions, story, plan }: Run): string {
+export function tokenOf({ decisions, story, plan, sandbox }: Run): string {
   const labels = story.flatMap((entry) => ('job' in entry ? [entry.job.label, entry.microtasks] : []));
   const { isLegacy, isRandom, foreground, awaitsTicks } = plan.rules;
   const steps = JSON.stringify(labels);
@@ -20,21 +20,22 @@ export function tokenOf({ decisions, story, plan }: Run): string {
   const options = withoutLastZeros(decisions.map(({ option }) => option));
   if (isLegacy === true) return [checksum, ...options].join('-');
   const stalls = foreground === undefined ? '' : [awaitsTicks === true ? 'w' : 's', ...foreground].join('-');
-  const rules = (isRandom === true ? 'r' : 'e') + stalls;
+  const rules = (isRandom === true ? 'r' : 'e') + (sandbox.cryptoRandom === undefined ? '' : 'c') + stalls;
   const times = withoutLastZeros(plan.times ?? []);
   return [checksum, rules, options.join('-'), times.join('-')].join('.').replace(/\.+$/, '');
 }
 
 /** @throws InputError `options` */
-export function replayPlan(token: string): Plan {
+export function replayPlan(token: string): Plan & { readonly seedsCrypto?: boolean } {
   const legacy = legacyFormat.exec(token);
   if (legacy !== null) return { rules: { isLegacy: true }, pick: picking(legacy[1]) };
-  const [, mode, stalls, foreground, options, times] =
+  const [, mode, crypto, stalls, foreground, options, times] =
     format.exec(token) ?? rejectOptions(`"replay" must be the token that a failure printed, got "${token}".`);
   const stallRules =
     stalls === undefined ? {} : { foreground: listOf(foreground), awaitsTicks: stalls === 'w' };
   return {
     rules: { isRandom: mode === 'r', ...stallRules },
+    seedsCrypto: crypto === 'c',
     pick: picking(options),
     times: listOf(times).map(Number),
   };

@@ -211,7 +211,7 @@ export const waivers = {
   /** `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. */
   'no-concurrency':
     'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',
-  /** `assertSchedules`: One-time initialization ran before the search, or a rerun had the same steps but other microtasks. */
+  /** `assertSchedules`: One-time initialization ran before the search, `crypto` had to be seeded, or a rerun had the same steps but other microtasks. */
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
   /** `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. */
   'no-specification': 'there is no specification; pass one before the scenario',
