@@ -38,13 +38,6 @@ export interface ScheduleReport {
 }
 
 /**
- * Runs a scenario under every order of its tasks, mocked I/O and timers. It prints what it did not check.
- *
- * @throws SynodError `diverges` for a failed assertion, a hang or an unhandled error, with the schedule and a replay token
- * @throws InputError if an option is invalid, or the result is `inconclusive`, as it is after real I/O
- */
-export function assertSchedules(scenario: Scenario, options?: ScheduleOptions): Promise<ScheduleReport>;
-/**
  * Runs a scenario under every order of its tasks, mocked I/O and timers, and validates the steps that each run logs
  * against a specification and the invariants and safety properties of its cfg file. It prints what it did not check.
  *
@@ -53,6 +46,19 @@ export function assertSchedules(scenario: Scenario, options?: ScheduleOptions): 
  * @throws SynodError `diverges` for a violation, a hang or an unhandled error, with the schedule and a replay token
  * @throws InputError if the model or an option is invalid, or the result is `inconclusive`, as it is after real I/O
  */
+export function assertSchedules(
+  module: FileReference,
+  scenario: Scenario,
+  options?: ScheduleOptions,
+): Promise<ScheduleReport>;
+/**
+ * Runs a scenario under every order of its tasks, mocked I/O and timers. It prints what it did not check.
+ *
+ * @throws SynodError `diverges` for a failed assertion, a hang or an unhandled error, with the schedule and a replay token
+ * @throws InputError if an option is invalid, or the result is `inconclusive`, as it is after real I/O
+ */
+export function assertSchedules(scenario: Scenario, options?: ScheduleOptions): Promise<ScheduleReport>;
+/** Repeats the first signature, because `Parameters<typeof assertSchedules>` reads the last. */
 export function assertSchedules(
   module: FileReference,
   scenario: Scenario,
