@@ -191,19 +191,20 @@ const errorTitles = new Map<unknown, string>([
   ['uncaughtException', 'uncaught exception'],
 ]);
 
+function emitUnlessClaimed(emit: Callable, self: unknown, args: unknown[]): unknown {
+  const title = errorTitles.get(args[0]);
+  if (title === undefined) return Reflect.apply(emit, self, args);
+  const sandbox = activeSandbox();
+  sandbox?.tasks.fail(title, args[1]);
+  const isClaimed =
+    sandbox !== undefined || [...RealWork.running].some((work) => work.claims(title, args[1]));
+  return isClaimed || Reflect.apply(emit, self, args);
+}
+
 function interceptErrors(): void {
   // A listener would not keep the error from the test runner's listeners. Jest gives a test only a copy of `process`.
   const owner: object = runInThisContext('process');
-  const apply = (emit: Callable, self: unknown, args: unknown[]): unknown => {
-    const title = errorTitles.get(args[0]);
-    if (title === undefined) return Reflect.apply(emit, self, args);
-    const sandbox = activeSandbox();
-    sandbox?.tasks.fail(title, args[1]);
-    const isClaimed =
-      sandbox !== undefined || [...RealWork.running].some((work) => work.claims(title, args[1]));
-    return isClaimed || Reflect.apply(emit, self, args);
-  };
-  define(owner, 'emit', new Proxy(Reflect.get(owner, 'emit') as Callable, { apply }));
+  define(owner, 'emit', new Proxy(Reflect.get(owner, 'emit') as Callable, { apply: emitUnlessClaimed }));
   replace(Promise, ['race'], ({ tasks }, args, callOriginal) =>
     tasks.race(args[0], (entrants) => {
       args[0] = entrants;

@@ -63,8 +63,11 @@ export async function runSearch(
   return failure === undefined || reproduces(seeded.search, failure) ? seeded : real;
 }
 
+function signatureOf({ kind, cause }: Failure): string {
+  return kind + locationText(cause);
+}
+
 function reproduces({ failure, setup }: Search, original: Failure): boolean {
-  const signatureOf = ({ kind, cause }: Failure): string => kind + locationText(cause);
   return (
     failure !== undefined &&
     setup.doubts.escape === undefined &&
