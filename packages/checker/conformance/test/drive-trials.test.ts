@@ -90,6 +90,9 @@ Next == Fill \/ Name
   );
 
   it('is told all of the events, although it stores NaN and undefined', async () => {
+    // A trial has a time limit, which a busy machine must not reach.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
     let state = { level: 0, label: 'none' };
     const adapter = {
       reset: () => void (state = { level: 0, label: 'none' }),

@@ -7,6 +7,8 @@ const needsOwnProcess = [
   /\bvi\s*\.(?:mock|doMock|resetModules)\(/,
   /\bsyncBuiltinESMExports\(/,
   /\.prototype\.\w+ = /,
+  // This never ends if an earlier file has left a loop that sets timers.
+  /\.runAllTimers(?:Async)?\(/,
   // V8's flags, the heap and the open handles.
   /['"]node:v8['"]/,
   /\b(?:memoryUsage|getActiveResourcesInfo)\(/,
