@@ -28,7 +28,7 @@ inputs:
     description: "Whether to fail if a trace violates an invariant or a safety property of the cfg file: true, or false to only warn"
     default: 'true'
   deny:
-    description: 'Waivers that fail the step instead of being listed, separated by commas: their names, vacuous or all'
+    description: 'Waivers that fail the step instead of being listed, separated by commas: their names, vacuous, suspicious or all'
   report:
     description: The directory for report.xml (JUnit) and report.html (the HTML report)
     default: synod-report

@@ -10,30 +10,45 @@ export const vacuousWaivers: readonly Waiver[] = [
   'unreached-premise',
   'no-abstract-step',
   'initial-states-only',
+  'cannot-fail',
+  'no-steps',
+  'impossible-action',
+  'unobserved-writes',
 ];
 
-/** Names of waivers, or the groups `vacuous` and `all`. */
-export type DenyList = readonly (Waiver | 'vacuous' | 'all')[];
+/** The waivers that correct work can also get. `all` leaves them out, so that an upgrade does not fail a correct job. */
+export const suspiciousWaivers: readonly Waiver[] = [
+  'constant-condition',
+  'never-enabled',
+  'unused-action',
+  'unordered-processes',
+];
+
+const groups: Readonly<Record<string, (waiver: Waiver) => boolean>> = {
+  vacuous: (waiver) => vacuousWaivers.includes(waiver),
+  suspicious: (waiver) => suspiciousWaivers.includes(waiver),
+  all: (waiver) => !suspiciousWaivers.includes(waiver),
+};
+
+/** Names of waivers, or the groups `vacuous`, `suspicious` and `all`. */
+export type DenyList = readonly (Waiver | 'vacuous' | 'suspicious' | 'all')[];
 
 /** The option that every checking function and command takes. */
 export interface DenyOption {
   /**
    * The waivers that make the result inconclusive, instead of being listed beside a pass. `vacuous` stands for all that
-   * mark a vacuous pass, and `all` for every waiver.
+   * mark a vacuous pass, `suspicious` for those that only suggest a mistake, and `all` for every waiver but those.
    */
   readonly deny?: DenyList | undefined;
 }
 
 export function isDenyList(value: unknown): value is DenyList {
-  return (
-    Array.isArray(value) &&
-    value.every((name) => name === 'vacuous' || name === 'all' || Object.keys(waivers).includes(name))
-  );
+  return Array.isArray(value) && value.every((name) => Object.keys({ ...groups, ...waivers }).includes(name));
 }
 
 /** The kind of the option `deny`, for `checkOptions`. A misspelt name must not silently deny nothing. */
 export const denyKind: readonly [string, (value: unknown) => boolean] = [
-  'an array of "vacuous", "all" or the names in docs/reference/waivers.md',
+  'an array of "vacuous", "suspicious", "all" or the names in docs/reference/waivers.md',
   isDenyList,
 ];
 
@@ -41,10 +56,7 @@ export const denyKind: readonly [string, (value: unknown) => boolean] = [
 export function applyDeny(check: Unchecked, deny: DenyList = []): Unchecked {
   const { kind, name, waiver, reason } = check;
   if (waiver === undefined) return check;
-  const isDenied = deny.some(
-    (denied) =>
-      denied === waiver || denied === 'all' || (denied === 'vacuous' && vacuousWaivers.includes(waiver)),
-  );
+  const isDenied = deny.some((denied) => denied === waiver || groups[denied]?.(waiver) === true);
   if (!isDenied) return check;
   return {
     kind,

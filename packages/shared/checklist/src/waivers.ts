@@ -196,6 +196,26 @@ export const waivers = {
    * List it under `INVARIANT`, or write `[]P`.
    */
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
+  /** `explore`: No step of the model affects the check. See [Vacuous passes](vacuity.md). */
+  'cannot-fail': 'it cannot fail in this model',
+  /** `explore`: A condition in a check has the same value in every state, so a part of the check has no effect. */
+  'constant-condition': 'a condition in it never changes its value',
+  /** `explore`, `prove`: An action is enabled in no reachable state, and no constant switches it off. */
+  'never-enabled': 'it is never enabled',
+  /** `explore`: The module defines an action that nothing uses. */
+  'unused-action': 'it is missing from the next-state relation',
+  /** `explore`: A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
+  'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
+  /** `validate`, `prove`: The specification takes no step in the trace, or can take none under the assumptions. */
+  'no-steps': 'the specification takes no step',
+  /** `prove`: The guard of an action contradicts the types of the variables, so the proof says nothing about that action. */
+  'impossible-action': 'no state satisfies its guard',
+  /** `history`: No read could have observed a write, because every write failed or no object is both written and read. */
+  'unobserved-writes': 'no read could have observed a write',
+  /** `validate`: The vector clocks order no event of one process with an event of another. */
+  'unordered-processes': 'the clocks do not order the events of different processes',
+  /** `validate`, `history`: Files that hold different processes and overlap in time were checked as separate runs. */
+  'separate-files': 'they overlap in time, but were checked as separate runs',
   /** `assertSchedules`: The code read a clock after mocked I/O, which could have taken longer. */
   'virtual-time': 'it shows the earliest possible time. To reach an expiry, set a timer in the scenario',
   /** `assertSchedules`: The code called `Math.random` or a random function of `crypto`. */

@@ -69,7 +69,7 @@ export function defineCommand(
 }
 
 export const denyHelp =
-  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, all, or the name of a waiver in the manual';
+  '--deny <waivers>  exit with 2 if a check is waived for one of these comma-separated reasons: vacuous, suspicious, all (which omits the suspicious ones), or the name of a waiver in the manual';
 
 /** Defines a command that gives a verdict. Its handler cannot choose an exit code: that follows from the conclusion. */
 export function defineCheckingCommand(
@@ -142,7 +142,7 @@ function parseWaivers(text: string): DenyList {
   const names = parseList(text);
   if (isDenyList(names)) return names;
   throw new InvalidArgumentError(
-    `Expected vacuous, all, or any of ${Object.keys(waivers).toSorted().join(', ')}.`,
+    `Expected vacuous, suspicious, all, or any of ${Object.keys(waivers).toSorted().join(', ')}.`,
   );
 }
 

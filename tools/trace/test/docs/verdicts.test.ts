@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { vacuousWaivers, waivers } from '@synod/checklist/internal';
+import { suspiciousWaivers, vacuousWaivers, waivers } from '@synod/checklist/internal';
 import { checkPolicy, coveragePolicy, drivePolicy, validatePolicy } from '@synod/conformance/internal';
 import { explorePolicy } from '@synod/explorer/internal';
 import { provePolicy } from '@synod/prover/internal';
@@ -28,7 +28,10 @@ it('generates the page of waivers from their comments (update it with vitest -u)
     '# Waivers',
     '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
     'A waiver is a named reason for which a run may pass without a check. There are no others. [`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
-    `The group \`vacuous\` has ${vacuousWaivers.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
+    ...Object.entries({ vacuous: vacuousWaivers, suspicious: suspiciousWaivers }).map(
+      ([group, names]) =>
+        `The group \`${group}\` has ${names.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
+    ),
     ...sections,
   ];
   await expect(`${text.join('\n\n')}\n`).toMatchFileSnapshot(join(root, 'docs/reference/waivers.md'));
