@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { isSkipWarning } from './builtins/skipping.js';
 export { assumptionEvaluator } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
@@ -48,6 +49,9 @@ export {
   specificationOptionKinds,
   timeoutKind,
 } from './specification-options.js';
-export { type Probe, vacuityProbes } from './vacuity/probes.js';
+export { unusedActions } from './vacuity/left-out.js';
+export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
+export { notSwitchedOff } from './vacuity/switched-off.js';
+export { withContext } from './values/context.js';
 export type { ConcreteValue } from './values/types.js';

@@ -13,21 +13,19 @@ export function actionCoverage(
 }
 
 /**
- * The actions without a step, except those that occur only inside another such action. Empty unless all states were
+ * The paths of the actions without a step, except those that occur only inside another such action. Empty unless all states were
  * explored, because an action may be enabled only in the others.
  */
-export function neverEnabled(engine: Engine, search: EngineExploration): readonly string[] {
+export function neverEnabled(engine: Engine, search: EngineExploration): readonly (readonly string[])[] {
   // An external engine does not count steps.
   if (search.actionSteps === undefined) return [];
   if (search.ending.type !== 'complete' || search.left !== undefined || search.distinct === 0) return [];
   const unused = new Set(
     actionCoverage(engine, search).flatMap(({ name, steps }) => (steps === 0 ? [name] : [])),
   );
-  const names = (engine.actionPaths ?? []).flatMap((path) => {
+  const paths = (engine.actionPaths ?? []).flatMap((path) => {
     const at = path.findIndex((name) => unused.has(name));
-    if (at < 0) return [];
-    // Name the enclosing action, because the same definition may also be a mere conjunct of another, which is taken.
-    return [at === 0 ? `${path[at]}` : `${path[at]} (in ${path[at - 1]})`];
+    return at < 0 ? [] : [path.slice(0, at + 1)];
   });
-  return [...new Set(names)];
+  return [...new Map(paths.map((path) => [path.join(), path])).values()];
 }

@@ -4,11 +4,14 @@ import {
   asymmetricConstant,
   describeFormula,
   hiddenVariable,
+  isSkipWarning,
   type Probe,
   sampledChoice,
 } from '@synod/compiler/internal';
 import { bestEffort } from './best-effort.js';
+import { constantConditions, hasOwnWaiver, remedyFor, trueByForm } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
+import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
 import type { Doubt, PhaseResults } from './phases.js';
 
 /** Empty for a run that failed or was stopped, which claims nothing. */
@@ -19,10 +22,24 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
   const isExhaustive = outcome.type === 'complete' && (search.left ?? 0) === 0;
   return [
     ...statePredicates(job),
+    ...trueByForm(job),
     ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
     ...(isExhaustive ? [...missingWitnesses(job, results), ...unsoundReductions(job)] : []),
+    ...deadActions(job, search),
+    ...actionsOutsideNext(job),
+    ...falseTheorems(job, search),
+    ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
     ...(results.doubts ?? []),
   ];
+}
+
+function skippedEvaluation(reason: string): Doubt {
+  return {
+    kind: 'search',
+    name: 'the evaluation errors of action properties',
+    waiver: 'skipped-evaluation',
+    reason,
+  };
 }
 
 function statePredicates({ model: { lowered } }: Job): readonly Doubt[] {
@@ -48,14 +65,20 @@ function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonl
     search.witnessed?.has(name) === true || fair?.witnessed.has(name) === true;
   const unknown = new Set(fair === undefined && job.model.lowered.fairness.length > 0 ? held : []);
   const doubts = held.flatMap((name) => withoutFairBehaviour(name, liveness));
+  const unwitnessed: Probe[] = [];
   for (const probe of job.probes) {
     const { name, role, check, parent } = probe;
     const isTemporal = probe.temporal.length > 0;
-    if (role === 'guard' || hasWitness(name) || isConstantMapping(probe, job)) continue;
+    if (role === 'guard' || role === 'theorem' || hasWitness(name) || isConstantMapping(probe, job)) continue;
     if (isTemporal && (!held.includes(check.name) || fair?.unsatisfiable !== undefined)) continue;
-    if ((isTemporal ? fair : search.witnessed) === undefined) unknown.add(check.name);
-    else if (parent === undefined || hasWitness(parent)) doubts.push(withoutWitness(probe, scope));
+    if ((isTemporal ? fair : search.witnessed) === undefined) {
+      if (hasOwnWaiver(probe) || probe.isDecisive === true) unknown.add(check.name);
+    } else if (parent === undefined || hasWitness(parent)) unwitnessed.push(probe);
   }
+  doubts.push(
+    ...unwitnessed.filter(hasOwnWaiver).map((probe) => withoutWitness(probe, scope)),
+    ...constantConditions(unwitnessed, scope),
+  );
   if (unknown.size === 0) return doubts;
   const reason =
     search.externalEngine === undefined
@@ -81,7 +104,8 @@ function withoutFairBehaviour(name: string, liveness: PhaseResults['liveness']):
   return [{ kind: 'property', name, waiver: 'no-fair-behaviour', reason }];
 }
 
-function withoutWitness({ check, role, subject, steps, temporal, isInitial }: Probe, scope: string): Doubt {
+function withoutWitness(probe: Probe, scope: string): Doubt {
+  const { check, role, subject, steps, temporal, isInitial } = probe;
   const text = describeFormula(subject);
   if (role === 'abstract step') {
     const reason = `every step${scope} stutters in the abstract specification, so ${text} is never taken; correct the refinement mapping, or enlarge the model`;
@@ -96,7 +120,7 @@ function withoutWitness({ check, role, subject, steps, temporal, isInitial }: Pr
     waiver: 'unreached-premise',
     reason: isInitial
       ? `its premise ${text} is false at the start of every ${unit}${scope}; use a model that starts there, or write ~> or [](… => …) to cover later states`
-      : `its premise ${text} is true in no ${unit}${scope}; correct it, or use a model that reaches it`,
+      : `its premise ${text} is true in no ${unit}${scope}; ${remedyFor(probe)}`,
   };
 }
 

@@ -104,7 +104,11 @@ function compileJob(request: Request): Job {
   const config = { ...remainingConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
   const lowered = lower(modules, root, config);
-  const probes = vacuityProbes(lowered);
+  const checksInvariants =
+    options.until === undefined &&
+    options.check?.invariants !== false &&
+    (request.violated ?? []).length === 0;
+  const probes = vacuityProbes(lowered, checksInvariants ? config.specification : undefined);
   const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
     modules,
     root,

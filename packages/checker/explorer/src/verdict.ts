@@ -8,10 +8,11 @@ import {
   type Waiver,
 } from '@synod/checklist/internal';
 import { formatError, thousands } from '@synod/tla';
-import { actionCoverage, neverEnabled } from './action-coverage.js';
+import { actionCoverage } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
 import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
+import { deadActions } from './left-out.js';
 import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
 import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
@@ -80,6 +81,12 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'unreached-premise',
   'no-abstract-step',
   'initial-states-only',
+  'cannot-fail',
+  'constant-condition',
+  'never-enabled',
+  'unused-action',
+  'false-theorem',
+  'skipped-evaluation',
   'vacuity-unknown',
   'asymmetric-constant',
   'hidden-variable',
@@ -229,16 +236,14 @@ function warningsOf(job: Job, results: PhaseResults, violation: Violation | unde
   const { search, liveness, postconditions } = results;
   const noStates = noStatesReason(job, results);
   const restrictions = searchRestrictions(job);
-  const unused = neverEnabled(job.model.engine, search);
-  const subject = unused.length === 1 ? `action ${unused[0]} is` : `actions ${unused.join(', ')} are`;
+  // A failed run lists no doubts, but this one often explains the violation.
+  const dead = violation?.kind === 'liveness' ? deadActions(job, search) : [];
   return [
     ...(noStates === undefined ? [] : [`${noStates}, so nothing was checked`]),
     ...job.model.warnings,
     ...logWarnings(results),
     ...(search.warnings ?? []),
-    ...(unused.length === 0
-      ? []
-      : [`${subject} never enabled${restrictions === undefined ? '' : ` under ${restrictions}`}`]),
+    ...dead.map((doubt) => `${describeCheck(doubt)}: ${doubt.reason}`),
     ...(liveness?.isConstrained === true
       ? ['liveness properties were checked only within the constraints']
       : []),

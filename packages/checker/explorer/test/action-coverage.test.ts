@@ -20,7 +20,10 @@ Small == x < 5`;
 describe('the steps of each action', () => {
   it.each([{}, { memoize: false }, { depthFirst: true }])('are counted with %o', async (options) => {
     const { verdict, coverage, warnings } = await check(grid, '', { ...options, coverage: true });
-    expect({ verdict, warnings }).toEqual({ verdict: 'holds', warnings: ['action Typo is never enabled'] });
+    expect({ verdict, warnings }).toEqual({
+      verdict: 'holds',
+      warnings: [expect.stringContaining('action Typo: it is never enabled')],
+    });
     expect(coverage).toEqual([
       { name: 'Up', steps: 1560 },
       { name: 'Again', steps: 1560 },
@@ -49,16 +52,16 @@ describe('the warning about an action that is never enabled', () => {
     const definitions = String.raw`Jump == x' = 9 /\ y' = y  Back == x = 9 /\ x' = 0 /\ y' = y
       Next == Jump \/ Back  Small == x < 5`;
     const { warnings } = await check(definitions, 'CONSTRAINT Small');
-    expect(warnings).toEqual(['action Back is never enabled under CONSTRAINT']);
+    expect(warnings).toEqual([expect.stringContaining('action Back: it is never enabled under CONSTRAINT')]);
   });
 
   it.each([
-    [String.raw`A == x = 0 /\ Set(1)  B == x = 7 /\ Set(2)  Next == A \/ B`, 'action B is'],
-    [String.raw`B == x = 7 /\ Set(2)  A == Set(1) \/ B  Next == A`, 'action B (in A) is'],
-    [String.raw`A == FALSE /\ Set(1)  B == \E n \in {} : Set(n)  Next == A \/ B`, 'actions A, B are'],
-    [String.raw`Next == x = 7 /\ x' = 0 /\ y' = 0`, 'action Next is'],
+    [String.raw`A == x = 0 /\ Set(1)  B == x = 7 /\ Set(2)  Next == A \/ B`, 'action B'],
+    [String.raw`B == x = 7 /\ Set(2)  A == Set(1) \/ B  Next == A`, 'action B (in A)'],
+    [String.raw`A == x = 7 /\ Set(1)  B == \E n \in 1..x : Set(n)  Next == A \/ B`, 'action A, action B'],
+    [String.raw`Next == x = 7 /\ x' = 0 /\ y' = 0  Other == Set(1)`, 'action Next'],
   ])('names the outermost unused action of %s', async (definitions, subject) => {
     const { warnings } = await check(`Set(n) == x' = n /\\ y' = y\n${definitions}`);
-    expect(warnings).toEqual([`${subject} never enabled`]);
+    expect(warnings).toEqual([expect.stringContaining(`not checked: ${subject}: it is never enabled`)]);
   });
 });

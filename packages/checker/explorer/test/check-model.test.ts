@@ -137,8 +137,8 @@ describe('violated', () => {
       violation: { kind: 'unreachable' },
       message: `M: AtTop is unreachable under ${section}`,
       warnings: [
-        `action Reset is never enabled under ${section}`,
         `AtTop may be reachable without ${section}`,
+        expect.stringContaining(`action Reset: it is never enabled under ${section}`),
       ],
     });
   });

@@ -35,6 +35,7 @@ NotTwo == n # 2
 Defined == 6 \div (n + 1) >= 0
 NeverTwo == Spec /\ ~<>(n = 2)
 Fair == Spec /\ WF_n(Reset) /\ \A k \in {1, 2} : SF_n(Add(k)) /\ []<>(n = 0)
+Skips == [][(\E k \in n..n + 200 : k > 0 /\ n' = 9) \/ n' > n]_n
 Refines == LET C == INSTANCE Counter WITH c <- n IN C!Counts
 ====`;
 
@@ -218,5 +219,15 @@ describe('a further conjunct of the specification', () => {
 
   it('does not matter if it is pure liveness', async () => {
     expect(await report('Fair', true)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+  });
+});
+
+it.each(['Skips', 'Skips StaysFull'])('lists a skipped quantifier with PROPERTY %s', async (names) => {
+  const report = reportTrace(traceOf([add(1)]), await open(`PROPERTY ${names}`), ['run'], {
+    invariants: true,
+  });
+  expect(report).toMatchObject({
+    verdict: 'conforms',
+    unchecked: [{ name: 'Skips', waiver: 'skipped-evaluation' }],
   });
 });

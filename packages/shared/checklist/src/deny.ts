@@ -22,6 +22,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'never-enabled',
   'unused-action',
   'unordered-processes',
+  'skipped-evaluation',
 ];
 
 const groups: Readonly<Record<string, (waiver: Waiver) => boolean>> = {

@@ -196,7 +196,7 @@ export const waivers = {
    * List it under `INVARIANT`, or write `[]P`.
    */
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
-  /** `explore`: No step of the model affects the check. See [Vacuous passes](vacuity.md). */
+  /** `explore`: The check is true by its form, or every violation needs a condition that never occurs. See [Vacuous passes](vacuity.md). */
   'cannot-fail': 'it cannot fail in this model',
   /** `explore`: A condition in a check has the same value in every state, so a part of the check has no effect. */
   'constant-condition': 'a condition in it never changes its value',
@@ -206,6 +206,8 @@ export const waivers = {
   'unused-action': 'it is missing from the next-state relation',
   /** `explore`: A theorem claims an invariant that the cfg file omits, and that is false in a reachable state. */
   'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
+  /** `explore`, `validate`: An action property skipped a large `\E` that could not match the step, and so any evaluation error in it. */
+  'skipped-evaluation': 'a part of it was skipped, which may hide an evaluation error',
   /** `validate`, `prove`: The specification takes no step in the trace, or can take none under the assumptions. */
   'no-steps': 'the specification takes no step',
   /** `prove`: The guard of an action contradicts the types of the variables, so the proof says nothing about that action. */

@@ -13,6 +13,7 @@ import { combinatorialOperations } from './combinatorics.js';
 import { apply, functionOperations } from './functions.js';
 import { fileOperations } from './io.js';
 import { setOperations } from './sets.js';
+import { skippingOperations } from './skipping.js';
 import { tlcOperations } from './tlc.js';
 
 /** Returns the value if it is a Boolean, and fails otherwise. */
@@ -54,6 +55,7 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     ...combinatorialOperations,
     ...tlcOperations,
     ...fileOperations,
+    ...skippingOperations,
     BOOLEAN: pure.nullary(() => sortedSet([false, true])),
     STRING: pure.nullary(() => strings),
     Nat: pure.nullary(() => naturals),

@@ -130,9 +130,6 @@ function hoist(w: CodeWriter, formula: Formula): string {
   return `${name}()`;
 }
 
-/** The fast path skips evaluation errors too, so a property must first accept this many steps as it is written. */
-const stepsAsWritten = 300;
-
 /** The `[A]_v` of a property has a fast path that can only accept. Violations and errors come from the original. */
 function writeDisjunction(w: CodeWriter, formula: Formula<'and' | 'or'>): string {
   const [action, unchanged] = formula.items;
@@ -143,16 +140,9 @@ function writeDisjunction(w: CodeWriter, formula: Formula<'and' | 'or'>): string
   if (fast === undefined) return writeJunction(w, formula);
   const result = w.fresh('b');
   w.push(`let ${result} = false;`);
-  // `C` outlives the engine, which a search may replace.
-  const accepted = `C.${w.fresh('accepted')}`;
-  w.block(`if (${accepted} >= ${stepsAsWritten}) try`, () => w.push(`${result} = ${w.boolean(fast)};`));
+  w.block('try', () => w.push(`${result} = ${w.boolean(fast)};`));
   w.push('catch {}');
-  w.block(`if (!${result})`, () =>
-    w.push(
-      `${result} = ${writeJunction(w, formula)};`,
-      `if (${result}) ${accepted} = (${accepted} ?? 0) + 1;`,
-    ),
-  );
+  w.block(`if (!${result})`, () => w.push(`${result} = ${writeJunction(w, formula)};`));
   return result;
 }
 

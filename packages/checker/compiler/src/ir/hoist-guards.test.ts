@@ -1,26 +1,32 @@
 import { parseConfig } from '@synod/tla';
 import { constantFrom, sample, shuffledSubarray, tuple } from 'fast-check';
 import { expect, it } from 'vitest';
+import { isSkipWarning } from '../builtins/skipping.js';
 import { exploreEngine } from '../explore.js';
 import { compileModel, loadModules } from '../index.js';
 
+const skipped = new Set<string>();
+
 /** How the search for a violation of `[][action]_vars` ends: with the plain evaluator, and with hoisted guards. */
-async function endings(action: string, send: string, warmUpSteps = 300): Promise<readonly string[]> {
+async function endings(action: string, send: string, padding = 100): Promise<readonly string[]> {
   const text = String.raw`---- MODULE Feed ----
 EXTENDS Integers, Sequences, TLC
 VARIABLES log, sent
-Init == log = <<>> /\ sent = -${warmUpSteps}
+Init == log = <<>> /\ sent = -301
 Add == sent >= 0 /\ Len(log) < 3 /\ log' = Append(log, Len(log)) /\ UNCHANGED sent
 Next == Add \/ (sent < Len(log) /\ sent' = sent + 1 /\ UNCHANGED log) \/ UNCHANGED <<log, sent>>
 Keeps(v) == v' = v
 Send(b, e) == LET size == e - b IN ${send}
-Some(first) == \E b, e \in first..Len(log) : Send(b, e)
+Some(first) == \E b, e \in first..Len(log), unused \in 0..${padding} : Send(b, e)
 Property == [][sent < 0 \/ (${action})]_<<log, sent>>
 ====`;
   const modules = await loadModules('Feed', async (name) => (name === 'Feed' ? text : undefined));
   const config = parseConfig('INIT Init NEXT Next PROPERTY Property');
   const search = async (memo: boolean): Promise<string> => {
-    const { ending } = await exploreEngine(compileModel({ modules, root: 'Feed', config, memo }).engine);
+    const { ending, warnings = [] } = await exploreEngine(
+      compileModel({ modules, root: 'Feed', config, memo }).engine,
+    );
+    if (warnings.some(isSkipWarning)) skipped.add(send);
     return 'path' in ending ? `${ending.type} ${JSON.stringify(ending.path)}` : ending.type;
   };
   return [await search(false), await search(true)];
@@ -54,6 +60,7 @@ it('agrees with the plain evaluator on random properties', async () => {
     expect({ action, send, ending: hoisted }).toEqual({ action, send, ending: plain });
     seen.add(plain?.split(' ')[0]);
   }
+  expect(skipped.size).toBeGreaterThan(10);
   expect(seen).toEqual(new Set(['complete', 'property']));
 });
 
@@ -66,10 +73,11 @@ it.each([
   expect([plain?.split(' ')[0], hoisted]).toEqual([type, plain]);
 });
 
-it('tries no binding in a step that stutters or that UNCHANGED rules out', async () => {
+it('skips only a large quantifier, and says so', async () => {
   // The error shows whether the body was evaluated.
   const send = "(sent' > sent \\/ log[b + 9] = 0) /\\ UNCHANGED log";
   expect(await endings(sendOrAdd, send)).toEqual([expect.stringMatching(/^error/), 'complete']);
-  const [plain, early] = await endings(sendOrAdd, send, 0);
-  expect(early).toBe(plain);
+  expect(skipped).toContain(send);
+  const [plain, small] = await endings(sendOrAdd, send, 0);
+  expect(small).toBe(plain);
 });

@@ -3,7 +3,7 @@
 import { getOrCompute } from '../cache.js';
 import type { Lowering } from '../lower/environment.js';
 import { contains } from './analysis.js';
-import { constant, type Definition, type Formula } from './formula.js';
+import { builtin, type Definition, type Formula, splitBounds } from './formula.js';
 import { inlineCall } from './substitute.js';
 import type { Name } from './traverse.js';
 
@@ -18,12 +18,16 @@ export function cheapConjunctsFirst(
 ): Formula | undefined {
   // An Assert or a side effect must not be skipped.
   if (lowering.facts.hasEffects(action) || contains(action, isAssert)) return undefined;
+  const changes = isCheap(unchanged, lowering) ? [builtin('~', [unchanged], unchanged.span)] : [];
   // The action has already been counted toward the size limit.
-  const guarded = withGuards(action, { ...lowering, count: () => undefined }, new Map());
+  const guarded = withGuards(action, changes, { ...lowering, count: () => undefined }, new Map());
   if (guarded === action) return undefined;
-  return isCheap(unchanged, lowering)
-    ? { op: 'or', items: [unchanged, guarded], span: action.span }
-    : guarded;
+  // The conjunction hides `isActionProperty`, so that the result gets no fast path of its own.
+  return {
+    op: 'or',
+    items: [{ op: 'and', items: [guarded], span: action.span }, unchanged],
+    span: action.span,
+  };
 }
 
 function isAssert(formula: Formula): boolean {
@@ -31,8 +35,13 @@ function isAssert(formula: Formula): boolean {
 }
 
 /** Visits only positive positions. Returns the same object if there is nothing to hoist. */
-function withGuards(formula: Formula, lowering: Lowering, copies: Map<Definition, Definition>): Formula {
-  const visit = (part: Formula): Formula => withGuards(part, lowering, copies);
+function withGuards(
+  formula: Formula,
+  changes: readonly Formula[],
+  lowering: Lowering,
+  copies: Map<Definition, Definition>,
+): Formula {
+  const visit = (part: Formula): Formula => withGuards(part, changes, lowering, copies);
   if (lowering.facts.reads(formula).next.size === 0) return formula;
   switch (formula.op) {
     case 'and':
@@ -45,7 +54,7 @@ function withGuards(formula: Formula, lowering: Lowering, copies: Map<Definition
     case 'exists': {
       const body = visit(formula.body);
       const visited = body === formula.body ? formula : { ...formula, body };
-      const guards = formula.op === 'exists' ? guardsOf(formula, lowering) : [];
+      const guards = formula.op === 'exists' ? guardsOf(formula, changes, lowering) : [];
       return guards.length === 0 ? visited : { op: 'and', items: [...guards, visited], span: formula.span };
     }
     case 'call': {
@@ -68,13 +77,20 @@ function withGuards(formula: Formula, lowering: Lowering, copies: Map<Definition
 const maxInlineDepth = 5;
 
 /** The conditions to test before a quantifier. Only a set that depends on the state grows with a behaviour. */
-function guardsOf(exists: Formula<'forall' | 'exists'>, lowering: Lowering): readonly Formula[] {
+function guardsOf(
+  exists: Formula<'forall' | 'exists'>,
+  changes: readonly Formula[],
+  lowering: Lowering,
+): readonly Formula[] {
   const { facts } = lowering;
   if (exists.bounds.every(({ set }) => facts.isConstant(set, facts.free(set)))) return [];
   const conditions = necessaryConditions(exists.body, facts.free(exists), lowering, maxInlineDepth);
-  // An empty set often protects the body, as `1..Len(q)` protects `Head(q)`, and errors are slow.
-  const isNonEmpty = { ...exists, body: constant(true, exists.span) };
-  return conditions.length === 0 ? [] : [isNonEmpty, ...conditions];
+  if (conditions.length === 0) return [];
+  const { span } = exists;
+  const sets = splitBounds(exists.bounds).map(({ set }) => set);
+  const mayMatch: Formula = { op: 'and', items: [...changes, ...conditions], span };
+  const items = [builtin('must evaluate', sets, span), mayMatch, builtin('skip quantifier', sets, span)];
+  return [{ op: 'or', items, span }];
 }
 
 /** The cheap conditions that a formula implies, and that use only the names in `scope`. */

@@ -51,7 +51,7 @@ export abstract class StateSearch implements StateSink {
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
-      model.probes && options.check?.properties !== false ? new WitnessSearch(model, this.seen) : undefined;
+      model.probes && options.check?.properties !== false ? this.#witnessSearch(model) : undefined;
     const checks = selectChecks(this.engine, options.check);
     this.checks = this.witnesses?.observing(checks) ?? checks;
     // Row numbers are 32-bit integers, and comparing two of them is faster than comparing one with Infinity.
@@ -105,7 +105,7 @@ export abstract class StateSearch implements StateSink {
     this.engine = engine;
     this.checks = checks;
     this.#expander = expander;
-    this.witnesses &&= new WitnessSearch(engine, seen);
+    this.witnesses &&= this.#witnessSearch(engine);
     return undefined;
   }
 
@@ -174,6 +174,10 @@ export abstract class StateSearch implements StateSink {
     const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
     if (violation !== undefined) return { reason: violation, row, generated: 0 };
     return tlcRuntime.exitRequested ? 'complete' : undefined;
+  }
+
+  #witnessSearch(engine: Engine): WitnessSearch {
+    return new WitnessSearch(engine, this.seen, (row) => this.levelOf(row) === 1);
   }
 
   #pathTo(row: number): readonly PathState[] {

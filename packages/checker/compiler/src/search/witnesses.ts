@@ -17,8 +17,11 @@ export class WitnessSearch {
   readonly #seen: Rows;
   #open: readonly EngineProperty[] | undefined;
   readonly #rows: Iterator<number, undefined>;
+  readonly #isInitial: (row: number) => boolean;
+  #examined = 0;
 
-  constructor(engine: Engine, seen: Rows) {
+  constructor(engine: Engine, seen: Rows, isInitial: (row: number) => boolean) {
+    this.#isInitial = isInitial;
     this.#engine = engine;
     this.#seen = seen;
     this.#rows = sampleThenAll(seen);
@@ -40,8 +43,8 @@ export class WitnessSearch {
   }
 
   #observeStep(from: Int32Array, fromAt: number, to: Int32Array, toAt: number): void {
-    for (const { name, step } of this.#probes)
-      if (step !== undefined) this.#test(name, step, from, fromAt, to, toAt);
+    for (const probe of this.#probes)
+      if (probe.step !== undefined) this.#test(probe, probe.step, from, fromAt, to, toAt);
   }
 
   /** Examines some states. @returns the names of the violated probes, once it has finished */
@@ -49,13 +52,17 @@ export class WitnessSearch {
     const engine = this.#engine;
     engine.catchUp?.();
     for (let i = 0; i < batchStates; i++) {
+      if (this.#examined++ === 2 * sampleStates)
+        this.#open = this.#probes.filter(({ isSampled }) => isSampled !== true);
       const { value: row } = this.#rows.next();
       if (row === undefined || this.#probes.length === 0) return this.#witnessed;
       const states = this.#seen.segment(row);
       const at = this.#seen.start(row) + this.#seen.layout.stateAt;
       // An action is also evaluated on the stuttering step.
-      for (const { name, always, step = always } of this.#probes)
-        if (step !== undefined) this.#test(name, step, states, at, states, at);
+      for (const probe of this.#probes) {
+        const holds = probe.step ?? probe.always ?? (this.#isInitial(row) ? probe.initial : undefined);
+        if (holds !== undefined) this.#test(probe, holds, states, at, states, at);
+      }
       if (engine.hasEffects === true || this.#probes.every(({ step }) => step === undefined)) continue;
       const successors: Int32Array[] = [];
       engine.next(states, at, () => successors.push(engine.successor.slice()));
@@ -64,12 +71,17 @@ export class WitnessSearch {
     return undefined;
   }
 
-  #test(name: string, holds: StepPredicate['holds'], ...states: Parameters<StepPredicate['holds']>): void {
+  #test(
+    { name, isSampled }: EngineProperty,
+    holds: StepPredicate['holds'],
+    ...states: Parameters<StepPredicate['holds']>
+  ): void {
     try {
       if (holds(...states)) return;
     } catch (error) {
       // The check passed, so it does not depend on this value, and the premise cannot be called false here.
       if (!(error instanceof EvaluationError)) throw error;
+      if (isSampled === true) return;
     }
     this.#witnessed.add(name);
     this.#open = this.#probes.filter((probe) => probe.name !== name);

@@ -3,53 +3,92 @@
 import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { evidentTruth } from '../ir/evident-truth.js';
-import { builtin, constant, type Formula, isLibrary } from '../ir/formula.js';
+import { builtin, constant, type Formula, newLocal } from '../ir/formula.js';
 import type { Lowered, Property } from '../ir/model.js';
-import { inlineCall } from '../ir/substitute.js';
+import { reachableFormulas } from '../ir/used-formulas.js';
 import type { Lowering } from '../lower/environment.js';
-import { withUsedDefinitions } from '../lower/specification.js';
+import { splitProperty, withUsedDefinitions } from '../lower/specification.js';
+import { asFormula, type Condition, conditionsOf, isBuiltin, isExpensive } from './conditions.js';
+import { claimedInvariants } from './left-out.js';
+import { misspellings } from './unknown-strings.js';
 
-/** A property that the model should violate. */
+/** A property that the model should violate, unless it is a `theorem`. */
 export interface Probe extends Property {
-  readonly check: { readonly kind: 'invariant' | 'property'; readonly name: string };
-  /** A `guard` is a premise that may well be false throughout a model: a constant, or the condition of an IF. */
-  readonly role: 'premise' | 'guard' | 'abstract step';
-  /** The premise, or the abstract next-state relation. */
+  readonly check: { readonly kind: 'invariant' | 'property' | 'theorem'; readonly name: string };
+  readonly role: Condition['role'] | 'abstract step' | 'subscript' | 'theorem';
+  /** The condition, the abstract next-state relation, the subscript or the theorem's invariant. */
   readonly subject: Formula;
-  /** Whether the premise is a state predicate outside any `[]`, and so is about the first state. */
+  /** The value that a witness gives the condition. */
+  readonly needed?: boolean;
+  /** Whether the check cannot fail at all without a witness. Otherwise the lack of one is only suspicious. */
+  readonly isDecisive?: boolean;
+  /** Whether the condition is a state predicate outside any `[]`, and so is about the first state. */
   readonly isInitial?: boolean;
-  /** The probe of the enclosing premise. If that has no witness, this one cannot have any. */
+  /** The probe of the enclosing conditions. If that has no witness, this one cannot have any. */
   readonly parent: string | undefined;
+  readonly misspelling?: () => string | undefined;
 }
 
-/** Where a subformula occurs in a check. */
-interface Position {
-  /** Puts a formula in the subformula's place, and drops the other conjuncts. */
-  readonly wrap: (inner: Formula) => Formula;
-  readonly parent?: string;
+/** A conjunct of a check. */
+interface Part {
+  readonly check: Probe['check'];
+  readonly root: Formula;
+  readonly isWhole: boolean;
+  readonly isRefinement?: boolean;
 }
 
-/** Definitions can expand exponentially. */
-const maxInlinedCalls = 500;
+/** Each one is compiled. */
+const maxConditionsPerPart = 100;
 
-/** The probes of a model's invariants and properties. Those that share a name need only one witness between them. */
-export function vacuityProbes({ invariants, properties, lowering }: Lowered): readonly Probe[] {
+/** The probes of a model. Those that share a name need only one witness between them. */
+export function vacuityProbes(lowered: Lowered, specification: string | undefined): readonly Probe[] {
+  const { properties, lowering } = lowered;
+  const misspellingIn = misspellings(lowered);
   return [
-    ...invariants.flatMap(({ name, body }) => premiseProbes({ kind: 'invariant', name }, body, lowering)),
-    ...properties.flatMap((property) => {
-      const { name, always, steps, temporal } = property;
-      const parts = [...always, ...steps.map(({ action }) => action), ...temporal];
-      return [
-        ...stepProbes(property, lowering),
-        ...parts.flatMap((part) => premiseProbes({ kind: 'property', name }, part, lowering)),
-      ];
-    }),
-  ].filter(({ always, steps, temporal }) =>
+    ...properties.flatMap((property) => stepProbes(property, lowering)),
+    ...partsOfChecks(lowered).flatMap((part) => conditionProbes(part, lowering, misspellingIn)),
+    ...(specification === undefined ? [] : theoremProbes(lowered, specification)),
     // A second evaluation would repeat a side effect.
-    [...always, ...steps.map(({ action }) => action), ...temporal].every(
-      (part) => !lowering.facts.hasEffects(part),
-    ),
+  ].filter((probe) => conjunctsOf(probe).every((part) => !lowering.facts.hasEffects(part)));
+}
+
+/** The checks that hold by their form alone, as `TRUE` and `P => TRUE` do. */
+export function tautologies(lowered: Lowered): readonly Pick<Part, 'check' | 'root'>[] {
+  // A constant that switches a check off is no mistake.
+  const hasSwitch = (formula: Formula): boolean =>
+    formula.op === 'call'
+      ? hasSwitch(formula.definition.body)
+      : contains(formula, (part) => {
+          const isNamed =
+            part.op === 'call' || (part.op === 'constant' && !/^(?:TRUE|FALSE)$/.test(part.span.text));
+          return isNamed && evidentTruth(part) !== undefined && lowered.lowering.facts.isConstant(part);
+        });
+  return partsOfChecks(lowered).filter(
+    ({ root, isWhole, isRefinement }) =>
+      isWhole && isRefinement !== true && evidentTruth(root) === true && !hasSwitch(root),
   );
+}
+
+function conjunctsOf({ initial, always, steps, temporal }: Omit<Property, 'name'>): readonly Formula[] {
+  return [...initial, ...always, ...steps.map(({ action }) => action), ...temporal];
+}
+
+function partsOfChecks({ invariants, properties }: Lowered): readonly Part[] {
+  return [
+    ...invariants.map(
+      ({ name, body }): Part => ({ check: { kind: 'invariant', name }, root: body, isWhole: true }),
+    ),
+    ...properties.flatMap((property) =>
+      conjunctsOf({ ...property, initial: [] }).map(
+        (root): Part => ({
+          check: { kind: 'property', name: property.name },
+          root,
+          isWhole: conjunctsOf(property).length === 1,
+          isRefinement: property.steps.some((step) => refines(property, step)),
+        }),
+      ),
+    ),
+  ];
 }
 
 /** The parts of a property that has this one conjunct. */
@@ -61,26 +100,39 @@ function partsOf(body: Formula, isTemporal: boolean, { facts }: Lowering): Omit<
   return { ...none, steps: [{ action: body, unchanged: constant(false, span), span, within: undefined }] };
 }
 
-/** `[][FALSE]_v` for each `[][Next]_v` of a refinement. Another action property may mean that v never changes. */
-function stepProbes({ name, initial, steps }: Property, lowering: Lowering): readonly Probe[] {
-  return steps.flatMap(({ action, unchanged, within }, index): readonly Probe[] => {
-    const [subject, body] = unchanged.op === 'constant' ? splitBox(action) : [action, unchanged];
-    const isRefinement =
-      initial.length > 0 ||
-      within?.includes('!') === true ||
-      (subject.op === 'call' && subject.enters !== undefined);
-    if (!isRefinement || forbidsSteps(subject)) return [];
-    const parts = partsOf(body, false, lowering);
-    return [
-      {
-        ...parts,
-        name: `${name} ${index}`,
-        check: { kind: 'property', name },
-        role: 'abstract step',
-        subject,
-        parent: undefined,
-      },
-    ];
+type Step = Property['steps'][number];
+
+const sidesOf = ({ action, unchanged }: Step): readonly [Formula, Formula] =>
+  unchanged.op === 'constant' ? splitBox(action) : [action, unchanged];
+
+function refines({ initial }: Property, step: Step): boolean {
+  const [action] = sidesOf(step);
+  return (
+    initial.length > 0 ||
+    step.within?.includes('!') === true ||
+    (action.op === 'call' && action.enters !== undefined)
+  );
+}
+
+/** `[][FALSE]_v` for each `[][A]_v`, unless A itself may say that v never changes. */
+function stepProbes(property: Property, lowering: Lowering): readonly Probe[] {
+  const { name, steps } = property;
+  return steps.flatMap((step, index): readonly Probe[] => {
+    const [action, body] = sidesOf(step);
+    const check = { kind: 'property', name } as const;
+    const probe = { ...partsOf(body, false, lowering), name: `${name} ${index}`, check, parent: undefined };
+    if (refines(property, step))
+      return forbidsSteps(action) ? [] : [{ ...probe, role: 'abstract step', subject: action }];
+    const { next: subscript } = lowering.facts.reads(body);
+    const { next: constrained } = lowering.facts.reads(action);
+    if (
+      constrained.size === 0
+        ? forbidsSteps(action)
+        : [...constrained].some((variable) => subscript.has(variable))
+    )
+      return [];
+    const isDecisive = constrained.size > 0 && conjunctsOf(property).length === 1;
+    return [{ ...probe, role: 'subscript', subject: body, isDecisive }];
   });
 }
 
@@ -99,83 +151,102 @@ function forbidsSteps(action: Formula): boolean {
   );
 }
 
-const isImplication = (formula: Formula): boolean => formula.op === 'builtin' && formula.name === '=>';
-
-/** `P => FALSE` for each `P => Q` that the check requires. One under `~`, `\/` or `\E` is not required. */
-function premiseProbes(check: Probe['check'], root: Formula, lowering: Lowering): readonly Probe[] {
-  const { facts } = lowering;
-  const probes: Probe[] = [];
-  const isRelevant = new Map<Formula, boolean>();
-  let inlinedCalls = 0;
-  const isTemporal = facts.isTemporal(root);
-  const assume = (subject: Formula, role: Probe['role'], position: Position, branch = ''): Position => {
-    const { wrap, parent } = position;
-    const { span } = subject;
-    const name = `${check.kind} ${check.name} ${span.file}:${span.line}:${span.column} ${branch}`;
-    const implies = (inner: Formula): Formula => wrap(builtin('=>', [subject, inner], span));
-    const body = implies(constant(false, span));
-    const isInitial = isTemporal && !facts.isTemporal(body);
-    probes.push({ ...partsOf(body, isTemporal, lowering), isInitial, name, check, role, subject, parent });
-    return { wrap: implies, parent: name };
-  };
-  const visit = (formula: Formula, position: Position): void => {
-    if (!getOrCompute(isRelevant, formula, () => contains(formula, isImplication))) return;
-    const { span } = formula;
-    const enter = (part: Formula, around: Position['wrap']): void =>
-      visit(part, { ...position, wrap: (inner) => position.wrap(around(inner)) });
-    switch (formula.op) {
-      case 'and':
-        for (const item of formula.items) visit(item, position);
-        return;
-      case 'or':
-        // The subscript is dropped, because in `[][P => UNCHANGED v]_v` the premise is true only if v is unchanged.
-        if (formula.items.length === 2 && formula.items[1]?.op === 'unchanged')
-          visit(formula.items[0] as Formula, position);
-        return;
-      case 'forall':
-        return enter(formula.body, (body) => ({ ...formula, body }));
-      case 'let':
-        return enter(formula.body, (body) => withUsedDefinitions(formula, body));
-      case 'always':
-      case 'eventually':
-        // Without its subscript, an action is not a valid operand.
-        if (facts.isTemporal(formula.of) || facts.reads(formula.of).next.size === 0)
-          enter(formula.of, (of) => ({ op: 'always', of, span }));
-        return;
-      case 'if': {
-        const { condition, consequent, alternative } = formula;
-        visit(consequent, assume(condition, 'guard', position, 'THEN'));
-        const negation = builtin('~', [condition], condition.span);
-        return visit(alternative, assume(negation, 'guard', position, 'ELSE'));
-      }
-      case 'call': {
-        const { definition, arguments: operands } = formula;
-        if (isLibrary(definition) || facts.isRecursive(definition) || ++inlinedCalls > maxInlinedCalls)
-          return;
-        return visit(inlineCall(definition, operands, { ...lowering, count: () => undefined }), position);
-      }
-      case 'builtin': {
-        const [premise, conclusion] = formula.arguments as [Formula, Formula];
-        if (isImplication(formula) && !deniesPremise(premise, conclusion, lowering))
-          visit(conclusion, assume(premise, facts.isConstant(premise) ? 'guard' : 'premise', position));
-        return;
-      }
-      default:
-    }
-  };
-  visit(root, { wrap: (inner) => inner });
-  return probes.filter(({ role, name }) => role !== 'guard' || probes.some(({ parent }) => parent === name));
+function theoremProbes(lowered: Lowered, specification: string): readonly Probe[] {
+  return claimedInvariants(lowered, specification).flatMap((subject, index): readonly Probe[] => {
+    if (isExpensive(subject, lowered.lowering)) return [];
+    const check = { kind: 'theorem', name: `${specification} => []${subject.span.text}` } as const;
+    const parts = partsOf(subject, false, lowered.lowering);
+    return [
+      {
+        ...parts,
+        name: `theorem ${index}`,
+        check,
+        role: 'theorem',
+        subject,
+        parent: undefined,
+        isSampled: true,
+      },
+    ];
+  });
 }
 
-/**
- * Whether a false premise is the expected way to satisfy an implication: `P => FALSE`, and `[]P => <>Q` or
- * `<>[]P => []<>Q`, which say that P does not last unless Q happens.
- */
-function deniesPremise(premise: Formula, conclusion: Formula, { facts }: Lowering): boolean {
-  const lasting = premise.op === 'eventually' ? premise.of : premise;
-  const isAwaited = (conclusion.op === 'always' ? conclusion.of : conclusion).op === 'eventually';
-  return (
-    evidentTruth(conclusion) === false ||
-    (lasting.op === 'always' && !facts.isTemporal(lasting.of) && isAwaited)
-  );
+/** The formula that says that a condition never occurs. */
+function denial(condition: Condition, lowering: Lowering): Formula {
+  const { formula, role, position } = condition;
+  const { span } = formula;
+  const never = constant(false, span);
+  if (role !== 'range') return position.wrap(builtin('=>', [asFormula(condition), never], span));
+  const bounds = [{ locals: [newLocal(lowering, 'element')], tuple: false, set: formula, span }];
+  return position.wrap({ op: 'forall', bounds, body: never, span });
+}
+
+/** Whether a violation needs something to be the case, such as `pc = "cs"`, as opposed to something to fail. */
+const isEvent = ({ formula, needed }: Condition): boolean => needed !== isBuiltin(formula, '#', '\\notin');
+
+/** Whether a correct model is expected to have a witness. It has none for a claim or a type. */
+function isExpected(condition: Condition): boolean {
+  const { role, formula, position } = condition;
+  if (role !== 'comparison') return role === 'range' || role === 'goal';
+  if (isEvent(condition)) return position.use !== 'claim';
+  return position.use === 'case' && !isBuiltin(formula, '\\in', '\\notin', '\\subseteq');
+}
+
+function conditionProbes(
+  { check, root, isWhole, isRefinement = false }: Part,
+  lowering: Lowering,
+  misspellingIn: ReturnType<typeof misspellings>,
+): readonly Probe[] {
+  const { facts } = lowering;
+  const isTemporal = facts.isTemporal(root);
+  const nameOf = ({ formula: { span }, role, needed }: Condition): string =>
+    `${check.kind} ${check.name} ${span.file}:${span.line}:${span.column} ${role} ${needed}`;
+  const probeOf = (condition: Condition, body = denial(condition, lowering)): Probe => {
+    const { formula: subject, role, needed, position } = condition;
+    return {
+      ...partsOf(body, isTemporal, lowering),
+      name: nameOf(condition),
+      check,
+      role,
+      subject,
+      needed,
+      isInitial: isTemporal && !facts.isTemporal(body),
+      parent: position.premise && nameOf(position.premise),
+      misspelling: () => reachableFormulas([subject]).map(misspellingIn).find(Boolean),
+    };
+  };
+  const conditions = conditionsOf(root, lowering, isRefinement);
+  const premises = conditions.filter(({ role }) => role === 'premise');
+  const guards = premises.flatMap(({ position }) => position.premise ?? []);
+  const isMisspelt = (condition: Condition): boolean =>
+    condition.role === 'comparison' && isEvent(condition) && misspellingIn(condition.formula) !== undefined;
+  const contexts = new Map<Condition['position']['wrap'], Probe>();
+  const others = conditions
+    .filter((condition) => isExpected(condition) || isMisspelt(condition))
+    .slice(0, maxConditionsPerPart)
+    .flatMap((condition): readonly Probe[] => {
+      const { role, position } = condition;
+      const probe = onStates(probeOf(condition), lowering);
+      if (probe.temporal.length > 0) return [];
+      const context = getOrCompute(contexts, position.wrap, (): Probe => {
+        const reached = probeOf(condition, position.wrap(constant(false, root.span)));
+        return { ...onStates(reached, lowering), role: 'guard', name: `${probe.name} reached` };
+      });
+      const isPremise =
+        role === 'comparison'
+          ? isMisspelt(condition) || (position.use === 'case' && isEvent(condition))
+          : role === 'range' || probe.isInitial === true;
+      return [{ ...probe, parent: context.name, isDecisive: isWhole && position.isWhole && isPremise }];
+    });
+  return [
+    ...Array.from(new Set([...premises, ...guards]), (item) => probeOf(item)),
+    ...others,
+    ...contexts.values(),
+  ];
+}
+
+/** Splits a temporal probe, because a witness among the states is much cheaper to find than a fair behaviour. */
+function onStates(probe: Probe, lowering: Lowering): Probe {
+  const [body] = probe.temporal;
+  if (body === undefined || lowering.facts.reads(body).next.size > 0) return probe;
+  return { ...probe, ...splitProperty({ name: probe.name, body }, { ...lowering, count: () => undefined }) };
 }

@@ -1,10 +1,6 @@
 // Finds the reasons why a search that ends normally may not have covered the model.
-import { EvaluationError, InputError } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
-import { createWriter } from '../codegen/formula.js';
-import { bindInternTable, runCode } from '../codegen/run.js';
-import { runtime } from '../codegen/runtime.js';
-import { assemble } from '../codegen/writer.js';
+import { bindInternTable } from '../codegen/run.js';
 import { type Formula, isLibrary } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import type { Plan } from '../ir/plan.js';
@@ -12,10 +8,10 @@ import { componentsOf } from '../ir/substitute.js';
 import { subplans } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
 import { isTlcGet } from '../lower/tlc-get.js';
-import { fromTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import { GroupAction } from '../values/symmetry.js';
 import { isLazy, type Value } from '../values/types.js';
+import { evaluate } from './evaluate.js';
 
 /** What the reduced search evaluates in its states and steps. Liveness is checked on the unreduced graph. */
 function safetyFormulas({ invariants, properties }: Lowered): readonly Formula[] {
@@ -60,19 +56,6 @@ export function asymmetricConstant(lowered: Lowered): Formula | undefined {
       (formula) => isPreserved(formula) === false,
     );
   });
-}
-
-/** Undefined if the constant has no value, which is no error as long as the search does not need it. */
-function evaluate(formula: Formula, { lowering, variables, texts }: Lowered): Value | undefined {
-  if (formula.op === 'constant') return fromTla(formula.value);
-  try {
-    const writer = createWriter({ lowering, variables, texts, sets: new Set() });
-    const { code, data } = assemble(writer, [`return ${writer.thunk(formula)};`]);
-    return (runCode(code, data, runtime, {}) as () => Value)();
-  } catch (error) {
-    if (error instanceof EvaluationError || error instanceof InputError) return undefined;
-    throw error;
-  }
 }
 
 /** A use of a variable that the VIEW does not determine: in a check or, if the VIEW omits it entirely, in a step. */

@@ -1,8 +1,11 @@
 import type { Engine, Lowered } from '@synod/compiler';
-import { isPureLiveness, readsTlcGet } from '@synod/compiler/internal';
+import { isPureLiveness, isSkipWarning, readsTlcGet, withContext } from '@synod/compiler/internal';
 import { EvaluationError, InputError } from '@synod/tla';
 import { monitorOf } from './progression.js';
 import type { SpaceProperty } from './state-space.js';
+
+/** By property, because a long trace replaces its engine. */
+const evaluationWarnings = new WeakMap<object, Map<string, string>>();
 
 /**
  * The properties of a compiled specification, evaluated by state ID.
@@ -17,6 +20,9 @@ export function engineProperties(
   const before = new Int32Array(engine.width);
   return engine.properties.map(({ name, initial, always, step }, index): SpaceProperty => {
     const parts = lowered.properties[index] as Lowered['properties'][number];
+    const warnings = evaluationWarnings.get(parts) ?? new Map<string, string>();
+    evaluationWarnings.set(parts, warnings);
+    const { monitor, remainder } = temporalParts(parts, engine, lowered, words);
     return {
       name,
       initial: parts.initial.length === 0 ? undefined : (state) => initial(words(state), 0),
@@ -27,9 +33,15 @@ export function engineProperties(
           // Every behaviour may stutter, and TLC does not evaluate the action on a stuttering step either.
           if (from === to) return true;
           before.set(words(from));
-          return step(before, 0, words(to), 0);
+          return withContext({ warnings }, () => step(before, 0, words(to), 0));
         }),
-      ...temporalParts(parts, engine, lowered, words),
+      monitor,
+      get remainder(): SpaceProperty['remainder'] {
+        const skipped = [...warnings.values()].find(isSkipWarning);
+        if (skipped === undefined) return remainder;
+        const reason = [remainder?.reason ?? [], skipped].flat().join('; ');
+        return { waiver: remainder?.waiver ?? 'skipped-evaluation', reason };
+      },
     };
   });
 }

@@ -166,7 +166,7 @@ export interface SpaceProperty {
   readonly step?: ((from: number, to: number) => boolean) | undefined;
   /** Evaluates the parts that depend on earlier states, such as `[](P => []Q)`. */
   readonly monitor?: PropertyMonitor | undefined;
-  /** What these leave unchecked, if anything. */
+  /** What these leave unchecked, if anything. It can grow as steps are evaluated. */
   readonly remainder?: { readonly waiver: Waiver; readonly reason?: string } | undefined;
 }
 

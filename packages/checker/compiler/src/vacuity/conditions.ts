@@ -1,0 +1,324 @@
+// One rule finds vacuous passes: every condition that a violation of a check needs must occur somewhere. This file finds
+// those conditions by their polarity, so it does not matter whether one is written under `=>`, `~`, `\/` or IF.
+import { getOrCompute } from '../cache.js';
+import { contains } from '../ir/analysis.js';
+import { evidentTruth } from '../ir/evident-truth.js';
+import { builtin, constant, type Formula, type FormulaBound, isLibrary } from '../ir/formula.js';
+import { inlineCall } from '../ir/substitute.js';
+import { type Name, subformulas } from '../ir/traverse.js';
+import type { Lowering } from '../lower/environment.js';
+import { withUsedDefinitions } from '../lower/specification.js';
+
+/** A formula, and the value that it has in a violation of the check. */
+export interface Literal {
+  readonly formula: Formula;
+  readonly needed: boolean;
+}
+
+/** Something without which a part of a check cannot fail. */
+export interface Condition extends Literal {
+  /**
+   * A `range` is a set that must have an element, and a `goal` is the P of `<>P`. A `guard` may well be false throughout a
+   * model, and only decides whether the conditions behind it count.
+   */
+  readonly role: 'premise' | 'guard' | 'comparison' | 'range' | 'goal';
+  readonly position: Position;
+}
+
+/** Where a subformula occurs in a check. */
+interface Position {
+  /** Requires a formula in the subformula's place, for all values of the bound variables, and drops the rest of the check. */
+  readonly wrap: (inner: Formula) => Formula;
+  /** The names in scope that do not depend on the state. */
+  readonly rigid: ReadonlySet<Name>;
+  /** The enclosing premise or guard. */
+  readonly premise?: Condition;
+  /** Whether the check implies `wrap` of the subformula, or that it holds eventually. */
+  readonly isRequired: boolean;
+  /** Whether every violation of the check involves the subformula. */
+  readonly isWhole: boolean;
+  /**
+   * A `claim` is what the check asserts, so in a correct model it never has the needed value. A `case` decides whether the
+   * rest is evaluated. The last operand of a disjunction can be `either`.
+   */
+  readonly use: 'claim' | 'case' | 'either';
+}
+
+/** Definitions can expand exponentially. */
+const maxInlinedCalls = 500;
+
+export const isBuiltin = (formula: Formula, ...names: readonly string[]): boolean =>
+  formula.op === 'builtin' && names.includes(formula.name);
+
+const isImplication = (formula: Formula): boolean => isBuiltin(formula, '=>');
+
+/** The formula that is true if the literal has its needed value. */
+export function asFormula({ formula, needed }: Literal): Formula {
+  return needed ? formula : builtin('~', [formula], formula.span);
+}
+
+/** Whether a formula may be far too slow without the conditions that precede it. */
+export function isExpensive(formula: Formula, { facts }: Lowering): boolean {
+  const isExponential = (part: Formula): boolean => part.op === 'functionSet' || isBuiltin(part, 'SUBSET');
+  return contains(formula, (part) =>
+    part.op === 'call'
+      ? !isLibrary(part.definition) && facts.isRecursive(part.definition)
+      : boundsOf(part).some(({ set }) => contains(set, isExponential)),
+  );
+}
+
+function boundsOf(formula: Formula): readonly FormulaBound[] {
+  return 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
+}
+
+/** @param premisesOnly for a refinement, whose abstract specification is meant to allow more than the model does */
+export function conditionsOf(root: Formula, lowering: Lowering, premisesOnly: boolean): readonly Condition[] {
+  const finder = new ConditionFinder(lowering, premisesOnly ? 0 : maxInlinedCalls);
+  const top: Position = {
+    wrap: (inner) => inner,
+    rigid: new Set(),
+    isRequired: true,
+    isWhole: true,
+    use: 'claim',
+  };
+  finder.visit(root, false, top);
+  return finder.found.filter(({ role }) => !premisesOnly || role === 'premise' || role === 'guard');
+}
+
+function inside(position: Position, around: Position['wrap']): Position {
+  return { ...position, wrap: (inner) => position.wrap(around(inner)) };
+}
+
+function assuming(position: Position, literal: Literal): Position {
+  return inside(position, (inner) => builtin('=>', [asFormula(literal), inner], literal.formula.span));
+}
+
+class ConditionFinder {
+  readonly found: Condition[] = [];
+  readonly #lowering: Lowering;
+  /** Premises have a budget of their own, so that lesser doubts cannot crowd them out. */
+  readonly #callsLeft: { premises: number; others: number };
+  readonly #hasImplication = new Map<Formula, boolean>();
+
+  constructor(lowering: Lowering, otherCalls: number) {
+    this.#lowering = { ...lowering, count: () => undefined };
+    this.#callsLeft = { premises: maxInlinedCalls, others: otherCalls };
+  }
+
+  visit(formula: Formula, needed: boolean, position: Position): void {
+    const { span } = formula;
+    const { facts } = this.#lowering;
+    switch (formula.op) {
+      case 'and':
+      case 'or': {
+        const literals = formula.items.map((item) => ({ formula: item, needed }));
+        // The subscript is dropped, because in `[][P => UNCHANGED v]_v` the premise is true only if v is unchanged.
+        if (formula.op === 'or' && literals.length === 2 && formula.items[1]?.op === 'unchanged')
+          return this.visit(formula.items[0] as Formula, needed, position);
+        return (formula.op === 'and') === needed
+          ? this.#allOf(literals, position)
+          : this.#anyOf(literals, position);
+      }
+      case 'forall':
+      case 'exists':
+        return this.#quantifier(formula, needed, position);
+      case 'let':
+      case 'call':
+        return this.#expand(formula, position, (body, inner) => this.visit(body, needed, inner));
+      case 'always':
+      case 'eventually': {
+        const { of } = formula;
+        // Without its subscript, an action is not a valid operand.
+        if (!facts.isTemporal(of) && facts.reads(of).next.size > 0) return;
+        if ((formula.op === 'always') === needed) this.#add('goal', { formula: of, needed }, position);
+        return this.visit(
+          of,
+          needed,
+          inside(position, (inner) => ({ op: 'always', of: inner, span })),
+        );
+      }
+      case 'if':
+        return this.#conditional(formula, needed, position);
+      case 'case': {
+        const [arm, ...arms] = formula.arms;
+        if (arm === undefined) return formula.other && this.visit(formula.other, needed, position);
+        const alternative =
+          arms.length === 0 ? (formula.other ?? constant(true, span)) : { ...formula, arms };
+        const chain = {
+          op: 'if',
+          condition: arm.condition,
+          consequent: arm.value,
+          alternative,
+          span,
+        } as const;
+        return this.visit(chain, needed, { ...position, isRequired: false });
+      }
+      case 'builtin': {
+        const [left, right] = formula.arguments as [Formula, Formula];
+        if (formula.name === '~') return this.visit(left, !needed, { ...position, isRequired: false });
+        if (formula.name === '=>') return this.#implication(left, right, needed, position);
+        break;
+      }
+      default:
+    }
+    if (facts.isTemporal(formula) || this.#isRigid(formula, position)) return;
+    this.#add('comparison', { formula, needed }, position);
+    // `{x \in S : Bad(x)} = {}` is a claim about the filter.
+    const use = comparesWithNothing(formula) ? 'claim' : 'either';
+    if (formula.op === 'builtin') this.#filtersIn(formula, { ...position, isRequired: false, use });
+  }
+
+  #isRigid(formula: Formula, { rigid }: Position): boolean {
+    return this.#lowering.facts.isConstant(formula, rigid);
+  }
+
+  #add(role: Condition['role'], literal: Literal, position: Position): Condition {
+    const condition = { ...literal, role, position };
+    this.found.push(condition);
+    return condition;
+  }
+
+  /** A violation needs only one of the literals. */
+  #anyOf(literals: readonly Literal[], position: Position): void {
+    const use = position.use === 'case' ? 'either' : position.use;
+    for (const { formula, needed } of literals)
+      this.visit(formula, needed, literals.length === 1 ? position : { ...position, isWhole: false, use });
+  }
+
+  /** A violation needs all of the literals. Each is sought on its own, because the check says that they never coincide. */
+  #allOf(literals: readonly Literal[], position: Position): void {
+    const tests = literals.filter(({ formula }) => !this.#reportsFailure(formula));
+    const guards = tests.filter(({ formula }) => this.#isRigid(formula, position));
+    const cases = tests.filter((literal) => !guards.includes(literal));
+    const inner = { ...guards.reduce(assuming, position), isRequired: false };
+    for (const [index, { formula, needed }] of cases.entries()) {
+      if (index > 0 && isExpensive(formula, this.#lowering)) continue;
+      const use = index < cases.length - 1 ? 'case' : index === 0 ? position.use : 'either';
+      this.visit(formula, needed, { ...inner, use });
+    }
+  }
+
+  /** The second operand of `P \/ Print("…", FALSE)` is meant never to be evaluated. */
+  #reportsFailure(formula: Formula): boolean {
+    return contains(formula, (part) => isBuiltin(part, 'Assert', 'Print', 'PrintT'));
+  }
+
+  #implication(left: Formula, right: Formula, needed: boolean, position: Position): void {
+    const premise = { formula: left, needed: !needed };
+    if (needed) return this.#anyOf([premise, { formula: right, needed }], position);
+    if (deniesPremise(left, right, this.#lowering))
+      return this.visit(left, true, { ...position, isRequired: false });
+    this.#guarded('premise', premise, { formula: right, needed }, position);
+  }
+
+  #conditional(
+    { condition, consequent, alternative }: Formula<'if'>,
+    needed: boolean,
+    position: Position,
+  ): void {
+    const branches = [consequent, alternative].filter((branch) => evidentTruth(branch) !== !needed);
+    const inner = { ...position, isWhole: position.isWhole && branches.length === 1 };
+    for (const formula of branches)
+      this.#guarded(
+        'guard',
+        { formula: condition, needed: formula === consequent },
+        { formula, needed },
+        inner,
+      );
+  }
+
+  #guarded(
+    role: 'premise' | 'guard',
+    guard: Literal,
+    { formula, needed }: Literal,
+    position: Position,
+  ): void {
+    const isSwitch = this.#lowering.facts.isConstant(guard.formula);
+    const premise = position.isRequired && this.#add(isSwitch ? 'guard' : role, guard, position);
+    const isClaim = evidentTruth(formula) === needed || this.#reportsFailure(formula);
+    // The witness of a premise is also one of each of its conjuncts.
+    const isCovered = premise && role === 'premise' && !contains(guard.formula, ({ op }) => op === 'or');
+    if (!isCovered)
+      this.visit(guard.formula, guard.needed, {
+        ...position,
+        isRequired: false,
+        use: isClaim ? 'claim' : 'case',
+      });
+    this.visit(formula, needed, { ...assuming(position, guard), use: 'claim', ...(premise && { premise }) });
+  }
+
+  #quantifier(formula: Formula<'forall' | 'exists'>, needed: boolean, position: Position): void {
+    const { op, bounds, body } = formula;
+    // A violation needs every element then, and to try them all may take far longer than the check does.
+    if ((op === 'forall') === needed) {
+      if (!this.#isRigid(formula, position)) this.#add('comparison', { formula, needed }, position);
+      return;
+    }
+    const rigid = new Set(position.rigid);
+    for (const { set, locals } of bounds) {
+      if (this.#isRigid(set, position)) for (const local of locals) rigid.add(local);
+      else if (evidentTruth(body) !== needed) this.#add('range', { formula: set, needed: true }, position);
+    }
+    const inner = inside(position, (part) => ({ ...formula, op: 'forall', body: part }));
+    this.visit(body, needed, { ...inner, rigid });
+  }
+
+  #expand(
+    formula: Formula<'let' | 'call'>,
+    position: Position,
+    visit: (body: Formula, inner: Position) => void,
+  ): void {
+    if (formula.op === 'let') {
+      const rigid = new Set([...position.rigid, ...formula.definitions]);
+      return visit(formula.body, {
+        ...inside(position, (body) => withUsedDefinitions(formula, body)),
+        rigid,
+      });
+    }
+    const { definition, arguments: operands } = formula;
+    if (isLibrary(definition) || this.#lowering.facts.isRecursive(definition)) return;
+    const hasPremise =
+      position.isRequired &&
+      getOrCompute(this.#hasImplication, formula, () => contains(formula, isImplication));
+    if (!hasPremise && this.#isRigid(formula, position)) return;
+    if (this.#callsLeft[hasPremise ? 'premises' : 'others']-- > 0)
+      visit(inlineCall(definition, operands, this.#lowering), position);
+  }
+
+  /** Treats each `{x \in S : P}` among the operands of a comparison as `\E x \in S : P`. */
+  #filtersIn(term: Formula, position: Position): void {
+    if (term.op === 'filter' && !isExpensive(term, this.#lowering))
+      this.visit({ op: 'exists', bounds: [term.bound], body: term.body, span: term.span }, true, position);
+    else if (term.op === 'builtin') {
+      const operands = subformulas(term).filter((operand) => !this.#isRigid(operand, position));
+      const isWhole = position.isWhole && operands.length === 1;
+      // The S of `x \in S` is a type, which the check need not enumerate.
+      const type = isBuiltin(term, '\\in', '\\notin', '\\subseteq') ? term.arguments[1] : undefined;
+      for (const operand of operands)
+        if (operand !== type) this.#filtersIn(operand, { ...position, isWhole });
+    } else if ((term.op === 'call' || term.op === 'let') && contains(term, ({ op }) => op === 'filter'))
+      this.#expand(term, position, (body, inner) => this.#filtersIn(body, inner));
+  }
+}
+
+/** Whether one side of a comparison is `{}` or 0, or it says `n < 1`. */
+function comparesWithNothing(comparison: Formula): boolean {
+  return subformulas(comparison).some((side) =>
+    side.op === 'set'
+      ? side.elements.length === 0
+      : side.op === 'constant' && side.value === (isBuiltin(comparison, '<') ? 1 : 0),
+  );
+}
+
+/**
+ * Whether a false premise is the expected way to satisfy an implication: `P => FALSE`, and `[]P => <>Q` or
+ * `<>[]P => []<>Q`, which say that P does not last unless Q happens.
+ */
+function deniesPremise(premise: Formula, conclusion: Formula, { facts }: Lowering): boolean {
+  const lasting = premise.op === 'eventually' ? premise.of : premise;
+  const isAwaited = (conclusion.op === 'always' ? conclusion.of : conclusion).op === 'eventually';
+  return (
+    evidentTruth(conclusion) === false ||
+    (lasting.op === 'always' && !facts.isTemporal(lasting.of) && isAwaited)
+  );
+}

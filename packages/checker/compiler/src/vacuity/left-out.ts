@@ -1,0 +1,115 @@
+// Finds what a module defines or claims, but its model does not use.
+import { InputError } from '@synod/tla';
+import { createWriter } from '../codegen/formula.js';
+import { definitionsIn, reachable } from '../ir/analysis.js';
+import type { Definition, Formula } from '../ir/formula.js';
+import type { Lowered } from '../ir/model.js';
+import { enclosingLabels, type Plan } from '../ir/plan.js';
+import { labelsIn, subplans } from '../ir/traverse.js';
+import { type Lowering, moduleEnvironment } from '../lower/environment.js';
+import { lowerDefinition, lowerExpression } from '../lower/expression.js';
+import { type Expression, subexpressions } from '../parse/syntax.js';
+import { buildPlan } from '../plan/planner.js';
+import { type DefinitionEntity, isBefore } from '../resolve/scope.js';
+
+/** The definitions of the root module, and of the user's modules that it extends. */
+function ownDefinitions({ names }: Lowering): readonly DefinitionEntity[] {
+  return [...names.keys()].filter(
+    (entity): entity is DefinitionEntity =>
+      entity.type === 'definition' &&
+      entity.scope.context.path === '' &&
+      entity.scope.module.isBuiltIn !== true,
+  );
+}
+
+/** What the model does not use may be unsupported, and that is no error. */
+function ifSupported<Item>(find: () => readonly Item[]): readonly Item[] {
+  try {
+    return find();
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
+function assignedIn(plan: Plan): readonly number[] {
+  return [...(plan.step === 'assign' ? [plan.variable] : []), ...subplans(plan).flatMap(assignedIn)];
+}
+
+/**
+ * The actions that are defined before Next and assign every variable, but that no definition or theorem mentions. One
+ * that calls another whole action is taken to be the Next of another model.
+ */
+export function unusedActions(
+  { next, lowering, variables }: Lowered,
+  used: Iterable<string>,
+): readonly Definition[] {
+  if (next === undefined) return [];
+  const labels = labelsIn(next).flatMap((label) =>
+    enclosingLabels(label).filter(({ isHelper }) => isHelper !== true),
+  );
+  // If Next does not consist of named actions, the others are its alternatives.
+  if (new Set(labels.map(({ action }) => action)).size < 2) return [];
+  const uses = [next.span, ...labels.flatMap(({ span }) => span ?? [])];
+  const entities = ownDefinitions(lowering);
+  const mentioned = new Set(used);
+  const note = (expression: Expression): void => {
+    if (expression.type === 'apply') mentioned.add(expression.name);
+    // Fairness does not add an action to Next.
+    if (expression.type !== 'opaque' || expression.fairness === undefined)
+      subexpressions(expression).forEach(note);
+  };
+  for (const { module } of new Set(entities.map(({ scope }) => scope)))
+    for (const unit of module.units) {
+      subexpressions(unit).forEach(note);
+      // A named theorem is a definition too.
+      if (unit.type === 'theorem' && unit.name !== undefined) mentioned.add(unit.name);
+    }
+  const unusedAction = (entity: DefinitionEntity): readonly Definition[] => {
+    const definition = lowerDefinition(entity, lowering);
+    const { body, name } = definition;
+    if (lowering.facts.isTemporal(body) || lowering.facts.reads(body).next.size < variables.length) return [];
+    const calls = [...reachable(definitionsIn(body))];
+    if (calls.some(({ action }) => labels.some((label) => label.action === action))) return [];
+    const assigned = new Set(assignedIn(buildPlan(body, { lowering, variables }, name)));
+    return body.op !== 'unchanged' && assigned.size === variables.length ? [definition] : [];
+  };
+  return entities
+    .filter(
+      ({ definition: { name, span } }) =>
+        !mentioned.has(name) && uses.some((use) => use.file === span.file && isBefore(span, use)),
+    )
+    .flatMap((entity) => ifSupported(() => unusedAction(entity)));
+}
+
+const operandsOf = (expression: Expression | undefined, name: string): readonly Expression[] | undefined =>
+  expression?.type === 'apply' && expression.name === name && expression.path.length === 0
+    ? expression.arguments
+    : undefined;
+
+/** The P of each `THEOREM Spec => []P` about the model's specification, unless an invariant of the cfg file uses it. */
+export function claimedInvariants(
+  { lowering, invariants, variables, texts }: Lowered,
+  specification: string,
+): readonly Formula[] {
+  const checked = reachable(invariants.flatMap(({ body }) => [...definitionsIn(body)]));
+  const { facts } = lowering;
+  return [...new Set(ownDefinitions(lowering).map(({ scope }) => scope))]
+    .flatMap((scope) =>
+      scope.statements.flatMap(({ body }) => {
+        const [left, right] = operandsOf(body, '=>') ?? [];
+        const [claim] = (operandsOf(left, specification) && operandsOf(right, '[]')) ?? [];
+        return claim ? ifSupported(() => [lowerExpression(claim, moduleEnvironment(lowering, scope))]) : [];
+      }),
+    )
+    .flatMap((claim) => (claim.op === 'and' ? claim.items : [claim]))
+    .filter((claim) => claim.op !== 'call' || !checked.has(claim.definition))
+    .filter((claim) => !facts.isTemporal(claim) && facts.reads(claim).next.size === 0)
+    .flatMap((claim) =>
+      ifSupported(() => {
+        // Some constructs are rejected only when their code is generated.
+        createWriter({ lowering, variables, texts, sets: new Set() }).predicate(claim);
+        return [claim];
+      }),
+    );
+}

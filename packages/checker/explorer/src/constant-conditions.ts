@@ -1,0 +1,57 @@
+// Lists the checks that hold because a condition in them never changes its value.
+import { describeFormula, type Probe, tautologies } from '@synod/compiler/internal';
+import type { Job } from './job.js';
+import type { Doubt } from './phases.js';
+
+export function trueByForm({ model }: Job): readonly Doubt[] {
+  return tautologies(model.lowered).map(({ check: { kind, name }, root }) => ({
+    kind,
+    name,
+    waiver: 'cannot-fail',
+    reason: `it cannot fail, because ${describeFormula(root.op === 'call' ? root.definition.body : root)} is true whatever the state; complete it, or remove it from the cfg file`,
+  }));
+}
+
+/**
+ * At most one doubt for each check, because one mistake tends to keep several conditions constant.
+ *
+ * @param unwitnessed the probes that were reached, but have no witness
+ */
+export function constantConditions(unwitnessed: readonly Probe[], scope: string): readonly Doubt[] {
+  return [...new Set(unwitnessed.map(({ check }) => check.name))].flatMap((name): readonly Doubt[] => {
+    const own = unwitnessed.filter(({ check }) => check.name === name);
+    if (own.some(hasOwnWaiver)) return [];
+    const probe = own.find(({ isDecisive }) => isDecisive === true) ?? (own[0] as Probe);
+    const { check, subject, isDecisive } = probe;
+    const reason = explanation(probe, scope);
+    if (isDecisive === true)
+      return [{ ...check, waiver: 'cannot-fail', reason: `it cannot fail, because ${reason}` }];
+    // The rest of the check has passed.
+    const part = `the condition at ${subject.span.line}:${subject.span.column} in ${name}`;
+    return [{ kind: check.kind, name: part, waiver: 'constant-condition', reason }];
+  });
+}
+
+export const hasOwnWaiver = ({ role }: Probe): boolean => role === 'premise' || role === 'abstract step';
+
+export const remedyFor = ({ misspelling }: Probe): string =>
+  misspelling?.() ?? 'correct it, or use a model that reaches it';
+
+function explanation(probe: Probe, scope: string): string {
+  const { role, subject, needed, isInitial, steps } = probe;
+  const text = describeFormula(subject);
+  const value = needed === true ? 'false' : 'true';
+  const unit = isInitial === true ? 'initial state' : steps.length > 0 ? 'step' : 'reachable state';
+  switch (role) {
+    case 'subscript':
+      return `no step${scope} changes its subscript ${text}; use the variables that the action constrains`;
+    case 'range':
+      return `${text} is empty in every ${unit}${scope} that evaluates it; correct the actions that should fill it, or enlarge the model`;
+    case 'goal':
+      return isInitial === true
+        ? `${text} is already ${value} in every ${unit}; write []<> or ~> to require it later too`
+        : `${text} is already ${value} whenever it is awaited${scope}; correct it, or enlarge the model`;
+    default:
+      return `${text} is ${value} in every ${unit}${scope} that evaluates it; ${remedyFor(probe)}`;
+  }
+}

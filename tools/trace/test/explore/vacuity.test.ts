@@ -1,0 +1,33 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { synod } from '../synod.js';
+
+async function explore(name: string, ...options: readonly string[]) {
+  const cwd = join(import.meta.dirname, 'vacuity');
+  const { status, stdout } = await synod(['explore', `${name}.tla`, '--json', ...options], { cwd });
+  const { unchecked } = JSON.parse(stdout) as { unchecked: Record<string, string>[] };
+  return { status, unchecked };
+}
+
+it('lists seven checks that cannot fail, each with its line', async () => {
+  const names = 'Misspelt OldName NeverWritten Placeholder HalfWritten TrueAtOnce WrongSubscript'.split(' ');
+  const unchecked = names.map((name, index) => ({
+    name,
+    waiver: 'cannot-fail',
+    reason: expect.stringContaining(`Bay.tla, line ${10 + index}`),
+  }));
+  expect(await explore('Bay')).toMatchObject({ status: 0, unchecked });
+  expect(await explore('Bay', '--deny', 'vacuous')).toMatchObject({ status: 2 });
+});
+
+it.each([
+  ['vacuous', []],
+  ['all', ['Spec => []OneSpare']],
+  ['never-enabled', ['Void']],
+  ['suspicious', ['Void', 'SellPair']],
+])('lists what the model leaves out, and --deny %s refuses %j', async (deny, denied) => {
+  const { status, unchecked } = await explore('Seats', '--deny', deny);
+  expect(unchecked).toHaveLength(3);
+  expect(unchecked.filter((check) => 'deniedWaiver' in check).map(({ name }) => name)).toEqual(denied);
+  expect(status).toBe(denied.length === 0 ? 0 : 2);
+});
