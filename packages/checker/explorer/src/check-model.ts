@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { librariesOf } from '@synod/compiler/internal';
 import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
+import { withOptionChecks } from './option-checks.js';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
 import type { Phases, StopCause } from './phases.js';
 import type { CheckResult } from './result.js';
@@ -68,7 +69,7 @@ export async function runCheck(
   });
   const processors = availableParallelism();
   const run = await checkLoadedModel(
-    { source, options, host, processors, startTime, deadline },
+    withOptionChecks({ source, options, host, processors, startTime, deadline }),
     phases,
     onSnapshot &&
       ((snapshot, canSkip) => onSnapshot(async (cause) => ({ ...(await snapshot(cause)), source }), canSkip)),

@@ -16,6 +16,10 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   readonly check?:
     | { readonly invariants?: boolean | undefined; readonly properties?: boolean | undefined }
     | undefined;
+  /** Invariants to check besides those of the cfg file. Each is the name of a definition, or a TLA+ expression. */
+  readonly invariants?: readonly string[] | undefined;
+  /** Replaces the cfg file's `CHECK_DEADLOCK`. With false, the model may stop, and the verdict can still be `holds`. */
+  readonly checkDeadlock?: boolean | undefined;
   /** Stops the search when the number of distinct states exceeds this limit. Default: no limit. */
   readonly maxStates?: number | undefined;
   /**
@@ -66,7 +70,7 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
     | { readonly name: string; readonly without?: readonly string[] | undefined }
     | undefined;
   /**
-   * Searches for a state where this definition is TRUE or a non-empty set, *instead of* running the cfg file's checks. The verdict is
+   * Searches for a state where this definition or expression is TRUE or a non-empty set, *instead of* running the cfg file's checks. The verdict is
    * `holds`, with a `witness`, if there is such a state, and `violated` if there is none within the cfg file's constraints, view
    * and symmetry. It is `inconclusive` if the model has no states.
    */
@@ -106,6 +110,7 @@ export type OptionName =
   | 'check'
   | 'continueAfterViolation'
   | 'depthFirst'
+  | 'invariants'
   | 'maxStates'
   | 'simulate'
   | 'simulate.depth'
@@ -130,6 +135,8 @@ const kinds: OptionKinds<CheckModelOptions> = {
   ...specificationOptionKinds,
   deny: denyKind,
   check: 'object',
+  invariants: 'strings',
+  checkDeadlock: boolean,
   maxStates: 'count',
   timeoutMs: timeoutKind,
   signal: 'signal',
@@ -186,5 +193,9 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
   }
   if (options.continueAfterViolation === true && until !== undefined)
     rejectOptions(`${optionName('continueAfterViolation')} cannot be combined with ${optionName('until')}`);
+  if ((options.invariants ?? []).length > 0 && (until !== undefined || check?.invariants === false)) {
+    const other = optionName(until === undefined ? 'check' : 'until');
+    rejectOptions(`${other} would skip ${optionName('invariants')}: remove one of them`);
+  }
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
 }

@@ -134,6 +134,11 @@ export function addSpecification(command: Command): Command {
   );
 }
 
+/** Collects the values of an option that is given several times. */
+export function repeatable(option: Option): Option {
+  return option.argParser<readonly string[] | undefined>((value, previous = []) => [...previous, value]);
+}
+
 function parseList(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());
 }

@@ -55,8 +55,8 @@ describe('synod explore --until', () => {
   });
 
   it('rejects an unknown definition, one with parameters, and --always-possible', async () => {
-    await expect(explore(definitions, cfg, { until: 'Nothing' })).rejects.toThrow('has none named Nothing');
-    await expect(explore(definitions, cfg, { until: 'Of' })).rejects.toThrow('without parameters');
+    await expect(explore(definitions, cfg, { until: 'Nothing' })).rejects.toThrow('`Nothing` is not defined');
+    await expect(explore(definitions, cfg, { until: 'Of' })).rejects.toThrow('expects 1 argument');
     const conflicting = { until: 'High', alwaysPossible: 'High' };
     await expect(explore(definitions, cfg, conflicting)).rejects.toThrow('cannot be combined with --until');
   });

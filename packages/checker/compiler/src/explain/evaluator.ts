@@ -271,7 +271,8 @@ function queryFinder(
 
 /** Finds an operator by a name such as `Phase1b` or `V!C!Inv`. @throws InputError `tla-unknown-name` */
 function definitionNamed(name: string, scope: Scope, { lowering }: QueryContext): Definition | Formula {
-  const path = name.split('!');
+  // A definition from `defineExpression` is named by its text, in which `!` separates no path.
+  const path = scope.names.has(name) ? [name] : name.split('!');
   const last = path.pop() ?? name;
   const span = startOf(scope.module.file, name);
   const use = { ...callOf(last, [], span), path };

@@ -65,7 +65,8 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
     getOrCompute(operators, entity, () => {
       const { definition, scope } = entity;
       // A subexpression reference such as `Op(a)!2` binds the enclosing names a second time.
-      const isUserCode = scope.module.isBuiltIn !== true && !/.!./.test(definition.name);
+      const isSubexpression = /.!./.test(definition.name) && !scope.names.has(definition.name);
+      const isUserCode = scope.module.isBuiltIn !== true && !isSubexpression;
       return signatureOf(definition, () => ({ ...moduleEnvironment(scope), isUserCode }));
     });
   const moduleEnvironment = (scope: Scope): LevelEnvironment => ({

@@ -84,7 +84,7 @@ function parseSource(source: Source): Module {
   }
 }
 
-class ModuleParser extends TokenCursor {
+export class ModuleParser extends TokenCursor {
   override expression(leftOperator?: Operator): Expression {
     return parseExpression(this, leftOperator);
   }

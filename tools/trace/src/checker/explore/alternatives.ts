@@ -19,17 +19,22 @@ export function alternatives({ result: { reason }, source, search, flags }: Repo
   const hitLimit = reason === 'memory' || reason === 'max-states' || reason === 'timeout';
   if (!hitLimit || flags.simulate === true) return [];
   const [file, cfg] = [quote(source.file), quote(source.cfg)];
-  const explore = [
+  const model = [
     `synod explore ${file}`,
     ...(cfg === file.replace(/\.tla$/, '.cfg') ? [] : [`--cfg ${cfg}`]),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
+  ].join(' ');
+  const explore = [
+    model,
+    ...(flags.invariant ?? []).map((formula) => `--invariant ${shellQuote(formula)}`),
+    ...(flags.deadlock === false ? ['--no-deadlock'] : []),
   ].join(' ');
   const runsOnTlc = !search.needsNewerTlc && !search.builtins.some((name) => needsJavaOverride(name));
   return [
     ...(reason === 'memory' && flags.engine !== 'tlc' ? [withLargerHeap(explore)] : []),
     { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
     {
-      command: `${explore} --until NAME`,
+      command: `${model} --until NAME`,
       does: 'stops at the first state in which a definition is TRUE',
     },
     ...(flags.engine === 'tlc' || !runsOnTlc

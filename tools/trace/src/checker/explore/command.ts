@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand, repeatable } from '../../terminal/define-command.js';
 import type { ExploreFlags } from './flags.js';
 
 export const addExplore: CommandDefinition = defineCheckingCommand(
@@ -8,6 +8,8 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
 --cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
 --library <path>          additional directory or jar to search for modules; can be repeated
+--invariant <formula>     also check this invariant, a definition's name or an expression; can be repeated
+--no-deadlock             allow states without a successor, like CHECK_DEADLOCK FALSE or TLC's -deadlock
 --check <checks>          comma-separated checks to run: invariants, refinement (the cfg file's PROPERTY entries), or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
@@ -19,7 +21,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle
 --continue                after a violation, search again without that check; reports each violated invariant and property, and a deadlock
 --coverage                print the number of steps that each action took
---until <name>            instead of checking, find the shortest path to a state in which this definition is TRUE; exit with 0 if there is one, 1 if not
+--until <formula>         instead of checking, find the shortest path to a state in which this definition or expression is TRUE; exit with 0 if there is one, 1 if not
 --limit <n>               stop after this many distinct states
 --timeout <seconds>       stop after this many seconds
 --engine <name>           synod (the default), or tlc, which keeps its states on disk and so can check a model that exceeds memory; requires Java
@@ -48,6 +50,7 @@ synod explore MCPaxosOne --until 'V!chosen'`,
   {
     check: (option) =>
       option.argParser(parseCheck).default({ invariants: true, refinement: true }, 'invariants,refinement'),
+    invariant: repeatable,
     engine: (option) => option.choices(['synod', 'tlc']),
     tier: (option) => option.choices(['packed', 'values']),
   },

@@ -8,6 +8,9 @@ export interface ExploreFlags extends DenyOption {
   readonly config?: string;
   readonly library?: readonly string[];
   readonly check: { readonly invariants: boolean; readonly refinement: boolean };
+  readonly invariant?: readonly string[];
+  /** False with `--no-deadlock`. */
+  readonly deadlock?: boolean;
   readonly workers?: number;
   readonly depthFirst?: boolean;
   /** False with `--no-memo`. */
@@ -53,6 +56,7 @@ export const flagNames: Readonly<Record<OptionName, string>> = {
   check: '--check',
   continueAfterViolation: '--continue',
   depthFirst: '--depth-first',
+  invariants: '--invariant',
   maxStates: '--limit',
   simulate: '--simulate',
   'simulate.depth': '--depth',
@@ -75,6 +79,8 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     cfg: flags.config,
     libraries: flags.library,
     check: { invariants: check.invariants, properties: check.refinement },
+    invariants: flags.invariant,
+    checkDeadlock: flags.deadlock === false ? false : undefined,
     maxStates: flags.limit,
     timeoutMs: timeout === undefined ? undefined : timeout * 1000,
     workers: flags.workers,

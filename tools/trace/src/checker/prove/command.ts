@@ -1,9 +1,6 @@
-import { InvalidArgumentError, type Option } from 'commander';
-import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
+import { InvalidArgumentError } from 'commander';
+import { type CommandDefinition, defineCheckingCommand, repeatable } from '../../terminal/define-command.js';
 import type { ProveFlags } from './flags.js';
-
-const repeatable = (option: Option): Option =>
-  option.argParser<readonly string[] | undefined>((name, previous = []) => [...previous, name]);
 
 export const addProve: CommandDefinition = defineCheckingCommand(
   `

@@ -1,7 +1,7 @@
 // Runs the search on TLC, and turns its output into the evidence from which `explore` derives every verdict.
 import { bundledModulesForTlc, modulesForTlc } from '@synod/compiler/node/internal';
 import type { Job, PhaseResults, Phases } from '@synod/explorer/internal';
-import type { Config } from '@synod/tla';
+import { type Config, InputError } from '@synod/tla';
 import { configText } from '@synod/tla/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
@@ -33,6 +33,7 @@ export function tlcPhases(flags: ExploreFlags): Phases {
   const server = flags.distributed === undefined ? undefined : parseAddress(flags.distributed);
   return async (job) => {
     requireSupported(job, flags);
+    requireNamedInvariants(job);
     const assumptions = await checkAssumptions(job);
     if (assumptions.outcome.type !== 'complete' || job.model.engine.variables.length === 0)
       return assumptions;
@@ -70,6 +71,14 @@ export function tlcPhases(flags: ExploreFlags): Phases {
     const isDecided = properties.undecided.length + results.postconditions.length === 0;
     return isDecided && results.outcome.type === 'complete' ? crossCheck(job, results) : results;
   };
+}
+
+/** TLC gets the text of the modules, which lacks the expressions of `--invariant`. */
+function requireNamedInvariants({ config }: Job): void {
+  const expression = config.invariants.find((name) => /\W/.test(name));
+  if (expression === undefined) return;
+  const message = `with --engine tlc, --invariant takes only a name: add \`Name == ${expression}\` to the module`;
+  throw new InputError('options', message);
 }
 
 function printStatus(text: string): void {
