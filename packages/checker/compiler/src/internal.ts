@@ -22,6 +22,7 @@ export { namedSets, otherNames } from './events/named-sets.js';
 export { type Naming, unnamedSteps, withEventLabels } from './events/naming.js';
 export { eventRanges } from './events/ranges.js';
 export type { ConfigWithEvents } from './events/signature.js';
+export { explainDeadlock } from './explain/deadlock.js';
 export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
 export { contains } from './ir/analysis.js';

@@ -7,7 +7,7 @@ import {
   type PathState,
   type Property,
 } from '@synod/compiler';
-import { innermostConjuncts } from '@synod/compiler/internal';
+import { explainDeadlock, innermostConjuncts } from '@synod/compiler/internal';
 import { key } from '@synod/tla';
 import { withAliases } from './alias.js';
 import { type BestEffort, bestEffort } from './best-effort.js';
@@ -20,6 +20,8 @@ import type { FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
 
 /** A longer list of false conditions would obscure the relevant one. */
 const maxFalseConditions = 4;
+const maxDisabledActions = 20;
+const maxGuardLength = 200;
 
 /**
  * The trace for a violation, a witness or an evaluation error. It always has its states. Action names, false conditions and
@@ -32,6 +34,8 @@ export function explainOutcome(job: Job, results: PhaseResults): Trace {
     outcome.type === 'liveness' ? lassoTrace(job, outcome, attempt) : finiteTrace(job, results, attempt);
   const steps = attempt(() => withAliases(job, trace.steps, trace.loop?.start)) ?? trace.steps;
   const mismatch = results.logs?.mismatch;
+  if (outcome.type === 'deadlock' && results.logs === undefined)
+    return { ...trace, steps, ...attempt(() => deadlockCauses(job, steps.at(-1) as TraceStep)) };
   if (mismatch === undefined) return { ...trace, steps };
   const alsoUnmatched = mismatch.others.map(({ record, conjuncts }) => ({
     ...record,
@@ -51,6 +55,28 @@ export function explainOutcome(job: Job, results: PhaseResults): Trace {
     falseConditions,
     prefix: attempt(() => withAliases(job, prefix, undefined)) ?? prefix,
   };
+}
+
+function deadlockCauses(
+  { source: { modules, root, config } }: Job,
+  { state }: TraceStep,
+): Pick<Trace, 'disabledActions' | 'omittedActions'> {
+  const actions = explainDeadlock(modules, root, config, state);
+  const disabledActions = actions
+    .slice(0, maxDisabledActions)
+    .map(({ name, conjuncts }) => ({ name, falseConditions: toFalseConditions(conjuncts).map(shortened) }));
+  return { disabledActions, omittedActions: actions.length - disabledActions.length };
+}
+
+function cut(text: string): string {
+  return text.length > maxGuardLength ? `${text.slice(0, maxGuardLength)}...` : text;
+}
+
+function shortened(guard: FalseCondition): FalseCondition {
+  const bindings = Object.fromEntries(
+    Object.entries(guard.bindings).map(([name, value]) => [name, cut(value)]),
+  );
+  return { ...guard, text: cut(guard.text), bindings };
 }
 
 function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trace {

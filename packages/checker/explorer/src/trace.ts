@@ -14,6 +14,10 @@ export interface Trace {
   readonly loop?: Loop | undefined;
   /** Up to four subformulas that are false at the end of the trace and cause the violation. */
   readonly falseConditions: readonly FalseCondition[];
+  /** For a deadlock: up to 20 actions, starting with those that pass the most guards in the last state. */
+  readonly disabledActions?: readonly DisabledAction[] | undefined;
+  /** The number of actions that `disabledActions` leaves out. */
+  readonly omittedActions?: number | undefined;
   /** For a trace specification: the first record of its log that no step matches. `falseConditions` says why. */
   readonly unmatched?: UnmatchedLine | undefined;
   /** With a cursor for each node: the next records of the other logs. Any of them may be the wrong one instead. */
@@ -24,6 +28,13 @@ export interface Trace {
   readonly lastMatched?: UnmatchedLine | undefined;
   /** After an evaluation error or a failed Assert: the next record of each log, which a failing step may have read. */
   readonly nextRecords?: readonly UnmatchedLine[] | undefined;
+}
+
+/** An action that can take no step. An action with several disjuncts may have an entry for each. */
+export interface DisabledAction {
+  readonly name: string;
+  /** Its first false guard, for the parameters that pass the most guards. Empty if that guard could not be determined. */
+  readonly falseConditions: readonly FalseCondition[];
 }
 
 /** A state of a trace, and the action that led to it. */

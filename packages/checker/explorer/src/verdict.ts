@@ -43,7 +43,7 @@ async function resultOf(
     const counterexample = await counterexampleOf(job, results, violation);
     return {
       verdict: 'violated',
-      message: withModelName(violationMessage(job, violation)),
+      message: withModelName(violationMessage(job, violation, counterexample)),
       violation,
       counterexample,
       ...details,
@@ -279,10 +279,10 @@ async function unfairLoopsOf(job: Job, { liveness }: PhaseResults): Promise<read
   }));
 }
 
-function violationMessage(job: Job, violation: Violation): string {
+function violationMessage(job: Job, violation: Violation, { disabledActions }: Trace): string {
   switch (violation.kind) {
     case 'deadlock':
-      return 'deadlock reached';
+      return `deadlock reached${disabledActions ? ' (if the model may stop, add CHECK_DEADLOCK FALSE to the cfg file)' : ''}`;
     case 'assertion':
       return `assertion failed: ${violation.message}`;
     case 'dead-end':

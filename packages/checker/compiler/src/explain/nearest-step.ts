@@ -77,6 +77,8 @@ export interface ActionTree {
 export interface SearchStart {
   readonly state: readonly ConcreteValue[];
   readonly parameters: readonly Value[];
+  /** Skips the conditions after a false one, which may be their guard, as the model checker does. */
+  readonly shortCircuits?: boolean;
   /** Counts the differences between the recorded state and a next state, in which variables may be unassigned. */
   readonly mismatches?: (next: readonly (TlaValue | undefined)[]) => number;
   /**
@@ -240,6 +242,7 @@ class PathSearch {
   }
 
   #visit(part: LazyNode, path: Path, then: Continuation): Path | undefined {
+    if (this.#start.shortCircuits === true && path.failed.length > 0) return then(path);
     if (path.isPruned === true) return then(this.#assignCursor(part(), path));
     if (++this.#visits > maxVisits) return undefined;
     const node = part();

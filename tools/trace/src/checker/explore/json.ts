@@ -67,6 +67,8 @@ function traceJson(trace: Trace | undefined): object {
   return {
     path: pathJson(trace?.steps),
     false: trace?.falseConditions ?? [],
+    disabledActions: trace?.disabledActions,
+    omittedActions: trace?.omittedActions,
     unmatched: trace?.unmatched,
     alsoUnmatched: trace?.alsoUnmatched,
     lastMatched: trace?.lastMatched,

@@ -96,10 +96,24 @@ export function causeLines(trace: Trace, style: Colours = colours(false)): reado
     ...(lastMatched === undefined ? [] : recordLines('the last matched record is', lastMatched)),
     ...nextRecords.flatMap((record) => recordLines('the next record is', record)),
     ...falseLines(trace),
+    ...deadlockLines(trace, style),
     ...alsoUnmatched.flatMap((other) => [
       ...recordLines('nor does a step match', other),
       ...falseLines(other),
     ]),
+  ];
+}
+
+function deadlockLines({ disabledActions, omittedActions = 0 }: Trace, style: Colours): readonly string[] {
+  if (disabledActions === undefined) return [];
+  return [
+    ...disabledActions.flatMap(({ name, falseConditions }) =>
+      falseConditions.length === 0
+        ? [`  ${name} is disabled`]
+        : falseConditions.map((guard) => `  ${style.bold(`false in ${name}:`)} ${conjunctText(guard)}`),
+    ),
+    ...(omittedActions === 0 ? [] : [`  … and ${counted(omittedActions, 'more action')}`]),
+    '  If the model may stop here, pass --no-deadlock, or add CHECK_DEADLOCK FALSE to the cfg file.',
   ];
 }
 
