@@ -5,6 +5,7 @@ export const summaries = {
   'Your specifications and programs:': {
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
+    eval: 'print the value of a TLA+ expression',
     translate: 'translate PlusCal to TLA+ (requires Java)',
     prove: 'prove safety theorems for all values of the constants (requires Z3)',
     validate: 'validate traces against a specification',
@@ -68,6 +69,7 @@ type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summari
 export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
   explore: async () => (await import('./checker/explore/command.js')).addExplore,
+  eval: async () => (await import('./checker/eval/command.js')).addEval,
   translate: async () => (await import('./checker/translate/command.js')).addTranslate,
   prove: async () => (await import('./checker/prove/command.js')).addProve,
   validate: async () => (await import('./checker/validate/command.js')).addValidate,
@@ -123,7 +125,7 @@ export const advancedCommands: Names = nameSet(
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */
 export const memoryIntensiveCommands: Names = nameSet(
-  'certificate check coverage drive explore export generate graph history live prove show study types valence validate',
+  'certificate check coverage drive eval explore export generate graph history live prove show study types valence validate',
 );
 
 /** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */

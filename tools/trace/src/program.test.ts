@@ -38,7 +38,7 @@ describe('help', () => {
     expect(short).toContain('"synod help --all"');
     expect(short).not.toMatch(/^ {2}valence /m);
     expect(all).toMatch(/^ {2}valence /m);
-    expect(short.match(/^ {2}[a-z]+ {2,}/gm)?.length).toBeLessThan(28);
+    expect(short.match(/^ {2}[a-z]+ {2,}/gm)?.length).toBeLessThan(29);
     expect(short).toMatch(/^ {2}validate /m);
   });
 

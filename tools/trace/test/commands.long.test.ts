@@ -19,6 +19,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['specrefs', [], 0, /^[\d,]+ definitions/m],
   ['live', ['MCConsensusLive'], 0, /violated, lasso of 1 state +as expected$/m],
   ['explore', ['MCPaxosOne'], 0, /^ {2}states +25 distinct, 82 generated, depth 9$/m],
+  ['eval', ['2 + 3'], 0, /^5$/m],
   ['prove', ['specs/Consensus.tla'], 0, /^ {2}proved .* Spec => \[\]Inv$/m],
   ['validate', [`${traces}/consensus.ndjson`], 0, / conforms$/m],
   ['coverage', [`${traces}/consensus.ndjson`, '--model', 'MCConsensus'], 0, /^transitions +3 +1 /m],
