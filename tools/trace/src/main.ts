@@ -18,11 +18,13 @@ if (process.pid === 1) {
 // Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
 // before loading anything else, so that no module is loaded twice.
 const command = inspectorUrl() === undefined ? findCommandName(process.argv.slice(2)) : undefined;
+// With --watch, this process supervises one check after another.
+const isWatching = command === 'explore' && process.argv.includes('--watch');
 // A supervised process has another standard error, so it would open the wrong file for /dev/stderr.
-if (command === 'explore' && !namedFds().includes(2)) {
+if (command === 'explore' && !isWatching && !namedFds().includes(2)) {
   const { supervise } = await import('./supervise.js');
   process.exitCode = await supervise();
-} else if (memoryIntensiveCommands.has(command)) {
+} else if (memoryIntensiveCommands.has(command) && !isWatching) {
   const { runInThread } = await import('./run-in-thread.js');
   process.exitCode = await runInThread();
 } else {

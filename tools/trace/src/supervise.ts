@@ -33,11 +33,16 @@ interface ChildState {
  * large allocation makes V8 abort the whole process, and the kernel may kill it. The command sends the output that it
  * would print if it were stopped, and the supervisor prints the last one if the child dies. The supervisor also logs
  * progress, which the command cannot do during a long evaluation.
+ *
+ * @param argv the command's script and arguments
+ * @param abandon ends the command without a result
  */
 export async function supervise(
   entry: string = fileURLToPath(new URL('./supervised-process.js', import.meta.url)),
+  argv: readonly string[] = process.argv.slice(1),
+  abandon?: AbortSignal,
 ): Promise<number> {
-  const args = [...process.execArgv, entry, String(process.pid), ...process.argv.slice(1)];
+  const args = [...process.execArgv, entry, String(process.pid), ...argv];
   const child = spawn(process.execPath, args, { stdio: childStdio() });
   const state: ChildState = {
     status: 'no states yet',
@@ -45,6 +50,7 @@ export async function supervise(
     isPrinting: false,
     crashLog: '',
   };
+  abandon?.addEventListener('abort', () => terminate(child));
   const stopper = signalHandler(child, state);
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (state.crashLog += text));
   onLines(child.stdio[supervisedFds().messages] as Readable, (line) => {
@@ -63,6 +69,7 @@ export async function supervise(
       child.once('error', reject).once('close', (_, killedBy) => resolve(killedBy));
     });
     if (state.tlc !== undefined) await removeTlc(state.tlc);
+    if (abandon?.aborted === true) return 130;
     if (state.exitCode === undefined) return await reportDeath(state, signal, stopper.wasStopped());
     if (state.crashLog !== '') process.stderr.write(state.crashLog);
     return state.exitCode;
@@ -95,22 +102,26 @@ function onLines(stream: Readable, onLine: (line: string) => void): void {
   });
 }
 
+/** Unlike SIGKILL, SIGHUP lets the child end a TLC that it started. */
+function terminate(child: ChildProcess): void {
+  child.kill(process.platform === 'win32' ? 'SIGKILL' : 'SIGHUP');
+}
+
 /** The first signal asks the child for its result. A later SIGINT, a SIGHUP or the timeout terminates it. */
 function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): boolean; remove(): void } {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   let stoppedAt: number | undefined;
-  // Unlike SIGKILL, SIGHUP lets the child end a TLC that it started.
-  const terminate = (): void => void child.kill(process.platform === 'win32' ? 'SIGKILL' : 'SIGHUP');
   const onSignal = (signal: NodeJS.Signals): void => {
     const isFirst = stoppedAt === undefined;
     const now = performance.now();
     stoppedAt ??= now;
-    if (signal === 'SIGHUP' || (signal === 'SIGINT' && now - stoppedAt >= duplicateWindowMs)) terminate();
+    if (signal === 'SIGHUP' || (signal === 'SIGINT' && now - stoppedAt >= duplicateWindowMs))
+      terminate(child);
     if (!isFirst) return;
     // The child acts on SIGTERM only once, so it does not matter whether it already has one.
     if (signal === 'SIGTERM') child.kill(signal);
     else setTimeout(() => state.hasSignal || child.kill('SIGINT'), forwardDelayMs).unref();
-    setTimeout(terminate, stopTimeoutMs).unref();
+    setTimeout(() => terminate(child), stopTimeoutMs).unref();
   };
   for (const signal of signals) process.on(signal, onSignal);
   return {

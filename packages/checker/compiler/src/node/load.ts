@@ -24,6 +24,8 @@ export interface LoadOptions extends TranslateOptions {
   readonly libraries?: readonly (string | URL)[] | undefined;
   /** Looks up the root module like any other module, and reports a missing one as `no-module` instead of `no-file`. */
   readonly searchForRoot?: boolean | undefined;
+  /** Called before a module is looked up, even if it then turns out to be missing or invalid. */
+  readonly onLookUp?: ((name: string) => void) | undefined;
   /** Replaces `parseModule`, for example to cache syntax trees. */
   readonly parse?: typeof parseModule | undefined;
 }
@@ -67,6 +69,7 @@ export async function loadSpecification(
   const texts = new Map<string, string>();
   const files = new Map<string, string | undefined>();
   const read: ReadModule = async (name) => {
+    options.onLookUp?.(name);
     const source = (name === root ? rootSource : undefined) ?? (await find(name));
     if (source === undefined && name === root)
       throw new InputError('no-module', 'cannot read the module: no such file', { file });

@@ -10,6 +10,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --library <path>          additional directory or jar to search for modules; can be repeated
 --invariant <formula>     also check this invariant, a definition's name or an expression; can be repeated
 --no-deadlock             allow states without a successor, like CHECK_DEADLOCK FALSE or TLC's -deadlock
+--watch                   check again whenever a module or the cfg file is saved, until Ctrl-C
 --check <checks>          comma-separated checks to run: invariants, refinement (the cfg file's PROPERTY entries), or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
@@ -41,11 +42,12 @@ synod explore synod/Tickets.tla
 synod explore MCPaxosTiny
 synod explore MCPaxosOne --until 'V!chosen'`,
   async ({ project, color }, model: string, options: ParsedFlags) => {
-    const { exploreCommand } = await import('./handler.js');
     const { cfgOf } = await import('../open/specification.js');
-    const { cfg: _, config: __, ...rest } = options;
+    const { cfg: _, config: __, watch, ...rest } = options;
     const config = cfgOf(options);
-    return exploreCommand(project, model, { ...rest, ...(config === undefined ? {} : { config }), color });
+    const flags = { ...rest, ...(config === undefined ? {} : { config }), color };
+    if (watch === true) return (await import('./watch.js')).watchCommand(project, model, flags);
+    return (await import('./handler.js')).exploreCommand(project, model, flags);
   },
   {
     check: (option) =>
@@ -56,7 +58,7 @@ synod explore MCPaxosOne --until 'V!chosen'`,
   },
 );
 
-type ParsedFlags = Omit<ExploreFlags, 'color'> & { readonly cfg?: string };
+type ParsedFlags = Omit<ExploreFlags, 'color'> & { readonly cfg?: string; readonly watch?: boolean };
 
 function parseCheck(text: string): ExploreFlags['check'] {
   const names = text === 'none' ? [] : text.split(',').map((name) => name.trim());
