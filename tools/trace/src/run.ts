@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
 import { checkingCommands, commandLoaders, findCommandName } from './command-table.js';
@@ -29,23 +30,36 @@ export async function run(onPrint?: () => void): Promise<void> {
     }) as typeof write;
   }
 
+  const [node = '', file = '', ...args] = process.argv;
+  const listAll = /^(?:help|--help|-h) --all$/.test(args.join(' '));
+  const { synod, define } = commandLine((exitCode) => {
+    process.exitCode = exitCode;
+  }, listAll);
+  rejectVersionPrefix(synod, args);
   try {
-    const [node = '', file = '', ...args] = process.argv;
-    const listAll = /^(?:help|--help|-h) --all$/.test(args.join(' '));
-    const { synod, define } = commandLine((exitCode) => {
-      process.exitCode = exitCode;
-    }, listAll);
     // Define only the commands named in the arguments. The one to run, or to show help for, is among them.
     for (const command of synod.commands) {
       const name = command.name() as keyof typeof commandLoaders;
       if (args.includes(name)) define(command, await commandLoaders[name]());
     }
     await synod.parseAsync(listAll ? [node, file, '--help'] : rewriteNestedHelp(process.argv, synod));
+    if (process.exitCode === 2 && findCommandName(args) === 'validate')
+      (await import('./usage/remedy.js')).printFileRemedy(synod, args);
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./terminal/report-failure.js');
-    process.exitCode = reportFailure(error, hasPrintedJson);
+    const { withUsageRemedy } = await import('./usage/remedy.js');
+    process.exitCode = reportFailure(await withUsageRemedy(error, synod, args), hasPrintedJson);
   }
+}
+
+/** Commander reads TLC's `-view` as `-v -iew`, and would print the version and exit with 0 without checking anything. */
+function rejectVersionPrefix(synod: Command, args: readonly string[]): void {
+  const flag = args.find((argument) => argument.startsWith('-v') || argument === '--version');
+  if (flag === undefined || /^-(?:v|-?version)$/.test(flag)) return;
+  (synod as Command & EventEmitter).prependListener('option:version', () => {
+    throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
+  });
 }
 
 /**

@@ -10,7 +10,7 @@ describe('a command that fails with --json', () => {
       ['validate', 'traces/executions/paxos.ndjson', '--model', 'MCPaxosTiny', '--graph', 'x.dot'],
       'specify either --model or --graph, not both',
     ],
-    [['explore', 'MCPaxosTiny', '--bogus'], "unknown option '--bogus'"],
+    [['explore', 'MCPaxosTiny', '--bogus'], `unknown option '--bogus'; see "synod explore --help"`],
   ])('%j also prints the error as JSON', async (args, error) => {
     const { status, stdout, stderr } = await synod([...args, '--json']);
     expect(JSON.parse(stdout)).toEqual({ format: 1, exitCode: 2, verdict: 'could not tell', error });

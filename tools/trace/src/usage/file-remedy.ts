@@ -1,0 +1,95 @@
+// Recognizes files that are in the wrong place on a command line, or whose names are incomplete.
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { closestMatch } from '@synod/tla/internal';
+import type { Command } from 'commander';
+import { shellQuote } from '../terminal/shell-quote.js';
+
+/** The commands that take only bundled models, with the options by which `explore` does the same for any module. */
+const bundledOnly: ReadonlyMap<string, string> = new Map([
+  ['check', ''],
+  ['live', ''],
+  ['simulate', ' --simulate'],
+  ['show', ' --html report.html'],
+]);
+
+const isModule = (path: string): boolean => path.endsWith('.tla');
+const isCfg = (path: string): boolean => path.endsWith('.cfg');
+const isTrace = (path: string): boolean => /\.(?:ndjson|jsonl?|log)$/.test(path);
+
+/** The command to run instead, if this one does not take a user's files. */
+export function commandForFile(command: Command): string | undefined {
+  const options = bundledOnly.get(command.name());
+  if (options === undefined) return undefined;
+  const module = command.args
+    .map((path) => (isModule(path) ? path : withExtension(path, '.tla')))
+    .find((path) => path !== undefined);
+  const trace = command.args.find(isTrace);
+  const intro = `"synod ${command.name()}" is for the bundled models; for your own, run`;
+  if (trace !== undefined) return `${intro} ${validation(trace, module)}`;
+  return module && `${intro} "synod explore ${shellQuote(module)}${options}"`;
+}
+
+export function fileRemedy(command: Command): string | undefined {
+  const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
+  const { args } = command;
+  const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
+  if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
+  const module = args.find(isModule);
+  const strayCfg = args.find(isCfg);
+  const trace = args.find(isTrace);
+  if (cfg !== undefined && isModule(cfg) && strayCfg !== undefined) return `swap ${strayCfg} and ${cfg}`;
+  if (spec !== undefined && isTrace(spec) && module !== undefined) return `swap ${module} and ${spec}`;
+  const strayModule = [model ?? '', ...args].find(isModule);
+  if (!takesModule && spec === undefined && strayModule !== undefined)
+    return `give the module as --spec ${shellQuote(strayModule)}`;
+  // The arguments of `drive` are those of the user's program.
+  if (
+    strayCfg !== undefined &&
+    (module ?? spec) !== undefined &&
+    !/^(?:drive|translate)$/.test(command.name())
+  )
+    return `give the cfg file as --cfg ${shellQuote(strayCfg)}`;
+  if (takesModule && trace !== undefined) return `to check a trace, run ${validation(trace, module)}`;
+  return (
+    pathRemedy(takesModule ? args[0] : spec, '.tla') ??
+    pathRemedy(cfg, '.cfg') ??
+    (command.name() === 'drive' ? undefined : pathRemedy(trace, extname(trace ?? '')))
+  );
+}
+
+function validation(trace: string, module: string = 'FILE.tla'): string {
+  return `"synod validate ${shellQuote(trace)} --spec ${shellQuote(module)}"`;
+}
+
+/** Suggests the files that a wrong path may stand for. */
+function pathRemedy(path: string | undefined, extension: string): string | undefined {
+  if (path === undefined) return undefined;
+  const inside = filesIn(path, extension).slice(0, 5);
+  if (inside.length > 0)
+    return `name a file in that directory, such as ${inside.map((name) => join(path, name)).join(' or ')}`;
+  if (!path.endsWith(extension)) {
+    // A cfg file may have any name.
+    if (extension === '.cfg' && existsSync(path) && !isModule(path)) return undefined;
+    const completed = withExtension(path, extension);
+    return completed && `did you mean ${completed}?`;
+  }
+  const similar = existsSync(path)
+    ? undefined
+    : closestMatch(basename(path), filesIn(dirname(path), extension));
+  return similar && `did you mean ${join(dirname(path), similar)}?`;
+}
+
+/** Undefined unless that file exists. */
+function withExtension(path: string, extension: string): string | undefined {
+  const file = path.replace(/\.\w*$/, '') + extension;
+  return existsSync(file) ? file : undefined;
+}
+
+function filesIn(dir: string, extension: string): readonly string[] {
+  try {
+    return readdirSync(dir).filter((name) => name.endsWith(extension));
+  } catch {
+    return [];
+  }
+}

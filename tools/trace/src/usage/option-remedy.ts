@@ -1,0 +1,61 @@
+import type { Command } from 'commander';
+
+/** Other tools' names for our options, without dashes and in lower case. Each applies if the command has the option. */
+const synonyms: readonly (readonly [names: RegExp, usage: string])[] = [
+  [/^(?:no|allow|ignore|skip|nocheck)?deadlocks?$/, '--no-deadlock to switch the deadlock check off'],
+  [/^(?:c|config)$/, '--cfg <file>'],
+  [/^(?:module|tla|specification)$/, '--spec <file>'],
+  [/^inv$/, '--invariant <formula>'],
+  [/^(?:j|jobs|threads)$/, '--workers <n>'],
+  [/^maxstates$/, '--limit <n>'],
+  [/^dfid$/, '--depth-first, which has no depth bound'],
+  [/^(?:dumptrace|generatespecte)$/, '--save-trace <file>'],
+  [/^metadir$/, '--checkpoint <dir> with --engine tlc'],
+  [/^checkpoint$/, '--checkpoint-every <minutes> with --engine tlc --checkpoint <dir>'],
+  [/^recover$/, '--recover with --engine tlc --checkpoint <dir>'],
+  [/^(?:tool|format)$/, '--json'],
+  [/^aril$/, '--seed <n>'],
+  [/^(?:cp|classpath|lib|dtlalibrary)$/, '--library <path>'],
+];
+
+/** The flags of TLC and Apalache for which `explore` has no option. */
+const exploreRemedies: readonly (readonly [names: RegExp, remedy: string])[] = [
+  [/^dump$/, 'write the state graph with "synod export --spec FILE.tla --out DIR"'],
+  [/^userfile$/, 'Print and PrintT write to standard output, so redirect that'],
+  [/^view$/, 'to change how states are printed, add ALIAS to the cfg file'],
+  [
+    /^(?:cleanup|difftrace|gzip|terse|nowarning|debug|fp|fpbits|fpmem|maxsetsize|lncheck|modelcheck|nogeneratespecte|note)$/,
+    'remove it: only TLC ("synod tlc") uses it',
+  ],
+  [/^xmx/, 'set the heap with NODE_OPTIONS=--max-old-space-size=MEGABYTES'],
+  [/^(?:property|properties|temporal|liveness)$/, 'write `PROPERTY Name` in the cfg file'],
+  [/^(?:const|constants?|cinit)$/, 'write `CONSTANT Name = value` in the cfg file'],
+  [/^(?:init|next)$/, 'write `INIT Name` and `NEXT Name` in the cfg file'],
+  [
+    /^(?:constraint|length|maxdepth)$/,
+    'bound the search with `CONSTRAINT Name` in the cfg file, or with --limit <n>',
+  ],
+];
+
+const normalize = (flag: string): string => flag.replaceAll(/=.*|[-_]/g, '').toLowerCase();
+
+/** What to write for an unknown option, if its intent is evident. */
+export function optionRemedy(flag: string, command: Command): string | undefined {
+  const name = normalize(flag);
+  const { options, registeredArguments } = command;
+  const synonym = synonyms.find(
+    ([names, usage]) => names.test(name) && options.some(({ long }) => long === usage.split(/[ ,]/)[0]),
+  );
+  if (synonym !== undefined) return `use ${synonym[1]}`;
+  const same = options.find(({ long = '' }) => normalize(long) === name);
+  if (same !== undefined)
+    return `use ${same.flags}${same.required || same.optional ? '' : ', without a value'}`;
+  if (
+    /^(?:spec|model|module|file|input|traces?)$/.test(name) &&
+    /model|file|trace/.test(registeredArguments[0]?.name() ?? '')
+  )
+    return `give the ${registeredArguments[0]?.name()} as an argument, without ${flag.replace(/=.*/, '')}`;
+  if (/^(?:eval|tlc|drive)$/.test(command.name()) && !flag.startsWith('--'))
+    return 'put -- before the arguments if one starts with a dash';
+  return command.name() === 'explore' ? exploreRemedies.find(([names]) => names.test(name))?.[1] : undefined;
+}

@@ -1,0 +1,119 @@
+// Finds the remedy for a wrong command line. It runs only after a command has failed, so it cannot reject a valid one.
+import { InputError } from '@synod/tla';
+import { type Command, CommanderError } from 'commander';
+import { findCommandName, summaries } from '../command-table.js';
+import { shellQuote } from '../terminal/shell-quote.js';
+import { commandForFile, fileRemedy } from './file-remedy.js';
+import { optionRemedy } from './option-remedy.js';
+
+/** By the message for an invalid value. */
+const valueRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
+  [/argument '--\w/, 'its value is missing'],
+  [/'--workers .*'auto'/, 'omit the option to choose the number automatically'],
+  [/<n>' argument '\d+[,_ekKmM]/, 'write only digits, as in 1000000'],
+  [/<(?:seconds|minutes)>' argument '[\d.]+ ?[a-z]+'/, 'convert it to that unit, and write only the number'],
+  [/'--check .*argument '[A-Z]/, 'to check a definition, use --invariant'],
+];
+
+/** Adds what to write instead to an error that the command line caused. Any other error is returned as it is. */
+export async function withUsageRemedy(
+  error: unknown,
+  synod: Command,
+  args: readonly string[],
+): Promise<unknown> {
+  const command = chosenCommand(synod, args);
+  if (error instanceof CommanderError) {
+    const remedy = commandForFile(command) ?? (await syntaxRemedy(error, command, args));
+    if (remedy === undefined) return error;
+    const problem = error.message.replace(/\s*\(Did you mean.*|\.$/, '');
+    return new CommanderError(error.exitCode, error.code, `${problem}; ${remedy}`);
+  }
+  if (!(error instanceof InputError) || error.place.line !== undefined) return error;
+  const remedy =
+    (error.message.startsWith('unknown ') ? commandForFile(command) : undefined) ?? fileRemedy(command);
+  if (remedy === undefined) return error;
+  // The advice about bundled models does not apply to a user's file.
+  const problem = error.message.replace(/^(unknown (?:liveness )?model .*?);.*|\.$/, '$1');
+  return new InputError(error.code, `${problem}; ${remedy}`, error.place);
+}
+
+/** For a command that has printed its errors itself, as `validate` does for each trace. */
+export function printFileRemedy(synod: Command, args: readonly string[]): void {
+  const remedy = fileRemedy(chosenCommand(synod, args));
+  if (remedy !== undefined) console.error(`synod: ${remedy}`);
+}
+
+function chosenCommand(parent: Command, args: readonly string[]): Command {
+  const command = parent.commands.find((candidate) => candidate.name() === findCommandName(args));
+  return command === undefined ? parent : chosenCommand(command, command.args);
+}
+
+function fullName(command: Command): string {
+  return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`;
+}
+
+async function syntaxRemedy(
+  { code, message }: CommanderError,
+  command: Command,
+  args: readonly string[],
+): Promise<string | undefined> {
+  const quoted = /'(.*?)'/.exec(message)?.[1] ?? '';
+  const help = message.includes('Did you mean') ? undefined : `see "${fullName(command)} --help"`;
+  switch (code) {
+    case 'commander.unknownCommand': {
+      const module = args.find((argument) => argument.endsWith('.tla'));
+      return help && module ? `to model-check it, run "synod explore ${shellQuote(module)}"` : help;
+    }
+    case 'commander.unknownOption':
+      if (command.options.some(({ long }) => long === quoted)) return `put it after "${fullName(command)}"`;
+      if (command.parent !== null && command.commands.length > 0) return undefined;
+      return optionRemedy(quoted, command) ?? (await siblingRemedy(quoted, command)) ?? help;
+    case 'commander.excessArguments':
+      return excessRemedy(command, args);
+    case 'commander.missingArgument':
+      return `expected ${command.registeredArguments.find((argument) => argument.name() === quoted)?.description || command.usage()}`;
+    case 'commander.optionMissingArgument':
+    case 'commander.missingMandatoryOptionValue':
+      return `add ${quoted} (${command.options.find(({ flags }) => flags === quoted)?.description ?? help})`;
+    case 'commander.invalidArgument':
+      return valueRemedies.find(([pattern]) => pattern.test(message))?.[1];
+    default:
+      return undefined;
+  }
+}
+
+/** Names the commands of the same group that have the option. */
+async function siblingRemedy(flag: string, command: Command): Promise<string | undefined> {
+  const nearMiss = command.options.find(({ long }) => long === `${flag}s` || `${long}s` === flag);
+  if (nearMiss !== undefined) return `use ${nearMiss.flags}`;
+  const group = Object.values(summaries).find((commands) => command.name() in commands) ?? {};
+  const { program } = await import('../program.js');
+  const owners = program(() => undefined)
+    .commands.filter((other) => other.name() in group && other.options.some(({ long }) => long === flag))
+    .map((other) => `"${fullName(other)}"`);
+  if (owners.length === 0) return undefined;
+  return `it belongs to ${owners.join(', ')}. Remove it, or see "${fullName(command)} --help"`;
+}
+
+function excessRemedy(command: Command, args: readonly string[]): string {
+  const extra =
+    command.args.find(
+      (word, index) => index >= command.registeredArguments.length || /^\d+$|^num=/.test(word),
+    ) ?? '';
+  const position = args.lastIndexOf(extra);
+  const [option, earlier] = [1, 2].map((distance) =>
+    command.options.find(({ long }) => long === args[position - distance]),
+  );
+  if (option?.required === false && !/\.(?:tla|cfg)$/.test(extra)) {
+    if (option.long === '--json') return `--json takes no value: to write a file, use > ${shellQuote(extra)}`;
+    if (option.long === '--simulate') return '--simulate takes no value: use --walks <n>';
+    return `${option.long} takes no value: remove ${shellQuote(extra)}`;
+  }
+  const misplaced = fileRemedy(command);
+  if (misplaced !== undefined) return misplaced;
+  if (extra.endsWith('.tla')) return `run the command separately for ${extra}`;
+  if (command.name() === 'eval') return 'put the expression in quotes';
+  if (earlier?.required === true)
+    return `${earlier.long} takes one value: put it in quotes${earlier.description.includes('repeated') ? ', or repeat the option' : ''}`;
+  return `remove ${shellQuote(extra)}, or see "${fullName(command)} --help" for the option that takes it`;
+}
