@@ -33,7 +33,7 @@ export const forms = {
 export const foreignKeywords: ReadonlyMap<string, string> = bySpelling({
   '&& & and AND': 'write "and" as `/\\`',
   '|| or OR': 'write "or" as `\\/`',
-  'not NOT': forms.negation,
+  'not NOT Not': forms.negation,
   '//': `${forms.comment}, and integer division as \`\\div\``,
   '++': `${forms.assignment}, and join sequences with \`\\o\``,
   '--': `write \`x' = x - 1\` to count down, and \`\\*\` for a comment`,

@@ -39,6 +39,7 @@ export const foreignSyntax: readonly Rule[] = [
 /** For text that the parser took for the start of a definition. `‸` marks that start. */
 export const headRules: readonly Rule[] = [
   [/‸(?![^])/, footer],
+  [/!!‸\w/, 'remove the double negation: only TRUE and FALSE are conditions, so compare, as in `x # 0`'],
   [/^ *‸#/m, forms.comment],
   [/[\w)\]] *‸<> *[\w"]/, forms.inequality],
   [/‸(?:UNION|SUBSET)/, 'between two sets, write `\\cup` or `\\subseteq`'],
@@ -92,6 +93,7 @@ export const headRules: readonly Rule[] = [
 /** For all other errors. */
 export const expressionRules: readonly Rule[] = [
   [/-{4} *MODULE(?: .*‸|(?:(?!-{4}).)*\s*‸)/, header],
+  [/(?<!EXCEPT[^\n]*,\s*)‸!(?![=.[])/, forms.negation, /expected an expression/],
   [/\w‸`/, "a prime is an apostrophe, as in `x'`"],
   [/‸`/, 'write a string in double quotes, and join strings with `\\o`'],
   [
