@@ -83,7 +83,7 @@ it('lists an Idle that Next omits, and a liveness property', async () => {
     'M.cfg': 'INIT Init NEXT Next PROPERTY Live',
   });
   const report = await assertSchedules(join(dir, 'M.tla'), ({ log }) => log('A'));
-  expect(waiversOf(report)).toEqual(['finite-trace', 'needs-search']);
+  expect(waiversOf(report)).toEqual(['finite-trace']);
   expect(report.unchecked.map(({ name }) => name)).toContain('Idle');
 });
 

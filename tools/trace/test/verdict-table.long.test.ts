@@ -304,7 +304,7 @@ const table: readonly [string, string, Fault, RegExp][] = [
     { cfg: 'ACTION_CONSTRAINT Gentle' },
     /ACTION_CONSTRAINT Gentle/,
   ],
-  ['F W W W W W W W W F W W F W W', 'a deadlock', { wraps: false }, /deadlock/i],
+  ['F W W W W W W W W F W W F W W', 'a deadlock', { wraps: false, cfg: 'CHECK_DEADLOCK TRUE' }, /deadlock/i],
   ['F W W W W W W W W F W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
   ['P W W W F F W F F P F W P P W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
   ['W W W W F F W F F W F W W F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/i],

@@ -44,7 +44,7 @@ function merged(...reports: readonly object[]): CoverageReport {
 afterEach(() => void vi.restoreAllMocks());
 
 it('a report lists the checks of the model, and a merged one keeps them', () => {
-  const names = ['Natural', 'Grows', 'deadlock', 'the steps beyond CONSTRAINT Bound'];
+  const names = ['Natural', 'Grows', 'the steps beyond CONSTRAINT Bound'];
   expect(measured().unchecked).toMatchObject(names.map((name) => ({ name, status: 'waived' })));
   expect(merged(measured(), measured()).unchecked).toEqual(measured().unchecked);
 });

@@ -47,7 +47,7 @@ async function unchecked(
 beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
 afterEach(() => void vi.restoreAllMocks());
 
-const always = ['Low', 'Still', 'Done', 'deadlock'].map((name) => `${name}: needs-search`);
+const always = ['Low', 'Still', 'Done'].map((name) => `${name}: needs-search`);
 
 it('lists the checks of the cfg file', async () => {
   expect(await unchecked(stairs())).toEqual([...always, 'the effect of Fly: uncompared-action']);

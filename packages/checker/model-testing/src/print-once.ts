@@ -8,7 +8,7 @@ const printed = new Set<string>();
  */
 export function printUnchecked(unchecked: readonly Unchecked[], model: string): void {
   const lines = uncheckedLines(unchecked).map((line) => `${model}: ${line}`);
-  // A cfg file asks for the deadlock check by default, so that alone is no cause for a warning.
+  // CHECK_DEADLOCK TRUE only spells out a default, so that alone is no cause for a warning.
   printOnce(lines, unchecked.every(({ kind }) => kind === 'deadlock') ? 'info' : 'warn');
 }
 

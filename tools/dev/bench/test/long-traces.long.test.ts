@@ -178,7 +178,7 @@ describe('memory does not grow with the events', () => {
     ]);
     write('Audited.cfg', [readFileSync(cfg, 'utf8'), 'PROPERTIES Counts StaysUsed']);
     const report = validate(heapMb, [trace, '--spec', spec, '--library', join(bench, 'specs')]);
-    expect(report).toMatchObject({ ...conforming(events), unchecked: [{ kind: 'deadlock' }] });
+    expect(report).toMatchObject({ ...conforming(events), unchecked: [] });
   });
 
   it('in validateTraces', () => {

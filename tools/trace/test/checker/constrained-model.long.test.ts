@@ -65,7 +65,7 @@ describe.each([
   it('drive accepts a program without the bound, and names what it did not check', async () => {
     const { status, stdout } = await run('drive', ...model, ...program);
     expect(status).toBe(0);
-    expect(stdout).toContain('not checked: invariant Zero, deadlock');
+    expect(stdout).toContain('not checked: invariant Zero');
     expect(stdout).toContain('not checked: the steps beyond CONSTRAINT Bound');
     expect(stdout).not.toContain('disabled steps');
   });

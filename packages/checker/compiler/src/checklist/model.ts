@@ -59,8 +59,10 @@ export function checklistFor({ modules, root, config, assumptions }: ModelChecks
   for (const section of Object.keys(policy) as ConfigSection[]) {
     const treatment = policy[section];
     if (treatment === 'apply') continue;
+    const keyword = sectionKeyword(section);
+    // The deadlock check is a default of the search. Nobody expects it elsewhere, unless the cfg file asks for it.
+    if (section === 'checkDeadlock' && treatment !== 'check' && !config.places.has(keyword)) continue;
     for (const name of sectionEntries(config, section)) {
-      const keyword = sectionKeyword(section);
       if (treatment === 'reject') {
         const message = `${keyword} ${name} is not supported here. Use a cfg file without it.`;
         throw new InputError(keyword.toLowerCase(), message, config.places.get(name));

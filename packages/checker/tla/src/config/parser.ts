@@ -26,7 +26,7 @@ export interface Config {
   readonly postconditions?: readonly string[];
   /** Whether a state without successors is an error. Defaults to true. */
   readonly checkDeadlock: boolean;
-  /** The source location of each constant and name, for error messages. */
+  /** The source location of each constant and name, and of the keyword CHECK_DEADLOCK. */
   readonly places: ReadonlyMap<string, Place>;
   /** The file name, if one was given. */
   readonly file?: string | undefined;
@@ -192,6 +192,7 @@ function readSection(cursor: ConfigCursor, draft: Draft): void {
       const message = `Duplicate ${keyword.text}: TLC allows only one.`;
       throw new InputError('cfg', message, keyword.place);
     }
+    if (section === 'checkDeadlock') draft.places.set(keyword.text, keyword.place);
     draft.names.set(section, readSingleName(cursor, keyword, section, draft));
   }
 }
