@@ -5,7 +5,9 @@ import { checkHeader, type ExtendedSpace, once } from '@synod/state-space/intern
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
 import { formatError, InputError } from '@synod/tla';
 import {
+  Activity,
   checkSafety,
+  doubtsOf,
   heldInvariants,
   type InvariantOptions,
   type ModelValidation,
@@ -24,6 +26,8 @@ export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
   readonly constraintCause: (
     trace: Trace,
   ) => Promise<{ readonly reason?: string; readonly warning?: string }>;
+  /** What a conforming trace does not show. */
+  readonly doubts: (trace: Trace) => Promise<ReturnType<typeof doubtsOf>>;
   /** The invariants as TLC evaluated them, and the safety properties if they are enforced. */
   readonly safety: (
     trace: Trace,
@@ -82,6 +86,7 @@ export async function openTlcChecks(
         };
       return result.reason === undefined ? {} : { reason: result.reason };
     },
+    doubts: (trace) => findDoubts(trace, validate),
     async safety(trace, outcome, options) {
       const held = outcome.invariants.length === 0 ? heldInvariants(invariants) : [];
       if (options.invariants !== true || properties.length === 0 || !outcome.conforms)
@@ -97,4 +102,15 @@ export async function openTlcChecks(
       return { problems: [...outcome.invariants, ...rest.problems], held: [...held, ...rest.held] };
     },
   };
+}
+
+async function findDoubts(
+  trace: Trace,
+  validate: (trace: Trace) => Promise<ModelValidation | string>,
+): ReturnType<TlcChecks['doubts']> {
+  const activity = new Activity().add(trace.events);
+  // Only the initial states are needed, and only if no event names an action.
+  const result =
+    activity.observations && (await validate({ header: trace.header, events: [], warnings: [] }));
+  return doubtsOf(activity, trace.header, typeof result === 'object' ? result.validation.space : undefined);
 }

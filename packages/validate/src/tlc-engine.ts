@@ -90,6 +90,7 @@ export async function validateWithTlcEngine(
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
         actions: loggedActions(trace),
+        doubts: outcome.conforms ? await checks.doubts(trace) : [],
         dropped: trace.header.dropped,
       };
       reports.set(

@@ -15,6 +15,7 @@ import {
 import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
 import { withUncheckedDecisions } from './decisions.js';
 import type { Execution, ReadFailure } from './executions.js';
+import { FileSpans } from './file-spans.js';
 import type { ClassifiedInput } from './inputs.js';
 import { validateLongRun } from './long-run.js';
 import type { Settings } from './options.js';
@@ -38,9 +39,14 @@ export async function searchExecutions(
 ): Promise<Findings> {
   const { options } = context;
   const results: (TraceReport | TlcCase | ReadFailure)[] = [];
+  const spans = new FileSpans();
+  const validate = (stream: RunStream): Promise<TraceReport | InputError> =>
+    validateStream({ ...stream, batches: spans.watch(stream) }, context);
   for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
-    for (const result of await readOrValidate(run, context, (stream) => validateStream(stream, context)))
+    for (const result of await readOrValidate(run, context, validate)) {
+      if ('trace' in result) spans.add(result.files, result.trace);
       results.push('trace' in result ? await validateExecution(result, context) : result);
+    }
   }
   const { executions, skipped } = separateNonTraces<TraceReport | TlcCase>(results);
   // TLC validates all its traces in one process.
@@ -55,7 +61,7 @@ export async function searchExecutions(
       reports.push(await amend(tlcReports.shift() as TraceReport, result.execution.trace, context));
     else reports.push(result);
   }
-  return { executions: reports, skippedFiles: skipped };
+  return { executions: spans.amend(reports), skippedFiles: skipped };
 }
 
 async function validateExecution(

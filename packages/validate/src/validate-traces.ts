@@ -20,6 +20,7 @@ import {
 } from './context.js';
 import { validateInputs } from './engines.js';
 import { loadMapping } from './executions.js';
+import { excuseIdleRuns } from './idle-runs.js';
 import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './inputs.js';
 import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
 import { assertSupportsPartition } from './partitioned-logs.js';
@@ -65,7 +66,7 @@ export async function concludeTraces(
     search: searchOptions(options),
     progress: options.onProgress ?? (() => {}),
     host: host ?? { openProject: () => openProject(options.project) },
-  });
+  }).then(excuseIdleRuns);
   const executions = found.executions.map((report) => denyInReport(report, options));
   const conclusion = concludeReports(
     found.executions,

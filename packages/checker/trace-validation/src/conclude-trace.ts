@@ -18,6 +18,7 @@ import {
   waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import type { Doubt } from './doubts.js';
 import { droppedChecks } from './dropped-values.js';
 import type { SafetyResult } from './invariants.js';
 import { earlierLoss, lossText } from './losses.js';
@@ -54,6 +55,7 @@ export interface TraceEvidence {
   /** A message for each part of the trace that was skipped or not compared. */
   readonly uncompared?: readonly string[] | undefined;
   readonly actions?: LoggedActions | undefined;
+  readonly doubts?: readonly Doubt[] | undefined;
   readonly dropped?: Trace['header']['dropped'];
   /** Whether timestamps order the events, and not their lines. */
   readonly byTime?: boolean | undefined;
@@ -83,6 +85,7 @@ export function concludeTrace(
     reordered,
     actions,
     dropped,
+    doubts = [],
     uncompared: [uncompared] = [],
   }: TraceEvidence = {},
   { strict, invariants: enforce }: Enforcement = {},
@@ -110,6 +113,7 @@ export function concludeTrace(
     checklist.add(check);
     checklist.waive(check, 'dropped-value', check.reason);
   }
+  if (isMatched) recordDoubts(checklist, doubts);
   const unused = recordUnused(checklist, match);
   const safety = found && withoutDoubtfulViolations(found, match, match.order === 'total' && byTime !== true);
   recordSafety(checklist, isMatched, safety, enforce);
@@ -140,6 +144,13 @@ export function concludeTrace(
     warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],
     unchecked,
   };
+}
+
+function recordDoubts(checklist: Checklist, doubts: readonly Doubt[]): void {
+  for (const { name, waiver, reason } of doubts) {
+    checklist.add({ kind: 'comparison', name });
+    checklist.waive({ kind: 'comparison', name }, waiver, reason);
+  }
 }
 
 /** Lists the use of the mapping's rules, if it must be complete and is not. Returns the reason. */

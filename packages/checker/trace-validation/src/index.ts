@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { Activity } from './activity.js';
 export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './check-trace.js';
 export {
   concludeTrace,
@@ -17,6 +18,7 @@ export {
 } from './conclude-trace.js';
 export * from './core-internal.js';
 export { divergenceOf } from './divergence.js';
+export { doubtsOf } from './doubts.js';
 export { droppedChecks } from './dropped-values.js';
 export { payloadJson } from './events.js';
 export {

@@ -9,6 +9,7 @@ import {
 } from '@synod/state-space/internal';
 import { formatError, InputError, type Place } from '@synod/tla';
 import { excerptOf } from '@synod/tla/internal';
+import { Activity } from './activity.js';
 import { withoutTruncationOverlap } from './coarse-times.js';
 import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from './conclude-trace.js';
 import {
@@ -17,10 +18,10 @@ import {
   type ExplainableValidation,
   inconclusiveCause,
 } from './divergence.js';
+import { doubtsOf } from './doubts.js';
 import { eventCount } from './events.js';
 import { checkSafety, type InvariantOptions } from './invariants.js';
 import { lineOrderReason } from './line-order.js';
-import { loggedActions } from './logged-events.js';
 import type { TraceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
@@ -140,8 +141,20 @@ export function reportRun(
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
     const { byTime, dropped } = trace.header;
-    const actions = runOf(trace)?.actions ?? loggedActions(trace);
-    const evidence = { space, safety, uncompared, reordered, byTime, actions, dropped };
+    const activity = runOf(trace)?.activity ?? new Activity().add(trace.events);
+    const doubts = outcome.conforms
+      ? doubtsOf(activity, { ...trace.header, order: common.order }, space)
+      : [];
+    const evidence = {
+      space,
+      safety,
+      uncompared,
+      reordered,
+      byTime,
+      actions: activity.actions,
+      doubts,
+      dropped,
+    };
     return { report: concludeTrace(found, evidence, options), result, evidence };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

@@ -8,5 +8,6 @@ export * from './check.js';
 export * from './checklist.js';
 export * from './deny.js';
 export * from './evidence.js';
+export { type FileSpan, findSeparateFiles } from './separate-files.js';
 export * from './text.js';
 export * from './waivers.js';

@@ -1,5 +1,7 @@
 import { counted, InputError } from '@synod/tla';
+import type { Activity } from '../activity.js';
 import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from '../conclude-trace.js';
+import { doubtsOf } from '../doubts.js';
 import type { SafetyResult } from '../invariants.js';
 import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report.js';
 import type { ModelValidation, ReportedRun, ReportOptions } from '../report-run.js';
@@ -32,10 +34,9 @@ interface Listed {
 }
 
 /** What the report of a log takes from the log itself. */
-export interface LogFacts extends Pick<Trace, 'warnings' | 'leftOut'> {
+export interface LogFacts extends Pick<Trace, 'header' | 'warnings' | 'leftOut'> {
   readonly fields: Omit<MatchReport, 'verdict' | 'matched' | 'warnings'>;
-  readonly actions: TraceEvidence['actions'];
-  readonly dropped: TraceEvidence['dropped'];
+  readonly activity: Activity;
   readonly instances: number;
   readonly unfinished: number | undefined;
   /** Why the log was not read to its end. */
@@ -119,10 +120,13 @@ export class Summary {
     const problems = [...this.#problems.values()]
       .map(withCount)
       .toSorted((a, b) => Number(b.status === 'violated') - Number(a.status === 'violated'));
+    const sample = listed.length === 0 && stop === undefined ? this.#listed.conforms[0]?.result : undefined;
+    const isMatched = sample !== undefined && !(sample instanceof InputError);
     const evidence = {
       space: this.#space,
-      actions: log.actions,
-      dropped: log.dropped,
+      actions: log.activity.actions,
+      doubts: isMatched ? doubtsOf(log.activity, log.header, sample.validation.space) : [],
+      dropped: log.header.dropped,
       reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },
       uncompared: [...strictReasons(log), ...(this.#uncompared === undefined ? [] : [this.#uncompared])],

@@ -11,6 +11,7 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
+import { Activity } from '../activity.js';
 import { concludeTrace } from '../conclude-trace.js';
 import { lineOrderReason } from '../line-order.js';
 import { inBatches } from '../read/batches.js';
@@ -78,7 +79,7 @@ export class InstanceValidator {
   events = 0;
   /** The number of instances so far. */
   instances = 0;
-  readonly #actions = new Set<string | undefined>();
+  readonly #activity = new Activity();
   readonly #request: InstanceRequest;
   readonly #header: TraceHeader;
   readonly #partition: Partition;
@@ -126,7 +127,7 @@ export class InstanceValidator {
   push(events: readonly TraceEvent[]): void {
     const search = (this.#search ??= this.#openSearch());
     const first = this.events;
-    for (const { action } of events) this.#actions.add(action);
+    this.#activity.add(events);
     const hasNext = (): boolean => this.events - first < events.length;
     const takeSome = (): void => {
       for (let size = search?.size; hasNext() && this.#deferred.length === 0; size = search?.size) {
@@ -214,8 +215,8 @@ export class InstanceValidator {
         fields,
         warnings: log.warnings,
         leftOut: log.leftOut,
-        actions: this.#actions,
-        dropped: log.header.dropped,
+        activity: this.#activity,
+        header: log.header,
         instances: this.instances,
         unfinished: this.#finished.size === 0 ? undefined : open.length,
         stop: stop && { error: stop, reason: formatError(stop) },

@@ -1,6 +1,7 @@
 import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import type { Activity } from '../activity.js';
 import type { Failure, Findings } from '../safety-evaluator.js';
 import type { Trace, TraceEvent } from '../trace.js';
 
@@ -95,7 +96,7 @@ export interface WindowTrace extends Trace {
   readonly run?: {
     readonly events: number;
     readonly order: TraceOrder;
-    readonly actions: ReadonlySet<string | undefined>;
+    readonly activity: Activity;
     readonly uncompared: readonly string[];
     readonly orderWarnings: readonly string[];
   };

@@ -10,6 +10,7 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
+import { Activity } from '../activity.js';
 import { isTruncated } from '../coarse-times.js';
 import { concludeTrace } from '../conclude-trace.js';
 import { LineOrderChecker } from '../line-order.js';
@@ -91,7 +92,7 @@ export class RunValidator {
   readonly #explainsAll: boolean;
   /** The events that have not been matched. */
   readonly #queue: TraceEvent[] = [];
-  readonly #actions = new Set<string | undefined>();
+  readonly #activity = new Activity();
   #target: Model<Vocabulary> | undefined;
   #matcher: BlockMatcher | undefined;
   #search: RunSearch | undefined;
@@ -142,7 +143,7 @@ export class RunValidator {
   /** Adds the next events. An error in one of them becomes the report. */
   push(events: readonly TraceEvent[]): void {
     this.events += events.length;
-    for (const { action } of events) this.#actions.add(action);
+    this.#activity.add(events);
     this.#guarded(() => {
       // The queue is kept short, because removing from its front moves the rest.
       for (let from = 0; from < events.length; from += blockEvents)
@@ -308,7 +309,7 @@ export class RunValidator {
       run: {
         events: this.events,
         order: log.header.order,
-        actions: this.#actions,
+        activity: this.#activity,
         uncompared: this.#matcher?.warnings ?? [],
         orderWarnings: this.#causal ? orderWarnings(this.#traceOf([])) : this.#lineOrder.warnings,
       },

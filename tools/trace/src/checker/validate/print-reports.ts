@@ -83,10 +83,13 @@ export async function printReports(
   }
   if (options.html !== undefined) {
     const { toValidatedTrace, pageText } = await import('@synod/page');
-    const results = reports.map(
-      (report) =>
-        viewerTraces.find((trace) => trace.report === report) ?? toValidatedTrace(report, undefined),
-    );
+    const results = reports.map((report) => {
+      // A report may have been amended since its states were recorded.
+      const viewed = viewerTraces.find(
+        (trace) => trace.report.files === report.files && trace.report.verdict === report.verdict,
+      );
+      return viewed === undefined ? toValidatedTrace(report, undefined) : { ...viewed, report };
+    });
     const { withOriginalLogLines } = await import('../page/logged-lines.js');
     const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
     const problems = [skippedText, shardLine].filter((line) => line !== undefined);

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { validateRoom } from './room.js';
+
+/** The verdict, followed by the waivers. */
+async function check(...args: Parameters<typeof validateRoom>): Promise<string> {
+  const { verdict, unchecked } = await validateRoom(...args);
+  return [verdict, ...unchecked.flatMap(({ waiver, deniedWaiver }) => waiver ?? deniedWaiver ?? [])].join(
+    ' ',
+  );
+}
+
+const header = { trace: 1, spec: 'Room' };
+const step = (p: string, seq: number, fields: object = {}) => ({
+  action: seq % 2 === 0 ? 'Enter' : 'Leave',
+  params: { p },
+  process: p,
+  seq,
+  ...fields,
+});
+const good = [header, step('a', 0), step('a', 1)];
+const streamed = 10_500;
+
+it('lists deadlock only if the cfg file asks for it', async () => {
+  expect(await check({ good }, { deny: ['all', 'suspicious'] })).toBe('conforms');
+  expect(await check({ good }, { sections: 'CHECK_DEADLOCK FALSE' })).toBe('conforms');
+  expect(await check({ good }, { sections: 'CHECK_DEADLOCK TRUE' })).toBe('conforms needs-search');
+});
+
+describe('a run without a step', () => {
+  const inside = (...people: string[]) => ({ state: { inside: { '#set': people } } });
+  const empty = (length: number) => Array.from({ length }, () => inside());
+  const idle = [header, ...empty(4)];
+
+  it.each([4, streamed])('is vacuous with %i events, unlike one with a step', async (length) => {
+    const aliased = [header, ...empty(length)];
+    expect(await check({ aliased })).toBe('conforms no-steps');
+    expect(await check({ aliased }, { deny: ['vacuous'] })).toBe('could not tell no-steps');
+    expect(await check({ run: [header, inside('a'), ...empty(length)] })).toBe('conforms');
+  });
+
+  it('is not one that stays in a later state', async () => {
+    expect(await check({ run: [header, inside('a'), inside('a')] })).toBe('conforms');
+  });
+
+  it('is allowed beside other runs, even in another shard', async () => {
+    expect(await check({ idle, good }, { deny: ['vacuous'] })).toBe('conforms');
+    for (const index of [1, 2])
+      expect(await check({ idle, good }, { deny: ['vacuous'], shard: { index, count: 2 } })).toMatch(
+        /^conforms/,
+      );
+  });
+
+  it('is listed for a partitioned log only if every instance is idle', async () => {
+    const mapping = { partitionBy: '$.id', lines: [{ state: { inside: '$.state.inside' } }] };
+    const log = (...people: string[]) => [
+      { id: 1, ...inside() },
+      { id: 2, ...inside(...people) },
+    ];
+    expect(await check({ log: log() }, { mapping })).toBe('conforms no-steps');
+    expect(await check({ log: log('a') }, { mapping })).toBe('conforms');
+  });
+});
+
+it('suspects clocks that were never merged', async () => {
+  const visit = (p: string, seen: object = {}) =>
+    [0, 1].map((seq) => step(p, seq, { clock: { ...seen, [p]: seq + 1 } }));
+  const alone = [{ ...header, order: 'clock' }, ...visit('a')];
+  const clocks = [...alone, ...visit('b', { a: 0 })];
+  expect(await check({ clocks }, { deny: ['all'] })).toBe('conforms unordered-processes');
+  expect(await check({ clocks }, { deny: ['suspicious'] })).toBe('could not tell unordered-processes');
+  expect(await check({ alone, merged: [...alone, ...visit('b', { a: 2 })] })).toBe('conforms');
+});
+
+describe('files that are checked separately', () => {
+  const log = (p: string, from: number, length = 2) => [
+    { ...header, order: 'interval' },
+    ...Array.from({ length }, (_, seq) => step(p, seq, { start: from + 10 * seq, end: from + 10 * seq + 1 })),
+  ];
+  const [a, b] = [log('a', 0), log('b', 3)];
+
+  it('are listed if they look like one run, and the remedies find the bug', async () => {
+    expect(await check({ a, b }, { deny: ['vacuous'] })).toBe('conforms separate-files');
+    expect(await check({ a, b }, { deny: ['all'] })).toBe('could not tell separate-files');
+    expect(await check({ a: log('a', 0, streamed), b })).toBe('conforms separate-files');
+    expect(await check({ a, b }, { together: true })).toBe('diverges');
+    const runs = { '1/a': a, '1/b': b, '2/a': a, '2/b': b };
+    expect(await check(runs)).toBe('conforms separate-files');
+    expect(await check(runs, { perDirectory: true })).toBe('diverges');
+  });
+
+  it('are not listed if they look like independent runs', async () => {
+    expect(await check({ a, later: log('b', 20) })).toBe('conforms');
+    expect(await check({ a, b, again: a })).toBe('conforms');
+    expect(await check({ '1/a': a, '2/b': b }, { perDirectory: true })).toBe('conforms');
+  });
+
+  it('are only suspicious if one has several processes', async () => {
+    const whole = [...a, step('a', 0, { process: 'c', start: 20, end: 21 })];
+    expect(await check({ whole, b }, { deny: ['all'] })).toBe('conforms unordered-processes');
+  });
+});
