@@ -1,7 +1,7 @@
 import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
 import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
 import { type ParsedEvent, parseEvent, withKeys } from './events.js';
-import { orderByTime } from './timestamps.js';
+import { orderByTime, timeRangeOf } from './timestamps.js';
 import { assertResultsAreRead, findUnusedFields, type UnusedField } from './unused-fields.js';
 
 export interface ReadOptions {
@@ -22,6 +22,8 @@ export interface HistoryText {
   readonly otherLines: number;
   /** The events in the order of their timestamps. Present only if the lines are in another order. */
   readonly eventsByTime?: readonly HistoryEvent[];
+  /** The first and the last timestamp, if the timestamps are usable. Dates are in nanoseconds since 1970. */
+  readonly timeRange?: { readonly start: number; readonly end: number };
   /** The fields that a check would ignore, including `time` if it cannot order the events. Absent if there are none. */
   readonly unusedFields?: readonly UnusedField[];
 }
@@ -41,12 +43,14 @@ export function readHistory(text: string, options: ReadOptions = {}): HistoryTex
   const { sorted, unusable } = orderByTime(ofClients);
   const unusedFields = [...findUnusedFields(ofClients)];
   if (unusable !== undefined) unusedFields.push({ field: 'time', line: unusable.line });
+  const timeRange = unusable === undefined ? timeRangeOf(sorted ?? ofClients) : undefined;
   return {
     events: keyed.map(withoutFields),
     format,
     isIndependent,
     otherLines,
     ...(sorted !== undefined && { eventsByTime: sorted.map(withoutFields) }),
+    ...(timeRange !== undefined && { timeRange }),
     ...(unusedFields.length > 0 && { unusedFields }),
   };
 }

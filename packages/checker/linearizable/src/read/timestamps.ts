@@ -28,6 +28,18 @@ export function orderByTime(events: readonly ParsedEvent[]): {
   return isSorted ? {} : { sorted: timed.sort(compare).map(({ event }) => event) };
 }
 
+/** The times of the first and the last of events that are in the order of their timestamps. */
+export function timeRangeOf(
+  events: readonly ParsedEvent[],
+): { readonly start: number; readonly end: number } | undefined {
+  const start = timeOf(events[0]);
+  if (start === undefined) return undefined;
+  return {
+    start: Number(start),
+    end: Number(timeOf(events.findLast((event) => timeOf(event) !== undefined))),
+  };
+}
+
 interface TimedEvent {
   readonly event: ParsedEvent;
   readonly time: number | bigint;
@@ -51,4 +63,8 @@ function parseTime(time: unknown): number | bigint | undefined {
   const milliseconds = match === undefined ? Number.NaN : Date.parse(`${date}T${clock}${zone}`);
   if (Number.isNaN(milliseconds)) return undefined;
   return BigInt(milliseconds) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
+}
+
+function timeOf(event: ParsedEvent | undefined): number | bigint | undefined {
+  return parseTime(event?.fields['time']);
 }

@@ -12,6 +12,7 @@ import {
 } from '@synod/linearizable';
 import { InputError } from '@synod/tla';
 import { readInputText } from '@synod/tla/node/internal';
+import { type Accesses, accessesOf } from './accesses.js';
 import { observeModel } from './observe-model.js';
 
 /** The result of checking one history file. */
@@ -27,6 +28,8 @@ export interface HistoryResult {
     | Verdict
     | { readonly type: 'initial' }
     | { readonly type: 'order'; readonly linearizableBy: 'lines' | 'timestamps' };
+  /** Set if the history is linearizable. */
+  readonly accesses?: Accesses | undefined;
   readonly falsyStates: readonly unknown[];
   readonly hasMutatedState: boolean;
   /** Whether a custom model leaves the comparison of its states to the checker. */
@@ -55,6 +58,7 @@ export async function checkHistoryFile(
       history,
       model: byLines.model,
       verdict,
+      accesses: verdict.type === 'linearizable' ? (byTime ?? byLines).accesses : undefined,
       falsyStates: [...(observed?.falsyStates ?? [])],
       hasMutatedState: observed?.hasMutatedState() === true,
       lacksKey: customModel !== undefined && customModel.key === undefined,
@@ -84,7 +88,7 @@ function checkEvents(
   events: readonly HistoryEvent[],
   customModel: Model | undefined,
   options: HistoryOptions,
-): Pick<HistoryResult, 'model' | 'verdict'> {
+): Pick<HistoryResult, 'model' | 'verdict' | 'accesses'> {
   const { timeout: seconds = 60, maxConfigurations: configurations } = options;
   const deadline = Date.now() + seconds * 1000;
   const name = customModel === undefined ? modelNamed(options.object ?? '') : undefined;
@@ -104,7 +108,8 @@ function checkEvents(
       return { model: model.name, verdict: { type: 'initial' } };
     }
   }
-  return { model: model.name, verdict };
+  if (verdict.type !== 'linearizable') return { model: model.name, verdict };
+  return { model: model.name, verdict, accesses: accessesOf(events, model, initial !== undefined) };
 }
 
 function mayStartAtZero({ name }: Model, events: readonly HistoryEvent[]): boolean {

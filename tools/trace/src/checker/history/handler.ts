@@ -8,6 +8,7 @@ import { checkHistoryFile, type HistoryOptions, type HistoryResult } from './che
 import { concludeHistory } from './checklist.js';
 import { loadCustomModel } from './custom-model.js';
 import { formatResult, resultToJson, verdictName } from './report.js';
+import { Suite } from './suite.js';
 
 /** `synod history FILE...`: checks histories for linearizability. */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<Conclusion> {
@@ -16,23 +17,29 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     throw new InputError('options', '--picture requires exactly one history file');
   }
   const customModel = await loadCustomModel(options.object);
-  const results: object[] = [];
-  const checklist = new Checklist();
+  const checked: { file: string; conclusion: Conclusion; fields: object }[] = [];
+  const suite = new Suite();
   for (const file of files) {
     const result =
       files.length === 1
         ? await checkHistoryFile(file, customModel, options)
         : await tryCheckFile(file, customModel, options);
     const conclusion = concludeHistory(file, result, options);
-    checklist.include(conclusion, file);
     if (result instanceof InputError) {
       console.error(`synod: ${formatError(result)}`);
-      results.push({ file, verdict: verdictName(conclusion), reason: result.message });
+      checked.push({ file, conclusion, fields: { reason: result.message } });
     } else {
-      results.push(resultToJson(result, conclusion));
+      checked.push({ file, conclusion, fields: resultToJson(result) });
+      suite.add(result);
       if (!json) console.log(formatResult(result, colours(color)));
       if (picture !== undefined) await writePicture(result, picture);
     }
+  }
+  const checklist = new Checklist();
+  const results: object[] = [];
+  for (const { file, conclusion, fields } of suite.amend(checked, options)) {
+    checklist.include(conclusion, file);
+    results.push({ file, verdict: verdictName(conclusion), ...fields });
   }
   const overall = checklist.conclude();
   if (json) console.log(conclusionJson(overall, { verdict: verdictName(overall), histories: results }));

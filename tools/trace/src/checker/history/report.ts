@@ -10,13 +10,11 @@ import { counted, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import type { HistoryResult } from './check-file.js';
 
-export function resultToJson(result: HistoryResult, conclusion: Conclusion): object {
-  const { file, history, model, verdict } = result;
+export function resultToJson(result: HistoryResult): object {
+  const { history, model, verdict } = result;
   const { type: _, ...details } = verdict;
   const reason = inconclusiveReason(result);
   return {
-    file,
-    verdict: verdictName(conclusion),
     model,
     format: history.format,
     events: history.events.length,
@@ -52,7 +50,7 @@ export function formatResult(result: HistoryResult, colours: Colours): string {
   if (verdict.type === 'linearizable') {
     const objects = verdict.objects === 1 ? `a ${model}` : `${thousands(verdict.objects)} objects`;
     const count = `${counted(verdict.operations, 'operation')} on ${objects}`;
-    return `${file}: ${colours.green('linearizable')} (${count}${unknownOutcomesNote(verdict)}${parsingNotes(history)})`;
+    return `${file}: ${colours.green('linearizable')} (${count}${unknownOutcomesNote(verdict)}${failuresNote(history)}${parsingNotes(history)})`;
   }
   if (verdict.type !== 'not-linearizable')
     return `${file}: ${colours.yellow('inconclusive')}: ${inconclusiveReason(result) ?? ''}`;
@@ -83,6 +81,11 @@ function unknownOutcomesNote({ operations, unknown }: Linearizable): string {
   if (unknown === 0) return operations > 0 ? '' : '; no responses to check';
   const isAll = unknown === operations;
   return isAll ? '; all outcomes unknown' : `; ${thousands(unknown)} with unknown outcome`;
+}
+
+function failuresNote({ events }: HistoryText): string {
+  const failed = events.filter(({ type, process }) => type === 'fail' && process !== 'nemesis').length;
+  return failed === 0 ? '' : `; ${thousands(failed)} more failed`;
 }
 
 /** Formats notes on how the file was interpreted. */

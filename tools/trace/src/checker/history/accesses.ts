@@ -1,0 +1,78 @@
+// Finds out whether any result of a history could have depended on a write.
+import { inspect } from 'node:util';
+import { type HistoryEvent, type Model, type Operation, operationsOf } from '@synod/linearizable';
+
+/** How a history uses its objects. */
+export interface Accesses {
+  readonly objects: ReadonlySet<string>;
+  /** Whether some compared result could have depended on a write. */
+  readonly observesWrite: boolean;
+  /** If results were compared but none could, the cause and the remedy. */
+  readonly doubt?: string;
+}
+
+/** Stands for the object of a history without keys, and for all parts of the state. */
+const everything = '';
+
+/** @param hasInitial whether the user gave an initial value, which stands for a write before the history */
+export function accessesOf(events: readonly HistoryEvent[], model: Model, hasInitial: boolean): Accesses {
+  const firstWrites = new Map<string, Operation>();
+  const lastReads = new Map<string, Operation>();
+  for (const operation of operationsOf(events)) {
+    const { objects, mayWrite, isCompared } = classify(operation, model);
+    for (const object of objects) {
+      if (mayWrite && !firstWrites.has(object)) firstWrites.set(object, operation);
+      if (isCompared && operation.returned > (lastReads.get(object)?.returned ?? -1))
+        lastReads.set(object, operation);
+    }
+  }
+  const objects = new Set([...firstWrites.keys(), ...lastReads.keys()]);
+  const [[write], [read]] = [firstWrites, lastReads];
+  const sharesState = model.parts !== undefined && objects.has(everything);
+  const observesWrite = [...lastReads].some(
+    ([object, { returned }]) =>
+      ((sharesState ? write?.[1] : firstWrites.get(object))?.called ?? Infinity) < returned,
+  );
+  if (observesWrite || read === undefined) return { objects, observesWrite };
+  if (write !== undefined) {
+    const doubt = `no object is read after it is written: ${describe(write, 'writes')}, and ${describe(read, 'reads')}. Read after writing, with the same key`;
+    return { objects, observesWrite, doubt };
+  }
+  const readNames = new Set(events.filter(({ type }) => type === 'ok').map(({ f }) => f));
+  const failed = events.find(({ type, f }) => type === 'fail' && !readNames.has(f));
+  if (failed === undefined && hasInitial) return { objects, observesWrite: true };
+  const doubt =
+    failed === undefined
+      ? 'nothing was written. Record successful writes in the same history'
+      : `every write failed, first on line ${failed.line}. Make some succeed, and record "info" if an outcome is unknown`;
+  return { objects, observesWrite, doubt };
+}
+
+function classify(
+  { f, key, arguments: value, answer }: Operation,
+  model: Model,
+): { readonly objects: readonly string[]; readonly mayWrite: boolean; readonly isCompared: boolean } {
+  const args = model.parts === undefined || key === undefined ? value : [key, value];
+  const keys = model.parts === undefined ? [key] : (model.parts(f, args) ?? [undefined]);
+  // A store's read counts as read-only only without its result, whose revision the model records.
+  const hasRevision =
+    model.name === 'store' && answer !== undefined && model.revision?.(f, args, answer) !== undefined;
+  const isRead = model.reads?.(f, args, hasRevision ? undefined : answer) === true;
+  return {
+    objects: keys.map(keyText),
+    mayWrite: !isRead,
+    isCompared:
+      answer !== undefined && (model.resultUse?.(f, args, answer) ?? 'compared') !== 'acknowledgement',
+  };
+}
+
+function keyText(key: unknown): string {
+  if (key === undefined) return everything;
+  return typeof key === 'string'
+    ? JSON.stringify(key)
+    : inspect(key, { sorted: true, breakLength: Infinity });
+}
+
+function describe([object, { line }]: readonly [string, Operation], verb: string): string {
+  return `line ${line} ${verb}${object === everything ? '' : ` the key ${object}`}`;
+}
