@@ -1,11 +1,13 @@
 // Finds the cause of a divergence. These searches evaluate steps that the trace does not take, so they can fail or
 // time out although the divergence is certain. That costs the explanation, never the verdict.
+
 import type { Constants } from '@synod/spec';
 import { type ExplainGuards, interruptible } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
 import { gapReason } from './events.js';
 import { beyondConstraints } from './explain/constraints.js';
 import { explainTrace, locateDivergence } from './explain/explain.js';
+import { divergenceHint } from './explain/hint.js';
 import { boundHint, corruptLineReason, outOfBoundsReason, stringKeysReason } from './explain/inconclusive.js';
 import { repeatedStepAdvice } from './explain/repeated-step.js';
 import { shrinkTrace } from './explain/shrink.js';
@@ -86,8 +88,13 @@ export function divergenceOf(
   const shrunk =
     options.shrink === true ? attempt('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
   const bound = boundHint(explained, constants);
+  // Only a file can lose or reorder events.
+  const triesOrder = explained.first.file !== undefined && (bound ?? suggestions) === undefined;
+  // Nobody asked for a hint, so its failure is not worth a warning.
+  const hint = attempter(search, () => {})('the hint', () => divergenceHint(validation, triesOrder));
   return {
     ...explained,
+    ...(hint === undefined ? {} : { hint }),
     ...(bound === undefined ? {} : { bound }),
     ...(suggestions === undefined ? {} : { suggestions }),
     ...(shrunk === undefined ? {} : { shrunk }),

@@ -26,7 +26,8 @@ export function loggedEvents(events: readonly TraceEvent[], space: StateSpace): 
   });
 }
 
-function loggedValue(pattern: Pattern): TlaValue {
+/** The parts of a value that a pattern gives. */
+export function loggedValue(pattern: Pattern): TlaValue {
   if (pattern.type === 'whole') return pattern.value;
   if (pattern.type === 'contains') return set(pattern.elements.map(loggedValue));
   if (pattern.type === 'resembles') return pattern.json as TlaValue;

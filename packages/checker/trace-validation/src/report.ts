@@ -153,6 +153,8 @@ export interface DivergenceReport {
   readonly bound?: string;
   /** Advice on how to allow an unmatched event that repeats an earlier one. */
   readonly repeated?: string;
+  /** A logging mistake that would explain the divergence, and its remedy. */
+  readonly hint?: string;
   /** Set if a run diverges from Paxos.tla or MultiPaxos.tla, but the Paxos kit accepts it. */
   readonly deviation?: string;
   readonly suggestions?: readonly SuggestionReport[];

@@ -90,6 +90,7 @@ export function DivergencePanels({
             <code class="raw">{rawEventText(first)}</code>
           </li>
           {rule?.loggingHint !== undefined && <li>Usual logging mistakes: {rule.loggingHint}</li>}
+          {divergence.hint !== undefined && <li>Hint: {divergence.hint}.</li>}
           {divergence.deviation !== undefined && <li>This may be safe: {divergence.deviation}.</li>}
           {suggestions.map((suggestion, index) => (
             <li key={index}>Is an event missing? {suggestionText(suggestion, divergence, report.events)}.</li>

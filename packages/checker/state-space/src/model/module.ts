@@ -198,6 +198,8 @@ function assertSameModule(
 ): void {
   const names = extendedModules(modules, root);
   if (header.spec === undefined || names.includes(header.spec)) return;
-  const message = `spec: the trace is for ${header.spec}, but is being validated against ${root}. Pass the module ${header.spec} with --spec.`;
+  const isMisspelt = header.spec.replaceAll(/^.*\/|\.tla$/g, '').toLowerCase() === root.toLowerCase();
+  const remedy = isMisspelt ? `Write "spec": "${root}"` : `Pass the module ${header.spec} with --spec`;
+  const message = `spec: the trace is for ${header.spec}, but is being validated against ${root}. ${remedy}.`;
   throw new InputError('other-spec', message, header.place);
 }

@@ -114,7 +114,7 @@ describe('toJson and fromJson', () => {
   const bad: readonly (readonly [json: string, message: string])[] = [
     ['null', 'null is not a value in TLA+ (at $)'],
     ['{"a":[1,null]}', 'null is not a value in TLA+ (at $.a[1])'],
-    ['1.5', '1.5 is not a safe integer: write large integers as {"#bigint": "…"} (at $)'],
+    ['1.5', '1.5 is not an integer: use a smaller unit, or a string (at $)'],
     [
       '9007199254740993',
       '9007199254740992 is not a safe integer: write large integers as {"#bigint": "…"} (at $)',

@@ -70,6 +70,8 @@ function read(json: unknown, path: string, depth: number, options: FromJsonOptio
   if (typeof json === 'number') {
     // Adding 0 turns -0 into 0.
     if (Number.isSafeInteger(json)) return json + 0;
+    if (Number.isFinite(json) && !Number.isInteger(json))
+      return fail(`${json} is not an integer: use a smaller unit, or a string`);
     return fail(`${json} is not a safe integer: write large integers as {"#bigint": "…"}`);
   }
   if (Array.isArray(json)) return readAll(json, path, depth, options);

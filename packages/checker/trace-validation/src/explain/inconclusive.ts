@@ -8,6 +8,7 @@ import type { EventKind } from '../search/bind.js';
 import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Trace } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
+import { namingHint } from './encoding-hint.js';
 import {
   entriesOf,
   firstOf,
@@ -66,7 +67,21 @@ export function outOfBoundsReason(
     cut.every((count, i) => count === inBounds[i]),
   );
   if (!matchesWithinBounds) return undefined;
-  return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${advice(outside.constant, outside.value)}`;
+  const remedy = `${advice(outside.constant, outside.value)}${renamingAdvice(outside.value, constants[outside.constant], validation.trace)}`;
+  return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${remedy}`;
+}
+
+/** A larger model does not help if the program only has other names for the elements of the set. */
+function renamingAdvice(value: TlaValue, bound: TlaValue | undefined, { records }: Trace): string {
+  if (!(bound instanceof TlaSet)) return '';
+  const hint = namingHint(value, bound.elements, 'the value');
+  if (hint !== undefined) return ` However, ${hint}.`;
+  if (bound.elements.some((element) => stem(element) === stem(value))) return '';
+  const remedy =
+    records === undefined
+      ? "log the model's name for it"
+      : 'translate it in "tables". To read a field, write "$.field"';
+  return ` If the value stands for one of these, ${remedy}.`;
 }
 
 export function formatLocation(place: Place | undefined): string {
@@ -256,4 +271,9 @@ export function corruptLineReason(
     ? ' Repair that line, or remove it if it is not an event.'
     : '';
   return `the trace matches up to ${file}:${line}, but ${lossText(loss)}.${advice}`;
+}
+
+/** `a4` continues the series `a1`, `a2`, `a3`, and `c` the series `a`, `b`. */
+function stem(element: TlaValue): string {
+  return traceKey(element).replaceAll(/-?\d+|\b[a-z]\b/gi, '');
 }

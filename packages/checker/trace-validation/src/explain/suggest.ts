@@ -18,7 +18,7 @@ const maxSuggestions = 10;
  */
 const [baseBudget, budgetPerVisitedState] = [10_000, 20];
 
-class BudgetExhausted extends Error {}
+export class BudgetExhausted extends Error {}
 
 /**
  * Suggests unrecorded steps that would let a diverging trace continue: a single step before the first unmatched event,
@@ -100,7 +100,8 @@ function hiddenActionSuggestion(
   return { type: 'hidden', step: action, matched, conforms: matched === eventCount(trace) };
 }
 
-function withBudget(space: StateSpace, budget: number): StateSpace {
+/** A space that throws `BudgetExhausted` after this many transitions. */
+export function withBudget(space: StateSpace, budget: number): StateSpace {
   let remaining = budget;
   return {
     ...space,

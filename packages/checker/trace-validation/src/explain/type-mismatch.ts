@@ -138,7 +138,11 @@ export function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaVal
 /** The maximum number of transitions whose types are compared with an event. */
 const maxSampledSteps = 200;
 
-function* sampleSteps(space: StateSpace, states: readonly number[], query: StepQuery): Iterable<SpaceStep> {
+export function* sampleSteps(
+  space: StateSpace,
+  states: readonly number[],
+  query: StepQuery,
+): Iterable<SpaceStep> {
   let count = 0;
   for (const state of states) {
     for (const step of space.steps(state, { ...query, after: undefined, some: true })) {

@@ -89,7 +89,7 @@ describe('an invalid value is rejected with its path', () => {
       'null',
       'state.x: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
     ],
-    ['0.5', 'state.x: 0.5 is not a safe integer: write large integers as {"#bigint": "…"}.'],
+    ['0.5', 'state.x: 0.5 is not an integer: use a smaller unit, or a string.'],
     [
       '9007199254740993',
       'state.x: 9007199254740992 is not a safe integer: write large integers as {"#bigint": "…"}.',

@@ -13,11 +13,15 @@ describe('a file that is not a trace is rejected', () => {
   it.each<[string, string[], string]>([
     ['an empty file', [], 'log: the file is empty; expected a trace that starts with a header line.'],
     ['blank lines', ['', '  '], 'log: the file is empty; expected a trace that starts with a header line.'],
-    ['no events', [minimalHeader], 'log: the trace has no events, so there is nothing to validate.'],
+    [
+      'no events',
+      [minimalHeader],
+      'log: the trace has no events, so there is nothing to validate. Log each step, and flush the file before the program exits.',
+    ],
     [
       'a header followed only by blank lines',
       [minimalHeader, '', ' '],
-      'log: the trace has no events, so there is nothing to validate.',
+      'log: the trace has no events, so there is nothing to validate. Log each step, and flush the file before the program exits.',
     ],
     [
       'no header',
@@ -95,7 +99,7 @@ describe('a file that is not a trace is rejected', () => {
     [
       'an invalid value in init',
       header('"init":{"x":{"a":0.1}}'),
-      'log:1: init.x.a: 0.1 is not a safe integer: write large integers as {"#bigint": "…"}.',
+      'log:1: init.x.a: 0.1 is not an integer: use a smaller unit, or a string.',
     ],
     ['an invalid model', header('"model":null'), 'log:1: model must be a string, but is null.'],
   ])('%s', async (_, lines, message) => {
@@ -142,11 +146,11 @@ describe('a line that is not an event is rejected', () => {
     ],
     [
       '{"actoin":"A"}',
-      'log:3: the event has an unknown field "actoin" (did you mean action?); put custom data in "meta".',
+      'log:3: the event has an unknown field "actoin" (did you mean action?); put parameters in "params", variables in "state" and custom data in "meta".',
     ],
     [
       '{"action":"A","timestamp":1,"seq":"x"}',
-      'log:3: the event has an unknown field "timestamp"; put custom data in "meta".',
+      'log:3: the event has an unknown field "timestamp"; put parameters in "params", variables in "state" and custom data in "meta".',
     ],
     ['{"action":5}', 'log:3: action must be a string, but is 5.'],
     ['{"action":""}', 'log:3: action must not be empty, but is "".'],
@@ -166,7 +170,7 @@ describe('a line that is not an event is rejected', () => {
     ['{"state":[1]}', 'log:3: state must be an object that maps variables to values, but is an array.'],
     [
       '{"state":{"x":{"a":[0.5]}}}',
-      'log:3: state.x.a[0]: 0.5 is not a safe integer: write large integers as {"#bigint": "…"}.',
+      'log:3: state.x.a[0]: 0.5 is not an integer: use a smaller unit, or a string.',
     ],
     [
       '{"derived":{"x":null}}',

@@ -188,7 +188,7 @@ describe('a trace in the Informal Trace Format', () => {
     [
       'an invalid value',
       { states: [{ x: 0, y: { a: 0.5 } }] },
-      'log:1: states[0].y.a: 0.5 is not a safe integer: write large integers as {"#bigint": "…"}.',
+      'log:1: states[0].y.a: 0.5 is not an integer: use a smaller unit, or a string.',
     ],
     [
       'a partial value',

@@ -79,7 +79,8 @@ export class TraceLineReader {
     }
     this.#sequenceChecker?.finish();
     if (this.#count > 0) return events;
-    const message = 'the trace has no events, so there is nothing to validate.';
+    const message =
+      'the trace has no events, so there is nothing to validate. Log each step, and flush the file before the program exits.';
     const { header, warnings, leftOut } = this;
     throw new SilentLogError(new InputError('no-events', message, place), { header, warnings, leftOut });
   }

@@ -17,6 +17,7 @@ import type {
 import { InputError, type TlaValue } from '@synod/tla';
 import { checkpointOf } from '../stream/checkpoint.js';
 import type { EventParameters, Trace, TraceEvent } from '../trace.js';
+import { actionRemedy, variableRemedy } from './name-remedies.js';
 
 /** A condition on one variable or operator after a step. */
 export interface Check {
@@ -193,7 +194,7 @@ export class Binder {
     observation.forEach((logged, name) => {
       const index = variables.indexOf(name);
       if (index < 0) {
-        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
+        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.${variableRemedy(name, this.#space)}`;
         throw new InputError('unknown-variable', message, place);
       }
       const read = this.#readers[index] as Check['read'];
@@ -226,7 +227,8 @@ export class Binder {
     const resolved = this.#find(name);
     if (resolved !== undefined) return resolved;
     const actionNames = [...actions.keys()];
-    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, actionNames)}; ${validNames('action', actionNames)}.`;
+    const remedy = field === 'action' ? actionRemedy(name, this.#space) : '';
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, actionNames)}; ${validNames('action', actionNames)}.${remedy}`;
     throw new InputError('unknown-action', message, place);
   }
 
@@ -276,7 +278,9 @@ export class Binder {
         const hint = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
         const { checks }: ExtendedSpace = this.#space;
         const advice = checks?.events?.choiceAdvice(action, [...parameters.values.keys()]) ?? '';
-        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.${advice}`;
+        const isNovel = formals.length > 0 && didYouMean(name, formals) === '';
+        const remedy = isNovel ? ' Rename it, or leave it out.' : '';
+        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.${remedy}${advice}`;
         throw new InputError('parameters', message, place);
       }
     }

@@ -69,14 +69,16 @@ const [maxSuggestions, maxEvents] = [6, 20];
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
   const { divergence } = report;
+  const hint = divergence?.hint === undefined ? [] : [`  ${colours.bold('hint:')} ${divergence.hint}`];
   // Neither a missing event nor a shorter trace can explain a mismatch of the header's `init`.
-  if (divergence === undefined || contradictsInit(divergence)) return [];
+  if (divergence === undefined || contradictsInit(divergence)) return hint;
   return [
     ...(divergence.rule === undefined ? [] : ruleText(divergence.rule, colours)),
     ...(divergence.bound === undefined ? [] : [`  ${colours.bold('model bound?')} ${divergence.bound}`]),
     ...(divergence.repeated === undefined
       ? []
       : [`  ${colours.bold('repeated step?')} ${divergence.repeated}`]),
+    ...hint,
     ...(divergence.deviation === undefined
       ? []
       : [`  ${colours.bold('safe deviation?')} ${divergence.deviation}`]),

@@ -120,6 +120,7 @@ const divergence = z
     ),
     bound: z.string().optional(),
     deviation: z.string().optional(),
+    hint: z.string().optional(),
     repeated: z.string().optional(),
     suggestions: z.array(suggestion).optional(),
     shrunk: z

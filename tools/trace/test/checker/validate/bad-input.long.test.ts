@@ -124,7 +124,11 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     [total, step, '{"process":"p","meta":{"host":"h1"}}'],
     ':3: the event is empty: it needs a non-empty "action", "state" or "derived".',
   ],
-  ['no events', [total], ': the trace has no events, so there is nothing to validate.'],
+  [
+    'no events',
+    [total],
+    ': the trace has no events, so there is nothing to validate. Log each step, and flush the file before the program exits.',
+  ],
   ['an empty file', '', ': The file is empty.'],
   [
     'a line of 100 MB',

@@ -131,7 +131,7 @@ describe('an invalid state graph is rejected with its line and field', async () 
       change('{"o":{"#set":[]},"x":0}', '{"o":[],"x":0,"y":1}'),
       /^2: "values" has an unknown field "y"/,
     ],
-    ['an invalid value', change('"x":0', '"x":0.5'), /^2: 0.5 is not a safe integer/],
+    ['an invalid value', change('"x":0', '"x":0.5'), /^2: 0.5 is not an integer/],
     [
       'a value nested too deeply',
       change('"x":0', `"x":${'['.repeat(100_000)}${']'.repeat(100_000)}`),
