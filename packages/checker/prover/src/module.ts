@@ -18,6 +18,7 @@ import { Session } from './session.js';
 import type { ProvedQuery } from './smt/script.js';
 import { createSolver } from './smt/solver.js';
 import { claimsOf, proveTheorem, type TheoremContext } from './theorem.js';
+import { listDoubts } from './vacuity/doubts.js';
 
 export interface ModuleProof {
   readonly result: ProofResult;
@@ -89,6 +90,7 @@ export async function proveModule(
     for (const [index, task] of tasks.entries())
       await run(task, crossCheck && ((claim) => crossCheck(index, claim)));
     await checkInstanceAssumptions(checklist, session, tasks, checkedInstances);
+    await listDoubts(checklist, session);
   } finally {
     await solver.close();
   }

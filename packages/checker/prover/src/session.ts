@@ -46,6 +46,7 @@ export class Session {
   /** How the module uses its constants, which determines their SMT encoding. */
   readonly uses: ConstantUses = { sets: new Set(), integers: new Set(), finite: new Set() };
   readonly warnings: Set<string> = new Set();
+  readonly provedClaims: SafetyClaim[] = [];
   readonly #lemmas: ProvedFormula[] = [];
   readonly #invariants: (Invariant & { readonly system: System })[] = [];
   readonly #actions: (ProvedFormula & { readonly system: System })[] = [];

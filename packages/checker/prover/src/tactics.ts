@@ -5,7 +5,7 @@ import type { Diagnosis } from './diagnose.js';
 import { isConstantLevel } from './proof/conjuncts.js';
 import { type Invariant, includesConjuncts, type SafetyClaim, type Session } from './session.js';
 
-const typeInvariantName = /Type_?(?:OK|Ok|Inv\w*|Correct\w*)$/;
+export const typeInvariantName: RegExp = /Type_?(?:OK|Ok|Inv\w*|Correct\w*)$/;
 const invariantName = /^(?!.*Type)\w*Inv(?:ariants?)?\d*$/;
 
 /** The module's state predicates whose names match `pattern`. They are tried as auxiliary invariants. */

@@ -63,6 +63,7 @@ export async function proveTheorem(
     const result = await decideClaim(context, task.name, claim, index);
     recordOutcome(checklist, checks[index] as Check, result);
     results.push(result);
+    if (claim.kind === 'safety' && result.outcome === 'proved') session.provedClaims.push(claim);
   }
   const [worst = { outcome: 'unknown', reason: 'The theorem states nothing.' }] = (
     ['failed', 'unknown', 'proved', 'not attempted'] as const

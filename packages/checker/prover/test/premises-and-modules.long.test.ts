@@ -64,5 +64,6 @@ THEOREM Small == Spec => [](x < 2)`,
     { name: 'Start of M', waiver: 'initial-states-only', reason: expect.stringContaining('M.tla:10') },
     { name: 'the theorem Small of Abs', waiver: 'other-module' },
     { name: 'Bad!A!Positive (Abs.tla)', waiver: 'instance-assumption' },
+    { waiver: 'no-steps' },
   ]);
 });

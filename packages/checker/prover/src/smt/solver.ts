@@ -11,6 +11,8 @@ export interface Query {
   /** Z3's resource limit, in millions of units. Unlike a timeout, it gives the same answer on every machine. */
   readonly rlimitMillions: number;
   readonly seed?: number;
+  /** Skips the costly search for a model of the quantifiers, so that `unknown` mostly replaces `sat`. */
+  readonly onlyRefutes?: boolean;
   /** Terms, as SMT-LIB text, whose values are requested if the answer is `sat`. */
   readonly values?: readonly string[];
 }
@@ -116,13 +118,14 @@ export function createSolver(deadline: Deadline): Solver {
   };
 }
 
-function toCommands({ text, rlimitMillions, seed = 0, values = [] }: Query): string {
+function toCommands({ text, rlimitMillions, seed = 0, onlyRefutes = false, values = [] }: Query): string {
   return [
     `(set-option :smt.random_seed ${seed})`,
     `(set-option :memory_max_size ${maxMemoryMegabytes})`,
+    ...(onlyRefutes ? ['(set-option :smt.auto_config false)', '(set-option :smt.mbqi false)'] : []),
     text,
     `(set-option :rlimit ${Math.round(rlimitMillions * 1e6)})`,
-    '(check-sat)',
+    onlyRefutes ? '(check-sat-using smt)' : '(check-sat)',
     ...(values.length === 0 ? [] : ['(set-option :rlimit 0)', `(get-value (${values.join(' ')}))`]),
   ].join('\n');
 }

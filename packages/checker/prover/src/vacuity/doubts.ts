@@ -1,0 +1,150 @@
+// Lists the actions and premises that the solver shows to be impossible. A proof says nothing about them.
+
+import { basename } from 'node:path';
+import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
+import type { Formula } from '@synod/compiler';
+import type { System } from '../proof/claim.js';
+import { oneLine } from '../select.js';
+import { describeUnsupported, type SafetyClaim, type Session } from '../session.js';
+import { scriptOf } from '../smt/script.js';
+import type { SolverResult } from '../smt/solver.js';
+import { anyOf, type Term } from '../smt/term.js';
+import type { Condition } from './conditions.js';
+import type { Probe } from './probes.js';
+import { type Questions, questionsOf } from './questions.js';
+
+/** A typo is refuted at once, and most conditions cannot be refuted at all. */
+const rlimitMillions = 0.02;
+
+interface Inquiry extends Questions {
+  readonly assumptions: readonly Term[];
+  /** False if the term is possible, or if the solver cannot tell. */
+  readonly refutes: (hypotheses: readonly Term[], term: Term) => Promise<boolean>;
+  readonly list: (check: Check, waiver: Waiver, reason: string) => void;
+}
+
+const subjects = {
+  action: { kind: 'action', prefix: '', vacuous: 'impossible-action', suspicious: 'never-enabled' },
+  premise: {
+    kind: 'comparison',
+    prefix: 'the condition ',
+    vacuous: 'unreached-premise',
+    suspicious: 'constant-condition',
+  },
+} as const;
+
+/** Runs after all proofs, so that it knows every invariant, and takes no time from them. */
+export async function listDoubts(checklist: Checklist, session: Session): Promise<void> {
+  const list: Inquiry['list'] = (check, waiver, reason) => {
+    checklist.add(check);
+    checklist.waive(check, waiver, reason);
+  };
+  let claims = session.provedClaims.filter(({ safety }) => safety.always.length + safety.steps.length > 0);
+  while (claims[0] !== undefined) {
+    const { system } = claims[0];
+    const own = claims.filter((claim) => isSame(claim.system, system));
+    claims = claims.filter((claim) => !own.includes(claim));
+    try {
+      await examine(createInquiry(session, system, own, list), system);
+    } catch (error) {
+      const { signal } = session.options.solver.deadline;
+      const name = `the vacuity of the proofs about ${quote(system.next)}`;
+      if (signal.aborted && error === signal.reason)
+        list({ kind: 'search', name }, 'vacuity-unknown', 'the run was stopped first; allow it more time');
+      else session.warnings.add(`could not test ${name}: ${describeUnsupported(error).reason}`);
+    }
+  }
+}
+
+const isSame = (a: System, b: System): boolean =>
+  a.conjuncts.size === b.conjuncts.size && [...a.conjuncts].every((part) => b.conjuncts.has(part));
+
+function createInquiry(
+  session: Session,
+  system: System,
+  claims: readonly SafetyClaim[],
+  list: Inquiry['list'],
+): Inquiry {
+  const questions = session.encode(system.premises, (background) =>
+    questionsOf(background, system, session.invariantsOf(system), claims),
+  );
+  const { assumptions, evaluator } = questions.background;
+  const answers = new Map<string, SolverResult>();
+  const refutes: Inquiry['refutes'] = async (hypotheses, term) => {
+    if (typeof term === 'boolean') return !term;
+    const facts = [...hypotheses, term];
+    const text = scriptOf([...evaluator.encoding.axiomsFor(facts), ...facts]).text();
+    const answer =
+      answers.get(text) ?? (await session.options.solver.check({ text, rlimitMillions, onlyRefutes: true }));
+    answers.set(text, answer);
+    return answer.status === 'unsat';
+  };
+  return { ...questions, assumptions: assumptions.map(({ term }) => term), refutes, list };
+}
+
+async function examine(inquiry: Inquiry, { next }: System): Promise<void> {
+  if (await inquiry.refutes(inquiry.assumptions, inquiry.firstStep)) {
+    const reason =
+      'no step changes an initial state; check Init, the guards, and whether the ASSUMEs force a set to be empty';
+    inquiry.list({ kind: 'action', name: quote(next) }, 'no-steps', reason);
+  }
+  await listImpossible(inquiry, 'action', inquiry.actions);
+  for (const probes of inquiry.premises) await listImpossible(inquiry, 'premise', probes);
+}
+
+async function listImpossible(
+  inquiry: Inquiry,
+  subject: keyof typeof subjects,
+  probes: readonly Probe[],
+): Promise<void> {
+  const { kind, prefix, vacuous, suspicious } = subjects[subject];
+  const listed = new Map<Formula, Waiver>();
+  // One possible use is enough for all calls of a definition, and for all values of a bound name.
+  for (const formula of new Set(probes.map(({ condition }) => condition.formula))) {
+    const uses = probes.filter(({ condition }) => condition.formula === formula);
+    const isInside = (waiver: Waiver): boolean =>
+      uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
+    const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, uses);
+    const waiver = cause === 'types' && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
+    if (cause === undefined || isInside(waiver)) continue;
+    listed.set(formula, waiver);
+    const { bounds, condition } = uses[0] as Probe;
+    const culprit = await culpritIn(inquiry, [...inquiry[cause], bounds], condition);
+    const state = culprit.kind === 'bound' ? 'empty' : String(!culprit.value);
+    const fact = `${culprit.formula === formula ? 'it' : quote(culprit.formula)} is always ${state}`;
+    const reason =
+      cause === 'types'
+        ? `${fact}, given the types of the variables; look for a misspelt value or a contradiction`
+        : `${fact}, given the proved invariants; unless that is intended, correct it or the steps that should lead to it`;
+    inquiry.list({ kind, name: prefix + quote(formula) }, waiver, reason);
+  }
+}
+
+/** What makes all these uses impossible. Undefined if nothing is known to, or if the constants switch them off. */
+async function causeOf(
+  { refutes, types, invariant, assumptions }: Inquiry,
+  uses: readonly Probe[],
+): Promise<'types' | 'invariant' | undefined> {
+  const term = anyOf(uses.map((use) => use.term));
+  if (!(await refutes(uses.some((use) => use.mayBeExcluded) ? types : invariant, term))) return undefined;
+  if (await refutes(assumptions, anyOf(uses.map((use) => use.constantTerm)))) return undefined;
+  return (await refutes(types, term)) ? 'types' : 'invariant';
+}
+
+/** The innermost part that is impossible on its own. */
+async function culpritIn(
+  inquiry: Inquiry,
+  hypotheses: readonly Term[],
+  condition: Condition,
+): Promise<Condition> {
+  const { kind, parts } = condition;
+  if (kind !== 'all' && kind !== 'some') return condition;
+  const known = parts[0]?.kind === 'bound' ? [...hypotheses, parts[0].term] : hypotheses;
+  for (const part of parts)
+    if (part.readsState && (await inquiry.refutes(known, part.term))) return culpritIn(inquiry, known, part);
+  return condition;
+}
+
+function quote({ span: { text, file, line } }: Formula): string {
+  return `\`${oneLine(text).replace(/^(.{60}).{2,}/, '$1…')}\` (${basename(file)}, line ${line})`;
+}
