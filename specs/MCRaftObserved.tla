@@ -10,11 +10,12 @@ EXTENDS Raft, TLC
 
 VARIABLES lines,  \* the lines that ObservedRaft has yet to read
           oTerm, oVotedFor, oLog, configs, votes, campaign, counted, leader,
-          led, acked, oCommitted, commitTerm, disk, buffered, snapshot, machine
+          led, acked, oCommitted, commitTerm, disk, buffered, queued, snapshot,
+          machine
 
 observed == <<oTerm, oVotedFor, oLog, configs, votes, campaign, counted,
               leader, led, acked, oCommitted, commitTerm, disk, buffered,
-              snapshot, machine>>
+              queued, snapshot, machine>>
 
 O == INSTANCE ObservedRaft WITH
         Voters <- Server, FirstIndex <- 1, Command <- {"x"},

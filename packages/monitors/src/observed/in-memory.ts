@@ -13,7 +13,7 @@ import { EntryTable } from './entry-table.js';
 import { declaredConstants } from './header.js';
 import type { Failure } from './merge.js';
 import { type Monitor, serverList } from './monitor.js';
-import { failureText } from './orders.js';
+import { failureText, guessBehind } from './orders.js';
 import { observedRaft } from './raft/specification.js';
 import { lineReport, ruleReport } from './report.js';
 import { configuredVoters, placeholderVote, Roster } from './roster.js';
@@ -65,6 +65,7 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
     const monitor = observedRaft.createMonitor({ constants, table, situations, order: 'total' });
     const failure = firstFailure(monitor, steps);
     const skipped = failure === undefined ? monitor.skippedEntry?.() : undefined;
+    const guess = monitor.guess?.();
     const report = concludeTrace({
       ...traceReportFields(files, trace),
       against: `voters ${serverList(voters)}`,
@@ -73,8 +74,9 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
       warnings: [],
       seconds: 0,
       verdict: 'conforms',
+      ...(guess !== undefined && failure === undefined && { verdict: 'could not tell', reason: `${guess}.` }),
       ...(skipped && { verdict: 'could not tell', reason: formatError(skipped) }),
-      ...(failure && rejection(failure, rosterOf(steps, firstIndex))),
+      ...(failure && rejection(failure, rosterOf(steps, firstIndex), guess)),
     });
     if (report.verdict !== 'conforms') return report;
     const { committedCount } = monitor;
@@ -98,8 +100,9 @@ function firstFailure(monitor: Monitor, steps: readonly Step[]): Failure | undef
 function rejection(
   failure: Failure,
   { candidates, replicas }: Roster,
+  guess: string | undefined,
 ): Pick<MatchReport, 'verdict' | 'reason' | 'divergence'> {
-  const doubt = placeholderVote(candidates, replicas);
+  const doubt = placeholderVote(candidates, replicas) ?? guessBehind(failure, guess);
   if (doubt !== undefined) return { verdict: 'could not tell', reason: `${failureText(failure)}. ${doubt}.` };
   const { line, message } = failure;
   const next = {

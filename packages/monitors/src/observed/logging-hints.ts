@@ -7,6 +7,7 @@ const command = 'the logged command differs between servers or kinds of line';
 const clusters = 'two clusters write to one file';
 const removal =
   'Truncate names the first removed entry instead of the last kept one; compaction is logged as Truncate; rewriting one entry is logged as Store, which removes all later ones';
+const survived = 'a buffered overwrite survives a crash, and Restart has no lastTerm';
 const resumed = 'a Restart or Snapshot line is missing, or comes too late';
 
 /** For each rule, the usual reasons for which a correct library violates it. */
@@ -14,23 +15,22 @@ export const loggingHints: { readonly [rule: string]: string } = {
   TermNeverDecreases: `${unlocked}; a pre-vote is logged; a server with an erased disk keeps its name`,
   OneVotePerTerm:
     'a pre-vote, or the id of a known leader, is logged as Vote; a write of only the term is logged as a vote for "None" (log Enter)',
-  PersistentState:
-    'a write is logged as Store before it is durable (log Buffer, then Flush); the index of Restart ignores the snapshot; a server with an erased disk keeps its name',
-  ElectionRestriction: `${buffered}; the id of a known leader is logged as Vote; a Snapshot or Truncate line is missing`,
+  PersistentState: `a write is logged as Store before it is durable (log Buffer, then Flush); the index of Restart ignores the snapshot; a server with an erased disk keeps its name; ${survived}`,
+  ElectionRestriction: `${buffered}; the id of a known leader is logged as Vote; a Snapshot or Truncate line is missing; ${survived}`,
   ElectionSafety: `${voters}; a pre-vote is logged as Vote`,
   LeaderCompleteness: `${voters}; an installed snapshot is not logged`,
   ConsistencyCheck:
     'an installed snapshot is not logged; FirstIndex is wrong; the trace does not start with the cluster',
-  LogMatching: `${command}; ${buffered}; ${clusters}`,
-  StateMachineSafety: `${command}; Commit is logged before the entries that it covers`,
+  LogMatching: `${command}; ${buffered}; ${clusters}; ${survived}`,
+  StateMachineSafety: `${command}; Commit is logged before the entries that it covers; ${survived}`,
   ConfigurationsOverlap: 'a joint configuration is logged without "outgoing"; learners are listed as voters',
   LeaderAppendOnly: removal,
-  TruncatesOnlyConflicts: `${removal}; Truncate is logged before the Snapshot that covers it`,
-  RejectsStaleLeader: `${buffered}; one write saves entries and a term, and the term is logged first`,
+  TruncatesOnlyConflicts: `${removal}; Truncate is logged before the Snapshot that covers it; ${survived}`,
+  RejectsStaleLeader: `${buffered}; one write saves entries and a term, and the term is logged first; StoreBatch repeats a replaced write before Restart (give Restart a lastTerm)`,
   LeaderHasMajority: `a candidate's own vote is not logged before its entries; ${lateWrite}; ${voters}; ${quorums}`,
   OneChangeAtATime: `Configure has another index than its entry; ${lateWrite}`,
   EntryExists: `${buffered}; Commit is logged before the entries or the snapshot that it covers`,
-  CommitRule: `${lateWrite}; a Flush line is missing; ${voters}; ${quorums}`,
+  CommitRule: `${lateWrite}; a Flush line is missing; ${survived}; ${voters}; ${quorums}`,
   Agreement: `${command}; an index is relative to a compacted log; ${clusters}`,
   DecidedOnMajority: `${lateWrite}; ${voters}; ${quorums}`,
   DecidedEntrySurvives:

@@ -22,6 +22,8 @@ export interface Monitor {
   unrepaired?(): { readonly step: Step; readonly violation: Violation } | undefined;
   /** At the end of a run: an entry that was left unchecked, although it looks like an ordinary one. */
   skippedEntry?(): InputError | undefined;
+  /** The first line that had several meanings, with the one that was assumed and the remedy. */
+  guess?(): string | undefined;
   /** The number of entries that some server has reported as committed. */
   readonly committedCount: number;
 }

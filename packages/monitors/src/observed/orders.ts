@@ -23,6 +23,7 @@ export interface Attempt extends MergeResult {
   /** What was ignored to let the run conform. */
   readonly warning?: string;
   readonly skippedEntry: InputError | undefined;
+  readonly guess: string | undefined;
 }
 
 const byClock: Precedes = (a, b) => {
@@ -147,6 +148,7 @@ async function attempt(
       situations,
       order,
       skippedEntry: monitor.skippedEntry?.(),
+      guess: monitor.guess?.(),
     };
   } finally {
     table.close();
@@ -158,6 +160,13 @@ async function attempt(
 export function dependsOnOrder(failure: Failure | undefined): failure is Failure {
   return failure !== undefined && !failure.isFinal;
 }
+
+/** The monitor's guess about a log, unless the failure does not depend on any log. */
+export function guessBehind({ rule }: Failure, guess: string | undefined): string | undefined {
+  return rulesWithoutLogs.has(rule) ? undefined : guess;
+}
+
+const rulesWithoutLogs = new Set(['TermNeverDecreases', 'OneVotePerTerm', ...Object.keys(machineRules)]);
 
 export function failureText({ line, rule, message }: Failure): string {
   return formatError(new InputError('rule', `${rule}: ${message}`, line.step.place));

@@ -16,6 +16,8 @@ interface ParameterTypes {
   readonly vote: string | null;
   readonly servers: readonly string[];
   readonly term: number;
+  /** Only as the last parameter, which may then be omitted. */
+  readonly optionalTerm: number | undefined;
   readonly index: number;
   readonly value: string;
   readonly values: readonly string[];
@@ -82,6 +84,7 @@ const readers: { readonly [Type in keyof ParameterTypes]: ParameterReader<Parame
   vote: { expected: 'a server, or "None"', read: (value) => (isNone(value) ? null : serverOf(value)) },
   servers: { expected: 'an array of servers', read: serversOf },
   term: { expected: 'an integer from 0 to 2^53 - 1', read: termOf },
+  optionalTerm: { expected: 'an integer from 0 to 2^53 - 1', read: termOf },
   index: {
     expected: 'an integer below 2^53',
     read: (value) => (typeof value === 'number' ? value : undefined),
@@ -112,10 +115,15 @@ export function stepReader(spec: string, signatures: Signatures): (event: TraceE
     }
     const count = parameters?.by === 'name' ? parameters.values.size : parameters?.values.length;
     const step: Step & { [name: string]: unknown } = { action, place, event, server: '' };
-    for (const [position, [name, type]] of formals.entries()) {
+    const given =
+      formals.at(-1)?.[1] === 'optionalTerm' && count !== formals.length ? formals.slice(0, -1) : formals;
+    for (const [position, [name, type]] of given.entries()) {
       const pattern = parameters?.by === 'name' ? parameters.values.get(name) : parameters?.values[position];
-      if (pattern === undefined || count !== formals.length) {
-        const message = `params: ${action} has exactly the parameters ${formals.map(([formal]) => formal).join(', ')}.`;
+      if (pattern === undefined || count !== given.length) {
+        const names = formals.map(([formal, kind]) =>
+          kind === 'optionalTerm' ? `and optionally ${formal}` : formal,
+        );
+        const message = `params: ${action} has exactly the parameters ${names.join(', ')}.`;
         throw new InputError('parameters', message, place);
       }
       const { expected, read } = readers[type];

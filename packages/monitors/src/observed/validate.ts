@@ -13,7 +13,14 @@ import {
 } from '@synod/trace-validation/internal';
 import type { LogOptions } from '../replicated-log/validate.js';
 import { serverList } from './monitor.js';
-import { type Attempt, askForOrder, checkInOrder, dependsOnOrder, failureText } from './orders.js';
+import {
+  type Attempt,
+  askForOrder,
+  checkInOrder,
+  dependsOnOrder,
+  failureText,
+  guessBehind,
+} from './orders.js';
 import { divergenceReport } from './report.js';
 import { placeholderVote } from './roster.js';
 import { type ObservedContext, openRun, type Run } from './run.js';
@@ -47,13 +54,14 @@ export async function validateObserved(
   try {
     const run = await openRun(spec, sources as Run['sources'], options.follow === true, context);
     const attempt = await checkInOrder(run, options.together === true);
-    const { order, matched, failure, warning } = attempt;
+    const { order, matched, failure, warning, guess } = attempt;
     const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
     const records = sumRecords(run.streams.map((stream) => stream.records));
     const truncated = failure === undefined ? run.survey?.truncatedProcess : undefined;
     const silent = failure === undefined ? serversWithoutFile(run) : [];
     const uncompared = [
       ...(warning === undefined ? [] : [warning]),
+      ...(guess === undefined || failure !== undefined ? [] : [`${guess}.`]),
       ...(truncated === undefined
         ? []
         : [`the clocks show that the last lines of ${truncated} are missing.`]),
@@ -112,6 +120,7 @@ async function verdictOf(
   const doubt =
     (dependsOnOrder(failure) ? missingLines(run) : undefined) ??
     (run.survey && placeholderVote(run.survey.roster.candidates, run.survey.servers)) ??
+    guessBehind(failure, attempt.guess) ??
     attempt.doubt;
   const skipped = { leftOut: run.streams.flatMap(({ leftOut }) => leftOut), header: run.streams[0].header };
   const reason =

@@ -50,8 +50,9 @@ export async function compileModule(
         const isSet = action === 'Configure' && Array.isArray(json);
         return exactPattern(isSet ? set(json as string[]) : fromJson(json), json);
       });
+      const operator = action === 'Restart' && values.length === 5 ? 'RestartWith' : action;
       // With `some`, the space does not try to list the action's infinitely many other steps.
-      const steps = [...space.steps(state, { action, parameters, some: true })];
+      const steps = [...space.steps(state, { action: operator, parameters, some: true })];
       if (steps.length > 1) throw new Error(`${action} has ${steps.length} next states`);
       return steps[0]?.to;
     },

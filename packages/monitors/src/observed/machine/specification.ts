@@ -35,6 +35,7 @@ export function withStateMachine({
         priority: (step) => (step.action in signatures ? log.priority(step) : Number.MIN_SAFE_INTEGER),
         unrepaired: () => log.unrepaired?.(),
         skippedEntry: () => log.skippedEntry?.(),
+        guess: () => log.guess?.(),
         get committedCount() {
           return log.committedCount;
         },

@@ -3,7 +3,7 @@
 import type { Place } from '@synod/tla';
 import { digestOf } from '../entry-table.js';
 import { type Explanation, serverList, type Violation } from '../monitor.js';
-import { save } from './disk.js';
+import { save, settle } from './disk.js';
 import { commonLength, emptyLog, isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
 import {
@@ -171,6 +171,7 @@ export function snapshot(state: RaftState, server: Server, entry: NamedEntry): V
     dropConfigsAfter(server, log.length);
   }
   const after = (old: Log): Log => (isPrefix(log, old) ? old : log);
+  settle(server, log);
   save(server, after(server.log), after(server.disk), entry.place);
   server.snapshot = Math.max(server.snapshot, log.length);
   return undefined;

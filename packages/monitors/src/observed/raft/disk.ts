@@ -33,8 +33,21 @@ export function save(
   server.disk = disk;
 }
 
+/** Notes that a buffered write removes the entries after the first `kept` ones. */
+export function queueTruncation(server: Server, kept: number): void {
+  const { log, disk, queued } = server;
+  if (kept < log.length)
+    server.queued = [...queued, prefix(log, kept), ...(isPrefix(log, disk) ? [] : [log])];
+}
+
+/** Writes reach the disk in order, so it cannot return to a log without these durable entries. */
+export function settle(server: Server, durable: Log): void {
+  server.queued = server.queued.filter((log) => isPrefix(durable, log));
+}
+
 export function flush(server: Server, slot: number, place: Place): void {
   const { log, disk } = server;
   const flushed = prefix(log, slot);
+  settle(server, flushed);
   if (slot >= log.length || !isPrefix(flushed, disk)) save(server, log, flushed, place);
 }

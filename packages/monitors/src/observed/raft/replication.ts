@@ -5,7 +5,7 @@ import { digestOf } from '../entry-table.js';
 import { deferral, type Violation } from '../monitor.js';
 import type { Entry } from '../steps.js';
 import { commits } from './commitment.js';
-import { save } from './disk.js';
+import { queueTruncation, save } from './disk.js';
 import { electAlone, noLeader, winsAlone } from './elections.js';
 import { emptyLog, isPrefix, type Log, lastTerm, leaderLog, prefix } from './logs.js';
 import { pending, violated } from './rules.js';
@@ -81,6 +81,8 @@ export function overwrite(
   const accepted = added.filter(({ leader }) => leader.branch.term >= server.currentTerm);
   const disk =
     action === 'Buffer' ? server.disk : action === 'Truncate' ? prefix(server.disk, log.length) : log;
+  if (action === 'Buffer') queueTruncation(server, kept);
+  else server.queued = action === 'Truncate' ? server.queued.map((old) => prefix(old, log.length)) : [];
   save(server, log, disk, place, accepted);
   return undefined;
 }

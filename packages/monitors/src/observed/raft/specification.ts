@@ -27,7 +27,7 @@ const signatures = {
   Apply: { server: 'server', index: 'index', term: 'term', command: 'value' },
   Snapshot: { server: 'server', index: 'index', term: 'term' },
   Configure: { server: 'server', index: 'index', voters: 'servers', outgoing: 'servers' },
-  Restart: { server: 'server', term: 'term', vote: 'vote', index: 'index' },
+  Restart: { server: 'server', term: 'term', vote: 'vote', index: 'index', lastTerm: 'optionalTerm' },
 } as const;
 
 export type RaftStep = StepOf<typeof signatures>;
@@ -72,7 +72,7 @@ function take(state: RaftState, step: RaftStep, force: boolean): Violation | und
       return configure(state, server, { slot: state.slot(step.index), sets, place }, force);
     }
     case 'Restart':
-      return restart(state, server, step, step.index);
+      return restart(state, server, step);
   }
 }
 
@@ -103,6 +103,7 @@ export const observedRaft: ObservedSpecification = withStateMachine({
     return {
       step: (step, force) => take(state, step as RaftStep, force),
       skippedEntry: () => skippedEntry(state),
+      guess: () => state.guess,
       priority: (step) => priority(step as RaftStep),
       answersClient: (step) =>
         state.leadership(state.server(step.server))?.branch.term ===

@@ -24,6 +24,8 @@ export interface Server {
   logPlace?: Place;
   /** The log without the writes that are still buffered. */
   disk: Log;
+  /** The logs before and after each buffered truncation. A crash may leave a prefix of one on the disk. */
+  queued: readonly Log[];
   /** The entries that count as replicas once they are flushed, in ascending order. */
   buffered: Accepted[];
   /** The number of slots that its snapshot covers. */
@@ -88,6 +90,8 @@ export class RaftState {
   committed: Log = emptyLog;
   committedPlace: Place | undefined;
   commitTerm = 0;
+  /** Describes the first Restart that does not tell which queued writes survived. */
+  guess: string | undefined;
   /** For each term, the first entry before FirstIndex that a line mentions. */
   readonly skipped: Map<number, { readonly index: number; readonly place: Place }> = new Map();
   /** Only in a lenient check: the servers whose next line is a deferred Configure. */
@@ -121,6 +125,7 @@ export class RaftState {
       votedFor: null,
       log: emptyLog,
       disk: emptyLog,
+      queued: [],
       buffered: [],
       snapshot: 0,
       configs: [this.#initial],
