@@ -74,13 +74,15 @@ export function checkRaftRun(trace: Trace, files: readonly string[]): TraceRepor
       warnings: [],
       seconds: 0,
       verdict: 'conforms',
-      ...(guess !== undefined && failure === undefined && { verdict: 'could not tell', reason: `${guess}.` }),
       ...(skipped && { verdict: 'could not tell', reason: formatError(skipped) }),
       ...(failure && rejection(failure, rosterOf(steps, firstIndex), guess)),
     });
     if (report.verdict !== 'conforms') return report;
     const { committedCount } = monitor;
-    return { ...report, unchecked: uncheckedProperties({ committedCount, situations, isRealTime: true }) };
+    return {
+      ...report,
+      unchecked: uncheckedProperties({ committedCount, situations, isRealTime: true, guess }),
+    };
   } finally {
     table.close();
   }

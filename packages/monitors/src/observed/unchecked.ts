@@ -16,13 +16,15 @@ export function uncheckedProperties({
   committedCount,
   situations,
   isRealTime,
-}: Pick<Attempt, 'committedCount' | 'situations' | 'isRealTime'>): readonly Unchecked[] {
+  guess,
+}: Pick<Attempt, 'committedCount' | 'situations' | 'isRealTime' | 'guess'>): readonly Unchecked[] {
   const checklist = new Checklist();
   const listed = (name: string) => {
     const check = { kind: 'comparison', name } as const;
     checklist.add(check);
     return check;
   };
+  if (guess !== undefined) checklist.waive(listed('the log after a restart'), 'ambiguous-restart', guess);
   if (committedCount === 0)
     checklist.waive(listed('the rules on committed entries'), 'nothing-to-check', 'no line commits an entry');
   for (const [name, evidence, lack] of optionalProperties)

@@ -54,14 +54,13 @@ export async function validateObserved(
   try {
     const run = await openRun(spec, sources as Run['sources'], options.follow === true, context);
     const attempt = await checkInOrder(run, options.together === true);
-    const { order, matched, failure, warning, guess } = attempt;
+    const { order, matched, failure, warning } = attempt;
     const skippedLines = run.streams.flatMap(({ leftOut }) => leftOut);
     const records = sumRecords(run.streams.map((stream) => stream.records));
     const truncated = failure === undefined ? run.survey?.truncatedProcess : undefined;
     const silent = failure === undefined ? serversWithoutFile(run) : [];
     const uncompared = [
       ...(warning === undefined ? [] : [warning]),
-      ...(guess === undefined || failure !== undefined ? [] : [`${guess}.`]),
       ...(truncated === undefined
         ? []
         : [`the clocks show that the last lines of ${truncated} are missing.`]),

@@ -30,15 +30,16 @@ it.each([
 ])('%s', async (script, outcome) => {
   const report = await validateScript(`${start}; ${script}`, { Voters });
   expect([outcomeOf(report), report.warnings]).toEqual([outcome, []]);
+  expect(report.unchecked?.map(({ waiver }) => waiver)).not.toContain('ambiguous-restart');
 });
 
 it('does not pass an ambiguous restart silently', async () => {
   const script = `${start}; Restart b 2 None 1; Commit c 1`;
-  const { warnings, unchecked } = await validateScript(script, { Voters });
-  expect(warnings).toEqual([remedy]);
-  expect(unchecked).toContainEqual(expect.objectContaining({ waiver: 'not-strict' }));
+  const { unchecked } = await validateScript(script, { Voters });
+  const doubt = expect.objectContaining({ waiver: 'ambiguous-restart', reason: remedy });
+  expect(unchecked).toContainEqual(doubt);
   const text = fileOf({ spec: 'ObservedRaft', constants: { Voters } }, eventsOf(script));
-  expect(outcomeOf(checkRaftRun(readExecutionSync(text, 'run.ndjson'), []))).toEqual(remedy);
+  expect(checkRaftRun(readExecutionSync(text, 'run.ndjson'), []).unchecked).toContainEqual(doubt);
 });
 
 it('points to lastTerm if the replaced write is logged again', async () => {

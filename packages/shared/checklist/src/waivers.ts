@@ -128,6 +128,8 @@ export const waivers = {
   'out-of-reach': 'no trace can show this',
   /** `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go unnoticed. */
   'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
+  /** `validate`, `assertSchedules`: A `Restart` of the Raft kit has no `lastTerm`, and several queued writes fit its index. */
+  'ambiguous-restart': 'the trace does not tell which queued writes survived',
   /** `validate`: The files of a Paxos run have no clocks, so a node that acts before its quorum is complete can go unnoticed. */
   'unordered-nodes': 'without clocks, a step that comes too early is found only if its quorum never follows',
   /** `validate`: The header of a Paxos trace lists the rule under `Waived`. */
@@ -184,7 +186,7 @@ export const waivers = {
    * while a fair action is still enabled.
    */
   'no-fair-behaviour': 'the model has no fair behaviour',
-  /** `explore`: The left side of an implication or of `~>` is false in every state, so its right side was never checked. */
+  /** `explore`, `prove`: The left side of an implication or of `~>` is false in every state, so its right side was never checked. */
   'unreached-premise': 'its premise is never true',
   /**
    * `explore`, `check`, `checkTranscription`, `assertEquivalent`: Every step maps to a stuttering step of the abstract
@@ -198,7 +200,7 @@ export const waivers = {
   'initial-states-only': 'a state predicate is checked only in the initial states; list it under INVARIANT',
   /** `explore`: The check is true by its form, or every violation needs a condition that never occurs. See [Vacuous passes](vacuity.md). */
   'cannot-fail': 'it cannot fail in this model',
-  /** `explore`: A condition in a check has the same value in every state, so a part of the check has no effect. */
+  /** `explore`, `prove`: A condition in a check has the same value in every state, so a part of the check has no effect. */
   'constant-condition': 'a condition in it never changes its value',
   /** `explore`, `prove`: An action is enabled in no reachable state, and no constant switches it off. */
   'never-enabled': 'it is never enabled',
@@ -208,13 +210,13 @@ export const waivers = {
   'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
   /** `explore`, `validate`: An action property skipped a large `\E` that could not match the step, and so any evaluation error in it. */
   'skipped-evaluation': 'a part of it was skipped, which may hide an evaluation error',
-  /** `validate`, `prove`: The specification takes no step in the trace, or can take none under the assumptions. */
+  /** `validate`, `prove`: The specification takes no step in any of the traces, or can take none under the assumptions. */
   'no-steps': 'the specification takes no step',
   /** `prove`: The guard of an action contradicts the types of the variables, so the proof says nothing about that action. */
   'impossible-action': 'no state satisfies its guard',
-  /** `history`: No read could have observed a write, because every write failed or no object is both written and read. */
+  /** `history`: No read could have observed a write, because every write failed or no object is read after it is written. */
   'unobserved-writes': 'no read could have observed a write',
-  /** `validate`: The vector clocks order no event of one process with an event of another. */
+  /** `validate`, `history`: The vector clocks order no event of one process with an event of another, or separate runs with several processes each overlap in time. */
   'unordered-processes': 'the clocks do not order the events of different processes',
   /** `validate`, `history`: Files that hold different processes and overlap in time were checked as separate runs. */
   'separate-files': 'they overlap in time, but were checked as separate runs',
@@ -241,7 +243,7 @@ export const waivers = {
   'inferred-members': 'quorums are taken to be majorities of the logged members',
   /** `assertSchedules`: No schedule logged this action of the specification. */
   'not-logged': 'not logged in any schedule',
-  /** `explore`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */
+  /** `explore`, `prove`: The test for a vacuous pass was stopped, or needs states that only TLC explored. */
   'vacuity-unknown': 'the pass may be vacuous',
   /** `explore`: The `SYMMETRY` changes a constant that an action or a check uses, so it may hide a violation. */
   'asymmetric-constant': 'the symmetry changes a constant',
