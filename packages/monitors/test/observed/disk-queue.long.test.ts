@@ -102,7 +102,11 @@ it('accepts a commit exactly if the entry has reached a simulated disk', async (
 it('is right without lastTerm, or asks for it', async () => {
   for (const { script, isDurable } of runs) {
     const report = await validateScript(script.replaceAll(/(None \d+) \d+/g, '$1'), { Voters });
-    const advice = [report.reason, report.divergence?.rule?.loggingHint, ...report.warnings].join();
+    const advice = [
+      report.reason,
+      report.divergence?.rule?.loggingHint,
+      ...(report.unchecked ?? []).map(({ reason }) => reason),
+    ].join();
     const isRight = outcomeOf(report) === (isDurable ? 'conforms' : 'CommitRule');
     expect(isRight || advice.includes('lastTerm'), `${script}: ${outcomeOf(report)}`).toBe(true);
   }
