@@ -4,9 +4,11 @@ import type { Rows } from './seen-set.js';
 import type { Assignment, CostPerState, PoolWorker, WorkerPool } from './worker-pool.js';
 
 /** Each worker has a few milliseconds of tasks queued, so that it does not go idle while the main thread is busy. */
-const tasksPerWorker = 6;
+const tasksPerWorker = 3;
 /** How many batches ahead of the main thread the workers start: enough to cover a GC pause in a worker. */
 const leadBatches = 50;
+/** The main thread pays for every message, so tasks grow with the number of workers, up to this many batches. */
+const maxBatchesPerTask = 12;
 /** A shorter task costs the main thread more to send and receive than to run. */
 const minTaskMs = 0.05;
 
@@ -96,20 +98,21 @@ export class Scheduler {
     const workers = this.pool.ready.length;
     const queueLength = this.#seen.rows - next;
     // If the queue is short, make the tasks smaller so that every worker gets its share.
-    const share = Math.ceil(queueLength / (4 * tasksPerWorker * workers));
-    const rows = Math.min(worker.checkCost.batchSize, share);
+    const share = Math.ceil(queueLength / (6 * tasksPerWorker * workers));
+    const batches = Math.min(2 * workers, maxBatchesPerTask);
+    const rows = Math.min(batches * worker.checkCost.batchSize, share);
     if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checkCost, share)) {
       checks.assign(worker, rows);
       return true;
     }
     if (mainCost === undefined || next < 0 || !isWorthSending(mainCost, share)) return false;
     // If merging is the bottleneck, results must not pile up.
-    if (expansions.length >= 4 * leadBatches * workers) return false;
+    if (batches * expansions.length >= 4 * leadBatches * workers) return false;
     const lead = Math.min(leadBatches * mainCost.batchSize, Math.ceil(queueLength / (2 + 2 * workers)));
     const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
     // The end of the next level is not known until the main thread has finished this one.
     const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandableEnd) : this.#expandableEnd;
-    const end = Math.min(from + Math.min(worker.expandCost.batchSize, share), boundary);
+    const end = Math.min(from + Math.min(batches * worker.expandCost.batchSize, share), boundary);
     if (from >= end) return false;
     expansions.push(this.pool.assign(worker, { kind: 'expand', from, end }));
     this.#assignedRows += end - from;

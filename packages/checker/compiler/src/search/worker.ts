@@ -4,6 +4,7 @@ import { CacheBudget } from './cache-budget.js';
 import { selectChecks } from './checks.js';
 import { createExpander } from './expand.js';
 import { batchEntry, type StateSink } from './insert.js';
+import { RecentStates } from './recent-states.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys, withReductionsOf } from './state-keys.js';
 import { checkRows, runSpeculatively, stepTarget, type Task, type TaskResult } from './tasks.js';
@@ -21,6 +22,8 @@ const width = batchEntry.row + layout.stride;
 /** The current task's successor states that are not in the seen set. */
 let unseen: Int32Array = new Int32Array(1 << 12);
 let unseenLength = 0;
+/** A state graph needs the target of every step. */
+const recent = search.steps ? undefined : new RecentStates(layout.keyWidth);
 let steps: IntList | undefined;
 
 const sink: StateSink = {
@@ -32,10 +35,12 @@ const sink: StateSink = {
     return undefined;
   },
   add(entries, at) {
-    const row = seen.find(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
+    const hash = entries[at + batchEntry.hash] as number;
+    const row = seen.find(entries, at + batchEntry.row, hash);
     steps?.push(entries[at + batchEntry.parent] as number);
     steps?.push(row < 0 ? stepTarget.unseen : row);
     if (row >= 0) return ~row;
+    if (recent?.add(entries, at + batchEntry.row, hash) === false) return -1;
     const [target, start] = [unseen, unseenLength];
     for (let i = 0; i < width; i++) target[start + i] = entries[at + i] as number;
     unseenLength = start + width;
