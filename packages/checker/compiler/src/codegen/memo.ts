@@ -134,23 +134,61 @@ function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, subCh
 /** The maximum size of a set whose elements each get a sub-check. */
 const maxSubChecks = 64;
 
-/** The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S. */
-function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
-  const [domainCheck, quantified] = expandFunctionType(w, formula) ?? [undefined, formula];
+/** The maximum number of pairs for two nested quantifiers. Each costs a table, and a lookup in every state. */
+const maxNestedSubChecks = 64;
+
+/**
+ * The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S.
+ *
+ * @param outer the quantifier around this one, if that has been split: its names, and the code of its size
+ */
+function perArgumentCode(
+  w: CodeWriter,
+  formula: Formula,
+  outer?: { readonly locals: readonly Local[]; readonly size: string },
+): string | undefined {
+  if (formula.op === 'and' && formula.items.length === 1)
+    return perArgumentCode(w, formula.items[0] as Formula, outer);
+  const [domainCheck, quantified] = expandFunctionType(w, formula) ?? [
+    undefined,
+    overConstantSet(w, formula),
+  ];
   if (quantified.op !== 'forall' || !quantified.bounds.every(({ set }) => w.analysis.isConstant(set)))
     return undefined;
   const [first, ...otherBounds] = splitBounds(quantified.bounds) as [FormulaBound, ...FormulaBound[]];
   const body = otherBounds.length === 0 ? quantified.body : { ...quantified, bounds: otherBounds };
-  const constants = new Set(first.locals);
+  const constants = new Set([...(outer?.locals ?? []), ...first.locals]);
   if (computeReadSet(body, w, constants).applied.length === 0) return undefined;
+  const size = w.temporary(w.call('sizeOf', w.value(first.set)), 'size');
   const split = w.function(['add'], (out) => {
     if (domainCheck !== undefined) writeCheck(out, domainCheck, noConstants);
-    writeLoops(out, [first], () => writeCheck(out, body, constants));
+    writeLoops(out, [first], () => {
+      const nested =
+        outer === undefined ? perArgumentCode(out, body, { locals: first.locals, size }) : undefined;
+      writeCheck(out, body, constants, nested);
+    });
     return undefined;
   });
+  const limit = outer === undefined ? maxSubChecks : `${maxNestedSubChecks} / ${outer.size}`;
   // Split only if S has several elements. If it is empty, the sets of the other bound variables would never be evaluated.
-  const size = w.temporary(w.call('sizeOf', w.value(first.set)), 'size');
-  return `${size} > 1 && ${size} <= ${maxSubChecks} ? ${split} : undefined`;
+  return `${size} > 1 && ${size} <= ${limit} ? ${split} : undefined`;
+}
+
+/** `\A x \in S \ e : P` for a constant S, as `\A x \in S : x \in S \ e => P`. Any other formula is unchanged. */
+function overConstantSet({ analysis }: CodeWriter, formula: Formula): Formula {
+  if (formula.op !== 'forall') return formula;
+  const { span } = formula;
+  const [bound, second] = splitBounds(formula.bounds) as [FormulaBound, FormulaBound?];
+  const { set, tuple, locals } = bound;
+  if (second !== undefined || tuple || set.op !== 'builtin' || set.name !== '\\') return formula;
+  const all = set.arguments[0] as Formula;
+  if (analysis.isConstant(set) || !analysis.isConstant(all)) return formula;
+  const isMember = builtin('\\in', [localUse(locals[0] as Local, span), set], span);
+  return {
+    ...formula,
+    bounds: [{ ...bound, set: all }],
+    body: builtin('=>', [isMember, formula.body], span),
+  };
 }
 
 /** `f \in [S -> T]` for a variable f, as `DOMAIN f = S` and `\A x \in S : f[x] \in T`. */

@@ -1,5 +1,6 @@
 import { ensureCapacity } from '@synod/spec';
 import type { Engine, EngineProperty } from '../engine.js';
+import { isStressTest } from '../platform.js';
 import type { WithTable } from '../values/intern-table.js';
 import { type ConcreteValue, isFunction } from '../values/types.js';
 import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
@@ -78,7 +79,7 @@ interface CheckGroup extends Group<Check> {
 }
 
 /** Beyond this many entries, several lookups in the small tables of a check's parts are faster than one lookup in its combined table. */
-const maxUnsplitEntries = 4096;
+const maxUnsplitEntries = isStressTest ? 0 : 4096;
 
 /** Registers predicates on every element of a set variable. @returns false if the variable is not bit-packed */
 type AddElementChecks = (variable: number, tests: (element: ConcreteValue, add: AddCheck) => void) => boolean;

@@ -51,13 +51,16 @@ function engineFor(
 ): Engine {
   const withTable = bindInternTable(table);
   let functions: readonly PackedFunction[] = [];
+  const asRestart = (error: unknown): unknown => {
+    if (!(error instanceof LayoutOverflow)) return error;
+    const valueCounts = new Map(functions.map(({ variable, valueCount }) => [variable, valueCount()]));
+    return restartWith(program, samples, widenFields(error.nextLayout(bitLayout), valueCounts));
+  };
   const restartOnOverflow = <T>(work: () => T): T => {
     try {
       return withTable(work);
     } catch (error) {
-      if (!(error instanceof LayoutOverflow)) throw error;
-      const valueCounts = new Map(functions.map(({ variable, valueCount }) => [variable, valueCount()]));
-      throw restartWith(program, samples, widenFields(error.nextLayout(bitLayout), valueCounts));
+      throw asRestart(error);
     }
   };
   return restartOnOverflow(() => {
@@ -75,8 +78,13 @@ function engineFor(
       // A permuted state may contain set elements that have not been seen before.
       representative:
         representative &&
-        ((states, at, target, targetAt) =>
-          restartOnOverflow(() => representative(states, at, target, targetAt))),
+        ((states, at, target, targetAt) => {
+          try {
+            representative(states, at, target, targetAt);
+          } catch (error) {
+            throw asRestart(error);
+          }
+        }),
       ...memoizeChecks(instance.engine, instance.parts, memoizer, withTable),
       get multiplicity() {
         return successors.multiplicity;

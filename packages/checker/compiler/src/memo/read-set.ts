@@ -9,10 +9,12 @@ import {
   localUse,
   newLocal,
 } from '../ir/formula.js';
+import { bindInstanceVariables } from '../ir/instance-variables.js';
 import type { Plan } from '../ir/plan.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
 import { subformulas, subplans } from '../ir/traverse.js';
 import type { Lowering } from '../lower/environment.js';
+import { buildPlan } from '../plan/planner.js';
 import { differsFrom, evaluatesTo, guardOf, type StaticScope } from './element-filter.js';
 
 // The read-set analysis is conservative: it lists the kinds of formulas and plans that it understands, and any other kind reads every variable.
@@ -117,22 +119,24 @@ class ReadSetBuilder implements SymbolicReadSet {
     this.#constants = constants;
   }
 
-  addPlan(plan: Plan): void {
+  /** @param sets the growing sets that the plan may extend without reading them */
+  addPlan(plan: Plan, sets: ReadonlySet<number> = this.#context.sets): void {
     if (plan.step === 'each') {
       this.#addRange(plan.bound);
       this.#addElements(plan.bound, guardOf(plan.next), false);
     } else if (plan.step === 'assign') {
-      for (const formula of assignmentReads(plan.variable, plan.value, this.#context.sets)) this.add(formula);
+      for (const formula of assignmentReads(plan.variable, plan.value, sets)) this.add(formula);
     } else if (sequential.has(plan.step)) {
       for (const formula of subformulas(plan)) this.add(formula);
     } else if (plan.step !== 'bind') return this.#addEverything();
-    for (const inner of subplans(plan)) this.addPlan(inner);
+    for (const inner of subplans(plan)) this.addPlan(inner, sets);
   }
 
   add(formula: Formula): void {
     if (formula.op === 'variable') return void this.whole.add(formula.index);
     if (formula.op === 'call') return this.#addCall(formula);
-    if (['prime', 'unchanged', 'enabled'].includes(formula.op)) return this.#addMentioned(formula);
+    if (formula.op === 'enabled') return this.#addEnabled(formula);
+    if (formula.op === 'prime' || formula.op === 'unchanged') return this.#addMentioned(formula);
     if (!compositional.has(formula.op)) return this.#addEverything();
     // The reads of a LET definition are added at its call sites.
     if (formula.op === 'let') return this.add(formula.body);
@@ -157,6 +161,16 @@ class ReadSetBuilder implements SymbolicReadSet {
   #addMentioned(formula: Formula): void {
     const { now, next } = this.#context.lowering.facts.reads(formula);
     for (const index of [...now, ...next]) this.whole.add(index);
+  }
+
+  /** `ENABLED A` reads what the plan of A reads, and so nothing that A only leaves unchanged. */
+  #addEnabled(formula: Formula<'enabled'>): void {
+    const { variables } = this.#context;
+    const lowering = { ...this.#context.lowering, ...this.#copier };
+    const bound = bindInstanceVariables(formula.action, variables.length, lowering);
+    // A read set cannot name the variables of an instance.
+    if (bound.variables.length > 0) return this.#addMentioned(formula);
+    this.addPlan(buildPlan(bound.action, { lowering, variables }, 'ENABLED', true), new Set());
   }
 
   #addCall(formula: Formula<'call'>): void {

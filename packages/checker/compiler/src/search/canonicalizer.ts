@@ -1,11 +1,11 @@
-import { lazily } from '../cache.js';
 import type { Engine } from '../engine.js';
 import type { StateLayout } from '../memo/state-layout.js';
-import type { WithTable } from '../values/intern-table.js';
+import { type InternTable, internTable, type WithTable } from '../values/intern-table.js';
 import { type Coset, GroupAction } from '../values/symmetry.js';
 import type { ConcreteValue, Value } from '../values/types.js';
 import { createMinimizer, createPermuters } from './permuters.js';
 import { hashOf, SeenSet } from './seen-set.js';
+import { canUnroll, compileMinimizer } from './unrolled-minimizer.js';
 
 type Layout = Pick<StateLayout, 'width' | 'out' | 'read' | 'write' | 'words' | 'sets' | 'functions'>;
 type Canonicalize = NonNullable<Engine['representative']>;
@@ -28,7 +28,7 @@ export function createCanonicalizer(
   withTable: WithTable,
   hasView: boolean,
 ): Canonicalize {
-  const prepared = lazily((): Canonicalize => {
+  const prepare = (): Canonicalize => {
     const action = new GroupAction(symmetry(), hasView ? 'first' : 'least');
     // Packed variables have the largest number of distinct values, so they come last, when few permutations remain.
     const packed = hasView ? [] : createPermuters(action, layout);
@@ -38,6 +38,17 @@ export function createCanonicalizer(
     const steps = [...unpacked.toReversed(), ...packed.map(({ variable }) => variable)].map((variable) =>
       createVariableCanonicalizer(action, layout, variable),
     );
+    if (canUnroll(action.wholeGroup.size, packed)) {
+      const compile = (coset: Coset): Canonicalize => compileMinimizer(coset.members(), packed, layout.width);
+      if (unpacked.length === 0) return compile(action.wholeGroup);
+      const byCoset: Canonicalize[] = [];
+      return (states, at, target, targetAt) => {
+        let coset = action.wholeGroup;
+        for (let i = 0; i < unpacked.length; i++)
+          coset = (steps[i] as CanonicalizeVariable)(coset, states, at, target, targetAt);
+        (byCoset[coset.id] ??= compile(coset))(states, at, target, targetAt);
+      };
+    }
     const maxPermutations = [...unpacked.map(() => 0), ...packed.map((item) => item.maxPermutations)];
     const minimize = packed.map((_, index) => createMinimizer(packed.slice(index), layout.width));
     return (states, at, target, targetAt) => {
@@ -48,8 +59,15 @@ export function createCanonicalizer(
         coset = (steps[i] as CanonicalizeVariable)(coset, states, at, target, targetAt);
       }
     };
-  });
-  return (states, at, target, targetAt) => withTable(() => prepared()(states, at, target, targetAt));
+  };
+  let ready: { readonly table: InternTable; readonly run: Canonicalize } | undefined;
+  const enter: Canonicalize = (...states) =>
+    withTable(() => (ready ??= { table: internTable, run: prepare() }).run(...states));
+  // A search calls this for every successor, with the table already entered.
+  return (states, at, target, targetAt) =>
+    ready?.table === internTable
+      ? ready.run(states, at, target, targetAt)
+      : enter(states, at, target, targetAt);
 }
 
 /** Creates the `CanonicalizeVariable` function for one variable, memoized by the coset and the variable's encoded words. */

@@ -8,10 +8,12 @@ import type { ConcreteValue } from '../values/types.js';
 /** Sets the bits of a variable's image in `image`, which starts with the variable's first word and is zero. */
 type Permute = (permutation: ValuePermutation, states: Int32Array, at: number, image: Int32Array) => void;
 
-interface Permuter extends PackedVariable {
+export interface Permuter extends PackedVariable {
   /** Up to this many permutations, it is faster to apply each of them than to look up the value's orbit. */
   readonly maxPermutations: number;
   readonly permute: Permute;
+  /** Undefined for a set. */
+  readonly fields: PackedFunction | undefined;
 }
 
 /**
@@ -24,7 +26,7 @@ export function createPermuters(
 ): readonly Permuter[] {
   const closed = functions.filter(({ shape }) => action.preserves(valueOf(shape().id << 1)));
   return [
-    ...closed.toReversed().map((f) => permuter(f, f.count > 1 ? 12 : 2, permuteFunction(f))),
+    ...closed.toReversed().map((f) => permuter(f, f.count > 1 ? 12 : 2, permuteFunction(f), f)),
     ...sets.map((set) => permuter(set, 128, permuteSet(set))),
   ];
 }
@@ -33,8 +35,9 @@ function permuter(
   { variable, firstWord, count }: PackedVariable,
   maxPermutations: number,
   permute: Permute,
+  fields?: PackedFunction,
 ): Permuter {
-  return { variable, firstWord, count, maxPermutations, permute };
+  return { variable, firstWord, count, maxPermutations, permute, fields };
 }
 
 type Minimize = (
@@ -96,14 +99,18 @@ interface FieldMoves {
   images: Int32Array;
 }
 
-function permuteFunction({ firstWord, bits, shape, intern, valueAt }: PackedFunction): Permute {
-  const { domain } = shape();
+/** The position of an argument's field, in bits from the function's first word. */
+export function bitOffsetOf({ bits, shape }: PackedFunction, argument: ConcreteValue): number {
   const fieldsPerWord = Math.floor(32 / bits);
+  const index = positionIn(shape(), argument);
+  return 32 * Math.floor(index / fieldsPerWord) + (index % fieldsPerWord) * bits;
+}
+
+function permuteFunction(f: PackedFunction): Permute {
+  const { firstWord, bits, shape, intern, valueAt } = f;
+  const { domain } = shape();
   const mask = (2 ** bits - 1) | 0;
-  const offsetOf = (argument: ConcreteValue): number => {
-    const index = positionIn(shape(), argument);
-    return 32 * Math.floor(index / fieldsPerWord) + (index % fieldsPerWord) * bits;
-  };
+  const offsetOf = (argument: ConcreteValue): number => bitOffsetOf(f, argument);
   const sources = Int32Array.from(domain, offsetOf);
   const tables: FieldMoves[] = [];
   const movesOf = (permutation: ValuePermutation): FieldMoves => ({
