@@ -8,6 +8,7 @@ import { findTlc } from '@synod/tlc';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { corpusCommand } from './corpus/command.js';
 import { proofsCommand } from './corpus/proofs.js';
+import { threadsCommand } from './corpus/threads-command.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
 import { currentMachine, type Machine, machineText } from './output/machine.js';
@@ -81,6 +82,7 @@ const program = new Command('bench')
     process.exitCode = await bench(options);
   })
   .addCommand(corpusCommand(root))
+  .addCommand(threadsCommand(root))
   .addCommand(proofsCommand(root))
   .addCommand(logCommand(root))
   .addCommand(servicesCommand(root))

@@ -10,30 +10,14 @@ it('times only models on which the checkers agree and TLC needs more than 10 s',
   expect(isLarge({ ...model, category: 'disagrees' })).toBe(false);
 });
 
-it('lists the smallest speedup first, and ends with the geometric means', () => {
+it('lists the smallest speedup first, and the gain from threads only for runs of over 10 s', () => {
   const rows = largeModelRows([
     { name: 'Fast', synod: result(2), tlc: result(36), oneThreadSeconds: 8 },
-    { name: 'Slow', synod: result(10), tlc: result(20), oneThreadSeconds: 10 },
+    { name: 'Slow', synod: result(10), tlc: result(20), oneThreadSeconds: 15 },
   ]);
   expect(rows).toEqual([
-    ['Slow', '5,000', '10.0', '20.0', '2.0', '1.0', '200 MB'],
-    ['Fast', '5,000', '2.0', '36.0', '18.0', '4.0', '200 MB'],
-    ['Geometric mean of 2 models', '', '', '', '6.0', '2.0', ''],
-  ]);
-});
-
-it('adds the means of the models that are long enough for a second thread', () => {
-  const rows = largeModelRows([
-    { name: 'Short', synod: result(2), tlc: result(36), oneThreadSeconds: 2 },
-    { name: 'Long', synod: result(10), tlc: result(20), oneThreadSeconds: 15 },
-  ]);
-  expect(rows.at(-1)).toEqual([
-    'Geometric mean of the 1 over 10 s with one thread',
-    '',
-    '',
-    '',
-    '2.0',
-    '1.5',
-    '',
+    ['Slow', '5,000', '10.0', '20.0', '2.0', '1.5', '200 MB'],
+    ['Fast', '5,000', '2.0', '36.0', '18.0', '', '200 MB'],
+    ['Geometric mean of 2 models', '', '', '', '6.0', '', ''],
   ]);
 });

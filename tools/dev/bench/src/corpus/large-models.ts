@@ -36,15 +36,14 @@ export function megabytes(bytes: number | undefined): string {
   return bytes === undefined ? '' : `${thousands(Math.round(bytes / 1e6))} MB`;
 }
 
-/** A row for each model, with the smallest speedup first, and rows of geometric means. */
+/** Empty for a short run, in which the workers' warm-up decides the result. */
+export function threadGain(oneThreadSeconds: number, seconds: number): string {
+  return oneThreadSeconds > minSeconds ? (oneThreadSeconds / seconds).toFixed(1) : '';
+}
+
+/** A row for each model, with the smallest speedup first, and their geometric mean. */
 export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] {
   const overTlc = ({ synod, tlc }: LargeModel): number => tlc.seconds / synod.seconds;
-  const overOneThread = ({ synod, oneThreadSeconds }: LargeModel): number => oneThreadSeconds / synod.seconds;
-  const meanRow = (title: string, of: readonly LargeModel[]): Cells => {
-    const mean = (ratio: typeof overTlc): string => geometricMean(of.map(ratio)).toFixed(1);
-    return [title, '', '', '', mean(overTlc), mean(overOneThread), ''];
-  };
-  const long = models.filter(({ oneThreadSeconds }) => oneThreadSeconds > minSeconds);
   const rows = models
     .toSorted((a, b) => overTlc(a) - overTlc(b))
     .map((model) => [
@@ -53,14 +52,9 @@ export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] 
       model.synod.seconds.toFixed(1),
       model.tlc.seconds.toFixed(1),
       overTlc(model).toFixed(1),
-      overOneThread(model).toFixed(1),
+      threadGain(model.oneThreadSeconds, model.synod.seconds),
       megabytes(model.synod.peakBytes),
     ]);
-  return [
-    ...rows,
-    meanRow(`Geometric mean of ${models.length} models`, models),
-    ...(long.length === 0
-      ? []
-      : [meanRow(`Geometric mean of the ${long.length} over ${minSeconds} s with one thread`, long)]),
-  ];
+  const mean = geometricMean(models.map(overTlc)).toFixed(1);
+  return [...rows, [`Geometric mean of ${models.length} models`, '', '', '', mean, '', '']];
 }

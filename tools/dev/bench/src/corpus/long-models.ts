@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import { logProgress } from '../output/progress.js';
 import { type Cells, markdownTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
-import { geometricMean, largeModelHeadings, megabytes } from './large-models.js';
+import { geometricMean, largeModelHeadings, megabytes, threadGain } from './large-models.js';
 import type { CorpusModel, ModelSelection } from './models.js';
 
 const minRuntime = '00:03:00';
@@ -53,16 +53,15 @@ export async function benchLongModels(
     logProgress(cellsOf(run).join('  '));
     runs.push(run);
   }
-  const means = [overTlc, overOneThread].map((ratio) => geometricMean(runs.map(ratio)).toFixed(1));
+  const mean = geometricMean(runs.map(overTlc)).toFixed(1);
   const rows = [
     ...runs.toSorted((a, b) => overTlc(a) - overTlc(b)).map(cellsOf),
-    [`Geometric mean of ${runs.length} long models`, '', '', '', ...means, '', '', ''],
+    [`Geometric mean of ${runs.length} long models`, '', '', '', mean, '', '', '', ''],
   ];
   return [markdownTable(headings, rows), ...omitted].join('\n\n');
 }
 
 const overTlc = ({ synod, tlc }: LongRun): number => tlc.seconds / synod.seconds;
-const overOneThread = ({ synod, oneThread }: LongRun): number => oneThread.seconds / synod.seconds;
 
 const headings: Cells = [...largeModelHeadings, 'RSS per state (bytes)', 'Peak RSS of TLC'];
 
@@ -71,7 +70,8 @@ function cellsOf(run: LongRun): Cells {
   return [
     name,
     thousands(states),
-    ...[synod.seconds, tlc.seconds, overTlc(run), overOneThread(run)].map((number) => number.toFixed(1)),
+    ...[synod.seconds, tlc.seconds, overTlc(run)].map((number) => number.toFixed(1)),
+    threadGain(run.oneThread.seconds, synod.seconds),
     megabytes(synod.peakBytes),
     synod.peakBytes === undefined ? '' : thousands(Math.round(synod.peakBytes / states)),
     megabytes(tlc.peakBytes),
