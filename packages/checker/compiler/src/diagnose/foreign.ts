@@ -48,7 +48,7 @@ export const foreignKeywords: ReadonlyMap<string, string> = bySpelling({
   'let const var':
     'define a value as `Name == 1` or `LET name == 1 IN …`, and declare state as `VARIABLE name`',
   'function def return RETURN': forms.definition,
-  'for FOR while WHILE': `there are no loops: build \`[x \\in S |-> e]\` or \`{e : x \\in S}\`, or ${forms.quantifier}`,
+  'for FOR while WHILE': `there are no loops: build \`[x \\in S |-> e]\` or \`{e : x \\in S}\`, filter with \`{x \\in S : P}\`, or ${forms.quantifier}`,
   'forall FORALL exists EXISTS': forms.quantifier,
   'always eventually': 'write "always" as `[]P`, and "eventually" as `<>P`',
   'in of': 'write membership as `\\in`, and the keyword after LET as `IN`',

@@ -41,13 +41,17 @@ const remedies: readonly (readonly [RegExp, string])[] = [
     'its keys are `DOMAIN f`, and its values `{f[k] : k \\in DOMAIN f}`. A set of records is `[a : S]`, and a set of functions `[S -> T]`',
   ],
   [/^set .* sequence/, 'its indices are `DOMAIN s`, and its elements are `{s[i] : i \\in DOMAIN s}`'],
-  [/^set .* integer/, 'write a range such as `1..$`, or a set such as `{$}`'],
+  [
+    /^set .* integer/,
+    'write a range such as `1..$`, or a set such as `{$}`. If a constant should be a set, write `Name = {a, b}` in the cfg file',
+  ],
   [/^sequence .* set/, 'write a sequence as `<<>>` or `<<1, 2>>`, or add to a set with `S \\cup {x}`'],
   [
     /^sequence \\o string/,
     'wrap an element as `<<$>>`, or convert a value to a string with `ToString(x)` of the module TLC',
   ],
   [/^sequence \\o /, 'the sequence of that one element is `<<$>>`'],
+  [/^sequence Append function/, 'the sequence comes first, as in `Append(s, x)`, and has the domain `1..n`'],
   [
     /^sequence .* function/,
     'a sequence has the domain `1..n`. The size of another function is `Cardinality(DOMAIN f)`',
