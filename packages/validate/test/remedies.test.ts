@@ -33,6 +33,7 @@ it.each([
   [add({ 'bill.phase': 'open' }), '"bill": {"phase"'],
   [add({ Items: [] }), '"constants"'],
   [add({ Size: 1 }), '"derived"'],
+  [add({ log: null }), '[] for an empty sequence'],
   [add({ count: 1.5 }), 'smaller unit'],
   [add({}, 'sku-1'), "the model's name"],
   [add({}, 'Pen'), 'writes as "pen"'],
@@ -40,6 +41,27 @@ it.each([
   const report = await validate([event]);
   expect(report).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining(remedy) });
   expect(report?.reason).toContain('run.ndjson:2');
+});
+
+it.each([
+  [{ action: 'Order', params: [2, 'pen'] }, 'Log them as in Order(item, n)'],
+  [{ action: 'Order', params: ['cap', 2] }, 'a larger Items'],
+  [{ action: 'Clear', params: { item: 'pen' } }, 'move it to "meta"'],
+])('gives the remedy for the parameters of %j', async (event, remedy) => {
+  const orders = String.raw`---- MODULE Room ----
+CONSTANT Items
+VARIABLE last
+Init == last = <<>>
+Order(item, n) == last' = <<item, n>>
+Clear == last' = <<>>
+Next == Clear \/ \E i \in Items, n \in {1, 2} : Order(i, n)
+====`;
+  const run = [{ trace: 1, spec: 'Room' }, event];
+  const { executions } = await validateRoom(
+    { run },
+    { module: orders, sections: 'CONSTANT Items = {pen, ink}' },
+  );
+  expect(executions).toMatchObject([{ verdict: 'could not tell', reason: expect.stringContaining(remedy) }]);
 });
 
 it('gives the remedy for a mistake in the header', async () => {
@@ -56,6 +78,7 @@ it.each([
   ['writes as "open"', [add({ bill: { phase: 'Phase.OPEN' } })]],
   ['such as ["pen"]', [add({ log: { '#set': ['pen'] } })]],
   ['but not "status"', [add({ bill: { status: 'open' } })]],
+  ['reverse it', [add(), add({ log: ['ink', 'pen'] }, 'ink')]],
   ['add 1', [add(), pay(0, 'card')]],
   ['Pay(till, method)', [add(), pay('card', 1)]],
 ])('still diverges with the hint: %s', async (hint, events) => {

@@ -20,23 +20,34 @@ export function encodingHint(
   // A value that the variable has had is well written, even if it is wrong here.
   const known = [successors, states, initialStatesOf(space)].flatMap((ids) => ids.slice(0, maxValues));
   return (
+    parameterOrderHint(space, kind) ??
     parameterHint(space, kind) ??
     firstOf(kind.checks, ({ name, pattern, read }) => patternHint(pattern, known.map(read), name))
   );
+}
+
+/** Recognises two parameters that each fit only in the other's position. */
+export function parameterOrderHint(space: StateSpace, { question }: EventKind): string | undefined {
+  if (question?.action === undefined) return undefined;
+  const { action, parameters } = question;
+  const ranges = parameters.map((pattern, i) => (pattern === undefined ? [] : rangeOf(space, action, i)));
+  const fits = (pattern: Pattern | undefined, i: number): boolean =>
+    pattern !== undefined && (ranges[i] ?? []).some((value) => matches(pattern, value));
+  const misfits = [...parameters.entries()].filter(([i, pattern]) => !fits(pattern, i));
+  if (!misfits.some(([i, one]) => misfits.some(([j, other]) => fits(one, j) && fits(other, i))))
+    return undefined;
+  const formals = space.actions.get(action)?.formals ?? [];
+  return `the parameters fit in another order. Log them as in ${action}(${formals.join(', ')})`;
 }
 
 function parameterHint(space: StateSpace, { question }: EventKind): string | undefined {
   if (question?.action === undefined) return undefined;
   const { action, parameters } = question;
   const formals = space.actions.get(action)?.formals ?? [];
-  const ranges = parameters.map((_, i) => rangeOf(space, action, i));
-  const fits = (pattern: Pattern | undefined, i: number): boolean =>
-    pattern !== undefined && (ranges[i] ?? []).some((value) => matches(pattern, value));
   return firstOf(parameters.entries(), ([i, pattern]) => {
-    if (pattern === undefined || fits(pattern, i)) return undefined;
-    const [name = `parameter ${i + 1}`, range = []] = [formals[i], ranges[i]];
-    if (parameters.some((other, j) => fits(other, i) && fits(pattern, j) && !fits(other, j)))
-      return `the parameters fit in another order. Log them as in ${action}(${formals.join(', ')})`;
+    const range = rangeOf(space, action, i);
+    if (pattern === undefined || range.some((value) => matches(pattern, value))) return undefined;
+    const name = formals[i] ?? `parameter ${i + 1}`;
     return namingHint(loggedValue(pattern), range, name) ?? patternHint(pattern, range, name);
   });
 }
@@ -78,6 +89,9 @@ function valueHint(logged: TlaValue, values: readonly TlaValue[], path: string):
     return `${path} is ${shown(logged)}, but has values such as ${shown(example)} in the specification. If only the encoding differs, log it in that form`;
   }
   const sample = values.slice(0, maxValues);
+  const reversedKey = isTuple(logged) ? traceKey(logged.toReversed()) : undefined;
+  if (sample.some((value) => traceKey(value) === reversedKey))
+    return `${path} is in the opposite order in the specification. If the program only stores it that way, reverse it when logging. Otherwise this is a bug`;
   if (!(logged instanceof TlaSet)) return entryHint(logged, sample, path);
   const elements = sample.flatMap((value) => (value instanceof TlaSet ? value.elements : []));
   return firstOf(logged.elements.slice(0, maxValues), (element) =>

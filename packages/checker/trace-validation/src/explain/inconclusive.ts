@@ -8,7 +8,7 @@ import type { EventKind } from '../search/bind.js';
 import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Trace } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
-import { namingHint } from './encoding-hint.js';
+import { namingHint, parameterOrderHint } from './encoding-hint.js';
 import {
   entriesOf,
   firstOf,
@@ -61,14 +61,17 @@ export function outOfBoundsReason(
   const firstOutside = firstOutsideByProcess.findIndex((value) => value !== undefined);
   const outside = firstOutsideByProcess[firstOutside];
   if (outside === undefined) return undefined;
-  const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
+  const event = order.event(firstOutside, inBounds[firstOutside] as number);
   excludeDependants(inBounds, order.needs);
   const matchesWithinBounds = outcome.maximal.some(({ cut }) =>
     cut.every((count, i) => count === inBounds[i]),
   );
   if (!matchesWithinBounds) return undefined;
-  const remedy = `${advice(outside.constant, outside.value)}${renamingAdvice(outside.value, constants[outside.constant], validation.trace)}`;
-  return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${remedy}`;
+  const swap = event && parameterOrderHint(space, search.binder.resolve(event));
+  const remedy = swap
+    ? `However, ${swap}.`
+    : `${advice(outside.constant, outside.value)}${renamingAdvice(outside.value, constants[outside.constant], validation.trace)}`;
+  return `the trace exceeds the model's bounds${formatLocation(event?.place)}: ${outside.text}. It conforms up to that point. ${remedy}`;
 }
 
 /** A larger model does not help if the program only has other names for the elements of the set. */

@@ -87,7 +87,7 @@ describe('an invalid value is rejected with its path', () => {
   it.each([
     [
       'null',
-      'state.x: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['0.5', 'state.x: 0.5 is not an integer: use a smaller unit, or a string.'],
     [
@@ -96,15 +96,15 @@ describe('an invalid value is rejected with its path', () => {
     ],
     [
       '{"a":[1,{"b":null}]}',
-      'state.x.a[1].b: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x.a[1].b: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"a 1":{"":null}}',
-      'state.x["a 1"][""]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x["a 1"][""]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"a\\nb":[{"c\\nd":null}]}',
-      'state.x["a\\nb"][0].c\\u000ad: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x["a\\nb"][0].c\\u000ad: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"#bigint":7}', 'state.x: #bigint must be a string of digits.'],
     ['{"#bag":[]}', 'state.x: Unexpected tag #bag.'],
@@ -114,7 +114,7 @@ describe('an invalid value is rejected with its path', () => {
     ['{"#contains":{}}', 'state.x: #contains must be an array.'],
     [
       '{"#contains":[1,null]}',
-      'state.x.#contains[1]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x.#contains[1]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"#contains":[1],"a":1}', 'state.x: an object with #contains must have no other fields.'],
     ['{"a":1,"#map":[]}', 'state.x: an object with #map must have no other fields.'],
@@ -125,11 +125,11 @@ describe('an invalid value is rejected with its path', () => {
     ['{"#map":[1]}', 'state.x.#map[0]: #map must contain only [key, value] pairs.'],
     [
       '{"#map":[[null,1]]}',
-      'state.x.#map[0][0]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x.#map[0][0]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"#map":[[1,null]]}',
-      'state.x.#map[0][1]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'state.x.#map[0][1]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"#map":[[{"#contains":[]},1]]}', 'state.x.#map[0][0]: Unexpected tag #contains.'],
     ['{"#map":[[1,2],[1,2]]}', 'state.x.#map[1][0]: duplicate key in #map.'],

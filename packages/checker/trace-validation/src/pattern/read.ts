@@ -146,7 +146,7 @@ const errorAdvice = [
   ['#exact', '#exact is not allowed inside a value that is already compared in full; remove the tag'],
   [
     'null is',
-    'null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None"',
+    'null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None"',
   ],
   ['#decimal', 'a fraction is not a TLA+ value; omit it'],
   ['#unserializable', '#unserializable marks a value that a model checker could not serialize; omit it'],

@@ -84,7 +84,7 @@ describe('a file that is not a trace is rejected', () => {
     [
       'an invalid constant',
       header('"constants":{"N":[null]}'),
-      'log:1: constants.N[0]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'log:1: constants.N[0]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       'a partial constant',
@@ -161,11 +161,11 @@ describe('a line that is not an event is rejected', () => {
     ],
     [
       '{"action":"A","params":{"a":null}}',
-      'log:3: params.a: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'log:3: params.a: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       '{"action":"A","params":[1,null]}',
-      'log:3: params[1]: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'log:3: params[1]: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"state":[1]}', 'log:3: state must be an object that maps variables to values, but is an array.'],
     [
@@ -174,7 +174,7 @@ describe('a line that is not an event is rejected', () => {
     ],
     [
       '{"derived":{"x":null}}',
-      'log:3: derived.x: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'log:3: derived.x: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"action":"A","process":1}', 'log:3: process must be a string, but is 1.'],
     ['{"action":"A","process":""}', 'log:3: process must not be empty, but is "".'],

@@ -183,7 +183,7 @@ describe('a trace in the Informal Trace Format', () => {
     [
       'a parameter without a value',
       { params: ['N'], states: [{ x: 0, y: 0, N: null }] },
-      'log:1: states[0].N: null is not a TLA+ value; omit it, or use the specification\'s placeholder for "no value", such as "None".',
+      'log:1: states[0].N: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     [
       'an invalid value',

@@ -279,7 +279,8 @@ export class Binder {
         const { checks }: ExtendedSpace = this.#space;
         const advice = checks?.events?.choiceAdvice(action, [...parameters.values.keys()]) ?? '';
         const isNovel = formals.length > 0 && didYouMean(name, formals) === '';
-        const remedy = isNovel ? ' Rename it, or leave it out.' : '';
+        const removal = formals.length === 0 && advice === '' ? ' Leave it out, or move it to "meta".' : '';
+        const remedy = isNovel ? ' Rename it, or leave it out.' : removal;
         const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.${remedy}${advice}`;
         throw new InputError('parameters', message, place);
       }
