@@ -36,7 +36,7 @@ export function fileRemedy(command: Command): string | undefined {
   const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
   if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
   const module = args.find(isModule);
-  const strayCfg = args.find(isCfg);
+  const strayCfg = [model ?? '', ...args].find(isCfg);
   const trace = args.find(isTrace);
   if (cfg !== undefined && isModule(cfg) && strayCfg !== undefined) return `swap ${strayCfg} and ${cfg}`;
   if (spec !== undefined && isTrace(spec) && module !== undefined) return `swap ${module} and ${spec}`;

@@ -14,6 +14,7 @@ const synonyms: readonly (readonly [names: RegExp, usage: string])[] = [
   [/^checkpoint$/, '--checkpoint-every <minutes> with --engine tlc --checkpoint <dir>'],
   [/^recover$/, '--recover with --engine tlc --checkpoint <dir>'],
   [/^(?:tool|format)$/, '--json'],
+  [/^(?:simulate|generate)$/, '--simulate, without a value, and --walks <n> for the number of walks'],
   [/^aril$/, '--seed <n>'],
   [/^(?:cp|classpath|lib|dtlalibrary)$/, '--library <path>'],
 ];
@@ -47,6 +48,8 @@ export function optionRemedy(flag: string, command: Command): string | undefined
     ([names, usage]) => names.test(name) && options.some(({ long }) => long === usage.split(/[ ,]/)[0]),
   );
   if (synonym !== undefined) return `use ${synonym[1]}`;
+  if (command.name() === 'history' && /^(?:spec|cfg|model|module)$/.test(name))
+    return 'choose the type of object with --object <name>. To check a trace against a TLA+ module, use "synod validate"';
   const same = options.find(({ long = '' }) => normalize(long) === name);
   if (same !== undefined)
     return `use ${same.flags}${same.required || same.optional ? '' : ', without a value'}`;

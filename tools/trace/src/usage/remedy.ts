@@ -1,10 +1,23 @@
 // Finds the remedy for a wrong command line. It runs only after a command has failed, so it cannot reject a valid one.
+import { existsSync } from 'node:fs';
 import { InputError } from '@synod/tla';
 import { type Command, CommanderError } from 'commander';
 import { findCommandName, summaries } from '../command-table.js';
 import { shellQuote } from '../terminal/shell-quote.js';
 import { commandForFile, fileRemedy } from './file-remedy.js';
 import { optionRemedy } from './option-remedy.js';
+
+/** By the label of a formula on the command line, and the message for it. */
+const formulaRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
+  [
+    /^<--invariant> expected the end of the expression, got `(?:,|[A-Z]\w*)`$/,
+    'for several invariants, repeat --invariant',
+  ],
+  [
+    /^<[-\w]+> .*For a string, write/,
+    'put the whole formula in single quotes, so that the shell keeps its double quotes',
+  ],
+];
 
 /** By the message for an invalid value. */
 const valueRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
@@ -28,7 +41,8 @@ export async function withUsageRemedy(
     const problem = error.message.replace(/\s*\(Did you mean.*|\.$/, '');
     return new CommanderError(error.exitCode, error.code, `${problem}; ${remedy}`);
   }
-  if (!(error instanceof InputError) || error.place.line !== undefined) return error;
+  if (!(error instanceof InputError)) return error;
+  if (error.place.line !== undefined) return withFormulaRemedy(error);
   const remedy =
     (error.message.startsWith('unknown ') ? commandForFile(command) : undefined) ?? fileRemedy(command);
   if (remedy === undefined) return error;
@@ -37,10 +51,25 @@ export async function withUsageRemedy(
   return new InputError(error.code, `${problem}; ${remedy}`, error.place);
 }
 
+function withFormulaRemedy(error: InputError): InputError {
+  const { code, message, place } = error;
+  const remedy = formulaRemedies.find(([pattern]) => pattern.test(`${place.file} ${message}`))?.[1];
+  return remedy === undefined ? error : new InputError(code, `${message}; ${remedy}`, place);
+}
+
 /** For a command that has printed its errors itself, as `validate` does for each trace. */
 export function printFileRemedy(synod: Command, args: readonly string[]): void {
-  const remedy = fileRemedy(chosenCommand(synod, args));
+  const command = chosenCommand(synod, args);
+  const remedy = fileRemedy(command) ?? flagValueRemedy(command, args);
   if (remedy !== undefined) console.error(`synod: ${remedy}`);
+}
+
+/** A command that takes any number of files reads a word after a flag as one more file. */
+function flagValueRemedy(command: Command, args: readonly string[]): string | undefined {
+  const word = command.args.find((path) => /^[\w,]+$/.test(path) && !existsSync(path));
+  if (word === undefined || command.args.length < 2) return undefined;
+  const flag = command.options.find(({ long }) => long === args[args.indexOf(word) - 1]);
+  return flag?.isBoolean() ? `${flag.long} takes no value: remove ${word}` : undefined;
 }
 
 function chosenCommand(parent: Command, args: readonly string[]): Command {
@@ -115,5 +144,7 @@ function excessRemedy(command: Command, args: readonly string[]): string {
   if (command.name() === 'eval') return 'put the expression in quotes';
   if (earlier?.required === true)
     return `${earlier.long} takes one value: put it in quotes${earlier.description.includes('repeated') ? ', or repeat the option' : ''}`;
+  if (command.name() === 'explore' && /^[A-Z]\w*=./.test(extra))
+    return `write \`CONSTANT ${extra.replace('=', ' = ')}\` in the cfg file`;
   return `remove ${shellQuote(extra)}, or see "${fullName(command)} --help" for the option that takes it`;
 }
