@@ -92,7 +92,9 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
       return number === -0x80000000 ? overflow(`0 - ${number}`, span) : 0 - number;
     }),
     '\\div': arithmetic('\\div', (a, b, span) =>
-      b === 0 ? fail(span, `division by zero: ${a} \\div 0`) : Math.floor(a / b),
+      b === 0
+        ? fail(span, `division by zero: ${a} \\div 0; test the divisor first, with a guard or an IF`)
+        : Math.floor(a / b),
     ),
     '%': arithmetic('%', (a, b, span) =>
       b <= 0 ? fail(span, `the right operand of % must be positive, got ${b}`) : ((a % b) + b) % b,

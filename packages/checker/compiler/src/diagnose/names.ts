@@ -6,10 +6,20 @@ import { foreignKeywords, foreignMembers, foreignNames, forms } from './foreign.
 
 const letters = (text: string): string => text.toLowerCase().split('').toSorted().join('');
 
+/** Whether a word is a name without one of its inner letters, as `Mx` is for `Max`. */
+function lacksLetter(word: string, name: string): boolean {
+  return name
+    .split('')
+    .slice(1, -1)
+    .some((_, i) => name.slice(0, i + 1) + name.slice(i + 2) === word);
+}
+
 /** The name that a word is probably a misspelling of. Short names are all close to each other, so they must differ less. */
 export function similarName(word: string, names: Iterable<string>): string | undefined {
   const isCandidate = (name: string): boolean =>
     letters(name) === letters(word) ||
+    lacksLetter(word, name) ||
+    lacksLetter(name, word) ||
     (name.length + word.length > 7 && name[0]?.toLowerCase() === word[0]?.toLowerCase());
   return closestMatch(word, [...names].filter(isCandidate));
 }
@@ -49,15 +59,31 @@ export function undefinedNameRemedy(
   return `declare it under VARIABLES or CONSTANTS, define it, or bind it with \`\\E ${name} \\in S :\`. For a string, write "${name}"`;
 }
 
+const standardParameters: ReadonlyMap<string, string> = new Map([
+  ['Append', 'sequence, element'],
+  ['SelectSeq', 'sequence, LAMBDA x : P'],
+  ['Assert', 'condition, "message"'],
+  ['Print', 'message, result'],
+]);
+
 /** The end of the message for a call with the wrong number of arguments. */
-export function arityRemedy({ name, arguments: operands }: Application, arity: number): string {
+export function arityRemedy(
+  { name, arguments: operands }: Application,
+  arity: number,
+  parameters: readonly string[] = [],
+): string {
   if (/^\W/.test(name)) return operands.length === 0 ? ': an operand is missing' : '';
   if (arity === 0) return `: to index a sequence or a function, write \`${name}[…]\``;
   if (name === 'SubSeq') return `: ${foreignMembers.get('slice')}`;
-  if (standardOperators.has(name)) return operands.length === 0 ? `: call it as \`${name}(…)\`` : '';
-  return operands.length === 0
-    ? `: call it as \`${name}(…)\`. To try every argument, put \`\\E x \\in S :\` before the call`
-    : '';
+  if (operands.length > 0) {
+    const formals =
+      parameters.length === arity
+        ? parameters.join(', ')
+        : (standardParameters.get(name) ?? Array.from({ length: arity }, () => '…').join(', '));
+    return `: call it as \`${name}(${formals})\``;
+  }
+  if (standardOperators.has(name)) return `: call it as \`${name}(…)\``;
+  return `: call it as \`${name}(…)\`. To try every argument, put \`\\E x \\in S :\` before the call`;
 }
 
 /** What to do about a name in the cfg file that is not a definition. */

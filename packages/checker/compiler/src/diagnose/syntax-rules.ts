@@ -111,7 +111,7 @@ export const expressionRules: readonly Rule[] = [
   [/\(‸\) *=>|\(\w+‸,[\w, ]*\) *=>/, forms.definition],
   [/,\s*‸(?:[)\]}]|>>|VARIABLE|CONSTANT)/, 'remove the trailing comma'],
   [/(?:[=#,(]|\|->)(?<!==) *\[\]\s*(?:‸|\S+ *‸)|= *‸\[\]/, emptyCollection],
-  [/[<>]=? *[\w']+ *‸[<>]/, 'comparisons do not chain: write `a < b /\\ b < c`', /precedence/],
+  [/[<>]=? *[\w'.()[\] +*-]+‸[<>]/, 'comparisons do not chain: write `a < b /\\ b < c`', /precedence/],
   [/\{[^{}:]*\|(?!->)[^{}:]*‸/, filter],
   [/^\s*‸(?:\/\\|\\\/)/m, 'align the bullets of each list in one column, or add parentheses', /precedence/],
   [/UNCHANGED *[([]\w+‸,/, unchanged],
@@ -149,4 +149,15 @@ export const expressionRules: readonly Rule[] = [
     '`$1` is a reserved word',
     /expected a name|declaration.*`(?:STATE|ACTION|NEW|TAKE|PICK)/,
   ],
+  [
+    /(?:[-+*%=#]|(?<!>)>|<|\.\.|\\[a-z]+)\s*‸(?:[)\]},:]|\/\\|\\\/|====|(?:THEN|ELSE|IN)\b)/,
+    incomplete,
+    /expected an expression/,
+  ],
+  [
+    /‸/,
+    'close the bracket that is still open before it, or add a missing comma or operator',
+    /^expected `(?:[)\]}]|>>)`/,
+  ],
+  [/‸"/, 'close it with `"` on the same line, and write a backslash as `\\\\`', /^unterminated string/],
 ];

@@ -18,9 +18,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^integer .* set|^sequence Len set/, 'the size of a set is `Cardinality(S)`, from FiniteSets'],
   [/^integer .* sequence|^set Cardinality sequence/, 'the length of a sequence is `Len(s)`'],
   [/^integer .* boolean/, 'convert a Boolean with `IF b THEN 1 ELSE 0`'],
+  [/^integer .* function/, 'select one of its values, as in `f[key]` or `r.field`'],
   [
-    /^(?:integer|set) .* model value/,
-    'a bare word in the cfg file is a model value: write a number or a set there',
+    /^integer .* model value/,
+    'a bare word in the cfg file is a model value, which allows only `=` and `#`: write numbers there, or exclude it with a guard',
   ],
   [/^set \[a : S\]/, `\`[a : S]\` is a set of records. For one record, write \`[a |-> $]\``],
   [
@@ -34,6 +35,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [
     /^set \\(?:cup|cap) sequence/,
     'extend a sequence with `Append(s, x)`, or write a set in braces, as in `{x}`',
+  ],
+  [
+    /^set .* model value/,
+    'put one element in braces, as in `{x}`. If a constant should be a set, write `Name = {a, b}` in the cfg file',
   ],
   [/^set \\(?:cup|cap|subseteq)? /, 'the set of that one element is `{$}`'],
   [
@@ -76,6 +81,12 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [
     /^equal /,
     'TLA+ does not convert values, so use one type on both sides. For "no value", use a model value',
+  ],
+  [/^set /, 'write a set in braces, as in `{$}`, or compare with one value by `=`'],
+  [/^sequence /, 'write a sequence as `<<>>` or `<<$>>`, also where it gets its value'],
+  [
+    /^function /,
+    'use it without an index, or make it a function, as in `[k \\in Keys |-> $]`, and change that with EXCEPT',
   ],
 ];
 
@@ -128,12 +139,15 @@ export function fieldRemedy(record: Value, name: string): string {
     if (similar === name)
       return `: its key ${name} is not the string "${name}". For strings as keys, write them in quotes, also in the cfg file`;
     if (similar !== undefined) return `: did you mean ${similar}?`;
-    return `: add that field, or, if ${name} stands for a key, write \`f[${name}]\``;
+    return `: use one of its fields, add that field, or, if ${name} stands for a key, write \`f[${name}]\``;
   }
   const byType: Readonly<Record<string, string>> = {
     set: `this is a set; ${forms.record}`,
     sequence: `this is a sequence, so select an element first, as in \`s[1].${name}\` or \`s[Len(s)].${name}\``,
   };
-  const remedy = foreignMembers.get(name) ?? byType[type];
-  return remedy === undefined ? '' : `: ${remedy}`;
+  const remedy =
+    foreignMembers.get(name) ??
+    byType[type] ??
+    `only a record has fields. Remove \`.${name}\`, or make the value a record, as in \`[${name} |-> …]\``;
+  return `: ${remedy}`;
 }

@@ -304,8 +304,11 @@ function levelOfApplication(expression: Application, env: LevelEnvironment): Lev
   const denotation = bound ?? levelOfName(resolution?.entity, expression, env);
   const { arguments: actuals } = resolution?.call ?? expression;
   const arities = isOperator(denotation) ? denotation.arities : [];
-  if (actuals.length !== arities.length)
-    throw arityError(span, arities.length, actuals.length, arityRemedy(expression, arities.length));
+  if (actuals.length !== arities.length) {
+    const entity = resolution?.entity;
+    const formals = entity?.type === 'definition' ? namesOf(entity.definition.parameters) : [];
+    throw arityError(span, arities.length, actuals.length, arityRemedy(expression, arities.length, formals));
+  }
   // The name denotes a value, not an operator, so its level is already known.
   if (!isOperator(denotation)) return denotation;
   const operands = actuals.map((operand, index) => {

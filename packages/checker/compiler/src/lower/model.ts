@@ -214,15 +214,17 @@ function constantValues(
 export function definitionNamed(
   name: string,
   { names, module }: Scope,
-  { places }: Pick<Config, 'places'>,
+  { places, symmetry }: Pick<Config, 'places'> & Partial<Pick<Config, 'symmetry'>>,
 ): DefinitionSyntax {
   const entity = names.get(name);
   if (entity?.type !== 'definition') {
     const defined = [...names].flatMap(([other, { type }]) => (type === 'definition' ? [other] : []));
+    const example =
+      name === symmetry ? `, such as \`Symmetry == Permutations(${name})\`, with EXTENDS TLC` : '';
     const remedy =
       entity === undefined
         ? configNameRemedy(name, defined, module.name)
-        : 'name a formula that is defined with `==`';
+        : `name a formula that is defined with \`==\`${example}`;
     const hint = isUntranslated(module) ? `: its ${untranslatedHint}` : `: ${remedy}`;
     const message = `the cfg file refers to ${name}, which module ${module.name} does not define${hint}`;
     throw new InputError('cfg', message, places.get(name));

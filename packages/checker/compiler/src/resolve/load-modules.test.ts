@@ -19,7 +19,7 @@ describe('loadModules', () => {
   it('reports a missing module and where it is imported', async () => {
     await expect(load({ A: '---- MODULE A ----\nEXTENDS Naturals, B\n====' })).rejects.toMatchObject({
       code: 'tla-unknown-module',
-      message: `cannot find module B: it is not built in, and B.tla is not in the specification's directory or in "libraries"`,
+      message: `cannot find module B: it is not built in, and B.tla is not in the specification's directory or in "libraries". Add that file, or use a standard module: Naturals, Integers, Reals, FiniteSets, Sequences, TLC, Bags`,
       place: { file: 'A.tla', line: 2, column: 19 },
     });
     await expect(load({})).rejects.toMatchObject({

@@ -90,7 +90,10 @@ export async function loadModulesWith(
         throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
       const hint = `: it is not built in, and ${name}.tla is not in the specification's directory or in "libraries"`;
       const similar = /^Sets?$/.test(name) ? 'FiniteSets' : similarName(name, standardModules.keys());
-      const suggestion = similar === undefined ? '' : ` (did you mean ${similar}?)`;
+      const suggestion =
+        similar === undefined
+          ? `. Add that file, or use a standard module: ${[...standardModules.keys()].join(', ')}`
+          : ` (did you mean ${similar}?)`;
       const message = `cannot find module ${name}${place.line === undefined ? '' : hint + suggestion}`;
       throw new InputError('tla-unknown-module', message, place);
     }

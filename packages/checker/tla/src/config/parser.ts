@@ -127,7 +127,8 @@ export function parseConfig(text: string, file?: string): Config {
   const entries = [...draft.entries.values()];
   const initOrNext = names.get('init') ?? names.get('next');
   if (names.has('specification') && initOrNext !== undefined) {
-    const message = 'SPECIFICATION cannot be combined with INIT or NEXT.';
+    const message =
+      'SPECIFICATION cannot be combined with INIT or NEXT. Keep either SPECIFICATION, or INIT and NEXT.';
     throw new InputError('cfg', message, places.get(initOrNext));
   }
   return {
