@@ -22,6 +22,7 @@ const pay = (...params: unknown[]) => ({ action: 'Pay', params });
 
 it.each([
   [{ action: 'Add(pen)' }, 'arguments in "params"'],
+  [pay(1), '(till, method)'],
   [{ action: 'Init' }, 'values in "init"'],
   [{ action: 'Next' }, 'omit "action"'],
   [{ action: 'Size' }, 'not a step of Next'],
@@ -78,6 +79,8 @@ it.each([
   ['writes as "open"', [add({ bill: { phase: 'Phase.OPEN' } })]],
   ['such as ["pen"]', [add({ log: { '#set': ['pen'] } })]],
   ['but not "status"', [add({ bill: { status: 'open' } })]],
+  ['the whole sequence', [add({ log: { item: 'pen' } })]],
+  ['bill is an array', [add({ bill: ['open', 'none'] })]],
   ['reverse it', [add(), add({ log: ['ink', 'pen'] }, 'ink')]],
   ['add 1', [add(), pay(0, 'card')]],
   ['Pay(till, method)', [add(), pay('card', 1)]],

@@ -52,7 +52,11 @@ function stripColon(value: unknown): unknown {
 function invalidEvent(reason: string, input: unknown, line: number | undefined): HistoryError {
   const text = exactKey(input);
   const shown = text.length > 100 ? `${text.slice(0, 100)}…` : text;
-  return new HistoryError('syntax', `invalid history event (${reason}): ${shown}`, { line });
+  const isTrace = typeof input === 'object' && input !== null && 'trace' in input && 'spec' in input;
+  const remedy = isTrace
+    ? 'This is the header of a trace: check it with "synod validate"'
+    : 'Log a call as {"process":0,"type":"invoke","f":"write","value":1}, and its result likewise with "type":"ok"';
+  return new HistoryError('syntax', `invalid history event (${reason}): ${shown}. ${remedy}`, { line });
 }
 
 /**

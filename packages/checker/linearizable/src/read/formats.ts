@@ -36,7 +36,11 @@ export interface HistoryText {
 export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
   checkOptionNames(options, { independent: true } satisfies Record<keyof ReadOptions, true>, 'readHistory');
   const { format, events, otherLines = 0 } = parseAnyFormat(normalize(text));
-  if (events.length === 0) throw new HistoryError('syntax', 'the history has no events');
+  if (events.length === 0)
+    throw new HistoryError(
+      'syntax',
+      'the history has no events; write one per line, as in {"process":0,"type":"invoke","f":"read"}',
+    );
   const { events: keyed, isIndependent } = withKeys(events, options.independent);
   const ofClients = keyed.filter(({ process }) => process !== 'nemesis');
   assertResultsAreRead(ofClients);

@@ -89,6 +89,10 @@ function valueHint(logged: TlaValue, values: readonly TlaValue[], path: string):
     return `${path} is ${shown(logged)}, but has values such as ${shown(example)} in the specification. If only the encoding differs, log it in that form`;
   }
   const sample = values.slice(0, maxValues);
+  if (!isTuple(logged) && sample.every(isTuple) && entriesOf(example).length > 0 && hasFields(logged))
+    return `${path} is an object, but a sequence such as ${shown(example)} in the specification. If only the encoding differs, log the whole sequence as an array`;
+  if (isTuple(logged) && logged.length > 0 && sample.every(hasFields))
+    return `${path} is an array, but has values such as ${shown(example)} in the specification. If only the encoding differs, log it in that form`;
   const reversedKey = isTuple(logged) ? traceKey(logged.toReversed()) : undefined;
   if (sample.some((value) => traceKey(value) === reversedKey))
     return `${path} is in the opposite order in the specification. If the program only stores it that way, reverse it when logging. Otherwise this is a bug`;
@@ -112,6 +116,10 @@ function entryHint(logged: TlaValue, values: readonly TlaValue[], path: string):
     if (naming !== undefined || !hasFixedKeys || values.some(isTuple)) return naming;
     return `${path} has the keys ${printable(keys.map(textOf).join(', '))} in the specification, but not ${shown(argument)}. If only the encoding differs, log an object with those keys`;
   });
+}
+
+function hasFields(value: TlaValue): boolean {
+  return entriesOf(value).some(([key]) => shapeOf(integerKey(key) ?? key) === 'string');
 }
 
 function shapeOf(value: TlaValue): string {

@@ -107,7 +107,7 @@ describe('an invalid value is rejected with its path', () => {
       'state.x["a\\nb"][0].c\\u000ad: null is not a TLA+ value; omit it, write [] for an empty sequence, or use the specification\'s placeholder for "no value", such as "None".',
     ],
     ['{"#bigint":7}', 'state.x: #bigint must be a string of digits.'],
-    ['{"#bag":[]}', 'state.x: Unexpected tag #bag.'],
+    ['{"#bag":[]}', 'state.x: Unexpected tag #bag; use #set, #map, #tup or #bigint.'],
     ['{"#set":[{"#contains":[1]}]}', 'state.x[0]: Unexpected tag #contains.'],
     ['[{"#contains":[1]}]', 'state.x[0]: Unexpected tag #contains.'],
     ['{"#set":1}', 'state.x: #set must be an array.'],
@@ -134,7 +134,7 @@ describe('an invalid value is rejected with its path', () => {
     ['{"#map":[[{"#contains":[]},1]]}', 'state.x.#map[0][0]: Unexpected tag #contains.'],
     ['{"#map":[[1,2],[1,2]]}', 'state.x.#map[1][0]: duplicate key in #map.'],
     ['{"#map":[[{"#set":[1,2]},2],[{"#set":[2,1]},3]]}', 'state.x.#map[1][0]: duplicate key in #map.'],
-    ['{"#a\\nb":[]}', 'state.x: Unexpected tag #a\\u000ab.'],
+    ['{"#a\\nb":[]}', 'state.x: Unexpected tag #a\\u000ab; use #set, #map, #tup or #bigint.'],
     [
       '{"#unserializable":"Nat"}',
       'state.x: #unserializable marks a value that a model checker could not serialize; omit it.',

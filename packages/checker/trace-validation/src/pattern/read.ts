@@ -136,9 +136,13 @@ export function readCompleteValue(json: Json, field: string, place: Place): TlaV
     // The message may end in `(at $PATH)`, a path within the value. Remove that suffix, and append PATH to `field`.
     const [, message = error.message, path = ''] = /^(.*?)(?: \(at \$(.*)\))?$/s.exec(error.message) ?? [];
     const advice = errorAdvice.find(([start]) => message.startsWith(start));
-    const problem = advice?.[1] ?? abbreviate(message);
+    const problem = advice?.[1] ?? abbreviate(message) + tagAdvice(message);
     throw invalidValue(problem, `${field}${printable(path)}`, place, error);
   }
+}
+
+function tagAdvice(message: string): string {
+  return /^Unexpected tag #(?!contains$)/.test(message) ? '; use #set, #map, #tup or #bigint' : '';
 }
 
 /** More helpful error messages, keyed by the prefix of the message that they replace. */

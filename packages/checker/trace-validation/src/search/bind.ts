@@ -269,7 +269,9 @@ export class Binder {
     if (parameters.by === 'position') {
       const actualCount = parameters.values.length;
       if (count !== undefined && actualCount !== count) {
-        const message = `params: ${action} takes ${count} parameter${count === 1 ? '' : 's'}, got ${actualCount}. List all of them, or pass some by name.`;
+        const names = formals === undefined ? '' : ` (${formals.join(', ')})`;
+        const remedy = count === 0 ? 'Leave "params" out' : `List all of them${names}, or pass some by name`;
+        const message = `params: ${action} takes ${count} parameter${count === 1 ? '' : 's'}, got ${actualCount}. ${remedy}.`;
         throw new InputError('parameters', message, place);
       }
     } else if (formals !== undefined) {

@@ -50,7 +50,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'too many parameters',
     [total, '{"action":"Phase1b","params":["a1",0]}'],
-    ':2: params: Phase1b takes 1 parameter, got 2. List all of them, or pass some by name.',
+    ':2: params: Phase1b takes 1 parameter, got 2. List all of them (a), or pass some by name.',
   ],
   [
     'an unknown operator',
@@ -207,7 +207,7 @@ describe('input that cannot be validated at all', () => {
   const logs = join(root, 'examples/logs/ccf.ndjson');
 
   it.each<[string, () => readonly string[], string]>([
-    ['a missing file', () => ['gone.ndjson'], 'gone.ndjson: No such file.'],
+    ['a missing file', () => ['none/gone.ndjson'], 'none/gone.ndjson: No such file.'],
     [
       'a directory without traces',
       () => [join(root, 'packages/checker/spec/src')],
