@@ -16,7 +16,7 @@ export {
   hidesState,
 } from '@synod/options/internal';
 export { type ConfigSection, configText, sectionEntries, sectionKeyword } from './config/parser.js';
-export { excerptOf, maxSourceLineLength, withExcerpt, withSourceLine } from './error.js';
+export { excerptOf, maxSourceLineLength, sourceLineOf, withExcerpt, withSourceLine } from './error.js';
 export { checkOptions, rejectOptions } from './options.js';
 export { closestMatch, didYouMean } from './text/did-you-mean.js';
 export { detectEncoding } from './text/encoding.js';

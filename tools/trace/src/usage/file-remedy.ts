@@ -30,6 +30,14 @@ export function commandForFile(command: Command): string | undefined {
   return module && `${intro} "synod explore ${shellQuote(module)}${options}"`;
 }
 
+/** For a --model that names the user's module instead of a bundled model. */
+export function ownModelRemedy(command: Command): string | undefined {
+  const { spec, model } = command.opts<{ spec?: string; model?: string }>();
+  if (spec !== undefined || command.options.every(({ long }) => long !== '--spec')) return undefined;
+  if (model === undefined || !existsSync(`${model}.tla`)) return undefined;
+  return `give the module as --spec ${shellQuote(`${model}.tla`)}`;
+}
+
 export function fileRemedy(command: Command): string | undefined {
   const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
   const { args } = command;
@@ -74,10 +82,18 @@ function pathRemedy(path: string | undefined, extension: string): string | undef
     const completed = withExtension(path, extension);
     return completed && `did you mean ${completed}?`;
   }
-  const similar = existsSync(path)
-    ? undefined
-    : closestMatch(basename(path), filesIn(dirname(path), extension));
-  return similar && `did you mean ${join(dirname(path), similar)}?`;
+  return existsSync(path) || path.includes('*') ? undefined : missingFileRemedy(path, extension);
+}
+
+function missingFileRemedy(path: string, extension: string): string | undefined {
+  const [dir, name] = [dirname(path), basename(path)];
+  const elsewhere = ['.', ...filesIn('.', ''), '..'].map((other) => join(other, name)).find(existsSync);
+  const siblings = filesIn(dir, extension);
+  const similar = closestMatch(name, siblings);
+  const meant = similar === undefined ? elsewhere : join(dir, similar);
+  if (meant !== undefined) return `did you mean ${meant}?`;
+  const examples = siblings.slice(0, 3).map((sibling) => join(dir, sibling));
+  return examples.length === 0 ? undefined : `name an existing file, such as ${examples.join(' or ')}`;
 }
 
 /** Undefined unless that file exists. */

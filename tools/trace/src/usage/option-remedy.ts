@@ -28,6 +28,8 @@ const exploreRemedies: readonly (readonly [names: RegExp, remedy: string])[] = [
     /^(?:cleanup|difftrace|gzip|terse|nowarning|debug|fp|fpbits|fpmem|maxsetsize|lncheck|modelcheck|nogeneratespecte|note)$/,
     'remove it: only TLC ("synod tlc") uses it',
   ],
+  [/^(?:v|verbose|stats|statistics)$/, 'for more detail, use --coverage or --json'],
+  [/^(?:fair|fairness)$/, 'add `WF_vars(Next)` to the SPECIFICATION formula in the module'],
   [/^xmx/, 'set the heap with NODE_OPTIONS=--max-old-space-size=MEGABYTES'],
   [/^(?:property|properties|temporal|liveness)$/, 'write `PROPERTY Name` in the cfg file'],
   [/^(?:const|constants?|cinit)$/, 'write `CONSTANT Name = value` in the cfg file'],

@@ -1,10 +1,11 @@
 // Finds the remedy for a wrong command line. It runs only after a command has failed, so it cannot reject a valid one.
 import { existsSync } from 'node:fs';
-import { InputError } from '@synod/tla';
+import { dirname } from 'node:path';
+import { describeFileError, InputError } from '@synod/tla';
 import { type Command, CommanderError } from 'commander';
 import { findCommandName, summaries } from '../command-table.js';
 import { shellQuote } from '../terminal/shell-quote.js';
-import { commandForFile, fileRemedy } from './file-remedy.js';
+import { commandForFile, fileRemedy, ownModelRemedy } from './file-remedy.js';
 import { optionRemedy } from './option-remedy.js';
 
 /** By the label of a formula on the command line, and the message for it. */
@@ -18,6 +19,9 @@ const formulaRemedies: readonly (readonly [message: RegExp, remedy: string])[] =
     'put the whole formula in single quotes, so that the shell keeps its double quotes',
   ],
 ];
+
+const undefinedInEval =
+  'to use the names of a module, add --spec FILE.tla. For a string, write double quotes, and put the whole formula in single quotes';
 
 /** By the message for an invalid value. */
 const valueRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
@@ -41,18 +45,46 @@ export async function withUsageRemedy(
     const problem = error.message.replace(/\s*\(Did you mean.*|\.$/, '');
     return new CommanderError(error.exitCode, error.code, `${problem}; ${remedy}`);
   }
-  if (!(error instanceof InputError)) return error;
-  if (error.place.line !== undefined) return withFormulaRemedy(error);
+  if (!(error instanceof InputError)) return withPathRemedy(error, args);
+  if (error.place.line !== undefined) return withFormulaRemedy(error, command);
   const remedy =
-    (error.message.startsWith('unknown ') ? commandForFile(command) : undefined) ?? fileRemedy(command);
+    writeRemedy(error) ??
+    (error.message.startsWith('unknown ')
+      ? (commandForFile(command) ?? ownModelRemedy(command))
+      : undefined) ??
+    fileRemedy(command);
   if (remedy === undefined) return error;
   // The advice about bundled models does not apply to a user's file.
   const problem = error.message.replace(/^(unknown (?:liveness )?model .*?);.*|\.$/, '$1');
   return new InputError(error.code, `${problem}; ${remedy}`, error.place);
 }
 
-function withFormulaRemedy(error: InputError): InputError {
+/** For a path on the command line that the file system rejected. */
+function withPathRemedy(error: unknown, args: readonly string[]): unknown {
+  if (!(error instanceof Error)) return error;
+  const { path }: NodeJS.ErrnoException = error;
+  const remedy = path !== undefined && args.includes(path) ? directoryRemedy(error, path) : undefined;
+  if (remedy === undefined) return error;
+  return new InputError('options', `${describeFileError(error)}; ${remedy}`, { file: path });
+}
+
+function writeRemedy({ message, cause, place: { file } }: InputError): string | undefined {
+  if (!/^cannot write/i.test(message) || file === undefined) return undefined;
+  return cause instanceof Error ? directoryRemedy(cause, file) : undefined;
+}
+
+function directoryRemedy({ code }: NodeJS.ErrnoException, path: string): string | undefined {
+  if (code === 'EISDIR') return 'add a file name to the path';
+  if (code !== 'ENOENT' || existsSync(dirname(path))) return undefined;
+  return `create the directory ${dirname(path)}, or name a file in an existing one`;
+}
+
+function withFormulaRemedy(error: InputError, command: Command): InputError {
   const { code, message, place } = error;
+  if (command.name() === 'eval' && command.getOptionValue('spec') === undefined) {
+    const problem = /^(.* is not defined): (?:declare|define) /.exec(message)?.[1];
+    if (problem !== undefined) return new InputError(code, `${problem}: ${undefinedInEval}`, place);
+  }
   const remedy = formulaRemedies.find(([pattern]) => pattern.test(`${place.file} ${message}`))?.[1];
   return remedy === undefined ? error : new InputError(code, `${message}; ${remedy}`, place);
 }

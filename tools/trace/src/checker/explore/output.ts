@@ -14,7 +14,11 @@ export async function outputOf(report: Report): Promise<FinalOutput> {
   const reason = error === undefined ? (countMismatch(report) ?? outcomeLine(report)) : formatError(error);
   const stderr =
     error !== undefined || exitCode === 2 ? withExcerpt(`synod: ${reason}`, error?.place ?? {}) : '';
-  return { stdout: await mainText(report), stderr, exitCode };
+  const notes =
+    error === undefined
+      ? []
+      : (await import('./constant-notes.js')).constantNotes(error, report.source.config);
+  return { stdout: await mainText(report), stderr: [stderr, ...notes].join('\n'), exitCode };
 }
 
 async function mainText(report: Report): Promise<string> {
