@@ -131,8 +131,6 @@ export interface StepPredicate {
 /** A PROPERTY, split into the predicates that must hold initially, in every state, and over every step. */
 export interface EngineProperty {
   readonly name: string;
-  /** See `Property.isSampled`. */
-  readonly isSampled?: boolean | undefined;
   readonly initial: (states: Int32Array, at: number) => boolean;
   readonly always: ((states: Int32Array, at: number) => boolean) | undefined;
   readonly step: ((from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean) | undefined;

@@ -51,7 +51,8 @@ export {
   specificationOptionKinds,
   timeoutKind,
 } from './specification-options.js';
-export { unusedActions } from './vacuity/left-out.js';
+export { isFalseInSome } from './vacuity/evaluate.js';
+export { claimedInvariants, unusedActions } from './vacuity/left-out.js';
 export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
 export { notSwitchedOff } from './vacuity/switched-off.js';

@@ -20,8 +20,8 @@ export function trueByForm({ model }: Job): readonly Doubt[] {
 export function constantConditions(unwitnessed: readonly Probe[], scope: string): readonly Doubt[] {
   return [...new Set(unwitnessed.map(({ check }) => check.name))].flatMap((name): readonly Doubt[] => {
     const own = unwitnessed.filter(({ check }) => check.name === name);
-    if (own.some(hasOwnWaiver)) return [];
-    const probe = own.find(({ isDecisive }) => isDecisive === true) ?? (own[0] as Probe);
+    const probe = own.find(({ isDecisive }) => isDecisive === true) ?? own[0];
+    if (probe === undefined || own.some(hasOwnWaiver)) return [];
     const { check, subject, isDecisive } = probe;
     const reason = explanation(probe, scope);
     if (isDecisive === true)

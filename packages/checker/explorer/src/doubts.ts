@@ -26,7 +26,7 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
     ...(isExhaustive ? [...missingWitnesses(job, results), ...unsoundReductions(job)] : []),
     ...deadActions(job, search),
-    ...actionsOutsideNext(job),
+    ...((search.left ?? 0) === 0 ? actionsOutsideNext(job) : []),
     ...falseTheorems(job, search),
     ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
     ...(results.doubts ?? []),
@@ -69,7 +69,7 @@ function missingWitnesses(job: Job, { search, liveness }: PhaseResults): readonl
   for (const probe of job.probes) {
     const { name, role, check, parent } = probe;
     const isTemporal = probe.temporal.length > 0;
-    if (role === 'guard' || role === 'theorem' || hasWitness(name) || isConstantMapping(probe, job)) continue;
+    if (role === 'guard' || hasWitness(name) || isConstantMapping(probe, job)) continue;
     if (isTemporal && (!held.includes(check.name) || fair?.unsatisfiable !== undefined)) continue;
     if ((isTemporal ? fair : search.witnessed) === undefined) {
       if (hasOwnWaiver(probe) || probe.isDecisive === true) unknown.add(check.name);

@@ -1,10 +1,17 @@
+import type { Formula } from '@synod/compiler';
 import {
   type CompiledModel,
   type Modules,
   rejectUnavailableStatistics,
   withTimeLimit,
 } from '@synod/compiler/explore';
-import { compileLowered, lower, type Probe, vacuityProbes } from '@synod/compiler/internal';
+import {
+  claimedInvariants,
+  compileLowered,
+  lower,
+  type Probe,
+  vacuityProbes,
+} from '@synod/compiler/internal';
 import { type Config, InputError } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
 import type { Check, Violation } from './result.js';
@@ -37,6 +44,8 @@ export interface Job extends Request {
   readonly config: Config;
   readonly model: CompiledModel;
   readonly probes: readonly Probe[];
+  /** The invariants that theorems claim, but that the cfg file omits. */
+  readonly claims: readonly Formula[];
 }
 
 /** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
@@ -97,6 +106,23 @@ export function compile(request: Request): Job | undefined {
   return withTimeLimit({ deadline: request.deadline })(() => compileJob(request))?.value;
 }
 
+/** The specification whose theorems this search samples. A theorem need not hold if the cfg file replaces a definition. */
+function specificationOfTheorems({
+  source: { config, modules },
+  options,
+  violated = [],
+}: Request): string | undefined {
+  if (options.until !== undefined || options.check?.invariants === false || violated.length > 0)
+    return undefined;
+  const declared = [...modules.values()].flatMap(({ units }) =>
+    units.flatMap((unit) => (unit.type === 'constants' ? unit.names : [])),
+  );
+  const isOriginal = config.substitutions.every(({ constant }) =>
+    declared.some(({ name }) => name === constant),
+  );
+  return isOriginal ? config.specification : undefined;
+}
+
 function compileJob(request: Request): Job {
   const { source, options, host } = request;
   const { modules, root } = source;
@@ -104,11 +130,7 @@ function compileJob(request: Request): Job {
   const config = { ...remainingConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
   const lowered = lower(modules, root, config);
-  const checksInvariants =
-    options.until === undefined &&
-    options.check?.invariants !== false &&
-    (request.violated ?? []).length === 0;
-  const probes = vacuityProbes(lowered, checksInvariants ? config.specification : undefined);
+  const probes = vacuityProbes(lowered);
   const model = compileLowered(probes.length === 0 ? lowered : { ...lowered, probes }, {
     modules,
     root,
@@ -126,5 +148,7 @@ function compileJob(request: Request): Job {
   // The compiler turns the deadlock check off for a module without variables.
   const { checkDeadlock } = model.engine;
   const compiled = { ...request, source: { ...source, config: { ...source.config, checkDeadlock } } };
-  return { ...compiled, config: remainingConfig(compiled), model, probes };
+  const specification = specificationOfTheorems(request);
+  const claims = specification === undefined ? [] : claimedInvariants(lowered, specification);
+  return { ...compiled, config: remainingConfig(compiled), model, probes, claims };
 }

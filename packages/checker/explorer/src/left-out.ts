@@ -1,5 +1,5 @@
 // Lists the parts of a specification that its model leaves out.
-import { describeFormula, notSwitchedOff, unusedActions } from '@synod/compiler/internal';
+import { describeFormula, isFalseInSome, notSwitchedOff, unusedActions } from '@synod/compiler/internal';
 import { neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
 import { type Job, searchRestrictions } from './job.js';
@@ -35,13 +35,17 @@ export function actionsOutsideNext({ model, source: { config } }: Job): readonly
   }));
 }
 
-export function falseTheorems({ probes }: Job, { witnessed }: Search): readonly Doubt[] {
-  return probes
-    .filter(({ role, name }) => role === 'theorem' && witnessed?.has(name) === true)
-    .map(({ check: { kind, name }, subject }) => ({
-      kind,
-      name,
+/** The cfg file may omit an invariant because it is too slow. */
+const maxTheoremMs = 1000;
+
+export function falseTheorems({ claims, model, config }: Job, { sample }: Search): readonly Doubt[] {
+  const deadline = performance.now() + maxTheoremMs;
+  return claims
+    .filter((claim) => sample !== undefined && isFalseInSome(claim, sample, model.lowered, deadline))
+    .map((claim) => ({
+      kind: 'theorem',
+      name: `${config.specification} => []${claim.span.text}`,
       waiver: 'false-theorem',
-      reason: `${describeFormula(subject)} is false in a reachable state, but the cfg file omits it; list it under INVARIANT to see a counterexample`,
+      reason: `${describeFormula(claim)} is false in a reachable state, but the cfg file omits it; list it under INVARIANT to see a counterexample`,
     }));
 }

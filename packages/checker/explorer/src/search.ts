@@ -27,6 +27,7 @@ export interface Search extends EngineExploration {
 type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInterrupt'>;
 
 const maxWorkers = 64;
+const theoremSampleSize = 300;
 
 /** A search that is stopped before it has generated a state. */
 export const notStarted: Search = {
@@ -69,6 +70,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     depthFirst,
     steps: recordsGraph,
     keepStates: recordSources(job).length > 0,
+    sampleSize: job.claims.length > 0 ? theoremSampleSize : 0,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {

@@ -19,7 +19,7 @@ Natural == x \\in Nat
 Broken == x < 3 \\/ <<1>>[x] = 1
 Slow == [][x' < 3]_x
 Ends == <>(x = 5)
-Starts == <>(x = 0)
+Starts == [](x = 1 => [](x > 0))
 ====`;
 
 const check = (cfg: string, options: CheckModelOptions = {}) =>

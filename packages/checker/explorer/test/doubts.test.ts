@@ -13,7 +13,7 @@ Spec == c = 0 /\ [][c' = c + 1]_c
 
 function model(definition: string, cfg: string): string {
   const text = raw`---- MODULE M ----
-EXTENDS Naturals, TLC, Apalache, Randomization
+EXTENDS Naturals, Sequences, TLC, Apalache, Randomization
 CONSTANTS N, a, b, c
 VARIABLES x, y
 Node == {a, b, c}
@@ -64,6 +64,18 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['PROPERTY P', '«[]<>¦<>[]»(x < N) => []<><<Right>>_x'],
   ],
   'cannot-fail': [
+    ['INVARIANT P', raw`LET s == IF x > N THEN "over" ELSE "ok" IN s # "«ovre¦over»"`],
+    [
+      'INVARIANT P',
+      raw`LET s == IF x > N THEN "over" ELSE "ok" Bad == "«ovre¦over»" IN <<s, x>> # <<Bad, 1>>`,
+    ],
+    ['INVARIANT P', raw`(IF x > N THEN "a" ELSE "b") \o "c" # "«ad¦ac»"`],
+    ['INVARIANT P', '«TRUE¦N > 0»'],
+    ['INVARIANT P', 'x = 3 => «TRUE¦y >= 0»'],
+    ['PROPERTY P', '<>(x = «0¦1»)'],
+    ['PROPERTY P', raw`\A i \in {0«¦, 1»} : <>(x >= i)`],
+  ],
+  'constant-condition': [
     ['INVARIANT P', raw`~(x = «41¦17» /\ x = 18)`],
     ['INVARIANT P', raw`x # «41¦17» \/ x > 3`],
     ['INVARIANT P', raw`~\E i \in {«41¦17», 42} : x = i /\ x = 18`],
@@ -74,14 +86,13 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['INVARIANT P', raw`\A n \in «40¦41»..N : ~(x = 41 /\ y = 0)`],
     ['INVARIANT P', raw`\A i \in «41¦40»..x : i > 3`],
     ['INVARIANT P', raw`\A i \in 41..x : «i > 3¦FALSE»`],
-    ['INVARIANT P', '«TRUE¦N > 0»'],
-    ['INVARIANT P', 'x = 3 => «TRUE¦y >= 0»'],
-    ['PROPERTY P', '<>(x = «0¦1»)'],
-    ['PROPERTY P', raw`\A i \in {0«¦, 1»} : <>(x >= i)`],
     ['PROPERTY P', "[][y' >= y]_(x > «40¦39»)"],
     ['PROPERTY P', raw`[][~(x' = x + «2¦1» /\ y' = y + 1)]_<<x, y>>`],
-  ],
-  'constant-condition': [
+    ['INVARIANT P', raw`\A i, j \in 1..2 : ~(i # «i¦j» /\ x = i /\ x = j)`],
+    [
+      'INVARIANT P',
+      raw`x > 1 \/ y > 0 \/ ~\E i, j, k, l, m, n \in 0..x : i + j + k + l + m + n = «999¦6» /\ i = 0`,
+    ],
     ['INVARIANT P', raw`~(x = 17 /\ x = «41¦18»)`],
     ['INVARIANT P', raw`y >= 0 /\ ~(x = «41¦17» /\ x = 18)`],
     ['INVARIANT P', raw`x = 3 \/ x = «41¦4» => x > 2`],

@@ -4,7 +4,7 @@ import { writeModel } from './write-model.js';
 
 const { raw } = String;
 
-async function warningsOf(definitions: string, cfg = '') {
+async function warningsOf(definitions: string, cfg = '', theorem = 'TRUE') {
   const M = raw`---- MODULE M ----
 EXTENDS Naturals
 CONSTANT K
@@ -14,6 +14,7 @@ Work == (Go("idle", "busy") \/ Go("busy", "idle")) /\ n' = n
 ${definitions}
 Off == FALSE
 Spec == pc = "idle" /\ n = 0 /\ [][Work \/ Extra]_<<pc, n>>
+THEOREM ${theorem}
 ====`;
   const { verdict, warnings } = await checkModel(
     writeModel('M', { M }, `SPECIFICATION Spec CONSTANT ${cfg || 'K = 1'}`),
@@ -30,6 +31,7 @@ it.each([
     'K = 3',
   ],
   [raw`Extra == \E i \in K : n = 7 /\ n' = i /\ pc' = pc`, 'K = {1}', 'K = {}'],
+  [raw`Zero == 0  Extra == n + 1 < K /\ n' = 1 /\ pc' = pc`, 'K = 1', 'K <- Zero'],
   [raw`Extra == n + 1 < K /\ n' = 1 /\ pc' = pc`, 'K = 1', 'K = 0'],
   [raw`Extra == n = 7 /\ n' = 1 /\ pc' = pc`, 'K = 1', 'K = 1 Extra <- Off'],
   [
@@ -42,6 +44,16 @@ it.each([
     expect.stringMatching(/action Extra: it is never enabled .*line 7/),
   ]);
   expect(await warningsOf(definitions, off)).toEqual([]);
+});
+
+it.each([
+  raw`Idle == 0  Extra == n = Idle /\ n > 3 /\ n' = 1 /\ pc' = pc`,
+  raw`Extra == n = K /\ n > 3 /\ n' = 1 /\ pc' = pc`,
+  raw`Extra == \E p \in 1..2 : p # p /\ n' = 1 /\ pc' = pc`,
+])('does not take a constant for a switch in %s', async (definitions) => {
+  expect(await warningsOf(definitions, 'K = 0')).toEqual([
+    expect.stringContaining('Extra: it is never enabled'),
+  ]);
 });
 
 it('accepts a stuttering action that is never enabled', async () => {
@@ -67,4 +79,14 @@ it.each([
   expect(await warningsOf(`Extra == Work\n${definitions}`)).toEqual(
     Array.from({ length: count }, () => expect.stringMatching(/action Reset: .*does not use it .*line 8/)),
   );
+});
+
+it.each([
+  ['pc = "idle"', 'K = 1', 1],
+  ['n = 0', 'K = 1', 0],
+  ['pc[1] = 0', 'K = 1', 0],
+  [raw`\A a, b, c \in 0..9999 : a + b + c >= n`, 'K = 1', 0],
+  ['pc = "idle"', 'K = 1 Extra <- Off', 0],
+])('samples the theorem about %s with %s', async (claim, cfg, count) => {
+  expect(await warningsOf('Extra == Work', cfg, `Spec => [](${claim})`)).toHaveLength(count);
 });

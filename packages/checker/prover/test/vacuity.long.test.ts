@@ -73,6 +73,7 @@ it('tells an impossible action from one that is unreachable or switched off', as
     [raw`\E f \in Faulty : Go(f, "error", "away")`],
     [raw`(IF at[c] = "away" THEN 0 ELSE 1) < MaxCrashes /\ Queue(c)`],
     ['UNCHANGED at'],
+    [raw`(IF at[c] = "away" THEN 0 ELSE 1) > 1 /\ Queue(c)`, 'never-enabled'],
   ] as const;
   const lines = cases.map(([text]) => text);
   const constants = raw`CONSTANTS Lossy, Faulty, MaxCrashes ASSUME Lossy = FALSE /\ Faulty \subseteq Clerk /\ Faulty = {} /\ MaxCrashes = 0`;

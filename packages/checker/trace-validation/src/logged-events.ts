@@ -3,10 +3,9 @@ import {
   type LoggedActions,
   type NativeEvent,
   nativeEvents,
-  type Pattern,
   type StateSpace,
 } from '@synod/state-space/internal';
-import { mapping, set, type TlaValue } from '@synod/tla';
+import { loggedValue } from './pattern/logged-value.js';
 import type { Trace, TraceEvent } from './trace.js';
 
 export function loggedActions({ events }: Pick<Trace, 'events'>): LoggedActions {
@@ -24,12 +23,4 @@ export function loggedEvents(events: readonly TraceEvent[], space: StateSpace): 
     const values = [...(parameters?.values.values() ?? [])].map(loggedValue);
     return nativeEvents([{ action, parameters: values }], () => names);
   });
-}
-
-/** The parts of a value that a pattern gives. */
-export function loggedValue(pattern: Pattern): TlaValue {
-  if (pattern.type === 'whole') return pattern.value;
-  if (pattern.type === 'contains') return set(pattern.elements.map(loggedValue));
-  if (pattern.type === 'resembles') return pattern.json as TlaValue;
-  return mapping(pattern.entries.map((entry) => [entry.argument, loggedValue(entry.pattern)]));
 }

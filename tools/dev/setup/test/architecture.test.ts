@@ -195,7 +195,8 @@ describe.each<[string, Record<string, string>]>([
     'tools/trace',
     {
       terminal: '',
-      checker: 'terminal',
+      usage: 'terminal command-table.ts program.ts',
+      checker: 'terminal supervise.ts',
       paxos: 'terminal checker',
       cluster: 'terminal checker',
       selfcheck: 'terminal checker',

@@ -10,6 +10,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'differential/differential.long',
     'differential/labels.long',
     'differential/liveness.long',
+    'differential/read-sets.long',
     'docs/example-pages.long',
     'docs/pages.long',
     'engines-agree.long',

@@ -244,12 +244,11 @@ function checksCode(w: CodeWriter, formula: Formula): string {
 }
 
 function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): string {
-  const { name, initial, always, steps, span, isSampled } = property;
+  const { name, initial, always, steps, span } = property;
   const all = (items: readonly Formula[]): Formula => ({ op: 'and', items, span });
   const boxed = steps.map((step): Formula => ({ op: 'or', items: [step.action, step.unchanged], span }));
   return objectCode({
     name: JSON.stringify(name),
-    ...(isSampled === true && { isSampled }),
     initial: w.predicate(all(initial)),
     always: always.length === 0 ? undefined : w.predicate(all(always)),
     step: steps.length === 0 ? undefined : w.predicate(all(boxed)),

@@ -81,6 +81,4 @@ export interface Property extends Pick<Named, 'name' | 'span'> {
     readonly within: string | undefined;
   }[];
   readonly temporal: readonly Formula[];
-  /** For a probe: whether it is expected to hold, and so is evaluated only in a sample of the states. */
-  readonly isSampled?: boolean;
 }

@@ -40,6 +40,7 @@ export abstract class StateSearch implements StateSink {
   readonly #checkOptions: CheckOptions | undefined;
   readonly #cacheBudget: CacheBudget;
   readonly #keepsStates: boolean;
+  readonly #sampleSize: number;
   readonly #isHeapFull = heapMonitor();
   #isExpanding = false;
 
@@ -48,6 +49,7 @@ export abstract class StateSearch implements StateSink {
     tlcRuntime.search = this;
     this.tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     this.#keepsStates = options.keepStates === true || model.hasEffects === true;
+    this.#sampleSize = options.sampleSize ?? 0;
     const keys = stateKeys(this.engine);
     this.seen = new SeenSet(keys.layout);
     this.witnesses =
@@ -140,6 +142,7 @@ export abstract class StateSearch implements StateSink {
       bytes: this.bytesFor(distinct),
       ...(engine.actionPaths && { actionSteps: Array.from(this.#expander.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
+      ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.#sample() }),
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
@@ -174,6 +177,12 @@ export abstract class StateSearch implements StateSink {
     const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
     if (violation !== undefined) return { reason: violation, row, generated: 0 };
     return tlcRuntime.exitRequested ? 'complete' : undefined;
+  }
+
+  #sample(): readonly PathState[] {
+    const { rows } = this.seen;
+    const length = Math.min(rows, this.#sampleSize);
+    return Array.from({ length }, (_, i) => this.#stateAt(rows - 1 - Math.floor((i * rows) / length)));
   }
 
   #witnessSearch(engine: Engine): WitnessSearch {

@@ -18,7 +18,6 @@ export class WitnessSearch {
   #open: readonly EngineProperty[] | undefined;
   readonly #rows: Iterator<number, undefined>;
   readonly #isInitial: (row: number) => boolean;
-  #examined = 0;
 
   constructor(engine: Engine, seen: Rows, isInitial: (row: number) => boolean) {
     this.#isInitial = isInitial;
@@ -52,8 +51,6 @@ export class WitnessSearch {
     const engine = this.#engine;
     engine.catchUp?.();
     for (let i = 0; i < batchStates; i++) {
-      if (this.#examined++ === 2 * sampleStates)
-        this.#open = this.#probes.filter(({ isSampled }) => isSampled !== true);
       const { value: row } = this.#rows.next();
       if (row === undefined || this.#probes.length === 0) return this.#witnessed;
       const states = this.#seen.segment(row);
@@ -72,7 +69,7 @@ export class WitnessSearch {
   }
 
   #test(
-    { name, isSampled }: EngineProperty,
+    { name }: EngineProperty,
     holds: StepPredicate['holds'],
     ...states: Parameters<StepPredicate['holds']>
   ): void {
@@ -81,7 +78,6 @@ export class WitnessSearch {
     } catch (error) {
       // The check passed, so it does not depend on this value, and the premise cannot be called false here.
       if (!(error instanceof EvaluationError)) throw error;
-      if (isSampled === true) return;
     }
     this.#witnessed.add(name);
     this.#open = this.#probes.filter((probe) => probe.name !== name);

@@ -57,14 +57,33 @@ export function asFormula({ formula, needed }: Literal): Formula {
   return needed ? formula : builtin('~', [formula], formula.span);
 }
 
-/** Whether a formula may be far too slow without the conditions that precede it. */
-export function isExpensive(formula: Formula, { facts }: Lowering): boolean {
-  const isExponential = (part: Formula): boolean => part.op === 'functionSet' || isBuiltin(part, 'SUBSET');
-  return contains(formula, (part) =>
-    part.op === 'call'
-      ? !isLibrary(part.definition) && facts.isRecursive(part.definition)
-      : boundsOf(part).some(({ set }) => contains(set, isExponential)),
+/** As in `p # p`, which is a typo although it does not depend on the state. */
+export function comparesWithItself(formula: Formula): boolean {
+  const [left, right] = subformulas(formula);
+  return (
+    isBuiltin(formula, '=', '#') &&
+    left?.op === 'local' &&
+    right?.op === 'local' &&
+    left.local === right.local
   );
+}
+
+const isExponential = (set: Formula): boolean => set.op === 'functionSet' || isBuiltin(set, 'SUBSET');
+
+const loopDepths = new WeakMap<Formula, number>();
+
+/** The number of nested loops in the evaluation of a formula. Recursion and loops over subsets count as infinite. */
+function loopDepth(formula: Formula): number {
+  const compute = (): number => {
+    const bounds = boundsOf(formula);
+    if (bounds.some(({ set }) => contains(set, isExponential))) return Infinity;
+    const parts = [...subformulas(formula), ...(formula.op === 'call' ? [formula.definition.body] : [])];
+    return (
+      bounds.flatMap(({ locals }) => locals).length +
+      parts.reduce((max, part) => Math.max(max, loopDepth(part)), 0)
+    );
+  };
+  return getOrCompute(loopDepths, formula, compute, Infinity);
 }
 
 function boundsOf(formula: Formula): readonly FormulaBound[] {
@@ -169,7 +188,7 @@ class ConditionFinder {
   }
 
   #isRigid(formula: Formula, { rigid }: Position): boolean {
-    return this.#lowering.facts.isConstant(formula, rigid);
+    return this.#lowering.facts.isConstant(formula, rigid) && !comparesWithItself(formula);
   }
 
   #add(role: Condition['role'], literal: Literal, position: Position): Condition {
@@ -190,11 +209,16 @@ class ConditionFinder {
     const tests = literals.filter(({ formula }) => !this.#reportsFailure(formula));
     const guards = tests.filter(({ formula }) => this.#isRigid(formula, position));
     const cases = tests.filter((literal) => !guards.includes(literal));
-    const inner = { ...guards.reduce(assuming, position), isRequired: false };
+    const inner: Position = { ...guards.reduce(assuming, position), isRequired: false };
     for (const [index, { formula, needed }] of cases.entries()) {
-      if (index > 0 && isExpensive(formula, this.#lowering)) continue;
-      const use = index < cases.length - 1 ? 'case' : index === 0 ? position.use : 'either';
-      this.visit(formula, needed, { ...inner, use });
+      // A loop may be far too long without the conditions that precede it.
+      const isLong = loopDepth(formula) > 0 || contains(formula, isExponential);
+      const kept = isLong ? cases.slice(0, index) : [];
+      const asLast = index === 0 ? position.use : isLong ? 'claim' : 'either';
+      this.visit(formula, needed, {
+        ...kept.reduce(assuming, inner),
+        use: index < cases.length - 1 ? 'case' : asLast,
+      });
     }
   }
 
@@ -249,9 +273,20 @@ class ConditionFinder {
 
   #quantifier(formula: Formula<'forall' | 'exists'>, needed: boolean, position: Position): void {
     const { op, bounds, body } = formula;
-    // A violation needs every element then, and to try them all may take far longer than the check does.
     if ((op === 'forall') === needed) {
       if (!this.#isRigid(formula, position)) this.#add('comparison', { formula, needed }, position);
+      // A violation needs every element, and to try them all may take far longer than the check does. A claim is probed
+      // only if it is misspelt.
+      if (isBuiltin(body, '=', '#'))
+        this.#add(
+          'comparison',
+          { formula: body, needed },
+          {
+            ...inside(position, (part) => ({ ...formula, op: 'exists', body: part })),
+            use: 'claim',
+            isWhole: false,
+          },
+        );
       return;
     }
     const rigid = new Set(position.rigid);
@@ -287,8 +322,10 @@ class ConditionFinder {
 
   /** Treats each `{x \in S : P}` among the operands of a comparison as `\E x \in S : P`. */
   #filtersIn(term: Formula, position: Position): void {
-    if (term.op === 'filter' && !isExpensive(term, this.#lowering))
+    if (term.op === 'filter' && loopDepth(term) < Infinity)
       this.visit({ op: 'exists', bounds: [term.bound], body: term.body, span: term.span }, true, position);
+    else if (term.op === 'if')
+      this.visit(term.condition, true, { ...position, isWhole: false, use: 'claim' });
     else if (term.op === 'builtin') {
       const operands = subformulas(term).filter((operand) => !this.#isRigid(operand, position));
       const isWhole = position.isWhole && operands.length === 1;
@@ -296,7 +333,10 @@ class ConditionFinder {
       const type = isBuiltin(term, '\\in', '\\notin', '\\subseteq') ? term.arguments[1] : undefined;
       for (const operand of operands)
         if (operand !== type) this.#filtersIn(operand, { ...position, isWhole });
-    } else if ((term.op === 'call' || term.op === 'let') && contains(term, ({ op }) => op === 'filter'))
+    } else if (
+      (term.op === 'call' || term.op === 'let') &&
+      contains(term, ({ op }) => op === 'filter' || op === 'if')
+    )
       this.#expand(term, position, (body, inner) => this.#filtersIn(body, inner));
   }
 }

@@ -1,6 +1,5 @@
 // Finds what a module defines or claims, but its model does not use.
 import { InputError } from '@synod/tla';
-import { createWriter } from '../codegen/formula.js';
 import { definitionsIn, reachable } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
@@ -89,7 +88,7 @@ const operandsOf = (expression: Expression | undefined, name: string): readonly 
 
 /** The P of each `THEOREM Spec => []P` about the model's specification, unless an invariant of the cfg file uses it. */
 export function claimedInvariants(
-  { lowering, invariants, variables, texts }: Lowered,
+  { lowering, invariants }: Lowered,
   specification: string,
 ): readonly Formula[] {
   const checked = reachable(invariants.flatMap(({ body }) => [...definitionsIn(body)]));
@@ -104,12 +103,7 @@ export function claimedInvariants(
     )
     .flatMap((claim) => (claim.op === 'and' ? claim.items : [claim]))
     .filter((claim) => claim.op !== 'call' || !checked.has(claim.definition))
-    .filter((claim) => !facts.isTemporal(claim) && facts.reads(claim).next.size === 0)
-    .flatMap((claim) =>
-      ifSupported(() => {
-        // Some constructs are rejected only when their code is generated.
-        createWriter({ lowering, variables, texts, sets: new Set() }).predicate(claim);
-        return [claim];
-      }),
+    .filter(
+      (claim) => !facts.isTemporal(claim) && facts.reads(claim).next.size === 0 && !facts.hasEffects(claim),
     );
 }

@@ -1,6 +1,6 @@
 // Vacuity detection by mutation: a check passes vacuously if it still holds with a part of it replaced by FALSE. Such a
 // mutant is a *probe*, and a violation of a probe is a *witness* that the part matters.
-import { getOrCompute } from '../cache.js';
+import { getOrCompute, lazily } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { evidentTruth } from '../ir/evident-truth.js';
 import { builtin, constant, type Formula, newLocal } from '../ir/formula.js';
@@ -8,15 +8,15 @@ import type { Lowered, Property } from '../ir/model.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
 import type { Lowering } from '../lower/environment.js';
 import { splitProperty, withUsedDefinitions } from '../lower/specification.js';
-import { asFormula, type Condition, conditionsOf, isBuiltin, isExpensive } from './conditions.js';
-import { claimedInvariants } from './left-out.js';
+import { asFormula, type Condition, conditionsOf, isBuiltin } from './conditions.js';
+import { changedBy } from './switched-off.js';
 import { misspellings } from './unknown-strings.js';
 
-/** A property that the model should violate, unless it is a `theorem`. */
+/** A property that the model should violate. */
 export interface Probe extends Property {
-  readonly check: { readonly kind: 'invariant' | 'property' | 'theorem'; readonly name: string };
-  readonly role: Condition['role'] | 'abstract step' | 'subscript' | 'theorem';
-  /** The condition, the abstract next-state relation, the subscript or the theorem's invariant. */
+  readonly check: { readonly kind: 'invariant' | 'property'; readonly name: string };
+  readonly role: Condition['role'] | 'abstract step' | 'subscript';
+  /** The condition, the abstract next-state relation or the subscript. */
   readonly subject: Formula;
   /** The value that a witness gives the condition. */
   readonly needed?: boolean;
@@ -37,17 +37,34 @@ interface Part {
   readonly isRefinement?: boolean;
 }
 
+/** The signs that a condition can occur in no model of the specification, and not merely in no correct one. */
+interface Signs {
+  readonly misspellingIn: ReturnType<typeof misspellings>;
+  /** Whether a formula reads variables, but none that any action changes. */
+  readonly isFrozen: (formula: Formula) => boolean;
+}
+
 /** Each one is compiled. */
 const maxConditionsPerPart = 100;
 
 /** The probes of a model. Those that share a name need only one witness between them. */
-export function vacuityProbes(lowered: Lowered, specification: string | undefined): readonly Probe[] {
+export function vacuityProbes(lowered: Lowered): readonly Probe[] {
   const { properties, lowering } = lowered;
-  const misspellingIn = misspellings(lowered);
+  const parts = partsOfChecks(lowered);
+  const changed = lazily(() => new Set(lowered.next && changedBy(lowered.next)));
+  const signs: Signs = {
+    misspellingIn: misspellings(
+      lowered,
+      parts.map(({ root }) => root),
+    ),
+    isFrozen(formula) {
+      const { now, next } = lowering.facts.reads(formula);
+      return now.size > 0 && [...now, ...next].every((variable) => !changed().has(variable));
+    },
+  };
   return [
-    ...properties.flatMap((property) => stepProbes(property, lowering)),
-    ...partsOfChecks(lowered).flatMap((part) => conditionProbes(part, lowering, misspellingIn)),
-    ...(specification === undefined ? [] : theoremProbes(lowered, specification)),
+    ...properties.flatMap((property) => stepProbes(property, lowering, signs)),
+    ...parts.flatMap((part) => conditionProbes(part, lowering, signs)),
     // A second evaluation would repeat a side effect.
   ].filter((probe) => conjunctsOf(probe).every((part) => !lowering.facts.hasEffects(part)));
 }
@@ -115,7 +132,7 @@ function refines({ initial }: Property, step: Step): boolean {
 }
 
 /** `[][FALSE]_v` for each `[][A]_v`, unless A itself may say that v never changes. */
-function stepProbes(property: Property, lowering: Lowering): readonly Probe[] {
+function stepProbes(property: Property, lowering: Lowering, { isFrozen }: Signs): readonly Probe[] {
   const { name, steps } = property;
   return steps.flatMap((step, index): readonly Probe[] => {
     const [action, body] = sidesOf(step);
@@ -131,7 +148,7 @@ function stepProbes(property: Property, lowering: Lowering): readonly Probe[] {
         : [...constrained].some((variable) => subscript.has(variable))
     )
       return [];
-    const isDecisive = constrained.size > 0 && conjunctsOf(property).length === 1;
+    const isDecisive = constrained.size > 0 && isFrozen(body) && conjunctsOf(property).length === 1;
     return [{ ...probe, role: 'subscript', subject: body, isDecisive }];
   });
 }
@@ -149,25 +166,6 @@ function forbidsSteps(action: Formula): boolean {
   return (
     action.op === 'unchanged' || evidentTruth(action) === false || /^(\w+)'\s*=\s*\1$/.test(action.span.text)
   );
-}
-
-function theoremProbes(lowered: Lowered, specification: string): readonly Probe[] {
-  return claimedInvariants(lowered, specification).flatMap((subject, index): readonly Probe[] => {
-    if (isExpensive(subject, lowered.lowering)) return [];
-    const check = { kind: 'theorem', name: `${specification} => []${subject.span.text}` } as const;
-    const parts = partsOf(subject, false, lowered.lowering);
-    return [
-      {
-        ...parts,
-        name: `theorem ${index}`,
-        check,
-        role: 'theorem',
-        subject,
-        parent: undefined,
-        isSampled: true,
-      },
-    ];
-  });
 }
 
 /** The formula that says that a condition never occurs. */
@@ -194,7 +192,7 @@ function isExpected(condition: Condition): boolean {
 function conditionProbes(
   { check, root, isWhole, isRefinement = false }: Part,
   lowering: Lowering,
-  misspellingIn: ReturnType<typeof misspellings>,
+  { misspellingIn, isFrozen }: Signs,
 ): readonly Probe[] {
   const { facts } = lowering;
   const isTemporal = facts.isTemporal(root);
@@ -231,11 +229,12 @@ function conditionProbes(
         const reached = probeOf(condition, position.wrap(constant(false, root.span)));
         return { ...onStates(reached, lowering), role: 'guard', name: `${probe.name} reached` };
       });
-      const isPremise =
-        role === 'comparison'
-          ? isMisspelt(condition) || (position.use === 'case' && isEvent(condition))
-          : role === 'range' || probe.isInitial === true;
-      return [{ ...probe, parent: context.name, isDecisive: isWhole && position.isWhole && isPremise }];
+      // Any other condition may be false only because the model is correct.
+      const isImpossible =
+        role === 'goal'
+          ? probe.isInitial === true
+          : isMisspelt(condition) || (role === 'range' && isFrozen(condition.formula));
+      return [{ ...probe, parent: context.name, isDecisive: isWhole && position.isWhole && isImpossible }];
     });
   return [
     ...Array.from(new Set([...premises, ...guards]), (item) => probeOf(item)),

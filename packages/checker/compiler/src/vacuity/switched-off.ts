@@ -6,11 +6,12 @@ import { builtin, constant, type Formula, isLibrary } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { actionPath, enclosingLabels, type Plan } from '../ir/plan.js';
 import { inlineCall } from '../ir/substitute.js';
-import { type Name, subplans } from '../ir/traverse.js';
+import { type Name, subformulas, subplans } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
 import { withUsedDefinitions } from '../lower/specification.js';
 import type { Span } from '../parse/syntax.js';
 import { InternTable } from '../values/intern-table.js';
+import { comparesWithItself, isBuiltin } from './conditions.js';
 import { evaluate } from './evaluate.js';
 import { misspellings } from './unknown-strings.js';
 
@@ -43,9 +44,19 @@ export function notSwitchedOff(
     const off = own.filter(isOff);
     return { path, off, on: own.filter((route) => !off.includes(route)) };
   });
+  const dead = new Set(actions.flatMap(({ on, off }) => [...on, ...off]));
+  const changed = new Set(
+    assignedIn(
+      routes.filter((route) => !dead.has(route)),
+      isChange,
+    ),
+  );
   // A budget that starts at `MaxCrashes = 0` is a switch too.
   const idle = new Set([
-    ...assignedIn(routesOf(init), ({ value }) => contains(value, (part) => isZero(part, lowered))),
+    ...assignedIn(
+      routesOf(init),
+      ({ variable, value }) => !changed.has(variable) && contains(value, (part) => isZero(part, lowered)),
+    ),
     ...assignedIn(
       actions.flatMap(({ off }) => off),
       isChange,
@@ -85,6 +96,14 @@ function labelOf(route: Route): Parameters<typeof actionPath>[0] {
 const isChange = ({ variable, value }: Plan<'assign'>): boolean =>
   value.op !== 'variable' || value.index !== variable;
 
+/** The variables that some step of a plan may change. */
+export function changedBy(plan: Plan): readonly number[] {
+  return [
+    ...(plan.step === 'assign' && isChange(plan) ? [plan.variable] : []),
+    ...subplans(plan).flatMap(changedBy),
+  ];
+}
+
 function assignedIn(routes: readonly Route[], counts: (step: Plan<'assign'>) => boolean): readonly number[] {
   return routes.flat().flatMap((step) => (step.step === 'assign' && counts(step) ? [step.variable] : []));
 }
@@ -121,7 +140,6 @@ function constantPart(guard: Formula, rigid: ReadonlySet<Name>, lowered: Lowered
   const { facts } = lowering;
   const within = (part: Formula, names: readonly Name[] = []): Formula =>
     constantPart(part, new Set([...rigid, ...names]), lowered, depth);
-  if (facts.isConstant(guard, rigid)) return guard;
   if (guard.op === 'and' || guard.op === 'or')
     return { ...guard, items: guard.items.map((item) => within(item)) };
   if (guard.op === 'let') return withUsedDefinitions(guard, within(guard.body, guard.definitions));
@@ -133,22 +151,21 @@ function constantPart(guard: Formula, rigid: ReadonlySet<Name>, lowered: Lowered
     );
     return bounds.length === 0 ? body : { ...guard, bounds, body };
   }
+  if (facts.isConstant(guard, rigid) && !comparesWithItself(guard)) return guard;
   if (guard.op === 'call' && !isLibrary(guard.definition) && depth < maxInlineDepth) {
     const body = inlineCall(guard.definition, guard.arguments, { ...lowering, count: () => undefined });
     return constantPart(body, rigid, lowered, depth + 1);
   }
   // As in `crashes < MaxCrashes`.
-  const isExhausted = guard.op === 'builtin' && guard.arguments.some((side) => isZero(side, lowered));
-  return constant(!isExhausted, guard.span);
+  const [left, right] = subformulas(guard);
+  const limit = isBuiltin(guard, '<', '<=', '\\in') ? right : isBuiltin(guard, '>', '>=') ? left : undefined;
+  return constant(limit === undefined || !isZero(limit, lowered), guard.span);
 }
 
 /** Whether a formula is a constant that the cfg file sets to 0, FALSE or `{}`. */
 function isZero(formula: Formula, { constants }: Lowered): boolean {
-  if (formula.op === 'call' && formula.arguments.length === 0 && formula.definition.body.op === 'constant')
-    return ['0', 'FALSE'].includes(key(formula.definition.body.value));
-  return (
-    formula.op === 'constant' &&
-    constants.has(formula.span.text) &&
-    ['0', 'FALSE', '{}'].includes(key(formula.value))
-  );
+  const isReplaced = formula.op === 'call' && formula.definition.action !== formula.span.text;
+  const value = isReplaced ? formula.definition.body : formula;
+  if (value.op !== 'constant' || !(isReplaced || constants.has(formula.span.text))) return false;
+  return ['0', 'FALSE', '{}'].includes(key(value.value));
 }

@@ -5,49 +5,75 @@ import type { Formula } from '../ir/formula.js';
 import type { Lowered } from '../ir/model.js';
 import { subformulas } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
+import { isBuiltin } from './conditions.js';
 
-/** The strings that a comparison expects, as in `x = "a"` and `x \in {"a", "b"}`. */
-function expectedStrings(formula: Formula): readonly string[] {
-  if (formula.op !== 'builtin' || !['=', '#', '\\in', '\\notin'].includes(formula.name)) return [];
-  return formula.arguments
-    .flatMap((side) => (side.op === 'set' ? subformulas(side) : [side]))
-    .flatMap((side) => (side.op === 'constant' && typeof side.value === 'string' ? [side.value] : []));
+/** The strings in a value that is written out, as in `"a"` and `<<"a", 1>>`. */
+function stringsIn(value: Formula): readonly string[] {
+  if (value.op === 'constant') return typeof value.value === 'string' ? [value.value] : [];
+  if (value.op === 'call')
+    return value.definition.body.op === 'constant' ? stringsIn(value.definition.body) : [];
+  if (value.op === 'function') return stringsIn(value.body);
+  return value.op === 'tuple' || value.op === 'record' ? subformulas(value).flatMap(stringsIn) : [];
 }
 
-function computesStrings(formula: Formula): boolean {
-  if (formula.op !== 'builtin') return false;
-  return ['\\o', 'SubSeq', 'Tail'].includes(formula.name)
-    ? formula.arguments.some((operand) => operand.op === 'constant' && typeof operand.value === 'string')
-    : /^ToString|Json|Deserialize|^IO|^CSV/.test(formula.name);
+/** For `x = "a"` and `x \in {"a", "b"}`: the strings of each value that would match, and the other side. */
+function expectation(
+  formula: Formula,
+): { readonly values: (readonly string[])[]; readonly actual: Formula } | undefined {
+  if (!isBuiltin(formula, '=', '#', '\\in', '\\notin')) return undefined;
+  const sides = subformulas(formula);
+  const literals = sides.map((side) => (side.op === 'set' ? side.elements : [side]).map(stringsIn));
+  const [isLeft, isRight] = literals.map((values) => values.flat().length > 0);
+  if (isLeft === isRight) return undefined;
+  const index = isLeft === true ? 0 : 1;
+  return { values: literals[index] ?? [], actual: sides[1 - index] as Formula };
 }
 
-/** The strings that a state can hold, or null if the model may compute others. */
-function knownStrings({ init, next }: Lowered): ReadonlySet<string> | null {
+interface Vocabulary {
+  readonly known: readonly string[];
+  readonly mayOccur: (text: string) => boolean;
+}
+
+/** The strings that a state can hold, or that a check derives from it. */
+function vocabularyOf({ init, next }: Lowered, checks: readonly Formula[]): Vocabulary {
   // An assignment is a step of the plan, so each comparison that is left is only a test.
-  const formulas = reachableFormulas([init, next ?? []].flat(), (formula) =>
-    expectedStrings(formula).length > 0 && formula.op === 'builtin' && formula.name === '=' ? [] : undefined,
-  );
-  if (formulas.some(computesStrings)) return null;
-  return new Set(
-    formulas.flatMap((formula) => {
-      if ('fields' in formula) return formula.fields.map(({ name }) => name);
-      if (formula.op !== 'constant') return [];
-      if (typeof formula.value === 'string') return [formula.value];
-      return Array.from(key(formula.value).matchAll(/"([^"]*)"/g), ([, text = '']) => text);
-    }),
-  );
+  const formulas = reachableFormulas([init, next ?? [], checks].flat(), (formula) => {
+    const actual = formula.op === 'let' ? formula.body : expectation(formula)?.actual;
+    return actual && [actual];
+  });
+  const known = formulas.flatMap((formula) => {
+    if ('fields' in formula) return formula.fields.map(({ name }) => name);
+    if (formula.op !== 'constant') return [];
+    if (typeof formula.value === 'string') return [formula.value];
+    return Array.from(key(formula.value).matchAll(/"([^"]*)"/g), ([, text = '']) => text);
+  });
+  const uses = (names: RegExp): boolean =>
+    formulas.some((part) => part.op === 'builtin' && names.test(part.name));
+  const [invents, joins, cuts] = [
+    /^ToString|^STRING|Json|Deserialize|^IO|^CSV/,
+    /^\\o$/,
+    /^SubSeq$|^Tail$/,
+  ].map(uses);
+  const mayYield = (source: string, text: string): boolean =>
+    source === text ||
+    (joins === true && source !== '' && text.endsWith(source)) ||
+    (cuts === true && source.includes(text));
+  return { known, mayOccur: (text) => invents === true || known.some((source) => mayYield(source, text)) };
 }
 
-/** Returns a function that explains why a comparison is probably misspelt: no step produces the string that it expects. */
-export function misspellings(lowered: Lowered): (comparison: Formula) => string | undefined {
-  const strings = lazily(() => ({ known: knownStrings(lowered) }));
+/** Returns a function that explains why a comparison is probably misspelt: nothing produces the string that it expects. */
+export function misspellings(
+  lowered: Lowered,
+  checks: readonly Formula[] = [],
+): (comparison: Formula) => string | undefined {
+  const vocabulary = lazily(() => vocabularyOf(lowered, checks));
   return (comparison) => {
-    const expected = expectedStrings(comparison);
-    const [first] = expected;
-    if (first === undefined) return undefined;
-    const { known } = strings();
-    if (known === null || expected.some((text) => known.has(text))) return undefined;
-    const similar = similarName(first, known);
+    const unknown = expectation(comparison)?.values.map((texts) =>
+      texts.find((text) => !vocabulary().mayOccur(text)),
+    );
+    const [first] = unknown ?? [];
+    if (first === undefined || unknown?.includes(undefined) === true) return undefined;
+    const similar = similarName(first, new Set(vocabulary().known));
     return `the model never assigns "${first}"${similar === undefined ? '' : ` (did you mean "${similar}"?)`}`;
   };
 }

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
 import type { Formula } from '@synod/compiler';
 import type { System } from '../proof/claim.js';
+import { isBuiltin } from '../proof/conjuncts.js';
 import { oneLine } from '../select.js';
 import { describeUnsupported, type SafetyClaim, type Session } from '../session.js';
 import { scriptOf } from '../smt/script.js';
@@ -105,11 +106,15 @@ async function listImpossible(
     const isInside = (waiver: Waiver): boolean =>
       uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
     const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, uses);
-    const waiver = cause === 'types' && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
-    if (cause === undefined || isInside(waiver)) continue;
-    listed.set(formula, waiver);
+    if (cause === undefined) continue;
     const { bounds, condition } = uses[0] as Probe;
     const culprit = await culpritIn(inquiry, [...inquiry[cause], bounds], condition);
+    // That a number stays within its range is a result, so `x > Max` is no typo.
+    const isBound = ['<', '>', '<=', '>='].some((name) => isBuiltin(culprit.formula, name));
+    const waiver =
+      cause === 'types' && !isBound && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
+    if (isInside(waiver)) continue;
+    listed.set(formula, waiver);
     const state = culprit.kind === 'bound' ? 'empty' : String(!culprit.value);
     const fact = `${culprit.formula === formula ? 'it' : quote(culprit.formula)} is always ${state}`;
     const reason =

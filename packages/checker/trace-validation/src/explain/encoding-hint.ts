@@ -2,7 +2,7 @@
 import { integerKey, matches, type Pattern, traceKey } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { isTuple, nameOf, TlaSet, type TlaValue, toJson } from '@synod/tla';
-import { loggedValue } from '../logged-events.js';
+import { loggedValue } from '../pattern/logged-value.js';
 import { printable } from '../read/field-errors.js';
 import type { EventKind } from '../search/bind.js';
 import { initialStatesOf } from '../stream/checkpoint.js';
