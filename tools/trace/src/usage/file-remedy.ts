@@ -34,6 +34,8 @@ export function commandForFile(command: Command): string | undefined {
 export function ownModelRemedy(command: Command): string | undefined {
   const { spec, model } = command.opts<{ spec?: string; model?: string }>();
   if (spec !== undefined || command.options.every(({ long }) => long !== '--spec')) return undefined;
+  if (model !== undefined && isCfg(model))
+    return `give the module as --spec FILE.tla, and the cfg file as --cfg ${shellQuote(model)}`;
   if (model === undefined || !existsSync(`${model}.tla`)) return undefined;
   return `give the module as --spec ${shellQuote(`${model}.tla`)}`;
 }

@@ -98,10 +98,17 @@ export function printFileRemedy(synod: Command, args: readonly string[]): void {
 
 /** A command that takes any number of files reads a word after a flag as one more file. */
 function flagValueRemedy(command: Command, args: readonly string[]): string | undefined {
+  const output = command.args.find((path) => args[args.indexOf(path) - 1] === '--json');
+  if (output?.endsWith('.json') && output !== command.args[0] && !existsSync(output))
+    return redirectRemedy(output);
   const word = command.args.find((path) => /^[\w,]+$/.test(path) && !existsSync(path));
   if (word === undefined || command.args.length < 2) return undefined;
   const flag = command.options.find(({ long }) => long === args[args.indexOf(word) - 1]);
   return flag?.isBoolean() ? `${flag.long} takes no value: remove ${word}` : undefined;
+}
+
+function redirectRemedy(file: string): string {
+  return `--json takes no value: to write a file, use > ${shellQuote(file)}`;
 }
 
 function chosenCommand(parent: Command, args: readonly string[]): Command {
@@ -166,7 +173,7 @@ function excessRemedy(command: Command, args: readonly string[]): string {
     command.options.find(({ long }) => long === args[position - distance]),
   );
   if (option?.required === false && !/\.(?:tla|cfg)$/.test(extra)) {
-    if (option.long === '--json') return `--json takes no value: to write a file, use > ${shellQuote(extra)}`;
+    if (option.long === '--json') return redirectRemedy(extra);
     if (option.long === '--simulate') return '--simulate takes no value: use --walks <n>';
     return `${option.long} takes no value: remove ${shellQuote(extra)}`;
   }

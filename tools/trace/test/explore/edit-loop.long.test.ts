@@ -47,6 +47,12 @@ it.each([
   ['validate run.ndjson --spec Cart.tla --invariants Safe', 'remove Safe'],
   ['validate run.ndjson --spec Cart.tla --model Cart.cfg', '--cfg Cart.cfg'],
   ['history run.ndjson --spec Cart.tla', 'synod validate'],
+  [
+    'validate ../../../../../traces/executions/paxos.ndjson --model Cart.cfg',
+    'and the cfg file as --cfg Cart.cfg',
+  ],
+  ['validate run.ndjson --spec Cart.tla --json out.json', '> out.json'],
+  ['explore Cart.tla --cfg Swapped.cfg', 'write INIT Init and NEXT Next'],
   ['eval Item', 'add --spec'],
   ['explore specs/Cart.tla', 'did you mean Cart.tla'],
   ['explore Cart.tla --cfg production.cfg', 'such as Cart.cfg'],

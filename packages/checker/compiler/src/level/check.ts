@@ -160,6 +160,10 @@ function checkConfig(
   config: Config,
   operator: LevelEnvironment['operator'],
 ): void {
+  const isStateLevel = (name: string | undefined): boolean => {
+    const entity = name === undefined ? undefined : names.get(name);
+    return entity?.type === 'definition' && operator(entity).body().level === 1;
+  };
   const check = (
     kind: string,
     named: readonly (string | undefined)[],
@@ -178,7 +182,9 @@ function checkConfig(
         `${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`,
         place,
         info,
-        sectionRemedies[`${kind} ${info.level}`],
+        kind === 'INIT' && info.level === 2 && isStateLevel(config.next)
+          ? `: INIT and NEXT seem to be swapped; write INIT ${config.next} and NEXT ${name}`
+          : sectionRemedies[`${kind} ${info.level}`],
       );
     }
   };

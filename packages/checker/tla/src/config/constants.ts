@@ -143,8 +143,9 @@ function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
   if (cursor.skip('}')) return set(elements);
   do elements.push(readValue(cursor, name, depth + 1));
   while (cursor.skip(','));
-  if (!cursor.skip('}')) throw unexpectedToken(cursor.peek(), '"," or "}"');
-  return set(elements);
+  if (cursor.skip('}')) return set(elements);
+  const where = cursor.peek().place.line === place.line ? '' : ` to close the "{" on line ${place.line}`;
+  throw unexpectedToken(cursor.peek(), `"," or "}"${where}`);
 }
 
 function invalidValue(token: ConfigToken, name: string): InputError {

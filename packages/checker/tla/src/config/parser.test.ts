@@ -201,7 +201,13 @@ describe('parseConfig', () => {
   test.each([
     ['SPEC Spec', '1:1: Expected a cfg keyword, got SPEC. Write SPECIFICATION.'],
     ['CONSTANT X = 1\r  Y 2', '2:5: Expected "=" or "<-" after Y, got 2. Give it a value, as in Y = 3.'],
-    ['CONSTANT X = {1\nSPECIFICATION Spec', '2:1: Expected "," or "}", got SPECIFICATION.'],
+    [
+      'CONSTANT X = {1\nSPECIFICATION Spec',
+      '2:1: Expected "," or "}" to close the "{" on line 1, got SPECIFICATION.',
+    ],
+    ['CONSTANT X =\nINIT Init\nNEXT Next', '1:12: Expected a value after "=". Give it one, as in X = 3.'],
+    ['CONSTANT X =\nSPECIFICATION Spec', '1:12: Expected a value after "=". Give it one, as in X = 3.'],
+    ['CONSTANT X =\nY = 2', '1:12: Expected a value after "=". Give it one, as in X = 3.'],
     ['CONSTANT X = {1,}', `1:17: Unexpected }: ${noValue}`],
     ['CONSTANT X = -3', `1:14: Unexpected -: ${noValue}`],
     ['CONSTANT X = <<1>>', `1:14: Unexpected <<: ${noValue}`],

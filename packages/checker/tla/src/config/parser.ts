@@ -1,7 +1,7 @@
 import { InputError, type Place } from '../error.js';
 import type { TlaValue } from '../values/value.js';
 import { type ConstantsDraft, readConstant, type Substitution } from './constants.js';
-import { withRemedy } from './remedies.js';
+import { missingValueError, withRemedy } from './remedies.js';
 import { ConfigCursor, type ConfigToken, unexpectedToken } from './tokenizer.js';
 
 /** A parsed TLC cfg file. Names are not resolved, because that requires the module. */
@@ -121,7 +121,9 @@ export function parseConfig(text: string, file?: string): Config {
   try {
     while (cursor.peek().type !== 'end') readSection(cursor, draft);
   } catch (error) {
-    throw error instanceof InputError ? withRemedy(error, [...sections.keys()]) : error;
+    if (!(error instanceof InputError)) throw error;
+    const words = [...sections.keys()];
+    throw missingValueError(cursor, words) ?? withRemedy(error, words);
   }
   const { lists, names, warnings, places } = draft;
   const entries = [...draft.entries.values()];

@@ -1,5 +1,6 @@
 import { InputError, sourceLineOf } from '../error.js';
 import { closestMatch } from '../text/did-you-mean.js';
+import type { ConfigCursor } from './tokenizer.js';
 
 /** Patterns for the line of an error, in which `‸` marks its column. A remedy may quote the groups of its pattern. */
 const remedies: readonly (readonly [RegExp, string])[] = [
@@ -56,4 +57,18 @@ export function withRemedy(error: InputError, keywords: readonly string[]): Inpu
   // The general advice on values would distract from a specific remedy.
   const problem = message.replace(/: a cfg file allows only .*/, '.');
   return new InputError(code, `${problem} ${remedy}${/[\w}]$/.test(remedy) ? '.' : ''}`, place);
+}
+
+/** As in TLC, `Max =` takes the next word as its value, even a keyword. Parsing fails up to two tokens after that word. */
+export function missingValueError(cursor: ConfigCursor, keywords: readonly string[]): InputError | undefined {
+  const end = cursor.tokens.indexOf(cursor.peek());
+  for (let index = Math.max(0, end - 4); index < end - 2; index++) {
+    const [name, separator, value, after] = cursor.tokens.slice(index, index + 4);
+    if (name === undefined || separator?.text !== '=' || value?.type !== 'word') continue;
+    const startsEntry = keywords.includes(value.text) || after?.text === '=' || after?.text === '<-';
+    if (!startsEntry || value.place.line === separator.place.line) continue;
+    const message = `Expected a value after "=". Give it one, as in ${name.text} = 3.`;
+    return new InputError('syntax', message, separator.place);
+  }
+  return undefined;
 }

@@ -120,7 +120,11 @@ describe('a file that is not a trace is rejected', () => {
 describe('a line that is not an event is rejected', () => {
   const emptyEventMessage = 'log:3: the event is empty: it needs a non-empty "action", "state" or "derived".';
   it.each<[string, string]>([
-    ['{"action":"A"', 'log:3: this line is not JSON, or it is truncated; expected one JSON object per line.'],
+    [
+      '{"action":"A"',
+      'log:3: this line is not JSON: an object is not closed; add the missing "}", unless the line was truncated.',
+    ],
+    ['{"action":"A" "meta":1}', 'log:3: this line is not JSON: add the missing comma before column 15.'],
     [
       '// a note',
       'log:3: this line is not JSON: comments are not allowed; remove the one that starts with //.',

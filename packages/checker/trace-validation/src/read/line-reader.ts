@@ -5,6 +5,7 @@ import { checkOrder } from '../order.js';
 import { createPatternReader, type PatternReader } from '../pattern/read.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
+import { missingPunctuation } from './missing-punctuation.js';
 import { readEvent, readHeader } from './parse-line.js';
 import { repeatedKeyError } from './repeated-key-error.js';
 import type { JsonPath } from './repeated-keys.js';
@@ -115,8 +116,9 @@ export class TraceLineReader {
    * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
    * was stopped.
    */
-  #skipLine({ place, isTruncated, cause }: NonJsonLine): void {
+  #skipLine({ place, text, isTruncated, cause: knownCause }: NonJsonLine): void {
     if (!isTruncated || this.header === undefined) {
+      const cause = knownCause ?? missingPunctuation(text);
       const reason = cause ?? 'or it is truncated; expected one JSON object per line';
       throw new InputError(
         'json',

@@ -20,7 +20,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'a malformed JSON line',
     [total, step, '{"action":"Phase1b","params":{"a":"a1"}', step],
-    ':3: this line is not JSON, or it is truncated; expected one JSON object per line.',
+    ':3: this line is not JSON: an object is not closed; add the missing "}", unless the line was truncated.',
   ],
   [
     'an unknown action',
