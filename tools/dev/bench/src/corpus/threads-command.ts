@@ -1,6 +1,5 @@
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { parseCount } from '../cluster/command.js';
 import { run } from '../measure/process.js';
 import { currentMachine, machineText } from '../output/machine.js';
 import { groupMarkers, replaceTable } from '../output/performance-page.js';
@@ -20,7 +19,7 @@ export function threadsCommand(root: string): Command {
     .description('Measure the total and the serial CPU time of a search with 1, 2, 4 and 8 workers.')
     .argument('<module>')
     .argument('<cfg>')
-    .option('--limit <states>', 'stop after this many states', parseCount, 6_000_000)
+    .option('--limit <states>', 'stop after this many states', Number, 2_000_000)
     .option('--baseline <dir>', 'a built clone of another release to compare with')
     .option('--write', 'update the table in docs/reference/performance.md')
     .exitOverride()
