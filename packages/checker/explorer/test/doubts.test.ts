@@ -165,6 +165,11 @@ it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
   },
 );
 
+it('seeks no witness in a quantifier that the property skips', async () => {
+  const property = raw`[][(\E i, j, k \in x..9999 : i + j + k > 0 /\ x' = 99) \/ Right \/ Up]_<<x, y>>`;
+  expect(await waiversOf(property, 'PROPERTY P')).toEqual(['skipped-evaluation']);
+});
+
 it('reports after a simulation only what needs no search', async () => {
   const definitions = raw`x = 0 Q == C(0)!Spec R == C(x \div N)!Spec /\ [](x = N => x > 0)`;
   expect(await waiversOf(definitions, 'PROPERTY P Q R', { simulate: { walks: 1, depth: 3 } })).toEqual([

@@ -224,7 +224,9 @@ function conditionProbes(
     .flatMap((condition): readonly Probe[] => {
       const { role, position } = condition;
       const probe = onStates(probeOf(condition), lowering);
-      if (probe.temporal.length > 0) return [];
+      // The property itself may skip a large `\E`, but a probe could not.
+      const isSlow = probe.steps.some(({ action }) => contains(action, ({ op }) => op === 'exists'));
+      if (probe.temporal.length > 0 || isSlow) return [];
       const context = getOrCompute(contexts, position.wrap, (): Probe => {
         const reached = probeOf(condition, position.wrap(constant(false, root.span)));
         return { ...onStates(reached, lowering), role: 'guard', name: `${probe.name} reached` };
