@@ -412,7 +412,7 @@ const instance = (k: number): Fault => ({
 const property = (formula: string): Fault => ({ definitions: `P == ${formula}\n`, cfg: 'PROPERTY P' });
 const statement = (text: string): Fault => ({ definitions: `${text}\n` });
 const terminating = statement(
-  '(* PlusCal options (termination) --algorithm A { { skip } } *) Termination == <>(n = 0)',
+  '(* PlusCal options (termination) --algorithm A { { skip } } *) Termination == []<>(n = 3) => <>(n = 2)',
 );
 
 type Letters = Partial<Record<keyof typeof frontEnds, 'W' | 'F'>>;
