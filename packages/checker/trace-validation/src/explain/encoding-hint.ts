@@ -17,7 +17,7 @@ export function encodingHint(
   kind: EventKind,
 ): string | undefined {
   const successors = Array.from(sampleSteps(space, states, kind.steps), ({ to }) => to);
-  // A value that the variable has had is well written, even if it is wrong here.
+  // A value that the variable has had is correctly encoded, even if it is wrong here.
   const known = [successors, states, initialStatesOf(space)].flatMap((ids) => ids.slice(0, maxValues));
   return (
     parameterOrderHint(space, kind) ??
