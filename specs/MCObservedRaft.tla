@@ -44,8 +44,7 @@ OrderlyNext ==
 BufferedNext ==
    \/ OrderlyNext
    \/ \E s \in Server, i \in 0..MaxLen :
-         \/ Flush(s, i) \/ Restart(s, currentTerm[s], votedFor[s], i)
-         \/ \E t \in MCTerm : RestartWith(s, currentTerm[s], votedFor[s], i, t)
+         Flush(s, i) \/ Restart(s, currentTerm[s], votedFor[s], i)
    \/ \E s \in Server, i \in 1..MaxLen :
          Buffer(s, i, <<>>) \/ \E e \in MCTerm \X Command : Buffer(s, i, <<e>>)
 
@@ -56,9 +55,6 @@ Flexible == {[voters |-> 3, election |-> 3, commit |-> 1],
 (* Replaces Covered, for fewer states. No behaviour of the logs is lost: a *)
 (* write below a snapshot has the effect of one at its end.                *)
 Uncovered(l) == 0
-
-(* Replaces Between, for fewer states: no replaced write survives a crash. *)
-Unqueued(s, l) == {}
 
 (* Replaces Track: the state machines do not affect the log.               *)
 Untracked(m) == UNCHANGED machine

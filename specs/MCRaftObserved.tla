@@ -10,12 +10,11 @@ EXTENDS Raft, TLC
 
 VARIABLES lines,  \* the lines that ObservedRaft has yet to read
           oTerm, oVotedFor, oLog, configs, votes, campaign, counted, leader,
-          led, acked, oCommitted, commitTerm, disk, buffered, queued, snapshot,
-          machine
+          led, acked, oCommitted, commitTerm, disk, buffered, snapshot, machine
 
 observed == <<oTerm, oVotedFor, oLog, configs, votes, campaign, counted,
               leader, led, acked, oCommitted, commitTerm, disk, buffered,
-              queued, snapshot, machine>>
+              snapshot, machine>>
 
 O == INSTANCE ObservedRaft WITH
         Voters <- Server, FirstIndex <- 1, Command <- {"x"},

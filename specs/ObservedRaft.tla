@@ -44,7 +44,6 @@ IsQuorum(S, c, purpose) == \A V \in c.sets : HasQuorum(S, V, purpose)
 VARIABLES
    currentTerm, votedFor, disk,  \* the persistent state of each server
    log,         \* log[s]: disk[s] after the writes that are still buffered
-   queued,      \* queued[s]: log[s] before and after each buffered truncation
    buffered,    \* buffered[s]: the slots that count in `acked` once flushed
    snapshot,    \* snapshot[s]: the number of slots that its snapshot covers
    configs,     \* configs[s]: the configurations that s has adopted
@@ -58,7 +57,7 @@ VARIABLES
    committed,   \* the longest log that any server regards as committed
    commitTerm   \* no entry of `committed` was committed in a later term
 
-storage == <<log, disk, queued, buffered, snapshot, acked>>
+storage == <<log, disk, buffered, snapshot, acked>>
 elections == <<currentTerm, votedFor, votes, campaign, counted, leader>>
 logVars == <<storage, elections, configs, led, committed, commitTerm>>
 vars == <<logVars, machine>>
@@ -66,7 +65,6 @@ vars == <<logVars, machine>>
 Init == /\ currentTerm = [s \in Server |-> 0]
         /\ votedFor = [s \in Server |-> None]
         /\ log = [s \in Server |-> <<>>] /\ disk = log
-        /\ queued = [s \in Server |-> {}]
         /\ buffered = [s \in Server |-> {}] /\ snapshot = [s \in Server |-> 0]
         /\ configs = [s \in Server |-> {Configuration(0, Voters, {})}]
         /\ votes = {} /\ campaign = <<>> /\ counted = <<>>
@@ -273,18 +271,6 @@ StoreAlone(s, l) ==
 WithSnapshot(s, l) ==
    LET m == Prefix(log[s], snapshot[s]) IN IF IsPrefix(l, m) THEN m ELSE l
 
-(* A crash may leave a prefix of any of the logs in Q on the disk of s.    *)
-Queue(s, Q) == queued' = [queued EXCEPT ![s] = Q]
-
-(* Writes reach the disk in order, so it keeps the durable entries l.      *)
-Settle(s, l) == Queue(s, {q \in queued[s] : IsPrefix(l, q)})
-
-(* The logs that the disk of s passes through on its way to l.             *)
-Between(s, l) ==
-   IF IsPrefix(log[s], l) THEN {}
-   ELSE {Prefix(l, CommonLength(log[s], l))} \cup
-        (IF IsPrefix(log[s], disk[s]) THEN {} ELSE {log[s]})
-
 Overwrite(s, i, entries, durable) ==
    LET n == Slot(i - 1)
        new == SubSeq(entries, Max(1, FirstIndex - i + 1), Len(entries))
@@ -294,7 +280,6 @@ Overwrite(s, i, entries, durable) ==
             /\ \A k \in DOMAIN new : new[k][1] = LastTerm(new)
          THEN StoreAlone(s, l)
          ELSE Replace(s, l, IF durable THEN l ELSE disk[s])
-      /\ Queue(s, IF durable THEN {} ELSE queued[s] \cup Between(s, l))
 
 (* The server writes one entry, and removes all later ones.                *)
 Store(server, index, term, command) ==
@@ -310,14 +295,13 @@ Buffer(server, index, entries) == Overwrite(server, index, entries, FALSE)
 Flush(server, index) ==
    LET l == Prefix(log[server], Slot(index))
        d == IF l # log[server] /\ IsPrefix(l, disk[server]) THEN disk[server] ELSE l
-   IN Replace(server, log[server], d) /\ Settle(server, l)
+   IN Replace(server, log[server], d)
 
 (* The server removes the entries after `index`, if there are any.         *)
 Truncate(server, index) ==
    LET l == WithSnapshot(server, Prefix(log[server], Slot(index)))
    IN IF Slot(index) >= Len(log[server]) THEN UNCHANGED vars
-      ELSE /\ Replace(server, l, Prefix(disk[server], Len(l)))
-           /\ Queue(server, {Prefix(q, Len(l)) : q \in queued[server]})
+      ELSE Replace(server, l, Prefix(disk[server], Len(l)))
 -----------------------------------------------------------------------------
 (***************************************************************************)
 (* Commitment.                                                             *)
@@ -395,7 +379,6 @@ Snapshot(server, index, term) ==
    IN /\ EntryExists(l, n)
       /\ Claim(server, l)
       /\ Save(server, After(log[server]), After(disk[server]), {}, Covered(l))
-      /\ Settle(server, l)
       /\ configs' = IF IsPrefix(l, log[server]) THEN configs
                     ELSE [configs EXCEPT ![server] = ConfigsUpTo(server, n)]
       /\ OnSnapshot(server, index)
@@ -440,35 +423,21 @@ Configure(server, index, voters, outgoing) ==
 (* and its line leaves a later term or vote, or a truncated log.           *)
 PersistentState(s, t, v, n) ==
    /\ t > currentTerm[s] \/ (t = currentTerm[s] /\ votedFor[s] \in {None, v})
-   /\ n < Len(log[s]) =>
-         \/ MayRemove(s, n)
-         \/ \E q \in queued[s] : ~ IsPrefix(Prefix(log[s], n + 1), q)
-
-(* Server s restarts with term t, vote v and log l.                        *)
-Recover(s, t, v, l) ==
-   LET kept == CommonLength(log[s], l)
-   IN /\ PersistentState(s, t, v, kept)
-      /\ SaveVote(s, v, t)
-      /\ Save(s, l, l, {}, 0)
-      /\ Queue(s, {})
-      /\ configs' = [configs EXCEPT ![s] = ConfigsUpTo(s, kept)]
-      /\ OnRestart(s)
-      /\ UNCHANGED <<committed, commitTerm>>
+   /\ n < Len(log[s]) => MayRemove(s, n)
 
 (* The server restarts, and reports what it has read from its disk.        *)
 (* Buffered entries may have reached the disk without a flush.             *)
 Restart(server, term, vote, index) ==
    LET n == Slot(index)
-       m == IF n > Len(disk[server]) THEN log[server] ELSE disk[server]
-   IN n <= Len(m) /\ Recover(server, term, vote, Prefix(m, n))
-
-(* A Restart line with a fifth parameter. The term of the last entry tells *)
-(* which of the buffered writes have survived.                             *)
-RestartWith(server, term, vote, index, lastTerm) ==
-   LET l == LogUpTo(Slot(index), lastTerm)
-   IN /\ Len(l) = Slot(index)
-      /\ {m \in {disk[server], log[server]} \cup queued[server] : IsPrefix(l, m)} # {}
-      /\ Recover(server, term, vote, l)
+       l == Prefix(IF n > Len(disk[server]) THEN log[server] ELSE disk[server], n)
+   IN /\ PersistentState(server, term, vote, n)
+      /\ n = Len(l)
+      /\ SaveVote(server, vote, term)
+      /\ Save(server, l, l, {}, 0)
+      /\ configs' = [configs EXCEPT
+                       ![server] = ConfigsUpTo(server, CommonLength(log[server], l))]
+      /\ OnRestart(server)
+      /\ UNCHANGED <<committed, commitTerm>>
 -----------------------------------------------------------------------------
 (* The state of the server after the entries up to `index`.                *)
 Digest(server, index, digest) == OnDigest(index, digest) /\ UNCHANGED logVars
@@ -497,8 +466,7 @@ Next == \E s \in Server :
    \/ \E i \in Index, t \in Term : Snapshot(s, i, t)
    \/ \E i \in Index, V \in SUBSET Server, W \in SUBSET Server :
          Configure(s, i, V, W)
-   \/ \E t \in Term, v \in Server \cup {None}, i \in Index :
-         Restart(s, t, v, i) \/ \E u \in Term : RestartWith(s, t, v, i, u)
+   \/ \E t \in Term, v \in Server \cup {None}, i \in Index : Restart(s, t, v, i)
    \/ \E i \in Index, c \in Command :
          Digest(s, i, c) \/ Execute(s, i, c) \/ Read(s, c, i)
    \/ \E c \in Command : Acknowledge(s, c) \/ StartRead(s, c)

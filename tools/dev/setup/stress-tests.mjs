@@ -78,6 +78,10 @@ const testCommands = (seed) => [
     'ObservedRaft, by simulation',
     `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
   ],
+  [
+    'ObservedRaftQueue, by simulation',
+    `${synod} explore specs/MCObservedRaftQueue.tla --cfg specs/MCObservedRaftQueueLarge.cfg --simulate --walks 2000 --seed ${seed}`,
+  ],
   ...platformCommands(seed),
 ];
 

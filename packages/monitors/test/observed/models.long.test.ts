@@ -12,8 +12,7 @@ import { root } from '../root.js';
 type Variant = readonly [model: string, overrides: string];
 
 const orderly = 'NEXT OrderlyNext';
-const queued = 'AppendOnlyStep <- DurableAppendOnlyStep NEXT BufferedNext';
-const buffered = `Between <- Unqueued ${queued}`;
+const buffered = 'AppendOnlyStep <- DurableAppendOnlyStep NEXT BufferedNext';
 const uncovered = 'Covered <- Uncovered';
 const constrained = 'ACTION_CONSTRAINT NoWastedVotes';
 
@@ -21,7 +20,7 @@ const constrained = 'ACTION_CONSTRAINT NoWastedVotes';
 const smallModels: readonly (readonly [...Variant, number])[] = [
   ['MCObservedRaft', uncovered, 22_180],
   ['MCObservedRaft', buffered, 9343],
-  ['MCObservedRaft', `Server = {s1, s2} Voters = {s1, s2} ${uncovered} ${queued}`, 1778],
+  ['MCObservedRaftQueue', '', 1778],
   ['MCObservedRaft', `Quorums <- Flexible ${orderly}`, 957],
   ['MCObservedRaft', 'Server = {s1, s2} Voters = {s1}', 1853],
   ['MCObservedLog', '', 65_911],

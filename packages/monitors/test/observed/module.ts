@@ -1,4 +1,4 @@
-// Runs the text of ObservedRaft.tla or ObservedLog.tla, one line at a time.
+// Runs the text of ObservedRaftQueue.tla or ObservedLog.tla, one line at a time.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,14 +24,15 @@ export interface CompiledModule {
   value(state: number, operator: string): TlaValue;
 }
 
-/** @param edit changes the text of the module, and of the one that it extends */
+/** @param edit changes the text of the module, and of those that it extends */
 export async function compileModule(
   spec: string,
   { servers, voters, firstIndex, quorums }: Cluster,
   edit: (text: string, name: string) => string,
 ): Promise<CompiledModule> {
   const read = (name: string): string => edit(readFileSync(join(root, 'specs', `${name}.tla`), 'utf8'), name);
-  const modules = await loadModules(spec, (name) =>
+  const [module, prefix] = spec === 'ObservedRaft' ? ['ObservedRaftQueue', 'Queued'] : [spec, ''];
+  const modules = await loadModules(module, (name) =>
     Promise.resolve(name.startsWith('Observed') ? read(name) : undefined),
   );
   const constants = {
@@ -41,7 +42,10 @@ export async function compileModule(
     Quorums: set(quorums.map((sizes) => fromJson({ ...sizes }))),
     ...(spec === 'ObservedRaft' ? { Command: set(commands), None: 'None' } : { Value: set(commands) }),
   };
-  const model = modulesModel(modules, spec, { ...parseConfig('SPECIFICATION Spec', 'cfg'), constants });
+  const model = modulesModel(modules, module, {
+    ...parseConfig(`SPECIFICATION ${prefix}Spec`, 'cfg'),
+    constants,
+  });
   const { space } = model.onDemand ?? model;
   return {
     initial: space.initial[0] as number,
@@ -50,7 +54,7 @@ export async function compileModule(
         const isSet = action === 'Configure' && Array.isArray(json);
         return exactPattern(isSet ? set(json as string[]) : fromJson(json), json);
       });
-      const operator = action === 'Restart' && values.length === 5 ? 'RestartWith' : action;
+      const operator = prefix + (action === 'Restart' && values.length === 5 ? 'RestartWith' : action);
       // With `some`, the space does not try to list the action's infinitely many other steps.
       const steps = [...space.steps(state, { action: operator, parameters, some: true })];
       if (steps.length > 1) throw new Error(`${action} has ${steps.length} next states`);
