@@ -63,15 +63,11 @@ async function conform(args) {
   if (models.some(({ name }) => options.includes(name))) return runScript(cli, ['check', ...options]);
   const committed = models.filter((model) => model.committed);
   const selected = committed.filter((model) => args.includes('--all') || isQuick(model));
-  const skipped = committed.filter((model) => !selected.includes(model));
-  const status = await runScript(cli, ['check', ...selected.map(({ name }) => name), ...options]);
-  if (skipped.length > 0) {
-    const names = skipped.map(({ name }) => name).join(', ');
+  if (selected.length < committed.length)
     console.error(
-      `synod: ${selected.length} of ${committed.length} models selected; skipped: ${names}. To check all, run: npm run conform -- --all`,
+      `synod: checking ${selected.length} of ${committed.length} models. To check all, run: npm run conform -- --all`,
     );
-  }
-  return status;
+  return runScript(cli, ['check', ...selected.map(({ name }) => name), ...options]);
 }
 
 /** A descriptor that an argument names, such as `/dev/fd/3`, would otherwise be one of Node's own in the child. */

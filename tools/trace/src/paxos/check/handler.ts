@@ -148,10 +148,8 @@ function print(results: readonly Result[], conclusion: Conclusion, options: Chec
   console.log(resultTable(results, colours(options.color)));
   const unchecked = uncheckedByModel(results.filter(({ reason }) => reason === undefined));
   if (unchecked.length > 0) console.log(`\n${wrapToTerminal(unchecked.join('\n'))}`);
-  // Count only the models with a TypeScript transcription (side `actual`). The others are listed as not checked.
-  const transcribedCount = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
-  if (conclusion.verdict === 'passed' && transcribedCount > 0)
-    console.log(`\n${wrapToTerminal(conformsText(transcribedCount))}`);
+  const summary = summaryText(results, conclusion);
+  if (summary !== undefined) console.log(`\n${wrapToTerminal(summary)}`);
 }
 
 /** The `not checked` lines, each with the models to which it applies. */
@@ -165,8 +163,20 @@ function uncheckedByModel(results: readonly Result[]): readonly string[] {
 }
 
 /** A plain-language summary, for readers who do not know what the columns mean. */
-function conformsText(models: number): string {
-  const subject = models === 1 ? '1 model conforms' : `${models} models conform`;
+function summaryText(results: readonly Result[], { verdict }: Conclusion): string | undefined {
+  if (verdict !== 'passed') {
+    const models = results
+      .filter(({ conclusion }) => conclusion.verdict === verdict)
+      .map(({ model }) => model);
+    const [singular, plural] =
+      verdict === 'violated' ? ['diverges', 'diverge'] : ['is inconclusive', 'are inconclusive'];
+    const subject = `${models.length} of ${counted(results.length, 'model')}`;
+    return `${subject} ${models.length === 1 ? singular : plural}: ${models.join(', ')}. The details are above.`;
+  }
+  // Count only the models with a TypeScript transcription (side `actual`). The others are listed as not checked.
+  const count = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
+  if (count === 0) return undefined;
+  const subject = count === 1 ? '1 model conforms' : `${count} models conform`;
   return `${subject}: the TypeScript code has exactly the transitions that its specification allows, and TLC agrees.`;
 }
 

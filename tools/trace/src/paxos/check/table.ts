@@ -3,16 +3,7 @@ import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { Result } from './model.js';
 
-const headers = [
-  'model',
-  'states',
-  'transitions',
-  'operators',
-  'refinement transitions',
-  'invariants',
-  'time',
-  'verdict',
-];
+const headers = ['model', 'states', 'transitions', 'operators', 'invariants', 'refines', 'time', 'verdict'];
 
 /** Formats one row per model: how much of the TypeScript specification was compared with TLC, the duration and the verdict. */
 export function resultTable(results: readonly Result[], colours: Colours): string {
@@ -24,17 +15,18 @@ export function resultTable(results: readonly Result[], colours: Colours): strin
   return plainTable(headers, rows, colours);
 }
 
-function countCells({ model, compared }: Result): readonly string[] {
+function countCells({ model, compared, conclusion }: Result): readonly string[] {
   if (compared === undefined) return [model, '–', '–', '–', '–', '–'];
   const { states, steps, operators, refinements, invariants } = compared;
-  const refined = refinements.map((refinement) => `${refinement.name} ${thousands(refinement.steps)}`);
+  // The cell states a result, so it stays empty after a divergence, and if there was no transition to map.
+  const established = conclusion.verdict === 'passed' && steps > 0 ? refinements : [];
   return [
     model,
     thousands(states),
     thousands(steps),
-    `${operators.count} (${thousands(operators.values)} values)`,
-    refined.join(', ') || 'none',
+    `${operators.count}`,
     `${invariants.length}`,
+    [...new Set(established.map(({ above }) => above))].join(', ') || '–',
   ];
 }
 
