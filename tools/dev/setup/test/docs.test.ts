@@ -141,7 +141,7 @@ it('the README has under 1,000 words', () => {
   expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
 });
 
-/** The range of a column of docs/reference/performance.md, over the rows whose first cell matches. */
+/** The median of a column of docs/reference/performance.md, over the rows whose first cell matches, to two digits. */
 function measured(row: RegExp, column: string): string {
   const tables = read('docs/reference/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
   const cells = tables.flatMap((table) => {
@@ -150,20 +150,18 @@ function measured(row: RegExp, column: string): string {
       .filter(([name = '']) => row.test(name))
       .flatMap((values) => values[header.indexOf(column)] ?? []);
   });
-  expect(cells.join(' '), `${row.source}: ${column}`).toMatch(/^[\d. ]+$/);
-  cells.sort((a, b) => Number(a) - Number(b));
-  return [...new Set([cells[0], cells.at(-1)])].join('–');
+  expect(cells.length % 2, `${row.source}: ${column}`).toBe(1);
+  const numbers = cells.map((cell) => Number.parseFloat(cell.replaceAll(',', ''))).sort((a, b) => a - b);
+  return `${numbers[(numbers.length - 1) / 2]?.toLocaleString('en', { maximumSignificantDigits: 2 })}`;
 }
 
 it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
   const figures = [
-    measured(/\//, 'Speedup over TLC'),
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
-    measured(/^Geometric mean of \d+ long models$/, 'Speedup over TLC'),
-    measured(/^\d+, put$/, 'Ratio'),
-    measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
+    measured(/^\w+-long: /, 'Throughput per second'),
+    measured(/^16, put, etcd v3 API$/, 'Ratio'),
   ];
-  const text = read('README.md').replaceAll(/\*\*[\d.–]+\*\*/g, () => `**${figures.shift()}**`);
+  const text = read('README.md').replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
   expect(figures).toEqual([]);
   await expect(text).toMatchFileSnapshot(join(root, 'README.md'));
 });

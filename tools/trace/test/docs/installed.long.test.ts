@@ -85,6 +85,13 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect(validation?.output).toContain('false: held[s] = b  (left is "bob", right is "alice")');
   });
 
+  it("the README's program prints what its last comment shows", () => {
+    const readme = readFileSync(join(project, 'node_modules/synod/README.md'), 'utf8');
+    const [, name = '', source = ''] = /^```js (\S+)\n(.*?)^```/ms.exec(readme) ?? [];
+    writeFileSync(join(project, name), source);
+    expect(run(`node ${name}`)).toEqual({ status: 0, output: source.split(' // ').at(-1) });
+  });
+
   // install.long.test.ts starts the store, because two clusters at once would compete for its ports.
   it.each([
     ['Learn', /^0 of \d+ passed\. Next: 1\.1 /m],
