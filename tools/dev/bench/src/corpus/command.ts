@@ -6,6 +6,7 @@ import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { Command, InvalidArgumentError } from 'commander';
 import { parseCount } from '../cluster/command.js';
+import { summarize } from '../measure/summary.js';
 import { withTempDir } from '../measure/temp-dir.js';
 import { currentMachine, machineText } from '../output/machine.js';
 import { corpusMarkers, groupMarkers, replaceTable } from '../output/performance-page.js';
@@ -27,6 +28,7 @@ interface CorpusOptions {
   readonly only?: readonly string[];
   readonly module?: ReadonlyMap<string, string>;
   readonly timeout: number;
+  readonly runs: number;
   readonly tlc?: string;
   readonly long?: boolean;
   readonly write?: boolean;
@@ -44,6 +46,7 @@ export function corpusCommand(root: string): Command {
     .option('--only <text...>', 'run only the models whose path contains one of these strings')
     .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
     .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)
+    .option('--runs <n>', 'time each large model this often, and report the medians', parseCount, 1)
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
     .option('--write', 'update the table of large models in docs/reference/performance.md')
@@ -110,8 +113,12 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
       });
       if (isLarge(comparison))
         large.push({
-          ...comparison,
-          oneThreadSeconds: await timeOneThread(model, comparison.synod, context),
+          ...(await withMedianTimes(model, comparison, options.runs, context)),
+          oneThreadSeconds: secondsOfRerun(
+            `${model.name} with one thread`,
+            comparison.synod,
+            await runSynodOn(model, context, '--workers', '1'),
+          ),
         });
       comparisons.push(comparison);
       logProgress(`${model.name}: ${comparison.category}`);
@@ -137,23 +144,44 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
   return all.every(({ category }) => category === 'not comparable') ? 2 : 0;
 }
 
-/**
- * Times Synod on a model with `--workers 1`.
- *
- * @throws Error if the result differs from `expected`, the multi-threaded result
- */
-async function timeOneThread(
+/** Runs both checkers alternately until each has run `runs` times, and replaces their times with the medians. */
+async function withMedianTimes(
   model: CorpusModel,
-  expected: CheckerResult,
+  { name, synod, tlc }: Omit<LargeModel, 'oneThreadSeconds'>,
+  runs: number,
   context: CheckerContext,
-): Promise<number> {
-  const result = await runSynodOn(model, context, '--workers', '1');
-  const differing = (['verdict', 'distinct', 'generated', 'depth'] as const).find(
-    (key) => result[key] !== expected[key],
-  );
-  if (differing === undefined) return result.seconds;
+): Promise<Omit<LargeModel, 'oneThreadSeconds'>> {
+  const [synodSeconds, tlcSeconds] = [[synod.seconds], [tlc.seconds]];
+  while (tlcSeconds.length < runs) {
+    // TLC's depth and its count of generated states can vary with the timing of its workers.
+    tlcSeconds.push(
+      secondsOfRerun(`${name} on TLC`, tlc, await runTlcOn(model, context), ['verdict', 'distinct']),
+    );
+    synodSeconds.push(secondsOfRerun(name, synod, await runSynodOn(model, context)));
+  }
+  return {
+    name,
+    synod: { ...synod, seconds: summarize(synodSeconds).median },
+    tlc: { ...tlc, seconds: summarize(tlcSeconds).median },
+  };
+}
+
+/** @throws Error if the rerun has another result, so that its time is not that of the same work */
+function secondsOfRerun(
+  subject: string,
+  first: CheckerResult,
+  rerun: CheckerResult,
+  keys: readonly ('verdict' | 'distinct' | 'generated' | 'depth')[] = [
+    'verdict',
+    'distinct',
+    'generated',
+    'depth',
+  ],
+): number {
+  const differing = keys.find((key) => rerun[key] !== first[key]);
+  if (differing === undefined) return rerun.seconds;
   throw new Error(
-    `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all threads`,
+    `${subject}: ${differing} is ${rerun[differing]}, but was ${first[differing]} in the first run`,
   );
 }
 

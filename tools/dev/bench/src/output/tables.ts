@@ -77,8 +77,12 @@ export function resultMarkdown(results: readonly BenchmarkResult[]): string {
   );
 }
 
+/** Omits each column that is empty in every row. */
 export function markdownTable(head: Cells, rows: readonly Cells[]): string {
-  return [head, head.map(() => '---'), ...rows].map(line).join('\n');
+  const isUsed = head.map((_, column) => rows.some((cells) => cells[column] !== ''));
+  return [head, head.map(() => '---'), ...rows]
+    .map((cells) => line(cells.filter((_, column) => isUsed[column])))
+    .join('\n');
 }
 
 function resultRow(

@@ -16,12 +16,14 @@ export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
       goal: goal ?? { type: 'cpu', max: 15, of: `${name}-short` },
     },
   ];
+  const huge = row(bench, 'bank-huge', workloads.bank, 10_000_000);
   return [
     ...pair('bank', 1_000_000, nearParsing),
     { ...row(bench, 'bank-bad', overdrawnBank, 1_000_000), goal: nearParsing },
     // The peaks of identical runs differ, because they depend on when V8 collects garbage.
     {
-      ...row(bench, 'bank-huge', workloads.bank, 10_000_000),
+      ...huge,
+      subject: { ...huge.subject, maxRuns: 1 },
       goal: { type: 'memory', max: 1.1, of: 'bank-long' },
     },
     ...pair('store10000', 1_000_000, { type: 'cpu', max: 3, of: 'bank-long', maxPeakBytes }),
