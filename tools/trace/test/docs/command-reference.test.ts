@@ -12,8 +12,7 @@ const helpWidth = 110;
 const marker =
   '<!-- The rest of this page is generated. To update: npx vitest run tools/trace/test/docs/command-reference.test.ts -u -->';
 
-const footer =
-  'This page is generated from the help. The [command reference](../commands.md) has the exit codes and the JSON output.';
+const footer = 'Generated from the help. See also the [command reference](../commands.md).';
 
 /** The subcommands that the help lists, without commander's implicit `help`. */
 function subcommands(command: Command): readonly Command[] {
@@ -30,13 +29,22 @@ function helpBlock(command: Command): string {
   return `\`\`\`text\n${help.replace(/^Manual: .*$/m, '').trimEnd()}\n\`\`\``;
 }
 
-/** Returns the heading and the help of a command, followed by those of its subcommands. */
-function sections(command: Command, parents: readonly string[]): readonly string[] {
+const connectionOptions = /^Connection options:\n(?:.+\n)+/m;
+const wordsOf = (text: string): string => text.replaceAll(/\s+/g, ' ');
+
+/**
+ * Returns the heading and the help of a command, followed by those of its subcommands.
+ *
+ * @param shared the connection options that commands.md lists. A command whose own differ keeps them
+ */
+function sections(command: Command, parents: readonly string[], shared: string): readonly string[] {
   const path = [...parents, command.name()];
   return [
     `${'#'.repeat(path.length - 1)} ${path.join(' ')}`,
-    helpBlock(command),
-    ...subcommands(command).flatMap((subcommand) => sections(subcommand, path)),
+    helpBlock(command).replace(connectionOptions, (own) =>
+      wordsOf(own) === wordsOf(shared) ? 'Connection options: see the command reference\n' : own,
+    ),
+    ...subcommands(command).flatMap((subcommand) => sections(subcommand, path, shared)),
   ];
 }
 
@@ -52,17 +60,21 @@ it('docs/reference/commands.md matches the help of every command (update it with
   const file = join(root, 'docs/reference/commands.md');
   const text = readFileSync(file, 'utf8');
   expect(text).toContain(marker);
+  const lock = commands.find((command) => command.name() === 'lock') as Command;
+  const [shared = ''] = connectionOptions.exec(helpBlock(lock)) ?? [];
   const page = [
     text.slice(0, text.indexOf(marker)) + marker,
     'Each page has the output of `synod help COMMAND`.',
     ['| Group | Commands |', '|---|---|', ...groups].join('\n'),
+    "The store's client commands share these options:",
+    `\`\`\`text\n${shared}\`\`\``,
     '### synod',
     helpBlock(synod),
   ];
   await expect(`${page.join('\n\n')}\n`).toMatchFileSnapshot(file);
   const dir = join(root, 'docs/reference/commands');
   for (const command of commands) {
-    const parts = [...sections(command, ['synod']), footer];
+    const parts = [...sections(command, ['synod'], shared), footer];
     await expect(`${parts.join('\n\n')}\n`).toMatchFileSnapshot(join(dir, `${command.name()}.md`));
   }
   expect(

@@ -22,12 +22,12 @@ it('generates the page of waivers from their comments (update it with vitest -u)
   const sections = [...comments.keys()].toSorted().map((name) => {
     const [, commands = '', meaning] = /^(.*?): (.*)$/.exec(comments.get(name) ?? '') ?? [];
     const usedBy = commands.replace(/^All/, 'all checking commands');
-    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}.`;
+    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}. Default message: \`${waivers[name as keyof typeof waivers]}\`.`;
   });
   const text = [
     '# Waivers',
     '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
-    'A waiver is a named reason for which a run may pass without a check. There are no others. [`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive. [`--json`](verdicts.md#what-was-not-checked) gives the waiver of each `not checked` line.',
+    'A waiver is a named reason for which a run may pass without a check. There are no others. [`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
     ...Object.entries({ vacuous: vacuousWaivers, suspicious: suspiciousWaivers }).map(
       ([group, names]) =>
         `The group \`${group}\` has ${names.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
