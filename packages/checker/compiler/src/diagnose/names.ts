@@ -102,6 +102,15 @@ export function configNameRemedy(name: string, defined: readonly string[], root:
   return `name another definition${example}, or add \`${name} == ${body}\` above the module's \`====\``;
 }
 
+/** Whether some line applies a set operator to the name itself. In `x \in N..M` and `x \in N[i]`, none does. */
+function isUsedAsSet(name: string, code: readonly string[]): boolean {
+  const before = String.raw`(?:\\(?:in|notin|subseteq|cup|union|cap|X)|SUBSET|(?<!\|)->|\b(?:Cardinality|Seq|Permutations)\s*\()\s*${name}\b(?!\s*[.[*+-])`;
+  const after = String.raw`\[\s*${name}\s*->|\b${name}\s*\\(?:subseteq|cup|union|cap|X)\b`;
+  const use = new RegExp(`${before}|${after}`);
+  // The arrow of a CASE arm leads to any value.
+  return code.some((line) => use.test(/CASE|\[\]|OTHER/.test(line) ? line.replaceAll('->', '') : line));
+}
+
 /** A cfg file to start from, on one line, which a cfg file allows. */
 export function starterConfig(modules: ReadonlyMap<string, Module>, root: string): string {
   const extended = new Set([modules.get(root)]);
@@ -112,10 +121,13 @@ export function starterConfig(modules: ReadonlyMap<string, Module>, root: string
     unit.type === 'definition' && unit.parameters.length === 0 ? [unit.name] : [],
   );
   const named = (usual: string): string => similarName(usual, defined) ?? usual;
+  const code = [...extended].flatMap((module) => module?.code ?? []);
+  const valueOf = (name: string): string =>
+    isUsedAsSet(name, code) ? `{${name.toLowerCase()}1, ${name.toLowerCase()}2}` : '3';
   return [
     ...units
       .flatMap((unit) => (unit.type === 'constants' ? unit.names : []))
-      .map(({ name, arity }) => `CONSTANT ${name} ${arity === 0 ? '= 3' : '<- Operator'}`),
+      .map(({ name, arity }) => `CONSTANT ${name} ${arity === 0 ? `= ${valueOf(name)}` : '<- Operator'}`),
     defined.includes('Spec') ? 'SPECIFICATION Spec' : `INIT ${named('Init')} NEXT ${named('Next')}`,
     ...defined
       .filter((name) => /^(?:TypeOK|Safe|Safety)$|Inv(?:ariant)?$/.test(name))
