@@ -38,7 +38,7 @@ export const tickets: Template = {
     'Run these three commands, which should all pass:',
     `  node --test ${path('tickets-test.mjs')}`,
     `  node ${path('run.mjs')}`,
-    `  ${synod} validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
+    `  ${synod} validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --strict --invariants`,
     '',
     `Then add a bug: delete the marked line in ${path('tickets.mjs')}, and run them again.`,
     'A late payment can now buy a seat that another buyer holds, so the first and last commands fail.',
