@@ -125,17 +125,16 @@ function deprecations(dir: string): readonly (readonly string[])[] {
   return [...advice].toSorted(([a], [b]) => a.localeCompare(b, 'en'));
 }
 
-/** Many names share their advice, so only the first of them keeps the explanation that follows the replacement. */
-function explainedOnce(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
-  return rows.map(([name = '', advice = ''], index) => {
-    const isRepeated = rows.findIndex(([, other]) => other === advice) < index;
-    return [name, isRepeated ? advice.replace(/^(Use .*?`): .*/, '$1.') : advice];
-  });
+/** Many names share their advice, which is given once. */
+function groupedByAdvice(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const names = new Map<string, readonly string[]>();
+  for (const [name = '', advice = ''] of rows) names.set(advice, [...(names.get(advice) ?? []), name]);
+  return Array.from(names, ([advice, group]) => [group.join(', '), advice]);
 }
 
 it('the reference lists the deprecated names', async () => {
   const sections = packages.flatMap((dir) => {
-    const rows = explainedOnce(deprecations(dir));
+    const rows = groupedByAdvice(deprecations(dir));
     return rows.length === 0 ? [] : [`### ${basename(dir)}\n\n${markdownTable(['Name', 'Advice'], rows)}`];
   });
   await expectGenerated('docs/reference/deprecated-names.md', sections.toSorted());

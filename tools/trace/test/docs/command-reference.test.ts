@@ -30,6 +30,8 @@ function helpBlock(command: Command): string {
 }
 
 const connectionOptions = /^Connection options:\n(?:.+\n)+/m;
+/** With its heading, if the command has no other option. */
+const helpOption = /^Options:\n  -h, --help .*\n\n|^  -h, --help .*\n/m;
 const wordsOf = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /**
@@ -41,9 +43,11 @@ function sections(command: Command, parents: readonly string[], shared: string):
   const path = [...parents, command.name()];
   return [
     `${'#'.repeat(path.length - 1)} ${path.join(' ')}`,
-    helpBlock(command).replace(connectionOptions, (own) =>
-      wordsOf(own) === wordsOf(shared) ? 'Connection options: see the command reference\n' : own,
-    ),
+    helpBlock(command)
+      .replace(helpOption, '')
+      .replace(connectionOptions, (own) =>
+        wordsOf(own) === wordsOf(shared) ? 'Connection options: see the command reference\n' : own,
+      ),
     ...subcommands(command).flatMap((subcommand) => sections(subcommand, path, shared)),
   ];
 }
@@ -64,7 +68,7 @@ it('docs/reference/commands.md matches the help of every command (update it with
   const [shared = ''] = connectionOptions.exec(helpBlock(lock)) ?? [];
   const page = [
     text.slice(0, text.indexOf(marker)) + marker,
-    'Each page has the output of `synod help COMMAND`.',
+    'Each page has the output of `synod COMMAND --help`.',
     ['| Group | Commands |', '|---|---|', ...groups].join('\n'),
     "The store's client commands share these options:",
     `\`\`\`text\n${shared}\`\`\``,
