@@ -71,6 +71,8 @@ const pairs: Record<string, readonly [string, string][]> = {
     ],
     ['INVARIANT P', raw`(IF x > N THEN "a" ELSE "b") \o "c" # "«ad¦ac»"`],
     ['INVARIANT P', '«TRUE¦N > 0»'],
+    ['INVARIANT P', raw`«x < 50¦Assert(x < 50, "too far")» \/ TRUE`],
+    ['INVARIANT P', raw`«x < 50¦TLCSet(1, x)» \/ TRUE`],
     ['INVARIANT P', 'x = 3 => «TRUE¦y >= 0»'],
     ['PROPERTY P', '<>(x = «0¦1»)'],
     ['PROPERTY P', raw`\A i \in {0«¦, 1»} : <>(x >= i)`],
@@ -168,6 +170,20 @@ it.each([{ workers: 2 }, { memoize: false }, { depthFirst: true }])(
 it('seeks no witness in a quantifier that the property skips', async () => {
   const property = raw`[][(\E i, j, k \in x..9999 : i + j + k > 0 /\ x' = 99) \/ Right \/ Up]_<<x, y>>`;
   expect(await waiversOf(property, 'PROPERTY P')).toEqual(['skipped-evaluation']);
+});
+
+it.each([
+  raw`(x > 0 \/ \E i \in 0..x * 10000000 : i = y) => y >= 0`,
+  raw`~(x = 0 /\ (0..x * 10000000) \ {y + 1} = {})`,
+])('accepts a set that would be too large without the guard before it: %s', async (invariant) => {
+  expect(await waiversOf(invariant, 'INVARIANT P')).toEqual([]);
+});
+
+it('seeks the witness of a loop only where the disjuncts before it are false', async () => {
+  const invariant = (sum: number): string =>
+    raw`(x > 1 \/ \E i, j, k, l, m, n \in 0..x : i + j + k + l + m + n = ${sum}) => y >= 0`;
+  expect(await waiversOf(invariant(6), 'INVARIANT P')).toEqual([]);
+  expect(await waiversOf(invariant(999), 'INVARIANT P')).toEqual(['constant-condition']);
 });
 
 it('reports after a simulation only what needs no search', async () => {

@@ -1,4 +1,4 @@
-import { EvaluationError } from '@synod/tla';
+import { EvaluationError, InputError } from '@synod/tla';
 import type { Engine, EngineProperty, StepPredicate } from '../engine.js';
 import type { Checks } from './checks.js';
 import type { Rows } from './seen-set.js';
@@ -77,7 +77,8 @@ export class WitnessSearch {
       if (holds(...states)) return;
     } catch (error) {
       // The check passed, so it does not depend on this value, and the premise cannot be called false here.
-      if (!(error instanceof EvaluationError)) throw error;
+      // A set that is too large to enumerate is an InputError.
+      if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
     }
     this.#witnessed.add(name);
     this.#open = this.#probes.filter((probe) => probe.name !== name);

@@ -86,6 +86,11 @@ function loopDepth(formula: Formula): number {
   return getOrCompute(loopDepths, formula, compute, Infinity);
 }
 
+/** A loop may be far too long without the conditions that precede it. */
+const mayBeLong = (formula: Formula): boolean => loopDepth(formula) > 0 || contains(formula, isExponential);
+
+const negated = ({ formula, needed }: Literal): Literal => ({ formula, needed: !needed });
+
 function boundsOf(formula: Formula): readonly FormulaBound[] {
   return 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
 }
@@ -200,8 +205,12 @@ class ConditionFinder {
   /** A violation needs only one of the literals. */
   #anyOf(literals: readonly Literal[], position: Position): void {
     const use = position.use === 'case' ? 'either' : position.use;
-    for (const { formula, needed } of literals)
-      this.visit(formula, needed, literals.length === 1 ? position : { ...position, isWhole: false, use });
+    const inner = literals.length === 1 ? position : { ...position, isWhole: false, use };
+    for (const [index, { formula, needed }] of literals.entries()) {
+      // The check stops at the first literal that has its needed value. In a claim, none has.
+      const kept = use !== 'claim' && mayBeLong(formula) ? literals.slice(0, index) : [];
+      this.visit(formula, needed, kept.map(negated).reduce(assuming, inner));
+    }
   }
 
   /** A violation needs all of the literals. Each is sought on its own, because the check says that they never coincide. */
@@ -211,8 +220,7 @@ class ConditionFinder {
     const cases = tests.filter((literal) => !guards.includes(literal));
     const inner: Position = { ...guards.reduce(assuming, position), isRequired: false };
     for (const [index, { formula, needed }] of cases.entries()) {
-      // A loop may be far too long without the conditions that precede it.
-      const isLong = loopDepth(formula) > 0 || contains(formula, isExponential);
+      const isLong = mayBeLong(formula);
       const kept = isLong ? cases.slice(0, index) : [];
       const asLast = index === 0 ? position.use : isLong ? 'claim' : 'either';
       this.visit(formula, needed, {

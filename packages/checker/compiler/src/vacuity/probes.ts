@@ -80,9 +80,16 @@ export function tautologies(lowered: Lowered): readonly Pick<Part, 'check' | 'ro
             part.op === 'call' || (part.op === 'constant' && !/^(?:TRUE|FALSE)$/.test(part.span.text));
           return isNamed && evidentTruth(part) !== undefined && lowered.lowering.facts.isConstant(part);
         });
+  // `PrintT(x) \/ TRUE` is listed for its effect, and an Assert can fail.
+  const hasEffects = (formula: Formula): boolean =>
+    lowered.lowering.facts.hasEffects(formula) || contains(formula, (part) => isBuiltin(part, 'Assert'));
   return partsOfChecks(lowered).filter(
     ({ root, isWhole, isRefinement }) =>
-      isWhole && isRefinement !== true && evidentTruth(root) === true && !hasSwitch(root),
+      isWhole &&
+      isRefinement !== true &&
+      evidentTruth(root) === true &&
+      !hasSwitch(root) &&
+      !hasEffects(root),
   );
 }
 
