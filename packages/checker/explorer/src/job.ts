@@ -12,7 +12,7 @@ import {
   type Probe,
   vacuityProbes,
 } from '@synod/compiler/internal';
-import { type Config, InputError } from '@synod/tla';
+import { type Config, InputError, modelValue } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
 import type { Check, Violation } from './result.js';
 
@@ -117,9 +117,12 @@ function specificationOfTheorems({
   const declared = [...modules.values()].flatMap(({ units }) =>
     units.flatMap((unit) => (unit.type === 'constants' ? unit.names : [])),
   );
-  const isOriginal = config.substitutions.every(({ constant }) =>
-    declared.some(({ name }) => name === constant),
-  );
+  const replaced = [
+    ...config.substitutions.map(({ constant }) => constant),
+    // `None = None` only stands for an unbounded CHOOSE.
+    ...Object.entries(config.constants).flatMap(([name, value]) => (value === modelValue(name) ? [] : name)),
+  ];
+  const isOriginal = replaced.every((constant) => declared.some(({ name }) => name === constant));
   return isOriginal ? config.specification : undefined;
 }
 

@@ -87,6 +87,8 @@ it.each([
   ['pc[1] = 0', 'K = 1', 0],
   [raw`\A a, b, c \in 0..9999 : a + b + c >= n`, 'K = 1', 0],
   ['pc = "idle"', 'K = 1 Extra <- Off', 0],
+  ['~Off', 'K = 1 Off = TRUE', 0],
+  ['pc = "idle"', 'K = 1 Off = Off', 1],
 ])('samples the theorem about %s with %s', async (claim, cfg, count) => {
   expect(await warningsOf('Extra == Work', cfg, `Spec => [](${claim})`)).toHaveLength(count);
 });
