@@ -125,3 +125,19 @@ THEOREM n = 0 /\ errors = {} /\ [][Count \/ Fail \/ Handle]_<<n, errors>> => [](
     unchecked: [{ waiver: 'never-enabled' }, { waiver: 'never-enabled' }],
   });
 });
+
+it.each([
+  ['n # 2', 'proved'],
+  ['Avoids("error")', 'proved'],
+  ['Avoids("eror")', 'unknown'],
+])(
+  'takes it for a result that the types exclude a value, unless it is misspelt: %s',
+  async (claim, verdict) => {
+    const body = raw`VARIABLES pc, n
+TypeOK == pc \in {"idle", "busy"} /\ n \in 0..1
+Avoids(label) == pc # label
+Next == n' = 1 - n /\ pc' = IF n > 1 THEN "error" ELSE IF n = 0 THEN "busy" ELSE "idle"
+THEOREM pc = "idle" /\ n = 0 /\ [][Next]_<<pc, n>> => [](TypeOK /\ (n + 1 = 2 => ${claim}))`;
+    expect(await proveFiles(moduleFile('M', body), { deny: ['all'] })).toMatchObject({ verdict });
+  },
+);

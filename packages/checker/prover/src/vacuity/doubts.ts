@@ -3,6 +3,7 @@
 import { basename } from 'node:path';
 import type { Check, Checklist, Waiver } from '@synod/checklist/internal';
 import type { Formula } from '@synod/compiler';
+import { contains } from '@synod/compiler/internal';
 import type { System } from '../proof/claim.js';
 import { isBuiltin } from '../proof/conjuncts.js';
 import { oneLine } from '../select.js';
@@ -18,6 +19,7 @@ import { type Questions, questionsOf } from './questions.js';
 const rlimitMillions = 0.02;
 
 interface Inquiry extends Questions {
+  readonly system: System;
   readonly assumptions: readonly Term[];
   /** False if the term is possible, or if the solver cannot tell. */
   readonly refutes: (hypotheses: readonly Term[], term: Term) => Promise<boolean>;
@@ -46,7 +48,7 @@ export async function listDoubts(checklist: Checklist, session: Session): Promis
     const own = claims.filter((claim) => isSame(claim.system, system));
     claims = claims.filter((claim) => !own.includes(claim));
     try {
-      await examine(createInquiry(session, system, own, list), system);
+      await examine(createInquiry(session, system, own, list));
     } catch (error) {
       const { signal } = session.options.solver.deadline;
       const name = `the vacuity of the proofs about ${quote(system.next)}`;
@@ -80,14 +82,14 @@ function createInquiry(
     answers.set(text, answer);
     return answer.status === 'unsat';
   };
-  return { ...questions, assumptions: assumptions.map(({ term }) => term), refutes, list };
+  return { ...questions, system, assumptions: assumptions.map(({ term }) => term), refutes, list };
 }
 
-async function examine(inquiry: Inquiry, { next }: System): Promise<void> {
+async function examine(inquiry: Inquiry): Promise<void> {
   if (await inquiry.refutes(inquiry.assumptions, inquiry.firstStep)) {
     const reason =
       'no step changes an initial state; check Init, the guards, and whether the ASSUMEs force a set to be empty';
-    inquiry.list({ kind: 'action', name: quote(next) }, 'no-steps', reason);
+    inquiry.list({ kind: 'action', name: quote(inquiry.system.next) }, 'no-steps', reason);
   }
   await listImpossible(inquiry, 'action', inquiry.actions);
   for (const probes of inquiry.premises) await listImpossible(inquiry, 'premise', probes);
@@ -107,12 +109,14 @@ async function listImpossible(
       uses.every(({ ancestors }) => ancestors.some((outer) => listed.get(outer) === waiver));
     const cause = isInside(vacuous) ? undefined : await causeOf(inquiry, uses);
     if (cause === undefined) continue;
-    const { bounds, condition } = uses[0] as Probe;
+    const { bounds, condition, ancestors } = uses[0] as Probe;
     const culprit = await culpritIn(inquiry, [...inquiry[cause], bounds], condition);
     // That a number stays within its range is a result, so `x > Max` is no typo.
     const isBound = ['<', '>', '<=', '>='].some((name) => isBuiltin(culprit.formula, name));
+    const isResult =
+      isBound || (subject === 'premise' && excludesKnownValue(culprit, ancestors, inquiry.system));
     const waiver =
-      cause === 'types' && !isBound && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
+      cause === 'types' && !isResult && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
     if (isInside(waiver)) continue;
     listed.set(formula, waiver);
     const state = culprit.kind === 'bound' ? 'empty' : String(!culprit.value);
@@ -123,6 +127,23 @@ async function listImpossible(
         : `${fact}, given the proved invariants; unless that is intended, correct it or the steps that should lead to it`;
     inquiry.list({ kind, name: prefix + quote(formula) }, waiver, reason);
   }
+}
+
+/** Whether a condition is the `x # v` of a property, without a misspelt string. That it follows from the types is a result. */
+function excludesKnownValue(
+  { formula, value }: Condition,
+  ancestors: readonly Formula[],
+  { init, next }: System,
+): boolean {
+  if (value || !(isBuiltin(formula, '#') || isBuiltin(formula, '\\notin'))) return false;
+  const isUnknownString = (part: Formula): boolean =>
+    part.op === 'constant' &&
+    typeof part.value === 'string' &&
+    ![...init, next].some((source) =>
+      contains(source, (other) => other.op === 'constant' && other.value === part.value),
+    );
+  const passed = ancestors.flatMap((outer) => (outer.op === 'call' ? outer.arguments : []));
+  return ![formula, ...passed].some((part) => contains(part, isUnknownString));
 }
 
 /** What makes all these uses impossible. Undefined if nothing is known to, or if the constants switch them off. */
