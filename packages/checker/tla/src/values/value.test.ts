@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { text, value } from '../../test/arbitrary.js';
@@ -106,4 +107,9 @@ describe('key', () => {
     const written = { type: '1b', acc: modelValue('a1'), bal: 0, mbal: -1, mval: modelValue('None') };
     expect(parseValue('[type |-> "1b", bal |-> 0, acc |-> a1, mbal |-> -1, mval |-> None]')).toEqual(written);
   });
+});
+
+test('a set without its private fields, as a proxy or a generic clone is, can still be printed', () => {
+  expect(inspect(set([1, 2]))).toBe('{1, 2}');
+  expect(inspect(new Proxy(set([1, 2]), {}))).toContain('elements: [ 1, 2 ]');
 });

@@ -55,16 +55,16 @@ abstract class Keyed {
 
 /** Makes `console.log` print TLA+ text. A long set of composite values, such as messages, gets a line for each. */
 function inspectAsTla(this: Keyed, _depth: number, { breakLength = 80 } = {}): unknown {
-  if (
-    this instanceof TlaSet &&
-    this.key.length > breakLength &&
-    this.some((element) => typeof element === 'object')
-  )
-    return `{\n  ${this.keys.join(',\n  ')}\n}`;
   try {
+    if (
+      this instanceof TlaSet &&
+      this.key.length > breakLength &&
+      this.some((element) => typeof element === 'object')
+    )
+      return `{\n  ${this.keys.join(',\n  ')}\n}`;
     return this.key;
   } catch {
-    // A function that holds an invalid value has no key, and is printed as an object.
+    // A proxy, a generic clone or a function that holds an invalid value has no key, and is printed as an object.
     return this;
   }
 }
