@@ -181,9 +181,14 @@ it.each([
 
 it('seeks the witness of a loop only where the disjuncts before it are false', async () => {
   const invariant = (sum: number): string =>
-    raw`(x > 1 \/ \E i, j, k, l, m, n \in 0..x : i + j + k + l + m + n = ${sum}) => y >= 0`;
-  expect(await waiversOf(invariant(6), 'INVARIANT P')).toEqual([]);
+    raw`(x > 1 \/ \E i, j \in 0..x * x * x * x : i + j = ${sum}) => y >= 0`;
+  expect(await waiversOf(invariant(2), 'INVARIANT P')).toEqual([]);
   expect(await waiversOf(invariant(999), 'INVARIANT P')).toEqual(['constant-condition']);
+});
+
+it('seeks no witness in a deep loop that the check leaves at once', async () => {
+  const invariant = raw`(\E i, j, k \in 0..x * 100 : i = j \/ y = 41) => y >= 0`;
+  expect(await waiversOf(invariant, 'INVARIANT P')).toEqual([]);
 });
 
 it('reports after a simulation only what needs no search', async () => {

@@ -46,6 +46,7 @@ interface Position {
 
 /** Definitions can expand exponentially. */
 const maxInlinedCalls = 500;
+const maxUnclaimedLoops = 2;
 
 export const isBuiltin = (formula: Formula, ...names: readonly string[]): boolean =>
   formula.op === 'builtin' && names.includes(formula.name);
@@ -302,6 +303,9 @@ class ConditionFinder {
       if (this.#isRigid(set, position)) for (const local of locals) rigid.add(local);
       else if (evidentTruth(body) !== needed) this.#add('range', { formula: set, needed: true }, position);
     }
+    // Outside a claim, the check may stop at the first element, whereas a probe without a witness tries them all.
+    const grows = bounds.some(({ set }) => !this.#isRigid(set, position));
+    if (position.use !== 'claim' && grows && loopDepth(formula) > maxUnclaimedLoops) return;
     const inner = inside(position, (part) => ({ ...formula, op: 'forall', body: part }));
     this.visit(body, needed, { ...inner, rigid });
   }
