@@ -1,6 +1,11 @@
-import { assertConforms, type NativeAdapter, type SnapshotAdapter } from '@synod/model-testing/internal';
+import {
+  assertConforms,
+  type ConformsOptions,
+  processAdapter,
+  type SnapshotAdapter,
+} from '@synod/model-testing/internal';
 import type { AssertionFailure, Model } from '@synod/state-space/internal';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { modelOfText } from '../../trace-validation/test/text-model.js';
 
 beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
@@ -13,6 +18,10 @@ const errorOf = (running: Promise<unknown>): Promise<AssertionFailure> =>
     (error: unknown) => error as AssertionFailure,
   );
 const typesOf = ({ events }: AssertionFailure): string => events.map(({ type }) => type).join(' ');
+
+function search(model: Model, adapter: SnapshotAdapter, options: ConformsOptions = {}): Promise<void> {
+  return assertConforms(model, adapter, { ...options, snapshot: true });
+}
 
 function modelOf(name: string, body: string, config = ''): Promise<Model> {
   const text = `---- MODULE ${name} ----\nEXTENDS Naturals\n${body}\n====`;
@@ -71,11 +80,11 @@ function pool(returned: number): SnapshotAdapter {
 
 it('finds a bug that taking each transition once misses, with a shortest list of events', async () => {
   await assertConforms(login, pool(0), { strict: true, snapshot: false });
-  const error = await errorOf(assertConforms(login, pool(0), { strict: true }));
+  const error = await errorOf(search(login, pool(0), { strict: true }));
   expect(error.code).toBe('diverges');
   expect(typesOf(error)).toBe('Connect Disconnect Connect Disconnect Connect');
   expect(error.message).toMatch(/\nbehaviour: Connect, Disconnect, Connect, Disconnect, Connect$/);
-  await assertConforms(login, pool(1), { strict: true, deny: ['all'] });
+  await search(login, pool(1), { strict: true, deny: ['all'] });
 });
 
 it('follows and reports rejected requests that change hidden state', async () => {
@@ -87,19 +96,19 @@ it('follows and reports rejected requests that change hidden state', async () =>
         return state.failures < lockAt;
       },
     );
-  const error = await errorOf(assertConforms(login, counting(3)));
+  const error = await errorOf(search(login, counting(3)));
   expect(typesOf(error)).toBe('Disconnect Disconnect Disconnect Connect');
   expect(error.message).toMatch(
     /includes rejected steps[^]*behaviour: Disconnect, Disconnect, Disconnect, Connect$/,
   );
-  await assertConforms(login, counting(4), { deny: ['all'] });
-  await assertConforms(login, counting(3), { refusals: false });
+  await search(login, counting(4), { deny: ['all'] });
+  await search(login, counting(3), { refusals: false });
 });
 
 it('does not replay after a request that changed nothing', async () => {
   const adapter = pool(1);
   const reset = vi.spyOn(adapter, 'reset');
-  await assertConforms(login, adapter);
+  await search(login, adapter);
   // To find the initial state, to enter each of the two states, and to return after Connect. The Connect that is
   // rejected in the second state needs none.
   expect(reset).toHaveBeenCalledTimes(4);
@@ -116,8 +125,8 @@ it('replays the observations, which may fill a cache', async () => {
       snapshot: async () => [await inner.snapshot(), reads],
     };
   };
-  await assertConforms(login, cached(5));
-  expect((await errorOf(assertConforms(login, cached(4)))).code).toBe('diverges');
+  await search(login, cached(5));
+  expect((await errorOf(search(login, cached(4)))).code).toBe('diverges');
 });
 
 describe('a replay with another result', () => {
@@ -127,7 +136,7 @@ describe('a replay with another result', () => {
       () => ({ user: { token: 0 } }),
       (state, _, isAllowed) => !isAllowed || (state.user.token = ++ids) > 0,
     );
-    const error = await errorOf(assertConforms(login, adapter));
+    const error = await errorOf(search(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain('snapshot().user.token was 1, and is now 2');
     expect(typesOf(error)).toBe('Connect');
@@ -139,7 +148,7 @@ describe('a replay with another result', () => {
       () => ({ seen }),
       (_, action) => seen.add(action).size > 0,
     );
-    const error = await errorOf(assertConforms(login, adapter));
+    const error = await errorOf(search(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain("snapshot().seen was Set(0) {}, and is now Set(1) { 'Connect' }");
   });
@@ -151,13 +160,13 @@ describe('a replay with another result', () => {
       () => (service.online = true),
       'online',
     );
-    expect((await errorOf(assertConforms(login, adapter))).code).toBe('nondeterministic');
+    expect((await errorOf(search(login, adapter))).code).toBe('nondeterministic');
   });
 
   it('is no divergence and no pass if a failure does not recur', async () => {
     let calls = 0;
     const adapter = session(Object, () => calls++ > 0);
-    const error = await errorOf(assertConforms(login, adapter));
+    const error = await errorOf(search(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain('did not recur: the implementation rejected Connect');
   });
@@ -176,13 +185,13 @@ it.each<readonly [string, () => unknown, string]>([
   ['unreadable-state', () => ({ inner: new Secret() }), 'snapshot().inner is an instance of Secret'],
   ['unreadable-state', () => ({ rows: Promise.resolve([]) }), 'snapshot().rows is an instance of Promise'],
 ])('an unusable snapshot is the error %s (%#)', async (code, snapshot, text) => {
-  const error = await errorOf(assertConforms(login, { ...pool(1), snapshot }));
+  const error = await errorOf(search(login, { ...pool(1), snapshot }));
   expect(error).toMatchObject({ code, message: expect.stringContaining(text) });
 });
 
 it('is inconclusive if snapshot hangs', async () => {
   const adapter = { ...pool(1), snapshot: () => new Promise(() => {}) };
-  expect((await errorOf(assertConforms(login, adapter, { timeoutMs: 30 }))).code).toBe('inconclusive');
+  expect((await errorOf(search(login, adapter, { timeoutMs: 30 }))).code).toBe('inconclusive');
 });
 
 describe('the limit', () => {
@@ -195,7 +204,7 @@ describe('the limit', () => {
   it('ends the search of an auto-increment ID after a few thousand requests', async () => {
     const adapter = numbered(Infinity);
     const step = vi.spyOn(adapter, 'step');
-    const error = await errorOf(assertConforms(login, adapter));
+    const error = await errorOf(search(login, adapter));
     expect(error.code).toBe('inconclusive');
     expect(error.message).toMatch(/snapshot\(\)\.db\.lastId keeps growing.*"maxStates"/);
     expect(step.mock.calls.length).toBeLessThan(3500);
@@ -206,7 +215,7 @@ describe('the limit', () => {
       () => ({ log: [] as string[] }),
       (state, action) => state.log.push(action) > 0,
     );
-    await expect(assertConforms(login, adapter)).rejects.toThrow('snapshot().log keeps growing');
+    await expect(search(login, adapter)).rejects.toThrow('snapshot().log keeps growing');
   });
 
   it('allows for the replays that a long model needs', async () => {
@@ -216,13 +225,13 @@ describe('the limit', () => {
       (service) => service.n < 100 && ++service.n > 0,
       'n',
     );
-    await assertConforms(model, adapter, { deny: ['all'] });
+    await search(model, adapter, { deny: ['all'] });
   });
 
   it('is set by maxStates', async () => {
-    expect((await errorOf(assertConforms(login, numbered(70)))).code).toBe('inconclusive');
-    await assertConforms(login, numbered(70), { maxStates: 72 });
-    expect((await errorOf(assertConforms(login, numbered(70), { maxStates: 71 }))).code).toBe('inconclusive');
+    expect((await errorOf(search(login, numbered(70)))).code).toBe('inconclusive');
+    await search(login, numbered(70), { maxStates: 72 });
+    expect((await errorOf(search(login, numbered(70), { maxStates: 71 }))).code).toBe('inconclusive');
   });
 });
 
@@ -260,18 +269,18 @@ Next == Toss \/ Claim \/ Lift`,
   }
 
   it('requests each target', async () => {
-    await assertConforms(coin, tosser(undefined, 2, 'side', 'isDown'), { strict: true, deny: ['all'] });
+    await search(coin, tosser(undefined, 2, 'side', 'isDown'), { strict: true, deny: ['all'] });
   });
 
   it('lists the transitions that the program avoids', async () => {
-    const running = assertConforms(coin, tosser('heads', 2, 'side', 'isDown'), { deny: ['nondeterminism'] });
+    const running = search(coin, tosser('heads', 2, 'side', 'isDown'), { deny: ['nondeterminism'] });
     await expect(running).rejects.toThrow('the transitions that were not covered');
   });
 
   it('continues after a rejection that only some of the possible states explain', async () => {
     const options = { strict: true, hiddenVariables: ['side'] };
-    await assertConforms(coin, tosser('heads', 2, 'isDown'), options);
-    const error = await errorOf(assertConforms(coin, tosser('heads', 1, 'isDown'), options));
+    await search(coin, tosser('heads', 2, 'isDown'), options);
+    const error = await errorOf(search(coin, tosser('heads', 1, 'isDown'), options));
     expect(typesOf(error)).toBe('Toss Claim Claim Lift');
   });
 });
@@ -295,21 +304,21 @@ Small == n < 3`;
       observe: () => ({}),
       snapshot: () => 0,
     });
-    await assertConforms(model, blind(4));
-    expect((await errorOf(assertConforms(model, blind(5)))).events).toHaveLength(5);
+    await search(model, blind(4));
+    expect((await errorOf(search(model, blind(5)))).events).toHaveLength(5);
   });
 
   it('stops at a constraint', async () => {
     const model = await modelOf('Count', text('n = 0'), 'CONSTRAINT Small');
-    await assertConforms(model, counter(9));
-    await expect(assertConforms(model, counter(1))).rejects.toThrow('rejected Next');
+    await search(model, counter(9));
+    await expect(search(model, counter(1))).rejects.toThrow('rejected Next');
   });
 
   it('starts from every initial state', async () => {
     const model = await modelOf('Count', text(String.raw`n \in {0, 7}`));
-    await assertConforms(model, counter(4), { deny: ['all'] });
+    await search(model, counter(4), { deny: ['all'] });
     const inner = counter(4);
-    const error = await errorOf(assertConforms(model, { ...inner, reset: () => inner.reset({ n: 0 }) }));
+    const error = await errorOf(search(model, { ...inner, reset: () => inner.reset({ n: 0 }) }));
     expect(error).toMatchObject({ code: 'diverges', events: [] });
   });
 });
@@ -323,62 +332,38 @@ it('lists an error for a step that no state enables, unless the test is strict',
     if (action === 'Ban') throw new Error('unknown action');
     return true;
   });
-  await assertConforms(model, adapter);
+  await search(model, adapter);
   expect(warnings()).toContain('threw instead of rejecting Ban');
-  await expect(assertConforms(model, adapter, { strict: true })).rejects.toThrow('unknown action');
+  await expect(search(model, adapter, { strict: true })).rejects.toThrow('unknown action');
 });
 
-it('uses the snapshot method of a class only on request', async () => {
-  const inner = pool(0);
-  const snapshot = vi.fn<() => unknown>(() => inner.snapshot());
-  class Driven implements NativeAdapter {
-    reset: NativeAdapter['reset'] = (initial) => inner.reset(initial);
-    step: NativeAdapter['step'] = inner.step;
-    observe: NativeAdapter['observe'] = () => inner.observe();
-    snapshot(): unknown {
-      return snapshot();
-    }
-  }
-  await assertConforms(login, new Driven(), { snapshot: false });
+it('does not call a method that is merely named snapshot', async () => {
+  const snapshot = vi.fn<() => void>();
+  await assertConforms(login, { ...pool(1), snapshot }, { snapshot: false });
   expect(warnings()).toBe('');
-  await assertConforms(login, new Driven());
+  await assertConforms(login, { ...pool(1), snapshot }, { deny: ['all'] });
   expect(warnings()).toContain('{ snapshot: true }');
   expect(snapshot).not.toHaveBeenCalled();
-  expect((await errorOf(assertConforms(login, new Driven(), { snapshot: true }))).code).toBe('diverges');
-  const without = { ...inner, snapshot: undefined };
+  const faulty = { ...session(Object, () => false), snapshot };
+  expect((await errorOf(assertConforms(login, faulty))).code).toBe('diverges');
+});
+
+it('rejects the option if the adapter has no snapshot', async () => {
+  const without = { ...pool(1), snapshot: undefined };
   expect((await errorOf(assertConforms(login, without, { snapshot: true }))).code).toBe('options');
 });
 
-it.each(['Snapshot', 'SNAPSHOT'])(
-  'does not call snapshot unasked if an action is called %s',
-  async (name) => {
-    const model = await modelOf('Log', `VARIABLE n\nInit == n = 0\n${name} == n' = 1 - n\nNext == ${name}`);
-    let n = 0;
-    const snapshot = (): void => void (n = 1 - n);
-    const adapter = { reset: () => void (n = 0), step: snapshot, observe: () => ({ n }), snapshot };
-    await assertConforms(model, adapter, { strict: true });
-    expect(warnings()).toContain(`the action ${name}`);
-    expect((await errorOf(assertConforms(model, adapter, { snapshot: true }))).code).toBe('program-failed');
-  },
-);
-
-it.each<readonly [string, () => SnapshotAdapter]>([
-  ['program-failed', () => ({ ...pool(1), snapshot: () => undefined })],
-  ['unreadable-state', () => ({ ...pool(1), snapshot: () => new WeakMap() })],
-  ['nondeterministic', () => session(() => ({ id: Symbol('id') }))],
-  [
-    'inconclusive',
-    () =>
-      session(
-        () => ({ count: 0 }),
-        (state) => ++state.count > 0,
-      ),
-  ],
-])('says how to turn off a search that was not asked for: %s', async (code, adapter) => {
-  const unasked = await errorOf(assertConforms(login, adapter(), { maxStates: 5 }));
-  const asked = await errorOf(assertConforms(login, adapter(), { maxStates: 5, snapshot: true }));
-  expect([unasked.code, asked.code]).toEqual([code, code]);
-  expect(unasked.events).toEqual(asked.events);
-  expect(unasked.message).toContain('{ snapshot: false }');
-  expect(asked.message).not.toContain('{ snapshot: false }');
+it('needs no second option for the snapshot of a process', async () => {
+  const program = `let online, slots;
+    require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { reset, step } = JSON.parse(line);
+      if (reset) [online, slots] = [false, 2];
+      const ok = !step || (online ? step === 'Disconnect' : step === 'Connect' && slots > 0);
+      if (step && ok) [online, slots] = [!online, online ? slots : slots - 1];
+      console.log(JSON.stringify({ ok, state: { online }, snapshot: slots }));
+    });`;
+  const adapter = processAdapter(process.execPath, ['-e', program], { snapshot: true });
+  onTestFinished(() => adapter.close());
+  await assertConforms(login, adapter, { snapshot: false });
+  expect((await errorOf(assertConforms(login, adapter))).events).toHaveLength(5);
 });

@@ -76,7 +76,10 @@ export interface Adapter<V extends Vocabulary = AnyVocabulary> extends NativeAda
   observe(): Awaitable<Observed<V>>;
 }
 
-/** An adapter with which `assertConforms` makes every request in every state of the implementation, even a hidden one. */
+/**
+ * An adapter with which `assertConforms`, given `{ snapshot: true }`, makes every request in every state of the
+ * implementation, even a hidden one.
+ */
 export interface SnapshotAdapter<V extends Vocabulary = AnyVocabulary> extends NativeAdapter<V> {
   /**
    * Returns all the data that can affect a later step, or a promise of it. The same requests after a reset must give

@@ -1,12 +1,9 @@
 import {
   type AnyVocabulary,
-  type AssertionFailure,
   divergenceError,
   type Model,
   type NativeEvent,
-  type StateSpace,
   type Vocabulary,
-  withEvents,
 } from '@synod/state-space/internal';
 import {
   type FileReference,
@@ -14,7 +11,6 @@ import {
   modelOptionKinds,
   modelSettings,
 } from '@synod/state-space/node/internal';
-import { InputError } from '@synod/tla';
 import { checkOptions, rejectOptions } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
@@ -24,21 +20,22 @@ import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { type DriveResult, Driver, driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
+import { processSnapshots } from './process-adapter.js';
 import type { DriveOptions } from './report.js';
 import { openInTime } from './time-limit.js';
 
 /** Options for `assertConforms`. */
 export interface ConformsOptions extends DriveOptions, ModelOptions {
   /**
-   * Whether to use the adapter's `snapshot`. Default: true if the adapter is a plain object that has one without
-   * parameters, and no action is called Snapshot.
+   * Whether to search the implementation's own states with the adapter's `snapshot`. Default: only for a
+   * `processAdapter` that has this option.
    */
   readonly snapshot?: boolean | undefined;
 }
 
 /**
  * Drives an implementation through every transition of a specification, and checks that it rejects the disabled actions
- * in each state. If the adapter has a `snapshot`, it does so in every state of the implementation.
+ * in each state. With the option `snapshot`, it does so in every state of the implementation.
  * It works with any test runner. It prints what it did not check.
  *
  * @param model a model, or the path of a TLA+ module
@@ -69,16 +66,12 @@ export async function assertConforms<V extends Vocabulary>(
   const settings = modelSettings(options);
   const opened = await openInTime(model, settings, (each) => each.graph());
   const driveOptions = { ...options, expired: settings.expired };
-  if (!usesSnapshot(adapter, opened.space, options.snapshot)) {
+  if (!usesSnapshot(adapter, options.snapshot)) {
     const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
     return assertPassed(await driveAll(opened, adapter, { behaviours }, driveOptions), false);
   }
   const driver = new Driver(opened, adapter, driveOptions);
-  try {
-    assertPassed(await driver.search({ limit: settings.limit, limitName: '"maxStates"' }), true);
-  } catch (error) {
-    throw options.snapshot === true ? error : withOptOut(error);
-  }
+  assertPassed(await driver.search({ limit: settings.limit, limitName: '"maxStates"' }), true);
 }
 
 function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boolean): void {
@@ -105,34 +98,14 @@ function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boo
   );
 }
 
-const searchErrorCodes = new Set(['program-failed', 'nondeterministic', 'unreadable-state', 'inconclusive']);
-
-/** The user may not know that there was a search, if the method was written for another purpose. */
-function withOptOut(error: unknown): unknown {
-  if (!(error instanceof InputError) || !searchErrorCodes.has(error.code)) return error;
-  const { code, message, place, cause, events } = error as InputError & Partial<AssertionFailure>;
-  const text = `${message}\n\nThe program's own states were searched because the adapter has a snapshot method. Pass { snapshot: false } to turn that search off.`;
-  const extended = new InputError(code, text, place, cause === undefined ? {} : { cause });
-  return events === undefined ? extended : withEvents(extended, events);
-}
-
-function usesSnapshot(adapter: object, space: StateSpace, option: boolean | undefined): boolean {
+/** A method called `snapshot` may do something else, such as compacting a log, so it is never called unasked. */
+function usesSnapshot(adapter: object, option: boolean | undefined): boolean {
   const snapshot: unknown = option === false ? undefined : Reflect.get(adapter, 'snapshot');
   if (typeof snapshot !== 'function')
     return option === true && rejectOptions('"snapshot" is true, but the adapter has no such method');
-  const doubt = option === true ? undefined : signOfOtherPurpose(adapter, snapshot.length, space);
-  if (doubt === undefined) return true;
+  if (option === true || processSnapshots.has(snapshot)) return true;
   printOnce([
-    `warning: the adapter's snapshot method was not used, because it ${doubt}. Pass { snapshot: true } to search the program's own states with it, or { snapshot: false } if it has another purpose.`,
+    "warning: the adapter's snapshot method was not used. Pass { snapshot: true } to search the program's own states with it, or { snapshot: false } if it has another purpose.",
   ]);
   return false;
-}
-
-/** A method called `snapshot` may do something else, such as compacting a log, and must then not be called unasked. */
-function signOfOtherPurpose(adapter: object, arity: number, { actions }: StateSpace): string | undefined {
-  const prototype: unknown = Object.getPrototypeOf(adapter);
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) return 'belongs to a class';
-  if (arity > 0) return 'has parameters';
-  const action = [...actions.keys()].find((name) => name.toLowerCase() === 'snapshot');
-  return action && `may implement the action ${action}`;
 }

@@ -14,6 +14,9 @@ export interface ProcessAdapter extends Adapter {
   close(): Promise<void>;
 }
 
+/** The `snapshot` methods of `processAdapter`. They exist only on request, so their purpose is known. */
+export const processSnapshots: WeakSet<object> = new WeakSet();
+
 /**
  * Creates an adapter for an implementation in any language. It exchanges one JSON object per line over the process's
  * standard input and output (requests on the left, responses on the right):
@@ -58,6 +61,7 @@ export function processAdapter(
     if (response['snapshot'] === undefined) throw unexpected(request, response, '{"snapshot":…}');
     return response['snapshot'];
   };
+  processSnapshots.add(snapshot);
   return {
     ...(options.snapshot === true && { snapshot }),
     async reset(initial) {
