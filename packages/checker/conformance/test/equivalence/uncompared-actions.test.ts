@@ -38,13 +38,17 @@ Next == Up \/ Look`);
   expect(unchecked.map(({ name }) => name)).toEqual(['the variable seen', 'the guard of Look']);
 });
 
-it('is inconclusive for a model without transitions, unless the program takes a step', async () => {
+it('lists a model without transitions as vacuous, unless the program takes a step', async () => {
   const file = writeModule(String.raw`VARIABLE n
 Init == n = 0
 Up == n > 0 /\ n' = 1
 Next == Up`);
-  expect(await outcome(assertEquivalent(file, { ...program, reduce: (state) => state }))).toMatch(
+  const still = { ...program, reduce: (state: { n: number }) => state };
+  const { unchecked } = await assertEquivalent(file, still);
+  expect(unchecked.map(({ waiver }) => waiver)).toContain('no-steps');
+  expect(await outcome(assertEquivalent(file, still, { deny: ['vacuous'] }))).toMatch(
     /^inconclusive: .*no transitions/s,
   );
+  expect(await outcome(assertEquivalent(file, still, { events: ['Up'] }))).toMatch(/^inconclusive/);
   expect(await outcome(assertEquivalent(file, program))).toMatch(/^diverges/);
 });

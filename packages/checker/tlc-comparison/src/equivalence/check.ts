@@ -146,9 +146,14 @@ function decideEquivalence(
   explored: Explored,
   doubtful: ReadonlyMap<string, string>,
 ): void {
-  const { graph } = explored.reference;
-  if (graph.targets.length === 0) checklist.leaveUndecided(graphComparison, 'the model has no transitions');
-  else if (graph.hidden.length > 0 && countTaken(countUntaken(explored)) === 0)
+  const { graph, spec } = explored.reference;
+  if (graph.targets.length === 0) {
+    const reason = 'the model has no transitions';
+    // If the options have removed every step, they are wrong. Otherwise the constants may switch the actions off.
+    if (graph.hidden.length > 0 || spec.config.events !== undefined)
+      checklist.leaveUndecided(graphComparison, reason);
+    else checklist.waive(graphComparison, 'no-steps', reason);
+  } else if (graph.hidden.length > 0 && countTaken(countUntaken(explored)) === 0)
     checklist.leaveUndecided(graphComparison, `${noStep} that changes a compared variable`);
   else checklist.pass(graphComparison, { unit: 'states', count: graph.size });
   for (const [name, reason] of doubtful) waive(checklist, name, 'hidden-by-option', reason);
