@@ -9,7 +9,7 @@ import { checklistOf, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { Sandbox } from './run/sandbox.js';
-import type { Scenario } from './scenario.js';
+import type { ScheduleScenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
 import type { ScheduleSample } from './search/random.js';
 import { runSearch } from './search/run-search.js';
@@ -48,7 +48,7 @@ export interface ScheduleReport {
  */
 export function assertSchedules(
   module: FileReference,
-  scenario: Scenario,
+  scenario: ScheduleScenario,
   options?: ScheduleOptions,
 ): Promise<ScheduleReport>;
 /**
@@ -57,11 +57,14 @@ export function assertSchedules(
  * @throws SynodError `diverges` for a failed assertion, a hang or an unhandled error, with the schedule and a replay token
  * @throws InputError if an option is invalid, or the result is `inconclusive`, as it is after real I/O
  */
-export function assertSchedules(scenario: Scenario, options?: ScheduleOptions): Promise<ScheduleReport>;
+export function assertSchedules(
+  scenario: ScheduleScenario,
+  options?: ScheduleOptions,
+): Promise<ScheduleReport>;
 /** Repeats the first signature, because `Parameters<typeof assertSchedules>` reads the last. */
 export function assertSchedules(
   module: FileReference,
-  scenario: Scenario,
+  scenario: ScheduleScenario,
   options?: ScheduleOptions,
 ): Promise<ScheduleReport>;
 export async function assertSchedules(...args: readonly unknown[]): Promise<ScheduleReport> {

@@ -6,5 +6,5 @@
 
 export { assertSchedules, type ScheduleReport } from './assert-schedules.js';
 export type { ScheduleBounds, ScheduleOptions } from './options.js';
-export type { Scenario, ScenarioContext } from './scenario.js';
+export type { Scenario, ScenarioContext, ScheduleContext, ScheduleScenario } from './scenario.js';
 export type { ScheduleSample } from './search/random.js';

@@ -1,7 +1,7 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { type FileReference, type ModelOptions, modelOptionKinds } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
-import type { Scenario } from './scenario.js';
+import type { ScheduleScenario } from './scenario.js';
 
 /** The bounds within which a search is exhaustive. */
 export interface ScheduleBounds {
@@ -64,7 +64,7 @@ const optionKinds: OptionKinds<ScheduleOptions> = {
 
 interface Arguments {
   readonly module: FileReference | undefined;
-  readonly scenario: Scenario;
+  readonly scenario: ScheduleScenario;
   readonly options: ScheduleOptions;
 }
 

@@ -2,14 +2,14 @@ import { join } from 'node:path';
 import { temporaryDir } from '@synod/testing';
 import { type TraceReport, validateTraces } from '@synod/validate';
 import { describe, expect, it } from 'vitest';
-import { assertSchedules, type Scenario, type ScheduleOptions } from '../src/index.js';
+import { assertSchedules, type ScheduleOptions, type ScheduleScenario } from '../src/index.js';
 import { type Line, protocols, raftRun } from './consensus-runs.js';
 import { outcome, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
 const anyOf =
-  (...runs: (readonly Line[])[]): Scenario =>
+  (...runs: (readonly Line[])[]): ScheduleScenario =>
   ({ choose, log }) => {
     for (const line of runs[choose([...runs.keys()])] ?? []) log(...line);
   };
@@ -18,7 +18,7 @@ const five = ['n-1', 'n-2', 'n-3', 'n-4', 'n-5'];
 const [two, three] = [five.slice(0, 2), five.slice(0, 3)];
 
 const election =
-  (votesBeforeWrite: boolean): Scenario =>
+  (votesBeforeWrite: boolean): ScheduleScenario =>
   ({ spawn, pause, log }) => {
     let votedFor: string | undefined;
     for (const candidate of ['s1', 's3'])

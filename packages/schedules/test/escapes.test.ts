@@ -13,7 +13,7 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import { createGzip, gzip, gzipSync } from 'node:zlib';
 import type { Waiver } from '@synod/checklist/internal';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Scenario, ScenarioContext } from '../src/index.js';
+import type { ScheduleContext, ScheduleScenario } from '../src/index.js';
 import { check, outcome, silenceWarnings, steps, waiversOf } from './steps.js';
 
 silenceWarnings();
@@ -50,7 +50,7 @@ const escaping: Record<string, Work> = {
 };
 
 it.each(Object.entries(escaping))('%s is inconclusive, even in one late schedule', async (_, work) => {
-  const scenario: Scenario = ({ choose, log }) => {
+  const scenario: ScheduleScenario = ({ choose, log }) => {
     if (choose([1, 2, 3]) === 3) work(() => log('Bad'));
   };
   expect(await outcome(check(scenario))).toMatch(located);
@@ -120,7 +120,7 @@ it('allows a console that forwards its output with real I/O', async () => {
   expect(await outcome(check(() => [console.log('a'), stat('.', () => undefined)]))).toMatch(located);
 });
 
-it.each<[string, Scenario, Waiver]>([
+it.each<[string, ScheduleScenario, Waiver]>([
   ['Math.random', ({ pause }) => pause(`${Math.random()}`), 'random-values'],
   ['a UUID', () => randomUUID(), 'random-values'],
   ['random bytes', () => randomBytes(4), 'random-values'],
@@ -150,7 +150,7 @@ describe('state that outlives a run', () => {
 
   it('does not count as a failure', async () => {
     let count = 0;
-    const scenario: Scenario = ({ choose, log }) => [
+    const scenario: ScheduleScenario = ({ choose, log }) => [
       choose([1, 2, 3, 4, 5, 6]),
       log(++count > 4 ? 'Bad' : 'Ok'),
     ];
@@ -165,7 +165,7 @@ describe('state that outlives a run', () => {
   });
 
   it('cannot log into an earlier schedule, or after a pass', async () => {
-    let kept: ScenarioContext | undefined;
+    let kept: ScheduleContext | undefined;
     expect(await outcome(check((context) => (kept ??= context).log('Ok')))).toMatch(located);
     await check((context) => (kept = context));
     expect(() => kept?.log('Bad')).toThrow('passed too early');
@@ -190,7 +190,7 @@ describe('the rest of the process', () => {
 
   it('is unaffected by concurrent searches, whatever their results', async () => {
     const before = [...globals(), timers.setTimeout, timerPromises.setTimeout];
-    const ending = (last: Scenario): Promise<string> =>
+    const ending = (last: ScheduleScenario): Promise<string> =>
       outcome(
         check(async (context) => {
           await timerPromises.setTimeout(1e9);
@@ -216,7 +216,7 @@ describe('the rest of the process', () => {
   });
 
   it('must not install another fake clock', async () => {
-    const replacing: Scenario = () => Object.assign(globalThis, { setTimeout: () => undefined });
+    const replacing: ScheduleScenario = () => Object.assign(globalThis, { setTimeout: () => undefined });
     expect(await outcome(check(replacing))).toMatch(/^inconclusive: .*were replaced/s);
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { checkModel } from '@synod/explorer';
 import { temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
-import { assertSchedules, type Scenario } from '../src/index.js';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { outcome, silenceWarnings } from './steps.js';
 
 silenceWarnings();
@@ -20,7 +20,7 @@ it.each([
 });
 
 /** Logs steps such as `Opened r true`. */
-function script(text: string): Scenario {
+function script(text: string): ScheduleScenario {
   return ({ log }) => {
     for (const [action = '', ...words] of text.split(', ').map((step) => step.split(' ')))
       log(
@@ -73,6 +73,6 @@ it.each<[string, (start: () => void) => unknown, RegExp]>([
   ['a long timeout', (start) => setTimeout(start, 50), /^diverges: .*is idle/],
   ['nothing', () => undefined, /^diverges: .*is idle/],
 ])('logs Idle correctly if %s starts a job', async (_, defer, expected) => {
-  const scenario: Scenario = ({ log }) => [log('Submit', ['a']), defer(() => log('Start', ['a']))];
+  const scenario: ScheduleScenario = ({ log }) => [log('Submit', ['a']), defer(() => log('Start', ['a']))];
   expect(await outcome(assertSchedules('Limiter', scenario))).toMatch(expected);
 });

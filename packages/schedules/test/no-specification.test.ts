@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { expect, it } from 'vitest';
-import { assertSchedules, type Scenario } from '../src/index.js';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { outcome, silenceWarnings } from './steps.js';
 
 silenceWarnings();
 
 const withdrawals =
-  (amount: number): Scenario =>
+  (amount: number): ScheduleScenario =>
   ({ spawn, pause, log }) => {
     let balance = 10;
     for (const name of ['a', 'b'])

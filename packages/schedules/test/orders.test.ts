@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { stat } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../src/index.js';
+import type { ScheduleScenario } from '../src/index.js';
 import { check, orders, type Program, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
@@ -38,7 +38,7 @@ describe('the number of schedules', () => {
     [1, 1 + 3 * 5],
     [2, 1 + 3 * 5 + 3 * 5 * 5],
   ])('counts choices and %i overlaps', async (maxOverlaps, boundaries) => {
-    const scenario: Scenario = ({ spawn, choose }) => {
+    const scenario: ScheduleScenario = ({ spawn, choose }) => {
       for (const name of 'abc') spawn(name, () => name === 'a' && choose([1, 2]));
     };
     expect((await check(scenario, { maxOverlaps })).schedules).toBe(factorial(3) * 2 * boundaries);

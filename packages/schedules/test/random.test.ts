@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import type { Scenario } from '../src/index.js';
+import type { ScheduleScenario } from '../src/index.js';
 import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
 
 it.each([1, 2, 3])('delays one reply behind forty requests that all succeed, with seed %i', async (seed) => {
-  const scenario: Scenario = async ({ pause, choose }) => {
+  const scenario: ScheduleScenario = async ({ pause, choose }) => {
     let hasReply = false;
     void pause('reply').then(() => (hasReply = true));
     for (let i = 0; i < 40; i++) if (await pause('request').then(() => choose([false, true]))) return;
@@ -16,7 +16,7 @@ it.each([1, 2, 3])('delays one reply behind forty requests that all succeed, wit
   expect(await expectReplayableFailure(scenario, { seed })).toContain(`random search with seed ${seed}.`);
 });
 
-it.each<[string, Scenario]>([
+it.each<[string, ScheduleScenario]>([
   [
     'retries after a timeout',
     async ({ pause }) => {
@@ -41,7 +41,7 @@ it.each<[string, Scenario]>([
 });
 
 it('ends at its budget or at maxSchedules, and says what it covered', async () => {
-  const scenario: Scenario = ({ pause, log }) => pause('io').then(() => log('Set', [1]));
+  const scenario: ScheduleScenario = ({ pause, log }) => pause('io').then(() => log('Set', [1]));
   const report = await check(scenario, { budgetMs: 20 });
   expect(report).toMatchObject({ mode: 'random', sample: { seed: 1, longest: 1, lastNewState: 1 } });
   expect(report.sample?.elapsedMs).toBeGreaterThanOrEqual(20);

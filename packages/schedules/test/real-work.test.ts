@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { temporaryDir } from '@synod/testing';
 import { describe, expect, it, vi } from 'vitest';
-import type { Scenario } from '../src/index.js';
+import type { ScheduleScenario } from '../src/index.js';
 import {
   check,
   expectReplayableFailure,
@@ -22,7 +22,7 @@ import {
 silenceWarnings();
 
 describe('perform', () => {
-  function counter(isAtomic: boolean): Scenario {
+  function counter(isAtomic: boolean): ScheduleScenario {
     const file = join(temporaryDir(), 'counter');
     const read = async (): Promise<number> => Number(await readFile(file, 'utf8'));
     return async ({ spawn, perform }) => {
@@ -45,7 +45,8 @@ describe('perform', () => {
   });
 
   it('reports an unhandled rejection in the work', async () => {
-    const scenario: Scenario = ({ perform }) => perform('a', () => void Promise.reject(new Error('lost')));
+    const scenario: ScheduleScenario = ({ perform }) =>
+      perform('a', () => void Promise.reject(new Error('lost')));
     expect(await outcome(check(scenario))).toMatch(/^diverges: .*unhandled rejection/);
   });
 
@@ -63,7 +64,7 @@ describe('perform', () => {
 
   it('passes on errors, logged steps and the context of the caller', async () => {
     const storage = new AsyncLocalStorage<string>();
-    const scenario: Scenario = async ({ perform, log }) => {
+    const scenario: ScheduleScenario = async ({ perform, log }) => {
       await assert.rejects(
         perform('read', () => readFile('')),
         { code: 'ENOENT' },
@@ -74,7 +75,7 @@ describe('perform', () => {
     storage.disable();
   });
 
-  it.each<[string, Scenario, string]>([
+  it.each<[string, ScheduleScenario, string]>([
     [
       'leaves a timer',
       ({ perform }) => perform('a', () => void setTimeout(String, 1e9)),
@@ -94,7 +95,7 @@ describe('perform', () => {
 });
 
 describe('one-time initialization', () => {
-  const lazy = (action: string): Scenario => {
+  const lazy = (action: string): ScheduleScenario => {
     let config: Promise<unknown> | undefined;
     return async ({ choose, log }) => {
       if (choose([false, true])) await (config ??= readFile(steps)).then(() => log(action));
@@ -109,7 +110,7 @@ describe('one-time initialization', () => {
   it('releases the locks of its run', async () => {
     let config: unknown;
     let lock = Promise.resolve();
-    const scenario: Scenario = async ({ pause }) => {
+    const scenario: ScheduleScenario = async ({ pause }) => {
       config ??= await readFile(steps);
       await (lock = lock.then(() => pause('write')));
     };
@@ -118,19 +119,20 @@ describe('one-time initialization', () => {
 
   it('keeps its errors from the test runner', async () => {
     let config: unknown;
-    const scenario: Scenario = () => void (config ??= readFile(steps).then(() => assert.fail()));
+    const scenario: ScheduleScenario = () => void (config ??= readFile(steps).then(() => assert.fail()));
     expect(await outcome(check(scenario))).toMatch(/^inconclusive/);
   });
 
   it('cannot keep the functions of its run', async () => {
     let client: Promise<(action: string) => void> | undefined;
-    const scenario: Scenario = async ({ log }) => (await (client ??= readFile(steps).then(() => log)))('Bad');
+    const scenario: ScheduleScenario = async ({ log }) =>
+      (await (client ??= readFile(steps).then(() => log)))('Bad');
     expect(await outcome(check(scenario))).toMatch(/^inconclusive: .*had ended/s);
   });
 
   it('does not hide a failure of its own run', async () => {
     let config: unknown;
-    const scenario: Scenario = async () => {
+    const scenario: ScheduleScenario = async () => {
       let loads = 0;
       await Promise.all([1, 2].map(async () => (config ??= await readFile(steps).finally(() => loads++))));
       assert.ok(loads <= 1);
@@ -163,7 +165,7 @@ describe('crypto', () => {
   });
 
   it('compares and replays schedules without the UUIDs that it cannot seed', async () => {
-    const scenario: Scenario = async ({ perform, pause }) =>
+    const scenario: ScheduleScenario = async ({ perform, pause }) =>
       pause(await perform('insert', () => randomUUID()));
     expect(await outcome(check(scenario))).toBe('passed');
     const text = await outcome(check(async (context) => assert.ok(await scenario(context), 'planted')));
@@ -173,7 +175,7 @@ describe('crypto', () => {
   it('gives new values to a scenario that needs them, and still finds its failure', async () => {
     const dir = temporaryDir();
     const scenario =
-      (last: string): Scenario =>
+      (last: string): ScheduleScenario =>
       ({ choose, log }) => {
         writeFileSync(join(dir, randomUUID()), '', { flag: 'wx' });
         log(choose(['Ok', last]));

@@ -1,10 +1,10 @@
 import { beforeEach, expect, vi } from 'vitest';
 import {
   assertSchedules,
-  type Scenario,
-  type ScenarioContext,
+  type ScheduleContext,
   type ScheduleOptions,
   type ScheduleReport,
+  type ScheduleScenario,
 } from '../src/index.js';
 
 export const steps = new URL('Steps.tla', import.meta.url);
@@ -14,8 +14,8 @@ export function silenceWarnings(): void {
 }
 
 /** Checks a scenario that need not log anything. */
-export function check(scenario: Scenario, options: ScheduleOptions = {}): Promise<ScheduleReport> {
-  const logging: Scenario = (context) => {
+export function check(scenario: ScheduleScenario, options: ScheduleOptions = {}): Promise<ScheduleReport> {
+  const logging: ScheduleScenario = (context) => {
     context.log('Ok');
     return scenario(context);
   };
@@ -34,7 +34,7 @@ export function waiversOf({ unchecked }: ScheduleReport): readonly unknown[] {
   return unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'not-logged');
 }
 
-export type Program = (mark: (name: string) => void, context: ScenarioContext) => unknown;
+export type Program = (mark: (name: string) => void, context: ScheduleContext) => unknown;
 
 /** The distinct orders in which a program sets its marks. */
 export async function orders(program: Program, options: ScheduleOptions = {}): Promise<readonly string[]> {
@@ -49,7 +49,7 @@ export async function orders(program: Program, options: ScheduleOptions = {}): P
 
 /** Returns the message of the failure. Its token must give the same one, without the seed. */
 export async function expectReplayableFailure(
-  scenario: Scenario,
+  scenario: ScheduleScenario,
   options: ScheduleOptions = {},
 ): Promise<string> {
   const text = await outcome(check(scenario, options));

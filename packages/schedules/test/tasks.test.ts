@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { expect, it } from 'vitest';
-import { assertSchedules, type Scenario } from '../src/index.js';
+import { assertSchedules, type Scenario, type ScenarioContext, type ScheduleScenario } from '../src/index.js';
 import { check, outcome, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
 
 const withdrawals =
-  (checksAgain: boolean): Scenario =>
+  (checksAgain: boolean): ScheduleScenario =>
   async ({ spawn, pause }) => {
     let balance = 100;
     async function withdraw(): Promise<number> {
@@ -22,7 +22,7 @@ const withdrawals =
   };
 
 it('runs an assertion after the tasks that the scenario awaits', async () => {
-  for (const search of [check, (scenario: Scenario) => assertSchedules(scenario)]) {
+  for (const search of [check, (scenario: ScheduleScenario) => assertSchedules(scenario)]) {
     expect(await outcome(search(withdrawals(false)))).toMatch(/^diverges: .*overdrawn/s);
     expect(waiversOf(await search(withdrawals(true)))).toEqual([]);
   }
@@ -32,7 +32,7 @@ function fail(): never {
   throw new Error('planted');
 }
 
-it.each<[string, Scenario]>([
+it.each<[string, ScheduleScenario]>([
   ['nobody awaits it', ({ spawn }) => void spawn('a', fail)],
   ['the scenario awaits it', ({ spawn }) => spawn('a', fail)],
   ['only its result is used', ({ spawn }) => void spawn('a', fail).then(String)],
@@ -43,7 +43,7 @@ it.each<[string, Scenario]>([
   expect(await outcome(assertSchedules(scenario))).toMatch(/^diverges: .*task "a" failed/);
 });
 
-it.each<[string, Scenario]>([
+it.each<[string, ScheduleScenario]>([
   ['allSettled', ({ spawn }) => Promise.allSettled([spawn('a', fail)])],
   ['assert.rejects', ({ spawn }) => assert.rejects(spawn('a', fail))],
   ['Promise.any', ({ spawn }) => Promise.any([spawn('a', fail), spawn('b', String)])],
@@ -68,7 +68,7 @@ it('keeps the winner of a race', async () => {
 });
 
 it('does not let an expected failure hide another', async () => {
-  const scenario: Scenario = ({ spawn }) =>
+  const scenario: ScheduleScenario = ({ spawn }) =>
     Promise.allSettled([spawn('a', fail), spawn('b', () => JSON.parse(''))]);
   expect(waiversOf(await assertSchedules(scenario))).toEqual(['caught-failure', 'caught-failure']);
 });
@@ -79,9 +79,35 @@ it('lists a scenario that does not await its tasks', async () => {
 });
 
 it('lists a scenario in which nothing can race', async () => {
-  const serial: Scenario = async ({ spawn, pause }) => {
+  const serial: ScheduleScenario = async ({ spawn, pause }) => {
     for (const name of 'ab') await spawn(name, () => pause(name));
   };
   expect(waiversOf(await check(serial))).toEqual(['no-concurrency']);
   expect(waiversOf(await assertSchedules(async () => undefined))).toEqual(['no-concurrency']);
+});
+
+it('explains the hang of a task that is awaited before its partner is spawned', async () => {
+  const forever = (): Promise<void> => new Promise(String);
+  expect(await outcome(check(({ spawn }) => spawn('a', forever)))).toMatch(
+    /^diverges: .*remove the "await"/s,
+  );
+  expect(await outcome(check(({ spawn }) => void spawn('a', forever)))).not.toContain('"await"');
+});
+
+// `lint:types` checks this.
+it('runs a Scenario with a hand-written context too', async () => {
+  const scenario: Scenario = ({ spawn, pause }) => {
+    const start = (name: string): void => spawn(name, () => pause(name));
+    ['a', 'b'].forEach(start);
+  };
+  const labels: string[] = [];
+  const double: ScenarioContext = {
+    spawn: (label) => void labels.push(label),
+    pause: () => Promise.resolve(),
+    choose: (values) => values[0] as never,
+    log() {},
+  };
+  scenario(double);
+  expect(labels).toEqual(['a', 'b']);
+  expect(waiversOf(await check(scenario))).toEqual([]);
 });

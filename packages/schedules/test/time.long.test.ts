@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setImmediate as immediate, setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { assertSchedules, type Scenario } from '../src/index.js';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import {
   check,
   expectReplayableFailure,
@@ -18,7 +18,7 @@ const modes = [{}, { seed: 1, maxSchedules: 200 }, { seed: 1, maxSchedules: 200,
 
 describe.each(modes)('with %j', (options) => {
   const worker =
-    (period: number, waitsForJob: boolean): Scenario =>
+    (period: number, waitsForJob: boolean): ScheduleScenario =>
     async ({ pause }) => {
       const heartbeat = setInterval(() => undefined, period);
       let isDone = false;
@@ -35,7 +35,7 @@ describe.each(modes)('with %j', (options) => {
   });
 
   it('I/O loses against a timeout that counts ticks', async () => {
-    const scenario: Scenario = async ({ pause }) => {
+    const scenario: ScheduleScenario = async ({ pause }) => {
       let ticks = 0;
       const ticker = setInterval(() => ticks++, 100);
       await pause('reply');
@@ -46,7 +46,7 @@ describe.each(modes)('with %j', (options) => {
   });
 
   const lease =
-    (margin: number): Scenario =>
+    (margin: number): ScheduleScenario =>
     async ({ pause }) => {
       const expiry = Date.now() + 100;
       let isHeld = true;
@@ -63,7 +63,7 @@ describe.each(modes)('with %j', (options) => {
     expect(await outcome(check(lease(20), options))).toBe('passed');
   });
 
-  it.each<[string, Scenario]>([
+  it.each<[string, ScheduleScenario]>([
     ['defers its log line', () => setImmediate(String)],
     ['sets a timeout', () => setTimeout(String, 1)],
     ['sends a ping', ({ pause }) => pause('ping')],
@@ -79,7 +79,7 @@ describe.each(modes)('with %j', (options) => {
   });
 
   it('a heartbeat renews its lease during a stall', async () => {
-    const scenario: Scenario = async ({ pause }) => {
+    const scenario: ScheduleScenario = async ({ pause }) => {
       const expiry = setTimeout(() => assert.fail('expired'), 250);
       const heartbeat = setInterval(() => expiry.refresh(), 100);
       await Promise.race([pause('job'), sleep(2000)]);
@@ -90,7 +90,7 @@ describe.each(modes)('with %j', (options) => {
 
   it('a long sleep beside a heartbeat is no hang, but an endless wait may be', async () => {
     const waiting =
-      (onTimeout: () => unknown): Scenario =>
+      (onTimeout: () => unknown): ScheduleScenario =>
       async ({ pause }) => {
         const heartbeat = setInterval(() => undefined, 100);
         if (await Promise.race([pause('job'), sleep(30_000, true)])) await onTimeout();
@@ -108,7 +108,7 @@ it.each([
   ['an immediate', () => immediate()],
 ])('a task can start in the turn of %s', async (_, wait) => {
   const lock =
-    (handsOver: boolean): Scenario =>
+    (handsOver: boolean): ScheduleScenario =>
     ({ spawn, log }) => {
       const waiters: (() => void)[] = [];
       let isBusy = false;
@@ -152,7 +152,7 @@ it('a task follows a tick without microtasks in every order, without overlapping
 });
 
 it('an unknown action is inconclusive even if only a stall reaches it', async () => {
-  const scenario: Scenario = async ({ pause, log }) => {
+  const scenario: ScheduleScenario = async ({ pause, log }) => {
     const heartbeat = setInterval(String, 1000);
     log(await Promise.race([pause('job').then(() => 'Ok'), sleep(30_000, 'Unknown')]));
     clearInterval(heartbeat);
@@ -181,7 +181,7 @@ describe('late timers', () => {
   });
 
   it('show on the clock', async () => {
-    const scenario: Scenario = async () => {
+    const scenario: ScheduleScenario = async () => {
       const start = Date.now();
       await sleep(100);
       assert.ok(Date.now() - start < 105);

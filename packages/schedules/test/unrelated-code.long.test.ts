@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import type { Scenario } from '../src/index.js';
+import type { ScheduleScenario } from '../src/index.js';
 import { expectReplayableFailure, orders, type Program, silenceWarnings } from './steps.js';
 
 silenceWarnings();
@@ -54,7 +54,7 @@ it('adding unrelated code to a failing scenario never makes it pass', async () =
     async (chains, added, pick) => {
       const plain = await orders(programOf(chains, []), { maxRepeats: 10 });
       expect(await orders(programOf(chains, added))).toEqual(plain);
-      const failing: Scenario = async (context) => {
+      const failing: ScheduleScenario = async (context) => {
         let order = '';
         await programOf(chains, added)((name) => (order += name), context);
         assert.notEqual(order, plain[pick % plain.length]);

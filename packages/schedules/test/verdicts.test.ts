@@ -5,7 +5,7 @@ import { temporaryDir, writeFiles } from '@synod/testing';
 import { reportTrace } from '@synod/trace-validation/internal';
 import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { describe, expect, it, vi } from 'vitest';
-import { assertSchedules, type Scenario } from '../src/index.js';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { check, outcome, silenceWarnings, steps, waiversOf, withoutSeed } from './steps.js';
 
 silenceWarnings();
@@ -15,7 +15,7 @@ function fail(): never {
 }
 const never = (): Promise<void> => new Promise(() => undefined);
 
-it.each<[string, Scenario, RegExp]>([
+it.each<[string, ScheduleScenario, RegExp]>([
   ['a disabled step', ({ log }) => log('Bad'), /^diverges: .*false conjunct: x.a > 9/s],
   ['a violated invariant', ({ log }) => log('Set', { n: 3 }), /^diverges: .*Small is violated.*Set \{ n: 3/s],
   ['a violated property', ({ log }) => [log('Set', [2]), log('Set', [1])], /^diverges: .*Grows is violated/],
@@ -68,7 +68,7 @@ it('does not pass a scenario that logs nothing', async () => {
 });
 
 it('passes only a complete search, or a random one with a waiver', async () => {
-  const scenario: Scenario = ({ log, choose }) => log('Set', [choose([0, 1, 2])]);
+  const scenario: ScheduleScenario = ({ log, choose }) => log('Set', [choose([0, 1, 2])]);
   expect(await outcome(check(scenario, { maxSchedules: 2 }))).toMatch(/^inconclusive: .*more than 2/s);
   const { coverage } = await check(scenario, { maxSchedules: 3 });
   expect(coverage).toEqual({ states: 3, actions: ['Ok', 'Set'], missedActions: ['Bad'] });
@@ -96,7 +96,7 @@ it('rejects invalid arguments', async () => {
 
 describe('a failure', () => {
   /** Only e and f take part in the race. */
-  const race: Scenario = ({ spawn, pause, log }) => {
+  const race: ScheduleScenario = ({ spawn, pause, log }) => {
     let inside = 0;
     for (const name of 'abcd') spawn(name, () => pause(name));
     for (const name of 'ef') {
@@ -113,7 +113,7 @@ describe('a failure', () => {
     expect(text.match(/(?<=^ +\d+\. ).*/gm)?.toSorted()).toEqual(['start e', 'start f']);
     expect(await outcome(check(race, options))).toBe(text);
     const replay = /replay: '(.*)'/.exec(text)?.[1];
-    const counted = vi.fn<Scenario>(race);
+    const counted = vi.fn<ScheduleScenario>(race);
     expect(await outcome(check(counted, { ...options, replay }))).toBe(withoutSeed(text));
     expect(counted).toHaveBeenCalledOnce();
     expect(await outcome(check(({ pause }) => pause('io'), { replay }))).toMatch(
@@ -122,7 +122,7 @@ describe('a failure', () => {
   });
 
   it('is found early if it needs one early deviation', async () => {
-    const scenario: Scenario = ({ choose, log }) => {
+    const scenario: ScheduleScenario = ({ choose, log }) => {
       log(choose(['Ok', 'Bad']));
       for (let i = 0; i < 30; i++) choose([0, 1]);
     };

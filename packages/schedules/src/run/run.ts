@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import type { EventTable, LoggedEvent } from '../events.js';
 import type { ScheduleBounds } from '../options.js';
-import type { Scenario, ScenarioContext } from '../scenario.js';
+import type { ScheduleContext, ScheduleScenario } from '../scenario.js';
 import { Job } from './event-loop.js';
 import { areTimersReplaced } from './globals.js';
 import { captureStack, locationText } from './location.js';
@@ -19,7 +19,7 @@ export type StoryEntry =
 
 /** What the runs of a search share. */
 export interface Setup extends SandboxOptions {
-  readonly scenario: Scenario;
+  readonly scenario: ScheduleScenario;
   readonly bounds: ScheduleBounds;
   readonly table: EventTable;
   readonly idle: LoggedEvent | undefined;
@@ -184,7 +184,7 @@ export class Run {
     this.story.push(event);
   }
 
-  #context(): ScenarioContext {
+  #context(): ScheduleContext {
     const { sandbox } = this;
     // The program under test might catch an exception, and pass.
     const reject = (message: string): void =>

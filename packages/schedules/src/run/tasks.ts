@@ -35,6 +35,11 @@ export class Tasks {
     return this.#count > 1 && this.#mostLive === 1;
   }
 
+  /** Whether the scenario is waiting beside a task that has had no other to unblock it. */
+  get awaitsLoneTask(): boolean {
+    return this.#mostLive === 1 && this.#live.size === 1 && this.unfinished.includes(scenarioLabel);
+  }
+
   /** Describes the first error of a task. If the run has not failed, then something caught it. */
   get firstFailure(): string | undefined {
     const [first] = this.throwers;

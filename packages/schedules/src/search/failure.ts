@@ -43,6 +43,10 @@ export function failureOf(run: Run, report: TraceReport | undefined): Failure | 
   const details = [
     'No task, pause or timer is left to run. Timers and connections from outside the scenario do not run.',
   ];
+  if (sandbox.tasks.awaitsLoneTask)
+    details.push(
+      '"await spawn(…)" waits until that task has finished. If it needs a later task, remove the "await".',
+    );
   return { run, story, kind: 'hang', title, details };
 }
 

@@ -3,7 +3,7 @@ import { boundsOf, type ScheduleOptions } from '../options.js';
 import { locationText } from '../run/location.js';
 import { firstImport } from '../run/real-work.js';
 import { Turns } from '../run/turns.js';
-import type { Scenario } from '../scenario.js';
+import type { ScheduleScenario } from '../scenario.js';
 import type { Validator } from '../validator.js';
 import { searchExhaustively } from './exhaustive.js';
 import type { Failure } from './failure.js';
@@ -25,7 +25,7 @@ export interface SearchResult {
  * on new IDs to isolate its runs, and repeated ones could hide a race. It seeds them if reruns differ, or to reproduce a failure.
  */
 export async function runSearch(
-  scenario: Scenario,
+  scenario: ScheduleScenario,
   validator: Validator,
   options: ScheduleOptions,
   settings: ModelSettings,
