@@ -190,3 +190,23 @@ describe('late timers', () => {
     expect(await outcome(check(scenario, { maxLatenessMs: 4 }))).toBe('passed');
   });
 });
+
+it('keeps long stalls in proportion to the main search, and still finds their races', async () => {
+  let ticks = 0;
+  const sweeping =
+    (maxTimeouts: number): ScheduleScenario =>
+    ({ spawn, pause }) => {
+      let timeouts = 0;
+      setInterval(() => ticks++, 10);
+      for (const name of 'ab')
+        void spawn(name, async () => {
+          const timeout = new Promise((done) => setTimeout(done, 60_000, true));
+          if ((await Promise.race([pause(name), timeout])) === true) timeouts += 1;
+          expect(timeouts).toBeLessThanOrEqual(maxTimeouts);
+        });
+    };
+  await check(sweeping(2));
+  // The main search takes about 540,000.
+  expect(ticks).toBeLessThan(3_000_000);
+  expect(await outcome(check(sweeping(1)))).toMatch(/^diverges/);
+});

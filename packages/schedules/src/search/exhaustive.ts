@@ -23,11 +23,14 @@ export async function searchExhaustively(search: Search, maxSchedules: number | 
     await search.visit(run);
     if (search.isStopped) break;
   }
-  await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0, stallFactor * search.cost));
+  await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0));
 }
 
-async function searchStalls(search: Search, budget: number): Promise<void> {
-  const end = search.cost + budget;
+async function searchStalls(search: Search, minCost: number): Promise<void> {
+  const { cost, fullCost } = search;
+  /** The share of the budget that is used. Only the minimum discounts ticks, so that a small scenario can stall for long. */
+  const spent = (): number =>
+    Math.min((search.cost - cost) / minCost, (search.fullCost - fullCost) / (stallFactor * fullCost));
   const isOver = (): boolean => search.isOver;
   // The times of the previous run may differ, so its history need not be a prefix of this one's.
   const execute = (plan: Plan): Promise<Run> =>
@@ -35,8 +38,8 @@ async function searchStalls(search: Search, budget: number): Promise<void> {
   for (const rules of stallRules(search)) {
     if (isOver()) return;
     // One large search must leave something for the others.
-    const ownEnd = (search.cost + end) / 2;
-    const isStopped = (): boolean => isOver() || search.cost > ownEnd;
+    const ownEnd = (spent() + 1) / 2;
+    const isStopped = (): boolean => isOver() || spent() > ownEnd;
     for await (const run of allSchedules(rules, execute, isStopped)) {
       await search.visit(run);
       if (!isStopped()) continue;
@@ -44,7 +47,7 @@ async function searchStalls(search: Search, budget: number): Promise<void> {
         'there are too many. Raise "maxSchedules", or add a random search with "seed"';
       break;
     }
-    if (search.cost > end) return;
+    if (spent() > 1) return;
   }
 }
 

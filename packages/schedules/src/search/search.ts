@@ -22,6 +22,8 @@ export class Search {
   schedules = 0;
   /** The work done so far, in units of an empty run. Unlike time, it is the same on every machine. */
   cost = 0;
+  /** The same, but with a tick as dear as any other turn. That is closer to the time that long stalls take. */
+  fullCost = 0;
   /** Whether the scenario itself has logged an event. */
   hasLogged = false;
   hasDecided = false;
@@ -65,6 +67,7 @@ export class Search {
     const run = await Run.execute(this.setup, plan);
     const { sandbox, scheduler } = run;
     this.cost += 1 + scheduler.turns / turnsPerRun + (sandbox.loop.turn - scheduler.turns) / ticksPerRun;
+    this.fullCost += 1 + sandbox.loop.turn / turnsPerRun;
     if (scheduler instanceof StallScheduler)
       for (const name of scheduler.tickers.names) this.tickers.add(name);
     if (this.#hasEscaped && this.escapedRun === undefined) {
