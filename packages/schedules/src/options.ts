@@ -1,6 +1,7 @@
 import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { type FileReference, type ModelOptions, modelOptionKinds } from '@synod/state-space/node/internal';
 import { checkOptions, type OptionKinds, rejectOptions } from '@synod/tla/internal';
+import type { Rules } from './run/plan.js';
 import type { ScheduleScenario } from './scenario.js';
 
 /** The bounds within which a search is exhaustive. */
@@ -9,7 +10,10 @@ export interface ScheduleBounds {
   readonly maxOverlaps: number;
   /** How many microtasks after that step such a task may start. Default: 4. */
   readonly maxMicrotasks: number;
-  /** How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3, or `maxTurns` in a random search. */
+  /**
+   * How often per schedule an interval or a chain of timers may repeat ahead of a ready task. Default: 3. It is `maxTurns`
+   * with `budgetMs`, and with `seed` if there is no specification or it is one of Paxos or Raft.
+   */
   readonly maxRepeats: number;
   /** The most turns of the event loop in one schedule. Default: 200. */
   readonly maxTurns: number;
@@ -82,12 +86,12 @@ export function readArguments(args: readonly unknown[]): Arguments {
   return { module, scenario, options } as Arguments;
 }
 
-export function boundsOf(options: ScheduleOptions, isRandom: boolean): ScheduleBounds {
+export function boundsOf(options: ScheduleOptions, { isRandom, hasFewRepeats }: Rules): ScheduleBounds {
   const {
     maxOverlaps = 1,
     maxMicrotasks = 4,
     maxTurns = 200,
-    maxRepeats = isRandom ? maxTurns : 3,
+    maxRepeats = isRandom === true && hasFewRepeats !== true ? maxTurns : 3,
   } = options;
   return { maxOverlaps, maxMicrotasks, maxRepeats, maxTurns };
 }

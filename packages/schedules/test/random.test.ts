@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import type { ScheduleScenario } from '../src/index.js';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
 import { check, expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
@@ -48,4 +48,22 @@ it('ends at its budget or at maxSchedules, and says what it covered', async () =
   expect(waiversOf(report)).toEqual(['simulation']);
   expect((await check(scenario, { budgetMs: 1e9, maxSchedules: 5 })).schedules).toBe(5);
   expect(await outcome(check(scenario, { budgetMs: 0 }))).toMatch(/^options/);
+});
+
+it('repeats timers only three times for a module, unless there is a time budget', async () => {
+  const ticking =
+    (maxTicks: number): ScheduleScenario =>
+    async ({ pause }) => {
+      let ticks = 0;
+      const heartbeat = setInterval(() => pause(`ping ${++ticks}`), 10);
+      await pause('io');
+      clearInterval(heartbeat);
+      expect(ticks).toBeLessThanOrEqual(maxTicks);
+    };
+  expect((await check(ticking(3), { seed: 1 })).bounds.maxRepeats).toBe(3);
+  await expectReplayableFailure(ticking(2), { seed: 1 });
+  expect(await outcome(assertSchedules(ticking(3), { seed: 1 }))).toMatch(/^diverges/);
+  const deep = await outcome(check(ticking(3), { budgetMs: 2 ** 31, maxSchedules: 1000 }));
+  const replay = /replay: '(.*)'/.exec(deep)?.[1];
+  expect(await outcome(check(ticking(3), { replay }))).toMatch(/^diverges/);
 });

@@ -26,6 +26,8 @@ export interface Rules {
   readonly isLegacy?: boolean;
   /** A random strategy may starve a job, so the run gets further turns after `maxTurns` in which to finish. */
   readonly isRandom?: boolean;
+  /** Whether `maxRepeats` has the default of an exhaustive search, although this one is random. */
+  readonly hasFewRepeats?: boolean;
   /** Selects the `StallScheduler`, and names the tickers whose ticks are still decisions. */
   readonly foreground?: readonly string[];
   /** Whether that scheduler also stalls the I/O of ticks, and can stall without a deadline, until a tick has an effect. */

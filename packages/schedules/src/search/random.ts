@@ -26,6 +26,7 @@ export interface ScheduleSample {
 export async function searchAtRandom(
   search: Search,
   seed: number,
+  rules: Rules,
   { budgetMs = Infinity, maxSchedules = budgetMs === Infinity ? 1000 : Infinity }: ScheduleOptions,
 ): Promise<ScheduleSample> {
   const { validator, setup } = search;
@@ -44,7 +45,10 @@ export async function searchAtRandom(
       ticks < initialTicks + ticksPerSchedule * search.schedules;
     const retimed =
       mayStall && previous !== undefined && random() < retimeShare ? retimedPlan(previous, pick) : undefined;
-    const plan: Plan = retimed ?? { pick, rules: drawRules(random, mayStall ? search.tickers : undefined) };
+    const plan: Plan = retimed ?? {
+      pick,
+      rules: drawRules(rules, random, mayStall ? search.tickers : undefined),
+    };
     const { stateCount } = validator;
     const run: Run = await search.execute(plan);
     await search.visit(run);
@@ -60,8 +64,8 @@ export async function searchAtRandom(
   return { seed, elapsedMs: Math.round(performance.now() - start), longest, lastNewState };
 }
 
-function drawRules(random: Random, tickers: ReadonlySet<string> | undefined): Rules {
-  if (tickers === undefined || random() >= stallShare) return { isRandom: true };
+function drawRules(rules: Rules, random: Random, tickers: ReadonlySet<string> | undefined): Rules {
+  if (tickers === undefined || random() >= stallShare) return rules;
   const foreground = random() < 0.5 ? [] : [...tickers].filter(() => random() < 0.5);
-  return { isRandom: true, foreground, awaitsTicks: random() < 0.5 };
+  return { ...rules, foreground, awaitsTicks: random() < 0.5 };
 }

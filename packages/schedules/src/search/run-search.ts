@@ -5,6 +5,7 @@ import { firstImport } from '../run/real-work.js';
 import { Turns } from '../run/turns.js';
 import type { ScheduleScenario } from '../scenario.js';
 import type { Validator } from '../validator.js';
+import { ModelValidator } from '../validators/model.js';
 import { searchExhaustively } from './exhaustive.js';
 import type { Failure } from './failure.js';
 import { type ScheduleSample, searchAtRandom } from './random.js';
@@ -32,7 +33,10 @@ export async function runSearch(
 ): Promise<SearchResult> {
   const { replay, budgetMs, seed = budgetMs === undefined ? undefined : 1, maxLatenessMs = 0 } = options;
   const plan = replay === undefined ? undefined : replayPlan(replay);
-  const bounds = boundsOf(options, plan === undefined ? seed !== undefined : plan.rules.isRandom === true);
+  // A module may bound its ticks, relying on the `maxRepeats` that `seed` had in 1.1.0.
+  const hasFewRepeats = validator instanceof ModelValidator && budgetMs === undefined;
+  const rules = plan?.rules ?? { isRandom: seed !== undefined, hasFewRepeats };
+  const bounds = boundsOf(options, rules);
   const { table, idle } = validator;
   const setup = { scenario, bounds, maxLatenessMs, table, idle, turns: new Turns() };
   const initializations: string[] = [];
@@ -44,7 +48,7 @@ export async function runSearch(
     if (replay !== undefined) await search.replay(replay);
     else {
       if (seed === undefined) await searchExhaustively(search, options.maxSchedules);
-      else sample = await searchAtRandom(search, seed, options);
+      else sample = await searchAtRandom(search, seed, rules, options);
       await search.finish();
     }
     const work = search.initialization;

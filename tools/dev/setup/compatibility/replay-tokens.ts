@@ -150,6 +150,9 @@ export async function writeTokenSamples(root: string): Promise<TokenSamples> {
   }
   // The tokens of 1.1.0 have no rules, and it cannot run these scenarios.
   if (!Object.keys(samples).some((token) => token.includes('.'))) return samples;
+  const seeded = assertSchedules('SingleFlight', scenario(failingAt(/ada:blue/)), { idle: false, seed: 1 });
+  const seededToken = await tokenOf(seeded, /ada:blue/);
+  samples[seededToken] = await replayToken(root, seededToken);
   for (const [name, kind] of Object.entries(kinds)) {
     const token = await tokenOf(
       assertSchedules(scenarioOf(kind, failingAt(kind.order)), kind.options),
