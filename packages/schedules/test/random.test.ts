@@ -60,10 +60,10 @@ it('repeats timers only three times for a module, unless there is a time budget'
       clearInterval(heartbeat);
       expect(ticks).toBeLessThanOrEqual(maxTicks);
     };
-  expect((await check(ticking(3), { seed: 1 })).bounds.maxRepeats).toBe(3);
-  await expectReplayableFailure(ticking(2), { seed: 1 });
-  expect(await outcome(assertSchedules(ticking(3), { seed: 1 }))).toMatch(/^diverges/);
-  const deep = await outcome(check(ticking(3), { budgetMs: 2 ** 31, maxSchedules: 1000 }));
+  expect((await check(ticking(4), { seed: 1 })).bounds.maxRepeats).toBe(3);
+  await expectReplayableFailure(ticking(3), { seed: 1 });
+  expect(await outcome(assertSchedules(ticking(4), { seed: 1 }))).toMatch(/^diverges/);
+  const deep = await outcome(check(ticking(4), { budgetMs: 2 ** 31, maxSchedules: 1000 }));
   const replay = /replay: '(.*)'/.exec(deep)?.[1];
-  expect(await outcome(check(ticking(3), { replay }))).toMatch(/^diverges/);
+  expect(await outcome(check(ticking(4), { replay }))).toMatch(/^diverges/);
 });
