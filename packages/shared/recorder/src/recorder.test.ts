@@ -39,6 +39,15 @@ describe('a recorder', () => {
     ]);
   });
 
+  it("ignores a program's own `step`", () => {
+    const sink = memorySink();
+    const a = recorder({ process: 'a', header, sink });
+    const event = { step: 3, action: 'A' };
+    a.record(event);
+    a.flush();
+    expect(lines(sink.text)[1]).toEqual({ process: 'a', seq: 0, clock: { a: 1 }, action: 'A' });
+  });
+
   it('writes no header without events, and flushes when it is closed', () => {
     const sink = memorySink();
     recorder({ process: 'a', header, sink }).close();

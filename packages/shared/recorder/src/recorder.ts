@@ -8,8 +8,11 @@ import { createProcessClock, type VectorClock } from './vector-clock.js';
 export interface RecordedEvent {
   readonly action?: string;
   readonly params?: unknown;
-  /** Marks an event without an action that takes no step, and observes the current state. */
-  readonly step?: false;
+  /**
+   * `false` marks an event without an action that takes no step, and observes the current state. Any other value is
+   * ignored, because a program's events may have a `step` of their own.
+   */
+  readonly step?: unknown;
   readonly state?: unknown;
   readonly derived?: unknown;
   readonly meta?: unknown;
@@ -17,6 +20,7 @@ export interface RecordedEvent {
 
 /** An event as it appears in a trace. */
 export interface WrittenEvent extends RecordedEvent {
+  readonly step?: false;
   readonly process: string;
   readonly seq: number;
   readonly clock: VectorClock;
