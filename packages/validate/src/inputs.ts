@@ -1,6 +1,6 @@
 // Looks at the start of each input, so that its engine can be chosen before it is read.
 
-import { extname } from 'node:path';
+import { basename, extname } from 'node:path';
 import { segmentName } from '@synod/monitors/internal';
 import type { Deadline, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
@@ -67,14 +67,19 @@ async function classifyContent(input: Input, isFollowed: boolean): Promise<Class
   }
 }
 
-/** An empty file belongs to a run if it is named like its traces: `n3.log` beside `n1.log`, but not beside `n1.ndjson`. */
+/**
+ * An empty file belongs to a run if it is named like its traces: `c.log` beside `a.log`, but not beside `a.ndjson`. If
+ * their names differ only in numbers, so must its own: `n3.log` beside `n1.log` and `n2.log`, but not `stderr.log`.
+ */
 export function withEmptyLogs(run: readonly ClassifiedInput[]): readonly ClassifiedInput[] {
-  const extensions = new Set(
-    run.filter(({ header }) => header !== undefined).map(({ path }) => extname(path)),
-  );
+  const traces = run.filter(({ header }) => header !== undefined).map(({ path }) => basename(path));
+  const unnumbered = (path: string): string => basename(path).replaceAll(/\d+/g, '0');
+  const areNumbered = new Set(traces).size > 1 && new Set(traces.map(unnumbered)).size === 1;
+  const patternOf = areNumbered ? unnumbered : extname;
+  const patterns = new Set(traces.map((name) => patternOf(name)));
   return run.map((input) => {
     const { nonTraceReason: _, ...log } = input;
-    return input.isEmpty === true && extensions.has(extname(input.path)) ? log : input;
+    return input.isEmpty === true && patterns.has(patternOf(input.path)) ? log : input;
   });
 }
 

@@ -1,6 +1,6 @@
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type ValidateTracesOptions, validateTraces } from '../src/index.js';
@@ -453,4 +453,17 @@ it('rejects a commit by the old voters that no order allows', async () => {
     `${elected}; Configure a 1 ["a","c"] []; Store c 1 1 x; Store a 2 1 y; Commit b 1; Store b 2 1 y; Store a 3 1 z; Commit a 3`,
   );
   expect(await check(split(lines, abc, three), together)).toMatchObject(violates('CommitRule'));
+});
+
+describe('an empty file in the directory of a run without Voters', () => {
+  it.each([
+    ['stderr.log', ['s1', 's2', 's3'], { verdict: 'conforms' }],
+    ['s4.log', ['s1', 's2', 's3'], inconclusive('its server is unknown')],
+    ['d.log', ['a', 'b', 'c'], inconclusive('its server is unknown')],
+  ])('may be a silent server only if it is named like one: %s beside %s', async (empty, servers, outcome) => {
+    const logs = servers.map((server) => [`${server}.log`, trace([['Vote', server, servers[0], 1]])]);
+    const [file = ''] = write({ ...Object.fromEntries(logs), [empty]: '' });
+    const { executions } = await validateTraces([dirname(file)], together);
+    expect(executions).toMatchObject([outcome]);
+  });
 });
