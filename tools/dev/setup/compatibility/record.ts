@@ -12,6 +12,7 @@ import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
 import { writeLeaseSample } from './lease-checkpoints.js';
 import { writeVersionSample } from './machine-versions.js';
+import { writePaxosSample } from './paxos-traces.js';
 import { writeQuarantineSamples } from './quarantine.js';
 import { writeBufferedRaftSample, writeRaftSample } from './raft-traces.js';
 import { readApi } from './read-api.js';
@@ -47,6 +48,7 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'client-records.json': [writeClientRecordSample, 2],
   'raft-traces.json': [writeRaftSample, 2],
   'buffered-raft-traces.json': [writeBufferedRaftSample, 2],
+  'paxos-traces.json': [writePaxosSample, 2],
   'machine-versions.json': [writeVersionSample, 2],
   'replay-tokens.json': [writeTokenSamples, 1],
   'course.json': [writeCourseSample, 1],

@@ -1,0 +1,92 @@
+// Traces for ObservedPaxos with every kind of line and a violation of each rule, observations, and restarts with `lastTerm`.
+import { type RaftSample, validateRaftTraces } from './raft-traces.js';
+
+const encode = (lines: readonly object[]): string =>
+  btoa(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+
+/** Parses `Promise a 1; Propose p [1,"p"] x`. A parameter that does not start with a letter is JSON. */
+function events(script: string): readonly object[] {
+  return script.split(/;\s+/).map((line) => {
+    const [action, ...words] = line.split(' ');
+    return { action, params: words.map((word) => (/^[a-z]/i.test(word) ? word : JSON.parse(word))) };
+  });
+}
+
+const header = (constants: object = {}): object => ({
+  trace: 1,
+  spec: 'ObservedPaxos',
+  constants: { Acceptor: ['a', 'b', 'c'], ...constants },
+});
+
+const paxos = (script: string, constants?: object): string => encode([header(constants), ...events(script)]);
+
+const proposed = 'Promise a 1; Promise b 1; Propose p 1 x';
+const chosen = `${proposed}; Accept a 1 x; Accept b 1 x`;
+
+/** The last line of each trace violates the rule. */
+const violations = {
+  Agreement: paxos('Accept a 1 x; Accept b 1 x; Accept b 2 y; Accept c 2 y', { Waived: ['WasProposed'] }),
+  ChosenByQuorum: paxos(`${proposed}; Accept a 1 x; Decide p x`),
+  WasRequested: paxos(`Request k y; ${proposed}`),
+  OneValuePerBallot: paxos(`${proposed}; Propose p 1 y`),
+  KeepsEarlierValue: paxos(`${chosen}; Promise a 2; Promise c 2; Propose q 2 y`),
+  WasProposed: paxos(`${proposed}; Accept a 1 y`),
+  KeepsPromise: paxos(`${proposed}; Promise a 2; Accept a 1 x`),
+  FirstBallotIsLowest: paxos('Propose p 5 x; Promise a 4', { FirstBallot: 5 }),
+  PromisesIncrease: paxos('PromiseAll a 2; PromiseAll a 1'),
+  PromisedByQuorum: paxos('Promise a 1; Promise b 2; Promise c 2; Propose p 1 x'),
+};
+
+function namedParameters(): string {
+  const [slot, ballot, value] = [['group', 7], [1, 'p'], { put: { '#set': ['x', 'y'] } }];
+  return encode([
+    header(),
+    { action: 'Request', params: { node: 'k', value } },
+    { action: 'Promise', params: { node: 'a', slot, ballot } },
+    { action: 'PromiseAll', params: { node: 'b', ballot } },
+    { action: 'Propose', params: { node: 'p', slot, ballot, value } },
+    ...['a', 'c'].map((node) => ({ action: 'Accept', params: { node, slot, ballot, value } })),
+    { action: 'Decide', params: { node: 'p', slot, value } },
+  ]);
+}
+
+/** A decision with `"step": false` cannot stand in for a missing vote. */
+function observation(votes: string): string {
+  return encode([
+    { trace: 1, spec: 'Paxos', model: 'MCPaxosTiny' },
+    ...events(`Phase1a 0; Phase1b a1; Phase1b a2; Phase2a 0 v1; ${votes}`),
+    { step: false, derived: { chosen: { '#set': ['v1'] } } },
+  ]);
+}
+
+/** Server b has replaced a buffered entry of term 1, and the commit needs its entry of term 2. */
+function restart(lastTerm: number): string {
+  return encode([
+    { trace: 1, spec: 'ObservedRaft', order: 'total', constants: { Voters: ['a', 'b', 'c'] } },
+    ...events(`Vote a a 1; Vote b a 1; Vote c c 2; Vote a c 2; Store c 1 2 new; Buffer b 1 [[1,"old"]];
+      Enter b 2; Buffer b 1 [[2,"new"]]; Restart b 2 None 1 ${lastTerm}; Commit c 1`),
+  ]);
+}
+
+export async function writePaxosSample(root: string): Promise<RaftSample> {
+  const traces = {
+    ...violations,
+    'named-parameters': namedParameters(),
+    'single-decree': paxos(`Request k x; ${chosen}; Decide p x`),
+    slots: paxos(`Request k x; PromiseAll a 1; Promise b 7 1; Propose p 7 1 x; Accept a 7 1 x; Accept c 7 1 x;
+      Decide p 7 x`),
+    'listed-quorums': paxos('Promise b 1; Propose p 1 x; Accept b 1 x; Decide p x', { Quorum: [['b']] }),
+    'flexible-quorums': paxos(`Promise c 1; ${proposed}; Accept a 1 x; Decide p x`, {
+      Quorum1: 3,
+      Quorum2: 1,
+    }),
+    'first-ballot-and-no-op': paxos('Request k x; Propose p 5 nop', { FirstBallot: 5, NoOp: ['nop'] }),
+    'waived-rule': paxos('Promise a 2; Promise a 1', { Waived: ['PromisesIncrease'] }),
+    'observation-holds': observation('Phase2b a1; Phase2b a2'),
+    'observation-is-early': observation('Phase2b a1'),
+    'replaced-write-survives': restart(1),
+    'latest-write-survives': restart(2),
+  };
+  const files = Object.fromEntries(Object.entries(traces).map(([name, text]) => [`${name}.ndjson`, text]));
+  return { files, results: await validateRaftTraces(root, files) };
+}
