@@ -19,7 +19,11 @@ const errorOf = (running: Promise<unknown>): Promise<AssertionFailure> =>
   );
 const typesOf = ({ events }: AssertionFailure): string => events.map(({ type }) => type).join(' ');
 
-function search(model: Model, adapter: SnapshotAdapter, options: ConformsOptions = {}): Promise<void> {
+function assertSearched(
+  model: Model,
+  adapter: SnapshotAdapter,
+  options: ConformsOptions = {},
+): Promise<void> {
   return assertConforms(model, adapter, { ...options, snapshot: true });
 }
 
@@ -80,11 +84,11 @@ function pool(returned: number): SnapshotAdapter {
 
 it('finds a bug that taking each transition once misses, with a shortest list of events', async () => {
   await assertConforms(login, pool(0), { strict: true, snapshot: false });
-  const error = await errorOf(search(login, pool(0), { strict: true }));
+  const error = await errorOf(assertSearched(login, pool(0), { strict: true }));
   expect(error.code).toBe('diverges');
   expect(typesOf(error)).toBe('Connect Disconnect Connect Disconnect Connect');
   expect(error.message).toMatch(/\nbehaviour: Connect, Disconnect, Connect, Disconnect, Connect$/);
-  await search(login, pool(1), { strict: true, deny: ['all'] });
+  await assertSearched(login, pool(1), { strict: true, deny: ['all'] });
 });
 
 it('follows and reports rejected requests that change hidden state', async () => {
@@ -96,19 +100,19 @@ it('follows and reports rejected requests that change hidden state', async () =>
         return state.failures < lockAt;
       },
     );
-  const error = await errorOf(search(login, counting(3)));
+  const error = await errorOf(assertSearched(login, counting(3)));
   expect(typesOf(error)).toBe('Disconnect Disconnect Disconnect Connect');
   expect(error.message).toMatch(
     /includes rejected steps[^]*behaviour: Disconnect, Disconnect, Disconnect, Connect$/,
   );
-  await search(login, counting(4), { deny: ['all'] });
-  await search(login, counting(3), { refusals: false });
+  await assertSearched(login, counting(4), { deny: ['all'] });
+  await assertSearched(login, counting(3), { refusals: false });
 });
 
 it('does not replay after a request that changed nothing', async () => {
   const adapter = pool(1);
   const reset = vi.spyOn(adapter, 'reset');
-  await search(login, adapter);
+  await assertSearched(login, adapter);
   // To find the initial state, to enter each of the two states, and to return after Connect. The Connect that is
   // rejected in the second state needs none.
   expect(reset).toHaveBeenCalledTimes(4);
@@ -125,8 +129,8 @@ it('replays the observations, which may fill a cache', async () => {
       snapshot: async () => [await inner.snapshot(), reads],
     };
   };
-  await search(login, cached(5));
-  expect((await errorOf(search(login, cached(4)))).code).toBe('diverges');
+  await assertSearched(login, cached(5));
+  expect((await errorOf(assertSearched(login, cached(4)))).code).toBe('diverges');
 });
 
 describe('a replay with another result', () => {
@@ -136,7 +140,7 @@ describe('a replay with another result', () => {
       () => ({ user: { token: 0 } }),
       (state, _, isAllowed) => !isAllowed || (state.user.token = ++ids) > 0,
     );
-    const error = await errorOf(search(login, adapter));
+    const error = await errorOf(assertSearched(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain('snapshot().user.token was 1, and is now 2');
     expect(typesOf(error)).toBe('Connect');
@@ -148,7 +152,7 @@ describe('a replay with another result', () => {
       () => ({ seen }),
       (_, action) => seen.add(action).size > 0,
     );
-    const error = await errorOf(search(login, adapter));
+    const error = await errorOf(assertSearched(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain("snapshot().seen was Set(0) {}, and is now Set(1) { 'Connect' }");
   });
@@ -160,13 +164,13 @@ describe('a replay with another result', () => {
       () => (service.online = true),
       'online',
     );
-    expect((await errorOf(search(login, adapter))).code).toBe('nondeterministic');
+    expect((await errorOf(assertSearched(login, adapter))).code).toBe('nondeterministic');
   });
 
   it('is no divergence and no pass if a failure does not recur', async () => {
     let calls = 0;
     const adapter = session(Object, () => calls++ > 0);
-    const error = await errorOf(search(login, adapter));
+    const error = await errorOf(assertSearched(login, adapter));
     expect(error.code).toBe('nondeterministic');
     expect(error.message).toContain('did not recur: the implementation rejected Connect');
   });
@@ -185,13 +189,13 @@ it.each<readonly [string, () => unknown, string]>([
   ['unreadable-state', () => ({ inner: new Secret() }), 'snapshot().inner is an instance of Secret'],
   ['unreadable-state', () => ({ rows: Promise.resolve([]) }), 'snapshot().rows is an instance of Promise'],
 ])('an unusable snapshot is the error %s (%#)', async (code, snapshot, text) => {
-  const error = await errorOf(search(login, { ...pool(1), snapshot }));
+  const error = await errorOf(assertSearched(login, { ...pool(1), snapshot }));
   expect(error).toMatchObject({ code, message: expect.stringContaining(text) });
 });
 
 it('is inconclusive if snapshot hangs', async () => {
   const adapter = { ...pool(1), snapshot: () => new Promise(() => {}) };
-  expect((await errorOf(search(login, adapter, { timeoutMs: 30 }))).code).toBe('inconclusive');
+  expect((await errorOf(assertSearched(login, adapter, { timeoutMs: 30 }))).code).toBe('inconclusive');
 });
 
 describe('the limit', () => {
@@ -204,7 +208,7 @@ describe('the limit', () => {
   it('ends the search of an auto-increment ID after a few thousand requests', async () => {
     const adapter = numbered(Infinity);
     const step = vi.spyOn(adapter, 'step');
-    const error = await errorOf(search(login, adapter));
+    const error = await errorOf(assertSearched(login, adapter));
     expect(error.code).toBe('inconclusive');
     expect(error.message).toMatch(/snapshot\(\)\.db\.lastId keeps growing.*"maxStates"/);
     expect(step.mock.calls.length).toBeLessThan(3500);
@@ -215,7 +219,7 @@ describe('the limit', () => {
       () => ({ log: [] as string[] }),
       (state, action) => state.log.push(action) > 0,
     );
-    await expect(search(login, adapter)).rejects.toThrow('snapshot().log keeps growing');
+    await expect(assertSearched(login, adapter)).rejects.toThrow('snapshot().log keeps growing');
   });
 
   it('allows for the replays that a long model needs', async () => {
@@ -225,13 +229,13 @@ describe('the limit', () => {
       (service) => service.n < 100 && ++service.n > 0,
       'n',
     );
-    await search(model, adapter, { deny: ['all'] });
+    await assertSearched(model, adapter, { deny: ['all'] });
   });
 
   it('is set by maxStates', async () => {
-    expect((await errorOf(search(login, numbered(70)))).code).toBe('inconclusive');
-    await search(login, numbered(70), { maxStates: 72 });
-    expect((await errorOf(search(login, numbered(70), { maxStates: 71 }))).code).toBe('inconclusive');
+    expect((await errorOf(assertSearched(login, numbered(70)))).code).toBe('inconclusive');
+    await assertSearched(login, numbered(70), { maxStates: 72 });
+    expect((await errorOf(assertSearched(login, numbered(70), { maxStates: 71 }))).code).toBe('inconclusive');
   });
 });
 
@@ -269,18 +273,18 @@ Next == Toss \/ Claim \/ Lift`,
   }
 
   it('requests each target', async () => {
-    await search(coin, tosser(undefined, 2, 'side', 'isDown'), { strict: true, deny: ['all'] });
+    await assertSearched(coin, tosser(undefined, 2, 'side', 'isDown'), { strict: true, deny: ['all'] });
   });
 
   it('lists the transitions that the program avoids', async () => {
-    const running = search(coin, tosser('heads', 2, 'side', 'isDown'), { deny: ['nondeterminism'] });
+    const running = assertSearched(coin, tosser('heads', 2, 'side', 'isDown'), { deny: ['nondeterminism'] });
     await expect(running).rejects.toThrow('the transitions that were not covered');
   });
 
   it('continues after a rejection that only some of the possible states explain', async () => {
     const options = { strict: true, hiddenVariables: ['side'] };
-    await search(coin, tosser('heads', 2, 'isDown'), options);
-    const error = await errorOf(search(coin, tosser('heads', 1, 'isDown'), options));
+    await assertSearched(coin, tosser('heads', 2, 'isDown'), options);
+    const error = await errorOf(assertSearched(coin, tosser('heads', 1, 'isDown'), options));
     expect(typesOf(error)).toBe('Toss Claim Claim Lift');
   });
 });
@@ -304,21 +308,21 @@ Small == n < 3`;
       observe: () => ({}),
       snapshot: () => 0,
     });
-    await search(model, blind(4));
-    expect((await errorOf(search(model, blind(5)))).events).toHaveLength(5);
+    await assertSearched(model, blind(4));
+    expect((await errorOf(assertSearched(model, blind(5)))).events).toHaveLength(5);
   });
 
   it('stops at a constraint', async () => {
     const model = await modelOf('Count', text('n = 0'), 'CONSTRAINT Small');
-    await search(model, counter(9));
-    await expect(search(model, counter(1))).rejects.toThrow('rejected Next');
+    await assertSearched(model, counter(9));
+    await expect(assertSearched(model, counter(1))).rejects.toThrow('rejected Next');
   });
 
   it('starts from every initial state', async () => {
     const model = await modelOf('Count', text(String.raw`n \in {0, 7}`));
-    await search(model, counter(4), { deny: ['all'] });
+    await assertSearched(model, counter(4), { deny: ['all'] });
     const inner = counter(4);
-    const error = await errorOf(search(model, { ...inner, reset: () => inner.reset({ n: 0 }) }));
+    const error = await errorOf(assertSearched(model, { ...inner, reset: () => inner.reset({ n: 0 }) }));
     expect(error).toMatchObject({ code: 'diverges', events: [] });
   });
 });
@@ -332,9 +336,9 @@ it('lists an error for a step that no state enables, unless the test is strict',
     if (action === 'Ban') throw new Error('unknown action');
     return true;
   });
-  await search(model, adapter);
+  await assertSearched(model, adapter);
   expect(warnings()).toContain('threw instead of rejecting Ban');
-  await expect(search(model, adapter, { strict: true })).rejects.toThrow('unknown action');
+  await expect(assertSearched(model, adapter, { strict: true })).rejects.toThrow('unknown action');
 });
 
 it('does not call a method that is merely named snapshot', async () => {
