@@ -14,9 +14,10 @@ export function kitWorkflow(protocol: 'Paxos' | 'Raft'): Template['workflow'] {
         steps: `      - name: Run the tests and record their traces
         run: |
           mkdir -p "$${traces}"
-          bash -ec "\${TEST_COMMAND:?set TEST_COMMAND in this workflow to the command that runs your tests}"
+          bash -eo pipefail -c "\${TEST_COMMAND:?set TEST_COMMAND in this workflow to the command that runs your tests}"
 
       # GitHub annotates the line that violates a rule. The step also fails if there are no traces.
+      # If each run is a directory with a file per node, add --per-directory to this step and the next.
       - name: Validate the traces
         run: >-
           ${dir}/node_modules/.bin/synod validate "$${traces}"

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
@@ -28,4 +29,16 @@ it('writes a trace that conforms until the suggested line is changed, and a work
   expect(readFileSync(join(repository, '.github/workflows/synod.yml'), 'utf8')).toContain(
     'validate "$PAXOS_TRACES"',
   );
+});
+
+it.each([
+  ['true | cat', 0],
+  ['false | cat', 1],
+])('the workflow gives the test command `%s` the exit code %i', (TEST_COMMAND, status) => {
+  const repository = writeFiles({ '.git/HEAD': '' });
+  vi.spyOn(console, 'log').mockImplementation(() => {});
+  initCommand('synod', repository, paxos);
+  const workflow = readFileSync(join(repository, '.github/workflows/synod.yml'), 'utf8');
+  const [line = ''] = /^.*TEST_COMMAND:\?.*$/m.exec(workflow) ?? [];
+  expect(spawnSync('bash', ['-c', line], { env: { ...process.env, TEST_COMMAND } }).status).toBe(status);
 });
