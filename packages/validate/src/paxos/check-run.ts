@@ -196,5 +196,5 @@ function orderAdvice(
   }
   return header.byTime === true
     ? 'Only the timestamps show this. If the nodes share no clock, remove "orderBy" and pass --together'
-    : 'Only the order of the lines shows this. If they were merged from several nodes, pass --together';
+    : 'The violation is real if the lines are in the order in which they happened. Only if the file joins separate logs, pass --together, which ignores their order';
 }

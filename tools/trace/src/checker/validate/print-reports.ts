@@ -122,7 +122,29 @@ export function reportText(reports: readonly TraceReport[], colours: Colours, pe
     ...reports.flatMap(recordLines),
     ...(perDirectory ? uncheckedByRun(printable) : uncheckedLines(printable.flatMap(uncheckedOf))),
   ].join('\n');
-  return [...divergences, ...ranges, ...printable.flatMap(instanceTotals), table].join('\n\n');
+  return [
+    ...divergences,
+    ...ranges,
+    ...printable.flatMap(instanceTotals),
+    table,
+    ...batchTotals(printable),
+  ].join('\n\n');
+}
+
+/** A longer table is not read row by row, and the log of a CI job shows only its end. */
+const maxRowsWithoutTotals = 10;
+
+/** Counts the runs that diverge, by rule if they name one, and those that are inconclusive. */
+function batchTotals(reports: readonly TraceReport[]): readonly string[] {
+  const diverging = reports.filter(({ verdict }) => verdict === 'diverges');
+  const inconclusive = reports.filter(({ verdict }) => verdict === 'could not tell');
+  if (reports.length <= maxRowsWithoutTotals || diverging.length + inconclusive.length === 0) return [];
+  const rules = diverging.flatMap(({ divergence }) => divergence?.rule?.name ?? []);
+  const byRule = [...new Set(rules)].map((name) => `${rules.filter((rule) => rule === name).length} ${name}`);
+  const detail = byRule.length === 0 ? '' : ` (${byRule.join(', ')})`;
+  return [
+    `${reports.length} runs: ${diverging.length} diverging${detail}, ${inconclusive.length} inconclusive`,
+  ];
 }
 
 /** Lists what was not checked and, unless that applies to all runs, in which. */

@@ -192,3 +192,18 @@ describe('--per-directory', () => {
     await expect(validateTraces(['-'], perDirectory)).rejects.toMatchObject({ code: 'options' });
   });
 });
+
+it('ends a long table with the number of runs that failed, by rule', () => {
+  const header = { trace: 1, spec: 'ObservedPaxos', constants: { Acceptor: ['a'] } };
+  const promise = { action: 'Promise', params: ['a', 1] };
+  const lastLine = (failing: Files): string | undefined => {
+    const passing = Array.from({ length: 11 }, (_, i) => [`${i}.ndjson`, [header, promise]]);
+    const { synod } = setUp({ all: { ...Object.fromEntries(passing), ...failing } });
+    return synod('validate runs/all').stdout.trimEnd().split('\n').at(-1);
+  };
+  const unfounded = [header, { action: 'Decide', params: ['a', 'red'] }];
+  expect(
+    lastLine({ 'x.ndjson': unfounded, 'y.ndjson': unfounded, 'z.ndjson': [header, { action: 'Typo' }] }),
+  ).toBe('14 runs: 2 diverging (2 ChosenByQuorum), 1 inconclusive');
+  expect(lastLine({})).toMatch(/^not checked: /);
+});
