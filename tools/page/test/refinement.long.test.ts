@@ -22,6 +22,10 @@ it.skipIf(chrome.path === undefined)(
     await expectText(page, 'witness: Q = {a1, a2}, c = -1');
     await expectText(page, 'function chosen(');
     expect(await overflows(page)).toBe(false);
+    await page.click('.timeline tr:nth-child(2) td:nth-of-type(3) button');
+    await expectText(page, '2 of 6');
+    await page.click('.timeline tr:nth-child(3) td:last-child button');
+    await expectText(page, '6 of 6');
     await tabTo(page, 'Phase1a(1)');
     await page.keyboard.press('Enter');
     await expectText(page, '7 steps of Paxos');

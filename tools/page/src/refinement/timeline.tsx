@@ -55,7 +55,10 @@ export function Timeline({ info, run, images, position, goTo }: TimelineProps): 
                 const image = images[index]?.[row];
                 return (
                   <td key={index} class={`${selected(index)} ${image?.kind ?? ''}`}>
-                    <span>{image === undefined ? '…' : imageText(image)}</span>
+                    {/* The keyboard reaches a step through the first row. */}
+                    <button type="button" tabIndex={-1} onClick={() => goTo(index)}>
+                      {image === undefined ? '…' : imageText(image)}
+                    </button>
                   </td>
                 );
               })}

@@ -152,7 +152,7 @@ function RefinementRun(props: RunProps): JSX.Element {
           {isSearching ? 'Stop search' : 'Find a violation'}
         </button>
         <button type="button" class="btn" onClick={() => goTo(0)}>
-          Reset
+          Rewind
         </button>
       </ViewHeader>
       {problem !== undefined && <ErrorMessage problem={problem} />}
