@@ -5,7 +5,7 @@ import { Inv } from './Inv.js';
 import type { Constants, State } from './state.js';
 import { V } from './votes.js';
 
-/** A 1b message reports its sender's last vote below the message's ballot. `above` is the abstract state. @spec Paxos!LastVote */
+/** A 1b message reports its sender's last vote below the message's ballot. @spec Paxos!LastVote */
 export function LastVote(k: Constants, s: State): boolean {
   const above = V(k, s);
   return forAll(s.msgs, (m) => !(m.type === '1b')                           // \A m \in msgs : m.type = "1b" =>

@@ -5,7 +5,7 @@ import type { Constants, State } from './state.js';
 import { TypeOK } from './TypeOK.js';
 import { V } from './votes.js';
 
-/** The invariant that makes each Phase2b step a VoteFor step of Voting. `above` is the abstract state. @spec Paxos!Inv */
+/** The invariant that makes each Phase2b step a VoteFor step of Voting. @spec Paxos!Inv */
 export function Inv(k: Constants, s: State): boolean {
   const above = V(k, s);
   return TypeOK(k, s)                                                       // /\ TypeOK

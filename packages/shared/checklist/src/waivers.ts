@@ -210,7 +210,7 @@ export const waivers = {
   'false-theorem': 'it is false in a reachable state, but the cfg file does not list it',
   /** `explore`, `validate`: An action property skipped a large `\E` that could not match the step, and so any evaluation error in it. */
   'skipped-evaluation': 'a part of it was skipped, which may hide an evaluation error',
-  /** `validate`, `prove`: The specification takes no step in any of the traces, or can take none under the assumptions. */
+  /** `validate`, `prove`, `assertEquivalent`: The specification takes no step in any of the traces, or can take none. */
   'no-steps': 'the specification takes no step',
   /** `prove`: The guard of an action contradicts the types of the variables, so the proof says nothing about that action. */
   'impossible-action': 'no state satisfies its guard',
