@@ -67,13 +67,14 @@ async function classifyContent(input: Input, isFollowed: boolean): Promise<Class
   }
 }
 
+const unnumbered = (path: string): string => basename(path).replaceAll(/\d+/g, '0');
+
 /**
  * An empty file belongs to a run if it is named like its traces: `c.log` beside `a.log`, but not beside `a.ndjson`. If
  * their names differ only in numbers, so must its own: `n3.log` beside `n1.log` and `n2.log`, but not `stderr.log`.
  */
 export function withEmptyLogs(run: readonly ClassifiedInput[]): readonly ClassifiedInput[] {
   const traces = run.filter(({ header }) => header !== undefined).map(({ path }) => basename(path));
-  const unnumbered = (path: string): string => basename(path).replaceAll(/\d+/g, '0');
   const areNumbered = new Set(traces).size > 1 && new Set(traces.map(unnumbered)).size === 1;
   const patternOf = areNumbered ? unnumbered : extname;
   const patterns = new Set(traces.map((name) => patternOf(name)));

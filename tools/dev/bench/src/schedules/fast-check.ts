@@ -65,7 +65,7 @@ async function run(
     clearTimeout: (timer: { isActive: boolean }) => void (timer.isActive = false),
   });
   try {
-    scenario({ ...context, spawn, pause } as ScenarioContext);
+    scenario({ ...context, spawn, pause });
     while (scheduler.count() > 0) {
       await scheduler.waitNext(1);
       // All that a step causes is scheduled before the next is drawn.
