@@ -1,6 +1,6 @@
 // `pnpm lint` checks these types.
 import { expectTypeOf, it } from 'vitest';
-import type { replicate, StateMachine } from '../src/index.js';
+import { type ReplicateOptions, replicate, type StateMachine } from '../src/index.js';
 
 type Counter = StateMachine<number, number, void, number>;
 type Replicable = ReturnType<Parameters<typeof replicate<number, number, void, number>>[0]>;
@@ -35,15 +35,52 @@ it('types the version in an implementation and in a call', () => {
     ...inner,
     machineVersion: 2,
     migrate(version) {
-      expectTypeOf(version).toEqualTypeOf<number>();
+      // @ts-expect-error: it is not `any`
+      void (version satisfies string);
       inner.migrate?.(version);
     },
     snapshot(version) {
-      expectTypeOf(version).toEqualTypeOf<number | undefined>();
+      // @ts-expect-error: it may be undefined
+      void (version satisfies number);
       return inner.snapshot(version);
     },
     restore: inner.restore.bind(inner),
     ended: (...args) => inner.ended?.(...args),
   });
   expectTypeOf(wrap(new OwnParameters()) satisfies Replicable).toBeObject();
+});
+
+it('types the parameters in the object literal of a factory', () => {
+  const start = (inner: Counter, options: ReplicateOptions) =>
+    replicate(
+      () => ({
+        ...inner,
+        machineVersion: 2,
+        migrate: (version) => void version.toFixed(),
+        snapshot: (version = 1) => [version.toFixed()],
+        restore: (chunks, version) => inner.restore(chunks, version),
+        ended: (session, index, version) => inner.ended?.(session, index, version),
+      }),
+      options,
+    );
+  expectTypeOf(start).toBeFunction();
+});
+
+it('lets a subclass override the methods', () => {
+  const extend = (Base: new () => Counter): (new () => Counter) =>
+    class extends Base {
+      override migrate(...args: Parameters<NonNullable<Counter['migrate']>>): void {
+        super.migrate?.(...args);
+      }
+      override snapshot(version?: number): ReturnType<Counter['snapshot']> {
+        return super.snapshot(version);
+      }
+      override restore(chunks: AsyncIterable<Uint8Array>): Promise<void> | void {
+        return super.restore(chunks);
+      }
+      override ended(session: number, index: number): void {
+        super.ended?.(session, index);
+      }
+    };
+  expectTypeOf(extend(OwnParameters)).toBeConstructibleWith();
 });

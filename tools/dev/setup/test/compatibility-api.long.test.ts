@@ -16,6 +16,7 @@ it.each(baselines)('the API of %s keeps its exports and the members of their typ
 const superseded: ReadonlySet<string> = new Set(['4f5dd073', '817fec1b', '16bca250']);
 
 const unimplementable = 'the class has private fields and is not exported, so only Synod creates it';
+const neverPassed = 'it is never passed, and accepts any parameter that an implementation has';
 const optIn = 'it is optional, and an adapter without it receives JSON as before';
 
 /** Additions to what users implement, each with the reason why existing implementations still compile and run. */
@@ -25,6 +26,8 @@ const acceptedAdditions: Readonly<Record<string, string>> = {
   'Binder.resolve': unimplementable,
   'Matcher.space': unimplementable,
   '@synod/conformance: beyondModel(argument 1).search.binder.markRepeats(argument 2)': unimplementable,
+  '@synod/services: replicate(argument 1)().migrate(argument 2)': neverPassed,
+  '@synod/services: restoreBackup(argument 1)().migrate(argument 2)': neverPassed,
   'Check.source': 'it is optional, and a check without it is read as before',
 };
 

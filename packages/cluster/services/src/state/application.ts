@@ -49,6 +49,12 @@ export interface ExtendedQueryContext extends QueryContext {
   readonly sessionBytes?: () => number;
 }
 
+/*
+ * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Each such method
+ * is declared twice, because TypeScript reads the type parameters of overloads as `any` when it checks an implementation,
+ * yet gives an unannotated `version` a numeric type. With a union of function types, no subclass could override them.
+ */
+/* oxlint-disable typescript/no-unnecessary-type-parameters, typescript/unified-signatures */
 /**
  * A replicated state machine. Each member has an instance and applies the same commands in the same order. Commands
  * must therefore be deterministic: no clocks, no random numbers and no I/O. `Result` is the result of a command, and
@@ -65,7 +71,8 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * Converts the state from the previous version to this one, at the switch. It must be deterministic and synchronous.
    * TypeScript lets no private method have this name, so rename one that does, for example to `#migrate`.
    */
-  migrate?: VersionedMethods['migrate'] | Unversioned<Own[], void>;
+  migrate?<Own extends never>(version: number | Own, ...own: Own[]): void;
+  migrate?<Own extends never>(version: number | Own, ...own: Own[]): void;
   /** Applies a command and returns its result. To reject the command, throw a `CommandRejectedError` before changing anything. */
   apply(command: Command, context: CommandContext): Result;
   /** Runs a query. It must not change the state. */
@@ -74,11 +81,15 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    * Serializes the current state in chunks. They are read later, while new commands are applied, so return copies or
    * iterate over data that commands do not modify.
    */
-  snapshot: VersionedMethods['snapshot'] | Unversioned<[own?: Own], ReturnType<VersionedMethods['snapshot']>>;
+  snapshot<Own extends never>(
+    version?: number | Own,
+  ): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  snapshot<Own extends never>(
+    version?: number | Own,
+  ): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
   /** Replaces the state with a snapshot. The chunk boundaries may differ from those of `snapshot`. */
-  restore:
-    | VersionedMethods['restore']
-    | Unversioned<[chunks: AsyncIterable<Uint8Array>, own?: Own], Promise<void> | void>;
+  restore<Own extends never>(chunks: AsyncIterable<Uint8Array>, version?: number | Own): Promise<void> | void;
+  restore<Own extends never>(chunks: AsyncIterable<Uint8Array>, version?: number | Own): Promise<void> | void;
   /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
@@ -91,7 +102,8 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
-  ended?: VersionedMethods['ended'] | Unversioned<[session: number, index: number, own?: Own], void>;
+  ended?<Own extends never>(session: number, index: number, version?: number | Own): void;
+  ended?<Own extends never>(session: number, index: number, version?: number | Own): void;
   /**
    * Called when the state is carried over to a new cluster, after a restore from a backup or a forced recovery from one
    * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
@@ -114,27 +126,19 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   needsNoRoom?(command: Command, context?: CommandContext): boolean;
 }
 
-/** The methods as Synod calls them if `machineVersion` is set. */
-interface VersionedMethods {
-  migrate(version: number): void;
-  snapshot(version?: number): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
-  restore(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<void> | void;
-  ended(session: number, index: number, version?: number): void;
-}
-
-// oxlint-disable-next-line typescript/no-explicit-any -- only `any` both accepts a version and matches every parameter
-type Own = any;
-
 /**
- * Without `machineVersion`, no version is passed, so a method may have its own parameter in that place. Overloads with
- * different type parameters give no contextual type, so an unannotated `version` is still a number. An alias, unlike
- * an interface, can be inlined in a user's declaration files.
+ * The methods as Synod calls them if `machineVersion` is set. A single signature is checked strictly. It needs the same
+ * type parameter, or the methods of a factory's object literal would get no parameter types.
  */
-type Unversioned<Arguments extends unknown[], Returned> = {
-  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see Unversioned
-  <_>(...args: Arguments): Returned;
-  (...args: Arguments): Returned;
-};
+interface VersionedMethods {
+  migrate<Own extends never>(version: number | Own): void;
+  snapshot<Own extends never>(
+    version?: number | Own,
+  ): Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+  restore<Own extends never>(chunks: AsyncIterable<Uint8Array>, version?: number | Own): Promise<void> | void;
+  ended<Own extends never>(session: number, index: number, version?: number | Own): void;
+}
+/* oxlint-enable typescript/no-unnecessary-type-parameters, typescript/unified-signatures */
 
 /** A state machine that sets `machineVersion` must accept the version. */
 export type AcceptsVersion = { readonly machineVersion?: never } | Partial<VersionedMethods>;
