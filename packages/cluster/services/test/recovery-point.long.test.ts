@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import { forceNewCluster, inspectLogs } from '@synod/log';
+import { createDeferred } from '@synod/runtime/internal';
 import { type ReplicateOptions, replicate } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { describe, expect, test } from 'vitest';
@@ -622,3 +623,38 @@ test.each([false, true])(
     }
   },
 );
+
+test.each(['uses', 'awaits'])('a snapshot that %s what follows replicate raises no alarm', async (how) => {
+  const alarms: string[] = [];
+  const log: ReplicateOptions['log'] = ({ event }) => void (event.startsWith('state-') && alarms.push(event));
+  const options = { id: 'a1', members: { a1: await freeAddress() }, data: temporaryDir(), check: false, log };
+  const start = async (variant: Variant = {}) => {
+    const setup = createDeferred<void>();
+    const code: Code = () => {
+      const machine = shop(variant)();
+      return {
+        ...machine,
+        async *snapshot() {
+          const chunks = machine.snapshot();
+          await (how === 'awaits' ? setup.promise : isSetUp);
+          yield* chunks;
+        },
+      };
+    };
+    const member = await replicate(code, options);
+    const isSetUp = true;
+    setup.resolve();
+    return member;
+  };
+  for (const expected of ['1=1', '1+1=2']) {
+    const member = await start();
+    await member.execute(1);
+    expect(await member.read()).toBe(expected);
+    await member.stop();
+  }
+  expect(alarms).toEqual([]);
+  const faulty = await start(truncating);
+  await faulty.read();
+  await faulty.stop();
+  expect(alarms).toEqual(['state-unconfirmed']);
+});

@@ -29,7 +29,7 @@ export class Rebuilder {
   machine: SessionStateMachine;
   /** The image of the application's initial state. */
   initial: Image | undefined;
-  /** Whether `apply` has thrown an error that an uninitialized variable can cause. */
+  /** Whether `apply` or `snapshot` has thrown an error that an uninitialized variable can cause. */
   hasThrown = false;
   /** Whether a new instance has turned out to have the state of another. */
   isShared = false;
@@ -71,7 +71,9 @@ export class Rebuilder {
 
   async imageAt(index: number): Promise<Image | undefined> {
     await this.restore(index);
-    return this.image();
+    const image = await this.image();
+    this.hasThrown ||= image === undefined;
+    return image;
   }
 
   /** Finds out whether a new instance has the state that was just restored, or cannot be created. */

@@ -9,6 +9,7 @@ import type { SessionStateMachine } from '../../state/machine.js';
 import { initialSessionState } from '../../state/sessions.js';
 import { decodeSessions, encodeSessions } from '../../state/snapshot.js';
 import { requireVersion } from '../../state/versions.js';
+import { withTimeout } from '../../util/async.js';
 import type { EventReporter } from '../event-reporter.js';
 import type { ReplicateOptions } from '../options.js';
 import {
@@ -37,6 +38,9 @@ export interface StartupOptions {
 
 /** The time that a program gets after `replicate` to create what its `restore` and `apply` use. */
 const setupMs = 100;
+
+/** A `snapshot` of the initial state that takes longer is probably waiting for the code after `replicate`. */
+const initialSnapshotMs = 5000;
 
 /** Gives a member with a data directory its state, and checks the snapshots that it restores. */
 export class Startup {
@@ -87,11 +91,10 @@ export class Startup {
     const { latest } = point;
     const { override }: Notes = point.notes;
     const startFrom = options.startFrom ?? (override?.index === latest ? override.startFrom : undefined);
-    if (latest > 0) await onRestored(await this.#rebuild(startFrom), latest);
-    else {
-      await this.#rebuilder.restore(0);
-      state.index = 0;
-    }
+    const initial = this.#rebuilder.restore(0);
+    await withTimeout(initialSnapshotMs, initial, () => undefined).catch(() => latest > 0 && onReadable());
+    if (latest === 0) state.index = 0;
+    else await onRestored(await initial.then(() => this.#rebuild(startFrom)), latest);
     if (startFrom !== undefined && !this.isRollback) {
       const notes: Notes = { ...point.notes, override: { startFrom, index: latest } };
       await point.annotate(notes);
@@ -174,7 +177,7 @@ export class Startup {
   }
 
   /**
-   * `restore` and `apply` may use variables that the program initializes only after `replicate`. If they throw, the
+   * `restore`, `snapshot` and `apply` may use variables that the program initializes only after `replicate`. If they throw, the
    * program therefore continues, and they get a second attempt.
    */
   async #attemptTwice(choose: () => Promise<Choice>, results: number, evidence: Evidence): Promise<Choice> {
