@@ -54,3 +54,33 @@ test('writes are throttled to the pace of a slow snapshot, and all succeed', asy
   await writing;
   expect(log.status()).toMatchObject({ role: 'leading', index: 101 });
 });
+
+test('a snapshot that is requested during another follows it, without a further command', async () => {
+  let [started, isHeld] = [0, true];
+  const log = await openLog({
+    id: 'a1',
+    members: ['a1'],
+    transport: memoryNetwork(['a1']).transport('a1'),
+    data: memoryLogDisk(),
+    tick: 10,
+    snapshotAside: true,
+    async *snapshot() {
+      started += 1;
+      await vi.waitUntil(() => !isHeld, { timeout: 60_000, interval: 1 });
+      yield new Uint8Array(1);
+    },
+  });
+  onTestFinished(() => log.stop());
+  void (async () => {
+    for await (const _ of log.entries());
+  })();
+  for (let request = 0; request < 2; request += 1) {
+    await log.propose(new Uint8Array(1));
+    await log.barrier();
+    log.takeSnapshot();
+    await nextTurn();
+  }
+  expect(started).toBe(1);
+  isHeld = false;
+  await vi.waitUntil(() => log.status().snapshot === log.status().slot, { timeout: 60_000 });
+});

@@ -108,6 +108,11 @@ export class ApplyStream {
     this.#queue.wake();
   }
 
+  /** Starts a snapshot that was requested during another, which would otherwise wait for the next command. */
+  retrySnapshot(): void {
+    this.#queue.wake();
+  }
+
   /** Announces a snapshot that `restore` is about to queue. */
   expectSnapshot({ index }: SnapshotMeta): void {
     this.#snapshotIndex = Math.max(this.#snapshotIndex, index);

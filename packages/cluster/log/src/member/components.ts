@@ -176,6 +176,7 @@ export function createComponents(
     flushTrace: () => recorder.flush(),
     executed: () => replica.status.slot,
     hasSpaceFor: (bytes) => hasSpaceFor(context, bytes),
+    onIdle: () => context.applyStream.retrySnapshot(),
     fail,
   });
   const source: LogSource = {

@@ -31,6 +31,8 @@ export interface SnapshotOptions {
   readonly executed: () => number;
   /** Whether the disk has space for a snapshot of this size. */
   readonly hasSpaceFor: (bytes: number) => Promise<boolean>;
+  /** Called when a snapshot has ended, so that another can start. */
+  readonly onIdle?: () => void;
   readonly fail: (error: unknown) => void;
 }
 
@@ -148,6 +150,7 @@ export class SnapshotManager {
       isConcurrent ? this.#takeConcurrently(meta, chunks) : this.#take(meta, chunks)
     ).finally(() => {
       this.#inProgress = undefined;
+      this.#options.onIdle?.();
     });
     if (!isConcurrent) return this.#inProgress;
     this.#inProgress.catch(fail);
