@@ -38,15 +38,16 @@ export function writeVersionSample(root: string): Promise<VersionSample> {
     const { backUp, replicate } = await importPackage(root, 'services');
     const members = await freeAddresses('a1');
     const options = { ...common, members, data: join(dir, 'member') };
+    let current: Member | undefined;
     const run = async (version: number, create = () => journal(version)): Promise<Member> => {
       const member = await replicate(create, { ...options, check: false });
+      current = member;
       defer(() => member.stop());
       await until('the switch', () => (member.status().machineVersion ?? 1) === version);
       await member.execute('first');
       if (version === 2) await takeSnapshot(member);
       await member.execute('second');
-      const { applied } = member.status();
-      await until('a check, its report and a later entry', () => member.status().applied >= applied + 3);
+      await untilReported(member);
       return member;
     };
     for (const version of [1, 2]) await (await run(version)).stop();
@@ -56,8 +57,15 @@ export function writeVersionSample(root: string): Promise<VersionSample> {
       await until('the copy', () => copy !== undefined);
       yield* chunks;
     }
-    const code = journal(3);
-    await run(3, () => ({ ...code, snapshot: (version) => afterCopy(code.snapshot(version)) }));
+    // The start and the rehearsals take snapshots too, which must not wait.
+    const hasSwitched = (): boolean => current?.status().machineVersion === 3;
+    await run(3, () => {
+      const code = journal(3);
+      return {
+        ...code,
+        snapshot: (version) => (hasSwitched() ? afterCopy(code.snapshot(version)) : code.snapshot(version)),
+      };
+    });
     copy = pack(dir);
     const backup = join(dir, 'unverified.backup');
     await backUp([members.a1], backup, { unverifiedFrom: 'a1' });
@@ -66,10 +74,16 @@ export function writeVersionSample(root: string): Promise<VersionSample> {
   });
 }
 
-async function takeSnapshot(member: Member): Promise<void> {
-  const { applied } = member.status();
+export async function takeSnapshot(member: Pick<Member, 'status' | 'takeSnapshot'>): Promise<void> {
+  const { slot } = member.status();
   member.takeSnapshot();
-  await until('a snapshot', () => member.status().snapshot >= applied);
+  await until('a snapshot', () => member.status().snapshot >= slot);
+}
+
+/** Counts slots, because a report may have two entries, which share one. */
+export async function untilReported(member: Pick<Member, 'status'>): Promise<void> {
+  const { slot } = member.status();
+  await until('a check, its report and a later entry', () => member.status().slot >= slot + 3);
 }
 
 /** Returns the state of a data directory, or the code of the error that stops its member. */
