@@ -16,6 +16,7 @@ import { writePaxosSample } from './paxos-traces.js';
 import { writeQuarantineSamples } from './quarantine.js';
 import { writeBufferedRaftSample, writeRaftSample } from './raft-traces.js';
 import { readApi } from './read-api.js';
+import { writeRecoverySample } from './recovery-point.js';
 import { releasesDir } from './releases.js';
 import { writeTokenSamples } from './replay-tokens.js';
 import {
@@ -50,6 +51,7 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'buffered-raft-traces.json': [writeBufferedRaftSample, 2],
   'paxos-traces.json': [writePaxosSample, 2],
   'machine-versions.json': [writeVersionSample, 2],
+  'recovery-point.json': [writeRecoverySample, 2],
   'replay-tokens.json': [writeTokenSamples, 1],
   'course.json': [writeCourseSample, 1],
   'search-checkpoint.json': [writeSearchSample, 2],
