@@ -11,10 +11,6 @@ export const releasesDir: string = join(import.meta.dirname, 'releases');
 
 export const readSample = (path: string): string => readFileSync(join(releasesDir, path), 'utf8');
 
-/** False for a format that no release has had yet. */
-export const isRecorded = (file: string): boolean =>
-  readdirSync(releasesDir).some((name) => existsSync(join(releasesDir, name, file)));
-
 /** Returns each release that has this JSON file, with its content. Throws if no release has it, so that no check passes vacuously. */
 export function recorded<Content>(file: string): readonly Recorded<Content>[] {
   const releases = readdirSync(releasesDir).filter((name) => existsSync(join(releasesDir, name, file)));

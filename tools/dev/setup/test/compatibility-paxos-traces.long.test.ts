@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { thisClone } from '../compatibility/clone.js';
 import { writePaxosSample } from '../compatibility/paxos-traces.js';
 import { type RaftSample, validateRaftTraces } from '../compatibility/raft-traces.js';
-import { isRecorded, recorded } from '../compatibility/releases.js';
+import { recorded } from '../compatibility/releases.js';
 
 const file = 'paxos-traces.json';
 
-it.each(isRecorded(file) ? recorded<RaftSample>(file) : [])(
+it.each(recorded<RaftSample>(file))(
   'the Paxos traces, observations and restarts of %s keep their verdicts',
   async (_, { files, results }) => {
     expect(await validateRaftTraces(thisClone, files)).toEqual(results);

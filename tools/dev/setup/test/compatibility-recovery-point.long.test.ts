@@ -5,11 +5,11 @@ import {
   readRecoverySample,
   writeRecoverySample,
 } from '../compatibility/recovery-point.js';
-import { isRecorded, recorded } from '../compatibility/releases.js';
+import { recorded } from '../compatibility/releases.js';
 
 const file = 'recovery-point.json';
 
-it.each(isRecorded(file) ? recorded<RecoverySample>(file) : [])(
+it.each(recorded<RecoverySample>(file))(
   'the recovery point of %s gives the same states and errors',
   async (_, sample) => {
     expect(await readRecoverySample(thisClone, sample.files)).toEqual(sample.outcomes);
