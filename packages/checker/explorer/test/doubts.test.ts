@@ -191,6 +191,27 @@ it('seeks no witness in a deep loop that the check leaves at once', async () => 
   expect(await waiversOf(invariant, 'INVARIANT P')).toEqual([]);
 });
 
+it.each([
+  ['comit', ['cannot-fail']],
+  ['commit', []],
+])('seeks the witness of the string "%s" in a deep loop only if it is misspelt', async (type, waivers) => {
+  const text = raw`---- MODULE M ----
+VARIABLES msgs, aborted
+Init == msgs = {} /\ aborted = FALSE
+Next == \/ \E a \in {1, 2} : ~aborted /\ msgs' = msgs \cup {[type |-> "commit", from |-> a]} /\ UNCHANGED aborted
+        \/ msgs = {} /\ aborted' = TRUE /\ UNCHANGED msgs
+Decided == \E m \in msgs : m.type = "${type}" /\ \A a \in {1, 2} : \E n \in msgs : n.from = a
+Safe == ~(Decided /\ aborted)
+====`;
+  const file = writeModel('M', { M: text }, 'INIT Init NEXT Next INVARIANT Safe');
+  const { conclusion } = await runCheck(
+    file,
+    {},
+    { optionName: (name) => name, aroundSearch: (search) => search() },
+  );
+  expect(conclusion.unchecked.map(({ waiver }) => waiver)).toEqual(waivers);
+});
+
 it('reports after a simulation only what needs no search', async () => {
   const definitions = raw`x = 0 Q == C(0)!Spec R == C(x \div N)!Spec /\ [](x = N => x > 0)`;
   expect(await waiversOf(definitions, 'PROPERTY P Q R', { simulate: { walks: 1, depth: 3 } })).toEqual([

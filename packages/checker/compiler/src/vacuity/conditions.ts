@@ -42,6 +42,8 @@ interface Position {
    * rest is evaluated. The last operand of a disjunction can be `either`.
    */
   readonly use: 'claim' | 'case' | 'either';
+  /** Whether a search for a witness can take far longer than the check, so that it needs a sign of a mistake. */
+  readonly isCostly?: boolean;
 }
 
 /** Definitions can expand exponentially. */
@@ -305,9 +307,9 @@ class ConditionFinder {
     }
     // Outside a claim, the check may stop at the first element, whereas a probe without a witness tries them all.
     const grows = bounds.some(({ set }) => !this.#isRigid(set, position));
-    if (position.use !== 'claim' && grows && loopDepth(formula) > maxUnclaimedLoops) return;
+    const isCostly = position.use !== 'claim' && grows && loopDepth(formula) > maxUnclaimedLoops;
     const inner = inside(position, (part) => ({ ...formula, op: 'forall', body: part }));
-    this.visit(body, needed, { ...inner, rigid });
+    this.visit(body, needed, { ...inner, rigid, ...(isCostly && { isCostly }) });
   }
 
   #expand(

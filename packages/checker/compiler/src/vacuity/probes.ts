@@ -226,7 +226,9 @@ function conditionProbes(
     condition.role === 'comparison' && isEvent(condition) && misspellingIn(condition.formula) !== undefined;
   const contexts = new Map<Condition['position']['wrap'], Probe>();
   const others = conditions
-    .filter((condition) => isExpected(condition) || isMisspelt(condition))
+    .filter(
+      (condition) => (isExpected(condition) && condition.position.isCostly !== true) || isMisspelt(condition),
+    )
     .slice(0, maxConditionsPerPart)
     .flatMap((condition): readonly Probe[] => {
       const { role, position } = condition;
