@@ -12,7 +12,7 @@ import {
   type Probe,
   vacuityProbes,
 } from '@synod/compiler/internal';
-import { type Config, InputError, modelValue } from '@synod/tla';
+import { type Config, InputError } from '@synod/tla';
 import type { CheckModelOptions, Host } from './options.js';
 import type { Check, Violation } from './result.js';
 
@@ -119,8 +119,8 @@ function specificationOfTheorems({
   );
   const replaced = [
     ...config.substitutions.map(({ constant }) => constant),
-    // `None = None` only stands for an unbounded CHOOSE.
-    ...Object.entries(config.constants).flatMap(([name, value]) => (value === modelValue(name) ? [] : name)),
+    // A model value, as in `None = None`, only stands for an unbounded CHOOSE.
+    ...Object.entries(config.constants).flatMap(([name, value]) => (typeof value === 'symbol' ? [] : name)),
   ];
   const isOriginal = replaced.every((constant) => declared.some(({ name }) => name === constant));
   return isOriginal ? config.specification : undefined;

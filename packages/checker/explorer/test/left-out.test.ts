@@ -89,6 +89,7 @@ it.each([
   ['pc = "idle"', 'K = 1 Extra <- Off', 0],
   ['~Off', 'K = 1 Off = TRUE', 0],
   ['pc = "idle"', 'K = 1 Off = Off', 1],
+  ['pc = "idle"', 'K = 1 Off = off', 1],
 ])('samples the theorem about %s with %s', async (claim, cfg, count) => {
   expect(await warningsOf('Extra == Work', cfg, `Spec => [](${claim})`)).toHaveLength(count);
 });
