@@ -653,6 +653,9 @@ test.each(['uses', 'awaits'])('a snapshot that %s what follows replicate raises 
     await member.stop();
   }
   expect(alarms).toEqual([]);
+  const emptied = await start({ read: () => ({}) });
+  await expect(emptied.stopped).rejects.toMatchObject({ code: 'snapshot-misread' });
+  alarms.length = 0;
   const faulty = await start(truncating);
   await faulty.read();
   await faulty.stop();

@@ -58,7 +58,8 @@ export class Rebuilder {
 
   /** Starts over from the snapshot at this index, or from the initial state if it is 0. */
   async restore(index: number): Promise<void> {
-    if (index === this.#restoredAt) return;
+    // A `snapshot` that threw before the program was set up gets another chance to show the initial state.
+    if (index === this.#restoredAt && this.initial !== undefined) return;
     if (this.#isUsed) await this.#renew(index);
     this.initial ??= await this.image();
     if (index === 0) return;
