@@ -3,7 +3,7 @@ import { synod } from '../synod.js';
 
 /** The expected output of `synod check`, one row per committed model, with ` | ` between columns and `T` for times. */
 export const checkedTable: readonly string[] = [
-  'model | states | transitions | operators | invariants | refines | time | verdict',
+  'model | states | transitions | operators | invariants | steps refine | time | verdict',
   'MCConsensus | 4 | 3 | 2 | 2 | – | T | conforms',
   'MCVoting | 6,752 | 26,904 | 19 | 7 | Consensus | T | conforms',
   'MCPaxosOne | 25 | 81 | 24 | 2 | Voting, Consensus | T | conforms',

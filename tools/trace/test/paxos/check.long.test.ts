@@ -100,7 +100,8 @@ describe('a guard that is too strong', () => {
   TypeScript: Phase2b(a1) is disabled
   caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
       );
-      expect(stdout).toMatch(/^MCPaxosTiny .* – .* diverges\n\n1 of 1 model diverges: MCPaxosTiny\. .*\n$/m);
+      expect(stdout).toMatch(/^MCPaxosTiny .* – .* diverges$/m);
+      expect(stdout).toMatch(/\n1 of 1 model diverges: MCPaxosTiny\. .*\n$/);
     },
   );
 

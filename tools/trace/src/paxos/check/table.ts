@@ -3,7 +3,16 @@ import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { Result } from './model.js';
 
-const headers = ['model', 'states', 'transitions', 'operators', 'invariants', 'refines', 'time', 'verdict'];
+const headers = [
+  'model',
+  'states',
+  'transitions',
+  'operators',
+  'invariants',
+  'steps refine',
+  'time',
+  'verdict',
+];
 
 /** Formats one row per model: how much of the TypeScript specification was compared with TLC, the duration and the verdict. */
 export function resultTable(results: readonly Result[], colours: Colours): string {
@@ -18,8 +27,9 @@ export function resultTable(results: readonly Result[], colours: Colours): strin
 function countCells({ model, compared, conclusion }: Result): readonly string[] {
   if (compared === undefined) return [model, '–', '–', '–', '–', '–'];
   const { states, steps, operators, refinements, invariants } = compared;
-  // The cell states a result, so it stays empty after a divergence, and if there was no transition to map.
-  const established = conclusion.verdict === 'passed' && steps > 0 ? refinements : [];
+  // The cell states a result, so it has no module after a divergence, nor one in which every step stutters.
+  const established =
+    conclusion.verdict === 'passed' ? refinements.filter(({ changing }) => changing > 0) : [];
   return [
     model,
     thousands(states),
