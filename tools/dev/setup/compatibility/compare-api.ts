@@ -144,7 +144,10 @@ function features(api: Api, shape: Shape, depth: number): ReadonlySet<string> {
       ...Object.entries(type.of ?? []),
     ];
     return parts.flatMap(([key, part]) =>
-      ['', ...features(api, part, depth - 1)].map((feature) => `.${nameOf(key)}${feature}`),
+      // Two members of a union may differ only in what is optional.
+      ['', ...(key.endsWith('?') ? ['?'] : []), ...features(api, part, depth - 1)].map(
+        (feature) => `.${nameOf(key)}${feature}`,
+      ),
     );
   });
   return new Set(paths);

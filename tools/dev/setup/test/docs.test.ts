@@ -152,7 +152,7 @@ function measured(row: RegExp, column: string): string {
   });
   expect(cells.length % 2, `${row.source}: ${column}`).toBe(1);
   const numbers = cells.map((cell) => Number.parseFloat(cell.replaceAll(',', ''))).sort((a, b) => a - b);
-  return Number(numbers[(numbers.length - 1) / 2]).toLocaleString('en', { maximumSignificantDigits: 2 });
+  return numbers[(numbers.length - 1) / 2].toLocaleString('en', { maximumSignificantDigits: 2 });
 }
 
 it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {

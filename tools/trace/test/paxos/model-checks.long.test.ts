@@ -65,7 +65,9 @@ it('check is inconclusive if neither it nor TLC checked a property', async () =>
   const { status, stdout } = await runEdited(...planted, ['check']);
   expect([status, stdout]).toEqual([
     2,
-    expect.stringMatching(/inconclusive\n\nMCPaxosOne: not checked: property Planted: .*\n$/),
+    expect.stringMatching(
+      /inconclusive\n\nMCPaxosOne: not checked: property Planted: .*\n\n1 of 1 model is inconclusive: .*\n$/,
+    ),
   ]);
   const unchecked = [{ kind: 'property', name: 'Planted', status: 'undecided' }];
   expect(JSON.parse((await runEdited(...planted, ['check', '--json'])).stdout)).toMatchObject({

@@ -50,7 +50,8 @@ export function createFixture(): ValidateFixture {
 /** Returns the rows of the result table, without timings. */
 export function rows(stdout: string): readonly string[] {
   const table = stdout
-    .slice(stdout.lastIndexOf('\n\n') + 1)
+    .slice(stdout.lastIndexOf('\n\ntrace ') + 1)
+    .replace(/\n\n\d+ runs: .*/, '')
     .trim()
     .split('\n');
   return table
