@@ -150,16 +150,17 @@ function measured(row: RegExp, column: string): string {
       .filter(([name = '']) => row.test(name))
       .flatMap((values) => values[header.indexOf(column)] ?? []);
   });
-  expect(cells.length % 2, `${row.source}: ${column}`).toBe(1);
+  expect(cells, `${row.source}: ${column}`).not.toEqual([]);
   const numbers = cells.map((cell) => Number.parseFloat(cell.replaceAll(',', ''))).sort((a, b) => a - b);
-  return numbers[(numbers.length - 1) / 2].toLocaleString('en', { maximumSignificantDigits: 2 });
+  const median = (numbers[(numbers.length - 1) >> 1] + numbers[numbers.length >> 1]) / 2;
+  return median.toLocaleString('en', { maximumSignificantDigits: 2 });
 }
 
 it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
   const figures = [
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
     measured(/^\w+-long: /, 'Throughput per second'),
-    measured(/^16, put, etcd v3 API$/, 'Ratio'),
+    measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
   ];
   const text = read('README.md').replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
   expect(figures).toEqual([]);
