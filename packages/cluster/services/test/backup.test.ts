@@ -127,12 +127,13 @@ test('a member respects flow control, and limits concurrent backups', async () =
     progress.sent += bytes?.length ?? 0;
   };
   const first = sendBackup(source, respond);
+  // Each stream pauses by the clock, so the second could otherwise finish before the first has filled its window.
+  while (progress.sent <= 1_048_576) await turn();
   // Another client acknowledges everything, and completes its backup meanwhile.
   const second: BackupStream = sendBackup(source, (bytes) => {
     setImmediate(() => second.acknowledge(bytes?.length ?? 0));
   });
   await second.done;
-  expect(progress.sent).toBeGreaterThan(1_000_000);
   expect(progress.sent).toBeLessThan(1_500_000);
   const others = Array.from({ length: 3 }, () => sendBackup(source, () => {}));
   let refused = '';
