@@ -31,6 +31,10 @@ export class History {
     return [...this.#bySlot.keys()];
   }
 
+  get nodes(): readonly string[] {
+    return nodesOf([...this.#bySlot.values()].flat());
+  }
+
   lines(action: Action, slot?: Line['slot']): readonly Line[] {
     return this.#bySlot.get(slot)?.filter((line) => line.action === action) ?? [];
   }

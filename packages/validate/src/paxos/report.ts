@@ -88,7 +88,9 @@ function assessSafety(rule: Violation['rule'], run: History): NonNullable<RuleRe
 
 function unrequestedDecision(run: History): Line | undefined {
   const requested = run.lines('Request').map(({ value }) => value);
-  if (requested.length === 0) return undefined;
+  // In the file of a single node, the requests that the others received are missing.
+  const isPartial = run.constants.acceptors.length > 1 && run.nodes.length === 1;
+  if (requested.length === 0 || isPartial) return undefined;
   const valid = new Set([...requested, ...run.constants.noOps]);
   return run.slots.flatMap((slot) => run.lines('Decide', slot)).find(({ value }) => !valid.has(value));
 }

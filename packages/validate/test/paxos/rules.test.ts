@@ -135,6 +135,7 @@ describe('a report', () => {
     [`${early}; ${second}; Decide q y`, true, /p decides "x" .*:6\), and q decides "y" .*:12\)/],
     [`${chosen}; ${second}`, true, /chooses "x" in ballot 1 .* chooses "y" in ballot 2/],
     [`Request k y; ${chosen}; Decide p x`, true, /p decides "x" .* no client requested/],
+    ['Request a y; Promise a 1; Accept a 1 x; Decide a x', false, /^no two values/],
     [`Request k z; ${proposed}; ${second}; Decide q y`, true, /q decides "y" .* no client requested/],
   ])('says whether agreement was lost in %s', async (text, lost, reason) => {
     const { divergence } = await check(trace(parse(text)));
