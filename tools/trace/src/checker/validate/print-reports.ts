@@ -40,8 +40,9 @@ export async function printReports(
   const skippedText = skippedFilesText(skipped);
   const shardLine = result.shard && shardText(result.shard, 'files');
   for (const report of reports) {
-    for (const line of warningLines(report)) console.error(`synod: warning: ${line}`);
     const reason = reasonLine(report);
+    // With `--strict`, a warning becomes the reason.
+    for (const line of warningLines(report)) if (line !== reason) console.error(`synod: warning: ${line}`);
     if (reason !== undefined) console.error(`synod: ${reason}`);
     if (report.excerpt !== undefined) console.error(report.excerpt);
   }

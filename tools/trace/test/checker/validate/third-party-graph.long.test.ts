@@ -92,9 +92,7 @@ describe('a graph without parameters', () => {
       tlcOutput,
       '--strict',
     ]);
-    expect(strict.stderr).toBe(
-      `synod: warning: good.ndjson: ${notCompared}\nsynod: good.ndjson: ${notCompared}\n`,
-    );
+    expect(strict.stderr).toBe(`synod: good.ndjson: ${notCompared}\n`);
     expect({ status: strict.status, stdout: strict.stdout }).toEqual({ status: 2, stdout: '' });
     const both = await validate([
       wrong,
