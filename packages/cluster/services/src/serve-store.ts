@@ -3,6 +3,7 @@ import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
 import type { MemberConfiguration } from './configuration.js';
 import { openMember, type ServiceMember } from './replicate.js';
 import { limitConnections } from './server/client-limits.js';
+import { withHelp } from './server/custom-gauges.js';
 import { electionOptions } from './server/election-timing.js';
 import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
@@ -87,7 +88,7 @@ async function startStore(
     ...rest,
     ...election,
     log: server === undefined ? log : logAndDetectJoining,
-    gauges: () => gaugesOf(service),
+    gauges: withHelp(() => gaugesOf(service), gaugeHelp),
     check: false,
     stopOnError: true,
     // Every release replays the store's commands alike.
@@ -122,6 +123,13 @@ async function startStore(
   const stop = (): Promise<void> => server.close().then(() => opened.member.stop());
   return { ...member, etcd: server.url, stopped, stop };
 }
+
+const gaugeHelp = {
+  synod_state_bytes: 'Size of the store that counts against its quota, in bytes.',
+  synod_state_quota: 'Quota of the store, in bytes.',
+  synod_state_keys: 'Number of keys in the store.',
+  synod_state_revision: 'Current revision of the store.',
+};
 
 function gaugesOf(service: Service | undefined): Gauges {
   const status = service?.machine.query({ type: 'status' }) as StoreReply | undefined;

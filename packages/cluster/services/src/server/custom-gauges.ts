@@ -2,7 +2,15 @@ import type { NodeLog } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
 import { Gauge, type Registry } from 'prom-client';
 
-const help = 'Custom gauge reported by the state machine.';
+const defaultHelp = 'Custom gauge reported by the state machine.';
+
+/** The public option `gauges` is only a function, so the help texts of the store's own gauges are kept beside it. */
+const helpTexts = new WeakMap<object, { readonly [metric: string]: string }>();
+
+export function withHelp<Read extends object>(read: Read, help: { readonly [metric: string]: string }): Read {
+  helpTexts.set(read, help);
+  return read;
+}
 
 /**
  * Returns a function that refreshes the application's gauges. One that fails is left out, because the member's own
@@ -17,6 +25,7 @@ export function customGauges(registry: Registry, read?: () => object, log?: Node
   const set = (name: string, value: unknown): void => {
     if (typeof value !== 'number' && typeof value !== 'bigint')
       throw new TypeError(`expected a number, got ${formatValue(value)}`);
+    const help = (read && helpTexts.get(read)?.[name]) ?? defaultHelp;
     const gauge = registered.get(name) ?? new Gauge({ name, help, registers: [registry] });
     registered.set(name, gauge);
     gauge.set(Number(value));
