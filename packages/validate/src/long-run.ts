@@ -1,10 +1,17 @@
+import { onDemandOf } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
-import { RunValidator, type TraceEvent, type TraceReport } from '@synod/trace-validation/internal';
-import type { EngineChoice } from './choose-target.js';
+import {
+  concludeTrace,
+  RunValidator,
+  type TraceEvent,
+  type TraceReport,
+  uncheckedInvariants,
+} from '@synod/trace-validation/internal';
+import type { EngineChoice, Target } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import { watchDecisions } from './decisions.js';
 import { createArchive } from './event-archive.js';
-import type { RunStream } from './run-stream.js';
+import { asInputError, type RunStream } from './run-stream.js';
 import { watchDeviation } from './safe-deviation.js';
 
 /** An execution that is being read, or is in memory. */
@@ -12,7 +19,20 @@ interface LongRun extends Omit<RunStream, 'batches'> {
   readonly batches: RunStream['batches'] | Iterable<readonly TraceEvent[]>;
 }
 
+type Choice = Exclude<EngineChoice, { readonly engine: 'tlc' }>;
+
+type Finished = ReturnType<RunValidator['finish']>;
+
 const progressIntervalMs = 100;
+
+/** The invariants that wait until the run has a verdict. They cannot change it, so they must not use up its time limit. */
+export function deferredInvariants(
+  target: Target,
+  { options, search }: ValidationContext,
+): readonly string[] {
+  if (options.invariants !== undefined || !Number.isFinite(search.expired.at) || 'judge' in target) return [];
+  return (onDemandOf(target) ?? target).space.invariants?.map(({ name }) => name) ?? [];
+}
 
 /**
  * Validates an execution batch by batch.
@@ -20,20 +40,19 @@ const progressIntervalMs = 100;
  * @throws InputError if it cannot be read to its end
  */
 export async function validateLongRun(
-  { files, log, batches }: LongRun,
-  { engine, target }: Exclude<EngineChoice, { readonly engine: 'tlc' }>,
+  run: LongRun,
+  choice: Choice,
   context: ValidationContext,
 ): Promise<TraceReport> {
-  const { options, search, progress, host } = context;
-  const validator = new RunValidator({
-    log,
-    model: target,
-    files,
-    options: { ...reportOptions(options, search), engine },
-    // Events that stay in memory anyway gain nothing, and may have a format that the archive cannot restore.
-    createArchive: Symbol.asyncIterator in batches ? createArchive : undefined,
-    showsStates: host.onValidated !== undefined,
-  });
+  const { files, log, batches } = run;
+  const { target } = choice;
+  const { options, progress, host } = context;
+  const reopen = deferredInvariants(target, context).length > 0 ? run.reopen : undefined;
+  const validator = createValidator(
+    run,
+    choice,
+    reopen ? { ...context, options: { ...options, invariants: false } } : context,
+  );
   const decisions = watchDecisions(log.header);
   const deviation = watchDeviation(log, context);
   // A terminal cuts the line off at its width.
@@ -54,11 +73,63 @@ export async function validateLongRun(
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     timeout = error;
   }
-  const { report: found, result } = validator.finish(options.onWarning);
+  const first = validator.finish(options.onWarning);
   // A part of a run has no verdict, but the validator's own error says more: how far it got, and why no further.
-  if (timeout !== undefined && !(result instanceof InputError)) throw timeout;
+  if (timeout !== undefined && !(first.result instanceof InputError)) throw timeout;
+  const { report: found, result } = reopen ? await withInvariants(first, reopen, choice, context) : first;
   const states = result instanceof InputError ? undefined : result;
   const report = await deviation.amend(decisions.amend(found), 'judge' in target ? states : target);
   host.onValidated?.(report, states);
   return report;
+}
+
+function createValidator(
+  { files, log, batches }: LongRun,
+  { engine, target }: Choice,
+  { options, search, host }: ValidationContext,
+): RunValidator {
+  return new RunValidator({
+    log,
+    model: target,
+    files,
+    options: { ...reportOptions(options, search), engine },
+    // Events that stay in memory anyway gain nothing, and may have a format that the archive cannot restore.
+    createArchive: Symbol.asyncIterator in batches ? createArchive : undefined,
+    showsStates: host.onValidated !== undefined,
+  });
+}
+
+/** Reads a run again for its deferred invariants. If time runs out, the first verdict stands and they are listed. */
+async function withInvariants(
+  first: Finished,
+  reopen: () => Promise<RunStream>,
+  choice: Choice,
+  context: ValidationContext,
+): Promise<Finished> {
+  const { report, evidence, result } = first;
+  if (result instanceof InputError) return first;
+  // A divergence of concurrent events has no single prefix along which to evaluate them.
+  if (report.order !== 'total' && report.matched < report.events)
+    return { ...first, report: concludeTrace(report, evidence, context.options) };
+  const names = deferredInvariants(choice.target, context);
+  let validator: RunValidator | undefined;
+  try {
+    const run = await reopen();
+    validator = createValidator(run, choice, context);
+    for await (const batch of run.batches) {
+      validator.push(batch);
+      validator.throwIfFailed();
+    }
+    const second = validator.finish();
+    if (second.result instanceof InputError) throw second.result;
+    return second;
+  } catch (error) {
+    const problem = uncheckedInvariants(names, asInputError(error).message, { file: report.files[0] });
+    const warnings = [...new Set(report.warnings.concat(validator?.slowFormula ?? []))];
+    const safety = { problems: [problem], held: [] };
+    return {
+      ...first,
+      report: concludeTrace({ ...report, warnings }, { ...evidence, safety }, context.options),
+    };
+  }
 }

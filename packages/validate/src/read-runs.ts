@@ -17,6 +17,7 @@ import {
   readExecutions,
 } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
+import { deferredInvariants } from './long-run.js';
 import { asInputError, firstError, openRun, type RunStream } from './run-stream.js';
 import { sharedTargetChooser } from './runs.js';
 
@@ -40,14 +41,15 @@ export async function readOrValidate(
   const options: ReadOptions = { ...context.options, mapping, ambiguousFiles, open: inputFinder(inputs) };
   if (!(await shouldStream(inputs, context))) return readExecutions(files, options);
   const skipped: ReadFailure[] = [];
+  const reopen = inputs.every(({ canReopen }) => canReopen) ? () => openRun(inputs, options, []) : undefined;
   const result = await openRun(inputs, options, skipped)
-    .then((run) => validateIfLong(run, inputs, validate))
+    .then((run) => validateIfLong({ ...run, reopen }, inputs, validate))
     .catch((error: unknown): ReadFailure => ({ files, error: asInputError(error) }));
   for (const input of inputs) input.close();
   if (result instanceof InputError) throw result;
   if (!('error' in result)) return [...skipped, result];
   if (options.together !== true) return [explainFailure(result, ambiguousFiles)];
-  const canReread = result.error.code !== 'limit' && inputs.every(({ canReopen }) => canReopen);
+  const canReread = result.error.code !== 'limit' && reopen !== undefined;
   const error = canReread ? await firstError(inputs, options) : result.error;
   return error === undefined
     ? readExecutions(files, options)
@@ -98,7 +100,8 @@ async function shouldStream(inputs: Inputs, context: EngineContext): Promise<boo
       events: [],
       warnings: [],
     });
-    return target !== undefined && canStream(target);
+    if (target === undefined || !canStream(target)) return false;
+    return !hasPipe || deferredInvariants(target, context).length === 0;
   } catch (error) {
     // The error recurs after reading, and its report needs no events.
     asInputError(error);

@@ -25,6 +25,8 @@ export interface RunStream extends Pick<BatchedStream, 'batches'> {
   readonly files: readonly string[];
   /** Its fields are complete after the last batch. */
   readonly log: Omit<Trace, 'events'>;
+  /** Starts another reading, which a pipe does not allow. */
+  readonly reopen?: (() => Promise<RunStream>) | undefined;
 }
 
 /** With more inputs, their descriptors and their batches would add up. */

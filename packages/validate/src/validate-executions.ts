@@ -17,7 +17,7 @@ import { withUncheckedDecisions } from './decisions.js';
 import type { Execution, ReadFailure } from './executions.js';
 import { FileSpans } from './file-spans.js';
 import type { ClassifiedInput } from './inputs.js';
-import { validateLongRun } from './long-run.js';
+import { deferredInvariants, validateLongRun } from './long-run.js';
 import type { Settings } from './options.js';
 import { readOrValidate } from './read-runs.js';
 import { asInputError, type RunStream } from './run-stream.js';
@@ -81,7 +81,8 @@ async function validateExecution(
   if (
     eventCount(trace) > maxUnstreamedEvents &&
     trace.header.partition === undefined &&
-    canStream(choice.target)
+    canStream(choice.target) &&
+    deferredInvariants(choice.target, context).length === 0
   )
     return validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context);
   let states: ModelValidation | undefined;

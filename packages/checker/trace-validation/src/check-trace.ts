@@ -91,8 +91,10 @@ export function reportTrace(
     return denyInReport(report, options);
   }
   const isLong = eventCount(trace) > maxUnstreamedEvents;
+  // Invariants that are not enforced must wait for the verdict, or they could use up its time limit.
+  const defersInvariants = options.invariants === undefined && options.expired !== undefined;
   // `onJudged` receives every state, so none could be reclaimed.
-  if (isLong && options.onJudged === undefined && canStream(model)) {
+  if (isLong && options.onJudged === undefined && !defersInvariants && canStream(model)) {
     const validator = new RunValidator({ log: trace, model, files, options });
     validator.push(trace.events);
     return denyInReport(validator.finish().report, options);
