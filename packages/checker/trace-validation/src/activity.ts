@@ -1,6 +1,6 @@
 import type { Place } from '@synod/tla';
 import { payloadJson } from './events.js';
-import type { TraceEvent } from './trace.js';
+import type { Trace, TraceEvent } from './trace.js';
 
 /** More distinct observations than this are taken to be of different states. */
 const maxObservations = 100;
@@ -29,4 +29,13 @@ export class Activity {
     }
     return this;
   }
+}
+
+/** Does not materialize the events of a long trace. Those are totally ordered, so only their payloads matter. */
+export function activityOf(trace: Trace): Activity {
+  const { log } = trace;
+  if (log === undefined) return new Activity().add(trace.events);
+  const activity = new Activity();
+  for (const payload of log.said) activity.add([{ ...log.event(0), ...payload }]);
+  return activity;
 }

@@ -12,6 +12,7 @@ import { denyInReport } from './conclude-trace.js';
 import { eventCount } from './events.js';
 import type { InvariantOptions } from './invariants.js';
 import { reportInstances } from './partition/validator.js';
+import { batchesOf } from './read/parser.js';
 import type { TraceReport } from './report.js';
 import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
 import { reportOptionKinds } from './search/options.js';
@@ -96,7 +97,7 @@ export function reportTrace(
   // `onJudged` receives every state, so none could be reclaimed.
   if (isLong && options.onJudged === undefined && !defersInvariants && canStream(model)) {
     const validator = new RunValidator({ log: trace, model, files, options });
-    validator.push(trace.events);
+    for (const batch of batchesOf(trace)) validator.push(batch);
     return denyInReport(validator.finish().report, options);
   }
   return denyInReport(reportRun(trace, model, files, options).report, options);

@@ -9,7 +9,7 @@ import {
 } from '@synod/state-space/internal';
 import { formatError, InputError, type Place } from '@synod/tla';
 import { excerptOf } from '@synod/tla/internal';
-import { Activity } from './activity.js';
+import { activityOf } from './activity.js';
 import { withoutTruncationOverlap } from './coarse-times.js';
 import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from './conclude-trace.js';
 import {
@@ -141,7 +141,7 @@ export function reportRun(
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
     const { byTime, dropped } = trace.header;
-    const activity = runOf(trace)?.activity ?? new Activity().add(trace.events);
+    const activity = runOf(trace)?.activity ?? activityOf(trace);
     const doubts = outcome.conforms
       ? doubtsOf(activity, { ...trace.header, order: common.order }, space)
       : [];

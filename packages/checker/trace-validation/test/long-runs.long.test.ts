@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
+import { describe, expect, it, vi } from 'vitest';
+import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { readTrace } from '../src/read/parser.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 const length = 10_500;
@@ -73,4 +74,16 @@ Primed(Op(_)) == Op(0)'
 Change(Op(_)) == Primed(Op) - Op(0)
 Steady == [][Change(Level) = ${change}]_n`;
   expect(await reportOf(body, {}, [{ action: 'Next' }], 'PROPERTY Steady')).toMatchObject({ verdict });
+});
+
+it('leaves the events of a long trace in their compact form', async () => {
+  const text = `---- MODULE M ----\nVARIABLE x\nInit == x = TRUE\nNext == x' = ~x\n====`;
+  const model = await modelOfText(text, 'INIT Init NEXT Next');
+  const chunks = ['{"trace":1,"spec":"M"}\n', '{"action":"Next"}\n'.repeat(length)];
+  const trace = await readTrace({ file: 'run', chunks });
+  const materialized = vi.spyOn(trace, 'events', 'get');
+  const conforming = { verdict: 'conforms', matched: length };
+  expect(checkTrace(trace, model, ['run']).report).toMatchObject(conforming);
+  expect(reportTrace(trace, model, ['run'])).toMatchObject(conforming);
+  expect(materialized.mock.calls.length).toBe(0);
 });

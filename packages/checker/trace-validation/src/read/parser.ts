@@ -4,6 +4,7 @@ import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { ParameterOptions } from '../pattern/read.js';
 import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
+import { inBatches, maxBatchEvents } from './batches.js';
 import { eventOf, FastEventParser } from './fast-path/events.js';
 import { TraceLineReader } from './line-reader.js';
 import { checkTraceSource } from './source-options.js';
@@ -97,6 +98,11 @@ export class TraceParser {
   }
 }
 
+/** The events of a trace, a few at a time. Unlike `events`, it leaves a long trace compact. */
+export function batchesOf(trace: Trace): Iterable<readonly TraceEvent[]> {
+  return trace.log instanceof EventColumns ? trace.log.batches() : inBatches(trace.events);
+}
+
 /** Events with neither a process nor a `seq` never appear in error messages, so they need no location. */
 const noLocation = {};
 
@@ -164,6 +170,15 @@ class EventColumns implements EventLog {
       (_, index) => this.#materialized.get(index) ?? this.#materialize(index),
     );
     return this.#all;
+  }
+
+  *batches(): Generator<readonly TraceEvent[]> {
+    for (let start = 0; start < this.length; start += maxBatchEvents) {
+      const batch: TraceEvent[] = [];
+      const end = Math.min(this.length, start + maxBatchEvents);
+      for (let index = start; index < end; index++) batch.push(this.#materialize(index));
+      yield batch;
+    }
   }
 
   #materialize(index: number): TraceEvent {
