@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { joinTraces } from '../src/read/join.js';
 import { readTrace } from '../src/read/parser.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
@@ -86,4 +87,17 @@ it('leaves the events of a long trace in their compact form', async () => {
   expect(checkTrace(trace, model, ['run']).report).toMatchObject(conforming);
   expect(reportTrace(trace, model, ['run'])).toMatchObject(conforming);
   expect(materialized.mock.calls.length).toBe(0);
+});
+
+it('numbers the events of standard input by its position among the files', async () => {
+  const text = `---- MODULE M ----\nVARIABLE x\nInit == x = TRUE\nNext == x' = ~x\n====`;
+  const read = (file: string, events: readonly object[]) => {
+    const lines = [{ trace: 1, spec: 'M', order: 'interval' }, ...events];
+    return readTrace({ file, chunks: lines.map((line) => `${JSON.stringify(line)}\n`) });
+  };
+  const steps = eventsOf((seq) => ({ action: 'Next', process: 'a', seq, start: seq, end: seq }));
+  const wrong = { action: 'Next', state: { x: true }, process: 'b', seq: 0, start: length, end: length };
+  const trace = joinTraces([await read('a', steps), await read('standard input', [wrong])]);
+  const { divergence } = reportTrace(trace, await modelOfText(text, 'INIT Init NEXT Next'), ['a', '-']);
+  expect(divergence?.first).toMatchObject({ process: 'b', index: length });
 });

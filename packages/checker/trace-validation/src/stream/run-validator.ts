@@ -365,11 +365,13 @@ export class RunValidator {
   #inLineOrder(events: readonly TraceEvent[]): readonly TraceEvent[] {
     const { log, files } = this.#request;
     const ranks = new Map<string | undefined, number>(files.map((file, index) => [file, index]));
+    // The events of `-` are located in "standard input".
+    const rankOf = ({ place }: TraceEvent): number => ranks.get(place.file) ?? ranks.get('-') ?? 0;
     const isByTime = log.header.byTime === true;
     return events.toSorted(
       (a, b) =>
         (isByTime ? compareTimes(a, 'start', b, 'start') : 0) ||
-        (ranks.get(a.place.file) ?? 0) - (ranks.get(b.place.file) ?? 0) ||
+        rankOf(a) - rankOf(b) ||
         (a.place.line ?? 0) - (b.place.line ?? 0),
     );
   }
