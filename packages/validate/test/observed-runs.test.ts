@@ -458,8 +458,8 @@ it('rejects a commit by the old voters that no order allows', async () => {
 describe('an empty file in the directory of a run without Voters', () => {
   it.each([
     ['stderr.log', ['s1', 's2', 's3'], { verdict: 'conforms' }],
-    ['s4.log', ['s1', 's2', 's3'], inconclusive('its server is unknown')],
-    ['d.log', ['a', 'b', 'c'], inconclusive('its server is unknown')],
+    ['s4.log', ['s1', 's2', 's3'], inconclusive('s4.log: the file has no events')],
+    ['d.log', ['a', 'b', 'c'], inconclusive('d.log: the file has no events')],
   ])('may be a silent server only if it is named like one: %s beside %s', async (empty, servers, outcome) => {
     const logs = servers.map((server) => [`${server}.log`, trace([['Vote', server, servers[0], 1]])]);
     const [file = ''] = write({ ...Object.fromEntries(logs), [empty]: '' });

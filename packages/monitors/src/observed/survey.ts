@@ -156,13 +156,13 @@ export function inferVoters(survey: Survey, file: string): readonly string[] {
   const configured = configuredVoters(survey.roster, file);
   if (configured !== undefined) return configured;
   const { replicas, candidates } = survey.roster;
-  const fail = (problem: string): never => askForVoters(problem, file);
   const names = [...new Set([...replicas, ...candidates])].toSorted();
   if (replicas.size <= 1)
-    fail(
+    askForVoters(
       `only ${serverList([...survey.servers.keys()])} has lines. Pass the files of all servers with --together, unless there are no others`,
+      file,
     );
   if (survey.emptyFiles.length > names.length - replicas.size)
-    fail('a file has no events, so its server is unknown');
+    askForVoters('the file has no events, so its server is unknown', survey.emptyFiles[0]);
   return names;
 }
