@@ -32,6 +32,7 @@ export function declareLoop(
   bound: FormulaBound,
   body: Formula,
   span: Span,
+  stopsAtFirst: boolean = false,
 ): LoopCall | undefined {
   if (
     !w.isIncremental ||
@@ -50,7 +51,9 @@ export function declareLoop(
     bindElement(inner, bound, 'element');
     return kind === 'filter' ? inner.boolean(instrumented.body) : inner.concrete(instrumented.body);
   });
-  w.topLevel.push(`const ${name} = new ${w.call('IncrementalLoop', `'${kind}'`, code, span)};`);
+  w.topLevel.push(
+    `const ${name} = new ${w.call('IncrementalLoop', `'${kind}'`, code, span, String(stopsAtFirst))};`,
+  );
   const inputs = arrayCode(instrumented.inputs.map((input) => w.thunk(input)));
   return (method, set, ...operands) =>
     `(${w.call('isLargeSet', set)} ? ${name}.${method}(${[set, inputs, ...operands].join(', ')}) : undefined)`;
@@ -69,9 +72,9 @@ export function candidatesCode(
 ): string {
   const body: Formula =
     bounds.length === 1 ? test : { op: 'exists', bounds: bounds.slice(0, -1), body: test, span };
-  const call = declareLoop(w, 'filter', bounds.at(-1) as FormulaBound, body, span);
+  const call = declareLoop(w, 'filter', bounds.at(-1) as FormulaBound, body, span, stopsAtFirst);
   const all = w.call('elementsOf', set, span);
-  return call === undefined ? all : `${call('candidates', set, String(stopsAtFirst))} ?? ${all}`;
+  return call === undefined ? all : `${call('candidates', set)} ?? ${all}`;
 }
 
 const setOperators: ReadonlySet<string> = new Set(['\\cup', '\\cap', '\\', '\\subseteq']);

@@ -2,6 +2,7 @@ import { itemOf } from '../builtins/functions.js';
 import { filterOf } from '../builtins/sets.js';
 import { isStressTest } from '../platform.js';
 import { maxFlatSize } from '../trees/store.js';
+import { internTable } from '../values/intern-table.js';
 import {
   elementsOf,
   enumerateSet,
@@ -18,7 +19,7 @@ import {
   LazySet,
   type Value,
 } from '../values/types.js';
-import { type InputValues, type Loop, View } from './view.js';
+import { type InputValues, type Loop, maxSpeculation, View } from './view.js';
 import { Affected } from './watch-lists.js';
 
 /** A loop such as that over `log[n]` needs a view for each n. */
@@ -55,17 +56,19 @@ export class IncrementalLoop {
   #credit = maxCredit;
   /** The cost of the large updates since the last view was created. */
   #debt = 0;
+  /** The elements that the inputs have scanned since the views were last discarded. */
+  #inputCost = 0;
 
-  constructor(kind: Loop['kind'], body: Loop['body'], span: Loop['span']) {
-    this.#loop = { kind, body, span };
+  constructor(kind: Loop['kind'], body: Loop['body'], span: Loop['span'], stopsAtFirst: boolean = false) {
+    this.#loop = { kind, body, span, stopsAtFirst };
   }
 
   /** The elements that the original loop must visit, in order. For the others, its test is FALSE and cannot fail. */
-  candidates(set: Value, inputs: Thunks, stopsAtFirst: boolean): readonly ConcreteValue[] {
+  candidates(set: Value, inputs: Thunks): readonly ConcreteValue[] {
     const view = this.#viewOf(set, inputs);
     if (view === undefined) return elementsOf(set, this.#loop.span);
     const { result, undecided } = view;
-    return stopsAtFirst && undecided.size === 0 && countOf(result) > 1
+    return this.#loop.stopsAtFirst && undecided.size === 0 && countOf(result) > 1
       ? [itemOf(result, 0)]
       : scanItems(result, this.#loop.span);
   }
@@ -96,10 +99,10 @@ export class IncrementalLoop {
     const set =
       source instanceof LazySet ? enumerateSet(source, this.#loop.span, true) : (source as InternedValue);
     // The views are detached meanwhile, so that neither recursion nor an interruption can expose a half-updated one.
-    const views = this.#views;
+    const views = this.#keptViews(set);
     this.#views = [];
     try {
-      const values = evaluatedOnDemand(inputs);
+      const values = evaluatedOnDemand(inputs, (elements) => (this.#inputCost += elements));
       const view =
         views.find((other) => other.distance(set, values) === 0) ??
         this.#update(views, set, values) ??
@@ -114,6 +117,18 @@ export class IncrementalLoop {
       this.#pause();
       return undefined;
     }
+  }
+
+  /**
+   * A view keeps evaluating each input that it has read, even once a guard such as `Cardinality(S) < 5` shields it from
+   * every element. A new view has only the inputs that are still read.
+   */
+  #keptViews(set: InternedValue): View[] {
+    if (this.#inputCost <= maxSpeculation * countOf(set)) return this.#views;
+    this.#inputCost = 0;
+    // The new view costs little beside the inputs, so it is no reason for a pause.
+    this.#credit = Math.min(maxCredit, this.#credit + overhead * this.#views.length);
+    return [];
   }
 
   /** Updates the nearest view, unless large updates have already cost as much as another view would. */
@@ -170,15 +185,18 @@ export class IncrementalLoop {
   }
 }
 
-function evaluatedOnDemand(inputs: Thunks): InputValues {
+function evaluatedOnDemand(inputs: Thunks, charge: (elements: number) => void): InputValues {
   const values: (Value | undefined)[] = [];
   return (index) => {
     if (index in values) return values[index];
+    const { scanned } = internTable;
     try {
       return (values[index] = inputs[index]?.());
     } catch {
       // The original loop may never evaluate it.
       return (values[index] = undefined);
+    } finally {
+      charge(internTable.scanned - scanned);
     }
   };
 }

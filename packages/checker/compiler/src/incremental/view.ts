@@ -15,6 +15,8 @@ export interface Loop {
   readonly kind: 'filter' | 'map';
   readonly body: (run: Evaluation, element: ConcreteValue) => ConcreteValue;
   readonly span: Span;
+  /** Whether the original loop ends at the first element that passes. */
+  readonly stopsAtFirst: boolean;
 }
 
 /** The current value of each input of a loop, or undefined if it fails to evaluate. */
@@ -22,6 +24,9 @@ export type InputValues = (index: number) => Value | undefined;
 
 /** Composing the message of an error is slow, and the original loop stops at the first. */
 const maxErrors = 16;
+
+/** A view evaluates formulas that the original loop does not reach. They may cost this many scans of the loop's set. */
+export const maxSpeculation: number = 256;
 
 /** The result of a loop over a large set, with what is needed to update it: a materialized view. */
 export class View {
@@ -82,19 +87,26 @@ export class View {
     const run: Evaluation = { element: 0, watches: 0, size: countOf(this.#set), input, deferred: [] };
     const changes = new Map<ConcreteValue, boolean>();
     let errors = 0;
+    let maxScanned = Infinity;
+    let hasWitness = countOf(this.result) > this.undecided.size;
     for (const element of removed) this.#record(element, undefined, changes);
     for (const element of elements) {
       run.element = element;
+      if (hasWitness && this.#loop.stopsAtFirst)
+        maxScanned = Math.min(maxScanned, internTable.scanned + maxSpeculation * run.size);
       let isRejected = false;
       try {
         const value = this.#loop.body(run, element);
         this.#record(element, value, changes);
         isRejected = value === false;
+        hasWitness ||= value === true;
       } catch (error) {
         if (error !== undecided && ++errors > maxErrors) throw error;
         this.#record(element, this.#loop.kind === 'filter' ? true : undefined, changes);
         this.undecided.add(element);
       }
+      // In `CHOOSE k \in 0..100 : \E s \in SUBSET (1..k) : …`, the last elements would take forever.
+      if (internTable.scanned > maxScanned) throw undecided;
       if (!isRejected) for (const addWatch of run.deferred) addWatch();
       while (run.deferred.length > 0) run.deferred.pop();
     }

@@ -90,6 +90,8 @@ export class InternTable {
   readonly large: LargeValues | undefined;
   /** The number of elements of large collections that each formula has visited. */
   readonly scans: Map<Span, number> = new Map();
+  /** Their total, which is never reset. It measures the cost of an evaluation. */
+  scanned = 0;
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
   constructor(texts: readonly string[] = [], cachesMembership = false, large?: LargeValues) {

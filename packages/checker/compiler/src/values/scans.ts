@@ -5,7 +5,9 @@ import type { ConcreteValue, InternedValue } from './types.js';
 /** Adds a pass over a large collection to the tally of the formula that makes it. */
 export function recordScan(span: Span, elements: number): void {
   const { large, scans } = internTable;
-  if (large !== undefined && elements > large.maxFlatSize) scans.set(span, (scans.get(span) ?? 0) + elements);
+  if (large === undefined || elements <= large.maxFlatSize) return;
+  scans.set(span, (scans.get(span) ?? 0) + elements);
+  internTable.scanned += elements;
 }
 
 /** The items of a value, for an operation that visits them all. */

@@ -45,6 +45,19 @@ it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) 
   expect(heap.bytes).toBeLessThan(10_000 * steps);
 });
 
+const totalScans = ({ heap }: Follower): number =>
+  heap.takeScans().reduce((sum, { elements }) => sum + elements, 0);
+
+it('stops evaluating a costly formula once a guard shields it', async () => {
+  const invariant = String.raw`\A k \in x : k = 1 /\ n < 5 => \A a, b \in 1..n : a + b > 0`;
+  expect(totalScans(await run('1..200', "x' = x", invariant))).toBeLessThan(200 * steps);
+});
+
+it('does not evaluate ever costlier elements after the first witness', async () => {
+  const invariant = String.raw`\E k \in 1..300 : \A p \in (1..k) \X (1..k) : p[1] <= k + x`;
+  expect(totalScans(await run('0', "x' = x", invariant))).toBeLessThan(500 * steps);
+});
+
 it('names a formula that does scan', async () => {
   const formula = String.raw`\A k \in x : k + n > 0`;
   const { heap } = await run('{}', String.raw`x' = x \cup {i}`, formula);
