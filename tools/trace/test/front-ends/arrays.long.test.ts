@@ -145,3 +145,14 @@ Small == x[0] + x[1] < 2
   expect(run.status).toBe(2);
   expect(run.stdout + run.stderr).toContain('Small excludes that');
 });
+
+it('reports no error for a choice that only the next item of a sequence suggests', async () => {
+  const definitions = `Init == x = <<0, 2000000000>>
+Put == \\E n \\in Nat : x' = [x EXCEPT ![1] = n] /\\ 1000 * n < 9000
+Next == Put`;
+  const run = (n: number): Promise<Run> =>
+    validate(definitions, [0, 2e9], [{ action: 'Put', state: { x: [n, 2e9] } }]);
+  expect((await run(5)).status).toBe(0);
+  expect((await run(9)).status).toBe(1);
+  expect((await run(2e9)).status).toBe(2);
+});

@@ -14,7 +14,7 @@ import { hasArrays, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
-import { matches } from './pattern.js';
+import { hasZeroBased, matches } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
 import { type Renewal, withRenewal } from './renewal.js';
@@ -285,19 +285,40 @@ function createStepFinder(
     return withSuccessorQuery({ ...engineQuery, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
+  const select = (state: number, query: StepQuery, overrides?: Partial<SuccessorQuery>) => {
+    if (isRenewed && overrides === undefined)
+      return withSuccessorQuery(toEngineQuery(query), () => find(state));
+    const { some: isSample } = query;
+    const bypassesCache = isSample === true || overrides !== undefined;
+    return (
+      (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
+    );
+  };
   return Object.assign(
     (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
       if (query === undefined) return (allStepsByState[state] ??= find(state));
-      if (isRenewed && overrides === undefined)
-        return withSuccessorQuery(toEngineQuery(query), () => find(state));
-      const { some: isSample } = query;
-      const bypassesCache = isSample === true || overrides !== undefined;
-      return (
-        (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
-      );
+      try {
+        return select(state, query, overrides);
+      } catch (error) {
+        // An array may start at 0, so the neighbour of a logged item is a candidate too. In a sequence, no event needs it.
+        const narrowed =
+          error instanceof InputError ? withLoggedSequences(query, states.values(state)) : undefined;
+        if (narrowed === undefined) throw error;
+        return select(state, narrowed, overrides);
+      }
     },
     { labels: () => [...labels.values()], size: () => count, hasExcluded: () => hasExcluded },
   );
+}
+
+/** Restricts the arrays of a logged state to sequences, in the variables that have no function on 0..N-1. Undefined if there are none. */
+function withLoggedSequences(query: StepQuery, values: readonly TlaValue[]): StepQuery | undefined {
+  const after = query.after?.map((pattern, i) =>
+    pattern !== undefined && hasArrays(pattern) && !hasZeroBased(values[i] as TlaValue)
+      ? withSequences(pattern)
+      : pattern,
+  );
+  return after?.some((pattern, i) => pattern !== query.after?.[i]) === true ? { ...query, after } : undefined;
 }
 
 /** Caches all transitions of an action from a state, if they are requested repeatedly and there are not many. */

@@ -220,7 +220,7 @@ export function arrayStart(value: TlaValue): number | undefined {
 }
 
 /** Most models have no function on 0..N-1, and comparing their sets element by element would take quadratic time. */
-function hasZeroBased(value: TlaValue): boolean {
+export function hasZeroBased(value: TlaValue): boolean {
   return traceKey(value).includes('(0 :> ');
 }
 
