@@ -74,6 +74,8 @@ export function copyConstants(source: InternTable, data: CodeData): void {
 /** Returns a function that runs code with this intern table as the current one. */
 export function bindInternTable(table: InternTable): WithTable {
   return (action) => {
+    // A timeout terminates an evaluation without running `finally`, which would leave its limit in force.
+    table.maxScanned = Infinity;
     const previous = internTable;
     if (previous === table) return action();
     enterTable(table);

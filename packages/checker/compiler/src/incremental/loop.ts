@@ -10,7 +10,7 @@ import {
   maxIteratedSize,
   sizeOf,
 } from '../values/primitives.js';
-import { recordScan, scanItems } from '../values/scans.js';
+import { recordScan, scanItems, withScanLimit } from '../values/scans.js';
 import {
   type ConcreteValue,
   countOf,
@@ -36,6 +36,9 @@ const overhead = isStressTest ? 0 : 6;
 /** Views may cost this many scans more than they have saved. Then the loop pauses them. */
 const maxCredit = 256;
 const usesPerPause = isStressTest ? 1 : 1024;
+
+/** One step can make a shielded input exponentially costlier, so its evaluation is abandoned after this many elements. */
+const maxInputScans = 5_000_000;
 
 type Thunks = readonly (() => Value)[];
 
@@ -191,7 +194,7 @@ function evaluatedOnDemand(inputs: Thunks, charge: (elements: number) => void): 
     if (index in values) return values[index];
     const { scanned } = internTable;
     try {
-      return (values[index] = inputs[index]?.());
+      return (values[index] = withScanLimit(maxInputScans, inputs[index] as Thunks[number]));
     } catch {
       // The original loop may never evaluate it.
       return (values[index] = undefined);

@@ -92,6 +92,8 @@ export class InternTable {
   readonly scans: Map<Span, number> = new Map();
   /** Their total, which is never reset. It measures the cost of an evaluation. */
   scanned = 0;
+  /** Set while a formula is evaluated speculatively. A scan that takes `scanned` beyond it throws. */
+  maxScanned: number = Infinity;
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
   constructor(texts: readonly string[] = [], cachesMembership = false, large?: LargeValues) {

@@ -53,6 +53,12 @@ it('stops evaluating a costly formula once a guard shields it', async () => {
   expect(totalScans(await run('1..200', "x' = x", invariant))).toBeLessThan(200 * steps);
 });
 
+it('abandons a shielded formula whose cost explodes in one step', async () => {
+  const costly = String.raw`\A a, b \in 1..(IF n < 5 THEN 2 ELSE 20000) : a + b > 0`;
+  const follower = await run('1..200', "x' = x", String.raw`\A k \in x : k = 1 /\ n < 5 => ${costly}`);
+  expect(totalScans(follower)).toBeLessThan(10_000_000);
+});
+
 it('does not evaluate ever costlier elements after the first witness', async () => {
   const invariant = String.raw`\E k \in 1..300 : \A p \in (1..k) \X (1..k) : p[1] <= k + x`;
   expect(totalScans(await run('0', "x' = x", invariant))).toBeLessThan(500 * steps);
