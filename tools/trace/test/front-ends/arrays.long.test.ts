@@ -156,3 +156,15 @@ Next == Put`;
   expect((await run(9)).status).toBe(1);
   expect((await run(2e9)).status).toBe(2);
 });
+
+it('reports the error of a step that creates the first function on 0..N-1', async () => {
+  const definitions = `Init == x = <<>>
+Put == x' \\in [0..1 -> Nat] /\\ 1000 * x'[0] < 9000
+Next == Put`;
+  const run = (n: number): Promise<Run> =>
+    validate(definitions, [], [{ action: 'Put', state: { x: [n, 1] } }]);
+  expect((await run(5)).status).toBe(0);
+  const { status, stdout, stderr } = await run(2e9);
+  expect(status).toBe(2);
+  expect(stdout + stderr).toContain('does not fit in 32 bits');
+});

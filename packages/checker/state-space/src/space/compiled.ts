@@ -14,7 +14,7 @@ import { hasArrays, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
-import { hasZeroBased, matches } from './pattern.js';
+import { countArrays, hasZeroBased, matches } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
 import { type Renewal, withRenewal } from './renewal.js';
@@ -301,10 +301,16 @@ function createStepFinder(
         return select(state, query, overrides);
       } catch (error) {
         // An array may start at 0, so the neighbour of a logged item is a candidate too. In a sequence, no event needs it.
-        const narrowed =
-          error instanceof InputError ? withLoggedSequences(query, states.values(state)) : undefined;
+        if (!(error instanceof InputError)) throw error;
+        const values = states.values(state);
+        const narrowed = withLoggedSequences(query, values);
         if (narrowed === undefined) throw error;
-        return select(state, narrowed, overrides);
+        const steps = select(state, narrowed, overrides);
+        // A variable without a sequence may get its first function on 0..N-1 in this step, so a failure proves nothing.
+        const isGuess = (value: TlaValue, i: number): boolean =>
+          narrowed.after?.[i] !== query.after?.[i] && countArrays(value) === 0;
+        if (steps.length === 0 && values.some(isGuess)) throw error;
+        return steps;
       }
     },
     { labels: () => [...labels.values()], size: () => count, hasExcluded: () => hasExcluded },
