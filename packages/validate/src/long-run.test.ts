@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openProject } from '@synod/models/internal';
 import { openSpecification } from '@synod/state-space/node/internal';
+import { InputError } from '@synod/tla';
 import { readTrace, reportTrace, streamBatches } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { validateLongRun } from './long-run.js';
@@ -56,6 +57,33 @@ describe.each([
       },
     );
     expect(report).toMatchObject(unchecked);
+  });
+
+  it('keeps a violation that was found before the time ran out', async () => {
+    const open = async () => {
+      const log = await streamBatches(source);
+      return { files: ['run'], log, batches: log.batches };
+    };
+    const reopen = async () => {
+      const run = await open();
+      async function* batches() {
+        yield* run.batches;
+        throw new InputError('limit', 'timed out');
+      }
+      return { ...run, batches: batches() };
+    };
+    const expired = Object.assign(() => false, { at: performance.now() + 3_600_000 });
+    const report = await validateLongRun(
+      { ...(await open()), reopen },
+      { engine: 'spec', target: await openSpecification({ spec }) },
+      {
+        options: {},
+        search: { expired },
+        progress: () => {},
+        host: { openProject: () => openProject(undefined) },
+      },
+    );
+    expect(report).toMatchObject({ verdict, invariants: [{ status: 'violated', names: ['Zero'], line: 2 }] });
   });
 
   it(`${verdict} in reportTrace if such an invariant uses up the time`, async () => {

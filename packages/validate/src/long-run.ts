@@ -124,9 +124,13 @@ async function withInvariants(
     if (second.result instanceof InputError) throw second.result;
     return second;
   } catch (error) {
-    const problem = uncheckedInvariants(names, asInputError(error).message, { file: report.files[0] });
+    const { message } = asInputError(error);
+    const violated = validator?.violatedInvariants ?? [];
+    const others = names.filter((name) => !violated.some((problem) => problem.names.includes(name)));
+    const unchecked =
+      others.length === 0 ? [] : [uncheckedInvariants(others, message, { file: report.files[0] })];
     const warnings = [...new Set(report.warnings.concat(validator?.slowFormula ?? []))];
-    const safety = { problems: [problem], held: [] };
+    const safety = { problems: [...violated, ...unchecked], held: [] };
     return {
       ...first,
       report: concludeTrace({ ...report, warnings }, { ...evidence, safety }, context.options),

@@ -13,10 +13,11 @@ import { InputError, thousands } from '@synod/tla';
 import { Activity } from '../activity.js';
 import { isTruncated } from '../coarse-times.js';
 import { concludeTrace } from '../conclude-trace.js';
+import { violations } from '../invariants.js';
 import { LineOrderChecker } from '../line-order.js';
 import { earlierLoss } from '../losses.js';
 import { orderWarnings } from '../order.js';
-import type { TraceReport } from '../report.js';
+import type { InvariantReport, TraceReport } from '../report.js';
 import {
   engineOf,
   inconclusiveVerdict,
@@ -32,7 +33,7 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { assertSameSpec } from '../validate.js';
 import { type BlockFailure, BlockMatcher } from './block-matcher.js';
 import { CausalBuffer } from './causal-order.js';
-import { type Checkpoint, resumedAt, type WindowTrace } from './checkpoint.js';
+import { type Checkpoint, resumedAt, violationOf, type WindowTrace } from './checkpoint.js';
 import { type EventArchive, History } from './history.js';
 import { RunSearch } from './run-search.js';
 import {
@@ -119,6 +120,17 @@ export class RunValidator {
   /** Whether an invariant or an enforced property is known to be violated. */
   get isViolated(): boolean {
     return this.#search?.violatedAt !== undefined;
+  }
+
+  /** The invariants that every behaviour has violated so far. They stand even if the rest of the run is never matched. */
+  get violatedInvariants(): readonly InvariantReport[] {
+    const checkpoint = this.#search?.history.head.checkpoint;
+    if (checkpoint?.isExhaustive !== true) return [];
+    return violations([...checkpoint.findings.failedNames], (names) => {
+      const end = checkpoint.restricted.get(violationOf(names.length === 1 ? names[0] : undefined).key);
+      if (end === undefined || !('event' in end)) return undefined;
+      return { place: (end.event ?? this.#request.log.header).place, isInitial: end.event === undefined };
+    });
   }
 
   /** Names the formula that makes the run slow, if there is one. */
