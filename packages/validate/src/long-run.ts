@@ -47,6 +47,7 @@ export async function validateLongRun(
   const { files, log, batches } = run;
   const { target } = choice;
   const { options, progress, host } = context;
+  const started = performance.now();
   const reopen = deferredInvariants(target, context).length > 0 ? run.reopen : undefined;
   const validator = createValidator(
     run,
@@ -78,7 +79,9 @@ export async function validateLongRun(
   if (timeout !== undefined && !(first.result instanceof InputError)) throw timeout;
   const { report: found, result } = reopen ? await withInvariants(first, reopen, choice, context) : first;
   const states = result instanceof InputError ? undefined : result;
-  const report = await deviation.amend(decisions.amend(found), 'judge' in target ? states : target);
+  // The time covers both readings.
+  const timed = { ...found, seconds: (performance.now() - started) / 1000 };
+  const report = await deviation.amend(decisions.amend(timed), 'judge' in target ? states : target);
   host.onValidated?.(report, states);
   return report;
 }
