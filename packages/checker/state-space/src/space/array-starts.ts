@@ -1,7 +1,15 @@
 // An array does not say whether it starts at 0 or at 1, so the model decides: where it has sequences, an array is one.
 import { InputError, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../memoize.js';
-import { type ArrayPlace, arrayStart, entriesOf, innerPath, type Pattern } from './pattern.js';
+import {
+  type ArrayPlace,
+  arrayStart,
+  countArrays,
+  entriesOf,
+  hasZeroBased,
+  innerPath,
+  type Pattern,
+} from './pattern.js';
 import { memberOf } from './renewal.js';
 import type { SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
@@ -233,4 +241,37 @@ export function withSequences(pattern: Pattern): Pattern {
     ...pattern,
     entries: pattern.entries.map((entry) => ({ ...entry, pattern: withSequences(entry.pattern) })),
   };
+}
+
+/**
+ * Repeats a query that has failed. An array may start at 0, so the neighbour of a logged item is a candidate too, and
+ * may cause an error. In a sequence, no event needs that candidate.
+ *
+ * @param values the state before the step
+ * @throws the original error, unless only such a candidate can have caused it
+ */
+export function retryWithSequences(
+  error: unknown,
+  query: StepQuery,
+  values: readonly TlaValue[],
+  select: (query: StepQuery) => readonly SpaceStep[],
+): readonly SpaceStep[] {
+  const narrowed = error instanceof InputError ? withLoggedSequences(query, values) : undefined;
+  if (narrowed === undefined) throw error;
+  const steps = select(narrowed);
+  // A variable without a sequence may get its first function on 0..N-1 in this step, so a failure proves nothing.
+  const isGuess = (value: TlaValue, i: number): boolean =>
+    narrowed.after?.[i] !== query.after?.[i] && countArrays(value) === 0;
+  if (steps.length === 0 && values.some(isGuess)) throw error;
+  return steps;
+}
+
+/** Restricts the arrays of a logged state to sequences, in the variables that have no function on 0..N-1. Undefined if there are none. */
+function withLoggedSequences(query: StepQuery, values: readonly TlaValue[]): StepQuery | undefined {
+  const after = query.after?.map((pattern, i) =>
+    pattern !== undefined && hasArrays(pattern) && !hasZeroBased(values[i] as TlaValue)
+      ? withSequences(pattern)
+      : pattern,
+  );
+  return after?.some((pattern, i) => pattern !== query.after?.[i]) === true ? { ...query, after } : undefined;
 }

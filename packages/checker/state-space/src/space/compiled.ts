@@ -10,11 +10,11 @@ import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import { getOrCreate } from '../memoize.js';
-import { hasArrays, withSequences } from './array-starts.js';
+import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
-import { countArrays, hasZeroBased, matches } from './pattern.js';
+import { matches } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
 import { type Renewal, withRenewal } from './renewal.js';
@@ -275,6 +275,28 @@ function createStepFinder(
     }
     return steps;
   };
+  const select = createSelector(find, toEngineQuery, isRenewed);
+  return Object.assign(
+    (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
+      if (query === undefined) return (allStepsByState[state] ??= find(state));
+      try {
+        return select(state, query, overrides);
+      } catch (error) {
+        return retryWithSequences(error, query, states.values(state), (narrowed) =>
+          select(state, narrowed, overrides),
+        );
+      }
+    },
+    { labels: () => [...labels.values()], size: () => count, hasExcluded: () => hasExcluded },
+  );
+}
+
+/** Returns a function that finds only the steps that a query asks for. */
+function createSelector(
+  find: (state: number) => readonly SpaceStep[],
+  toEngineQuery: (query: StepQuery) => SuccessorQuery,
+  isRenewed: boolean,
+): (state: number, query: StepQuery, overrides?: Partial<SuccessorQuery>) => readonly SpaceStep[] {
   const engineQueries = new WeakMap<StepQuery, SuccessorQuery>();
   const runQuery = (
     state: number,
@@ -285,7 +307,7 @@ function createStepFinder(
     return withSuccessorQuery({ ...engineQuery, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
-  const select = (state: number, query: StepQuery, overrides?: Partial<SuccessorQuery>) => {
+  return (state, query, overrides) => {
     if (isRenewed && overrides === undefined)
       return withSuccessorQuery(toEngineQuery(query), () => find(state));
     const { some: isSample } = query;
@@ -294,37 +316,6 @@ function createStepFinder(
       (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
     );
   };
-  return Object.assign(
-    (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
-      if (query === undefined) return (allStepsByState[state] ??= find(state));
-      try {
-        return select(state, query, overrides);
-      } catch (error) {
-        // An array may start at 0, so the neighbour of a logged item is a candidate too. In a sequence, no event needs it.
-        if (!(error instanceof InputError)) throw error;
-        const values = states.values(state);
-        const narrowed = withLoggedSequences(query, values);
-        if (narrowed === undefined) throw error;
-        const steps = select(state, narrowed, overrides);
-        // A variable without a sequence may get its first function on 0..N-1 in this step, so a failure proves nothing.
-        const isGuess = (value: TlaValue, i: number): boolean =>
-          narrowed.after?.[i] !== query.after?.[i] && countArrays(value) === 0;
-        if (steps.length === 0 && values.some(isGuess)) throw error;
-        return steps;
-      }
-    },
-    { labels: () => [...labels.values()], size: () => count, hasExcluded: () => hasExcluded },
-  );
-}
-
-/** Restricts the arrays of a logged state to sequences, in the variables that have no function on 0..N-1. Undefined if there are none. */
-function withLoggedSequences(query: StepQuery, values: readonly TlaValue[]): StepQuery | undefined {
-  const after = query.after?.map((pattern, i) =>
-    pattern !== undefined && hasArrays(pattern) && !hasZeroBased(values[i] as TlaValue)
-      ? withSequences(pattern)
-      : pattern,
-  );
-  return after?.some((pattern, i) => pattern !== query.after?.[i]) === true ? { ...query, after } : undefined;
 }
 
 /** Caches all transitions of an action from a state, if they are requested repeatedly and there are not many. */
