@@ -7,6 +7,7 @@ import { InputError } from '@synod/tla';
 import { readTrace, reportTrace, streamBatches } from '@synod/trace-validation/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { validateLongRun } from './long-run.js';
+import type { RunStream } from './run-stream.js';
 import { validateTraces } from './validate-traces.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'synod-long-run-'));
@@ -24,6 +25,30 @@ function textOf(x: number): string {
   return `{"trace":1,"spec":"M"}\n${'{"action":"Next"}\n'.repeat(10_500)}{"action":"Next","state":{"x":${x}}}\n`;
 }
 
+async function open(x: number): Promise<RunStream> {
+  const log = await streamBatches({ file: 'run', chunks: [textOf(x)] });
+  return { files: ['run'], log, batches: log.batches };
+}
+
+async function validateTwice(x: number, reopen: () => Promise<RunStream>, isExpired = () => false) {
+  const expired = Object.assign(isExpired, { at: performance.now() + 3_600_000 });
+  return validateLongRun(
+    { ...(await open(x)), reopen },
+    { engine: 'spec', target: await openSpecification({ spec }) },
+    {
+      options: {},
+      search: { expired },
+      progress: () => {},
+      host: { openProject: () => openProject(undefined) },
+    },
+  );
+}
+
+it('keeps a divergence if the file is replaced before it is read again', async () => {
+  const report = await validateTwice(0, () => open(1));
+  expect(report).toMatchObject({ verdict: 'diverges', invariants: [{ status: 'unknown', names: ['Zero'] }] });
+});
+
 describe.each([
   [1, 'conforms'],
   [0, 'diverges'],
@@ -39,50 +64,24 @@ describe.each([
   });
 
   it(`${verdict} if no time is left for invariants that are not enforced`, async () => {
-    let readings = 0;
-    const reopen = async () => {
-      readings += 1;
-      const log = await streamBatches(source);
-      return { files: ['run'], log, batches: log.batches };
+    let isReopened = false;
+    const reopen = () => {
+      isReopened = true;
+      return open(x);
     };
-    const expired = Object.assign(() => readings > 1, { at: performance.now() + 3_600_000 });
-    const report = await validateLongRun(
-      { ...(await reopen()), reopen },
-      { engine: 'spec', target: await openSpecification({ spec }) },
-      {
-        options: {},
-        search: { expired },
-        progress: () => {},
-        host: { openProject: () => openProject(undefined) },
-      },
-    );
+    const report = await validateTwice(x, reopen, () => isReopened);
     expect(report).toMatchObject(unchecked);
   });
 
   it('keeps a violation that was found before the time ran out', async () => {
-    const open = async () => {
-      const log = await streamBatches(source);
-      return { files: ['run'], log, batches: log.batches };
-    };
-    const reopen = async () => {
-      const run = await open();
+    const report = await validateTwice(x, async () => {
+      const run = await open(x);
       async function* batches() {
         yield* run.batches;
         throw new InputError('limit', 'timed out');
       }
       return { ...run, batches: batches() };
-    };
-    const expired = Object.assign(() => false, { at: performance.now() + 3_600_000 });
-    const report = await validateLongRun(
-      { ...(await open()), reopen },
-      { engine: 'spec', target: await openSpecification({ spec }) },
-      {
-        options: {},
-        search: { expired },
-        progress: () => {},
-        host: { openProject: () => openProject(undefined) },
-      },
-    );
+    });
     expect(report).toMatchObject({ verdict, invariants: [{ status: 'violated', names: ['Zero'], line: 2 }] });
   });
 

@@ -125,7 +125,10 @@ async function withInvariants(
     }
     const second = validator.finish();
     if (second.result instanceof InputError) throw second.result;
-    return second;
+    if (isContinuation(report, second.report)) return second;
+    // Its findings are about other events.
+    validator = undefined;
+    throw new InputError('changed', 'a trace file changed while it was being validated.');
   } catch (error) {
     const { message } = asInputError(error);
     const violated = validator?.violatedInvariants ?? [];
@@ -139,4 +142,11 @@ async function withInvariants(
       report: concludeTrace({ ...report, warnings }, { ...evidence, safety }, context.options),
     };
   }
+}
+
+/** A log may grow between two readings. If it was truncated or replaced, the second must not overrule the first. */
+function isContinuation(first: TraceReport, second: TraceReport): boolean {
+  return (
+    second.events >= first.events && (first.matched === first.events || second.matched === first.matched)
+  );
 }
