@@ -42,7 +42,7 @@ interface Position {
    * rest is evaluated. The last operand of a disjunction can be `either`.
    */
   readonly use: 'claim' | 'case' | 'either';
-  /** Whether a search for a witness can take far longer than the check, so that it needs a sign of a mistake. */
+  /** Whether a search for a witness can take far longer than the check. If so, only a likely typo is probed. */
   readonly isCostly?: boolean;
 }
 
