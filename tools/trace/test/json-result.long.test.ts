@@ -86,6 +86,7 @@ const storeCalls: readonly (readonly [call: string, exitCode: number, verdict: s
   ['locks leader shop', 1, 'no leader'],
   ['locks break shop', 1, 'not held'],
   ['member list', 0, 'done'],
+  ['member confirm a1', 0, 'done'],
   ['member add a1 127.0.0.1:1', 1, 'refused'],
   ['member remove a1', 1, 'refused'],
   ['member replace a7', 1, 'refused'],

@@ -32,7 +32,7 @@ export type {
   MemberHealth,
   ServiceStatus,
 } from './protocol/status.js';
-export { replicate, type ServiceMember } from './replicate.js';
+export { replicate, type ServiceMember, type StateMachineMember } from './replicate.js';
 export { type RestoreOptions, type RestoreResult, restoreBackup } from './restore-backup.js';
 export * from './serve-store.js';
 export type { ElectionSettings } from './server/election-timing.js';

@@ -69,6 +69,18 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   readonly stopped: Promise<void>;
 }
 
+/** A member that runs your own state machine. */
+export interface StateMachineMember<Command, Result, Query, Reply>
+  extends ServiceMember<Command, Result, Query, Reply> {
+  /**
+   * Declares that you have checked this member's data. It clears `status().unconfirmed`, which lets a new version take
+   * effect, and deletes the snapshots that were kept for a rollback.
+   *
+   * @throws ServiceError if the member is quarantined or is restoring a snapshot
+   */
+  confirmState(): Promise<void>;
+}
+
 /** The TTL of the session in which a member runs its in-process commands. */
 const localSessionTtlMs = 30_000;
 
@@ -84,8 +96,9 @@ const maxPendingReads = 16_384;
 export async function replicate<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply> & AcceptsVersion,
   options: ReplicateOptions,
-): Promise<ServiceMember<Command, Result, Query, Reply>> {
-  return (await openMember(create, options)).member;
+): Promise<StateMachineMember<Command, Result, Query, Reply>> {
+  const { member, service } = await openMember(create, options);
+  return { ...member, confirmState: async () => service.confirmState?.() };
 }
 
 /** A member, with the internals that a server for another protocol needs. */
@@ -163,7 +176,7 @@ export async function openMember<Command, Result, Query, Reply>(
   });
   wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
   const admitting = withAdmission(withInitialSwitch(baseService), quotaPolicyOf(application), options);
-  const guarded = withFailStop(admitting);
+  const guarded = withFailStop(machine.confirmation?.wrap(admitting) ?? admitting);
   const extended = extend?.(guarded, stoppedOrFailed(applyLoop.stopped, state.failed)) ?? guarded;
   service = healthServer?.instrument(extended) ?? extended;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());

@@ -7,8 +7,8 @@ import {
   CommandRejectedError,
   type ReplicateOptions,
   replicate,
-  type ServiceMember,
   type StateMachine,
+  type StateMachineMember,
 } from '@synod/services';
 import { freeAddress, temporaryDir } from '@synod/testing';
 import { expect, onTestFinished } from 'vitest';
@@ -59,7 +59,7 @@ export async function deployedCluster(
   common: Partial<ReplicateOptions> = {},
   ids = ['a1', 'a2', 'a3'],
 ) {
-  type Member = ServiceMember<number, unknown, void, unknown>;
+  type Member = StateMachineMember<number, unknown, void, unknown>;
   const dir = temporaryDir();
   const members: Record<string, string> = {};
   const http: Record<string, string> = {};

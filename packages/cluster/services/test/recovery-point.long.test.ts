@@ -561,17 +561,17 @@ test('the end of one deployment’s term leaves the next deployment recoverable'
   });
   await fill();
   for (const variant of [
-    converted,
-    { ...converted, machineVersion: 2, migrate: ({ orders }: Shop) => orders.pop() },
+    { machineVersion: 2 },
+    { machineVersion: 3, migrate: ({ orders }: Shop) => orders.pop() },
   ]) {
     await deploy(ignoringText(variant));
-    await until(() => member('a1').status().machineVersion === (variant.machineVersion ?? 1));
+    await until(() => member('a1').status().machineVersion === variant.machineVersion);
     await member('a1').execute('0'.repeat(350_000) as never);
     await member('a1').execute(0);
     await compact();
   }
   await expectServing('20=50');
-  await deploy(ignoringText({ ...converted, machineVersion: 2 }), one, fromLog);
+  await deploy(ignoringText({ machineVersion: 3 }), one, fromLog);
   await expectServing('20+30=50');
 });
 

@@ -120,11 +120,13 @@ function monitorDiskSpace(
   { cluster, options, freeBytes, log }: MemberOptions,
   { versions, snapshots }: Pick<Components, 'versions' | 'snapshots'>,
 ): DiskSpaceMonitor {
+  const point = recoveryPointOf(options);
   return createDiskSpaceMonitor({
     id: options.id,
     freeBytes: freeBytes,
     // The next snapshot is written while the previous one still exists.
     reserveBytes: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
+    makeRoom: point && (() => point.makeRoom()),
     peerDisks: () => versions.diskFullByPeer,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
     log,

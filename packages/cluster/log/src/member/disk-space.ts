@@ -6,6 +6,8 @@ interface DiskSpaceOptions {
   /** The free space on this member's disk, or undefined if it is unknown. */
   readonly freeBytes: () => Promise<number | undefined>;
   readonly reserveBytes: () => number;
+  /** Deletes the files that should give way before the disk counts as full. */
+  readonly makeRoom?: (() => Promise<void>) | undefined;
   /** The recently active peers, and whether each one's disk is nearly full. */
   readonly peerDisks: () => ReadonlyMap<NodeId, boolean>;
   readonly isQuorum: (members: ReadonlySet<NodeId>) => boolean;
@@ -37,6 +39,7 @@ export function createDiskSpaceMonitor({
   id,
   freeBytes,
   reserveBytes,
+  makeRoom,
   peerDisks,
   isQuorum,
   log,
@@ -46,14 +49,20 @@ export function createDiskSpaceMonitor({
     const peersWithSpace = [...peerDisks()].flatMap(([other, full]) => (full ? [] : [other]));
     return new Set(isFull ? peersWithSpace : [id, ...peersWithSpace]);
   };
+  const measure = async (neededBytes: number): Promise<number | undefined> => {
+    const bytes = await freeBytes();
+    if (bytes === undefined || bytes >= neededBytes || makeRoom === undefined) return bytes;
+    return makeRoom().then(freeBytes, () => bytes);
+  };
   return {
     async check() {
-      // A failing disk is detected by the next write.
-      const bytes = await freeBytes().catch(() => undefined);
-      if (bytes === undefined) return;
       const minFreeBytes = reserveBytes();
       const resumeThreshold = minFreeBytes + Math.min(minFreeBytes / 4, maxHysteresisBytes);
-      const isFullNow = bytes < (isFull ? resumeThreshold : minFreeBytes);
+      const neededBytes = isFull ? resumeThreshold : minFreeBytes;
+      // A failing disk is detected by the next write.
+      const bytes = await measure(neededBytes).catch(() => undefined);
+      if (bytes === undefined) return;
+      const isFullNow = bytes < neededBytes;
       if (isFullNow === isFull) return;
       isFull = isFullNow;
       const [freeMib, neededMib] = [bytes, resumeThreshold].map((size) => Math.round(size / 2 ** 20));

@@ -1,4 +1,4 @@
-import { copyFile, link, open, rm } from 'node:fs/promises';
+import { copyFile, link, open, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
@@ -20,6 +20,10 @@ export const recoveryDirectoryName = 'recovery';
 
 export function isDiskFull(error: unknown): boolean {
   return error instanceof RuntimeError && error.code === 'disk-full';
+}
+
+export function ignoreDiskFull(error: unknown): void {
+  if (!isDiskFull(error)) throw error;
 }
 
 /** Replaces the remedy for a corrupt snapshot, because the log does not need the files of a recovery point. */
@@ -53,6 +57,19 @@ export async function verifyRecoveryPoint(dataDir: string, disk: LogDisk): Promi
 /** A program may have files of its own in a directory of this name. */
 export function isRecoveryFile(name: string): boolean {
   return /^(?:journal|state\.\d+)(?:\.new)?$/.test(name);
+}
+
+/** The snapshots in the directory of a recovery point. */
+export async function listStates(
+  folder: string,
+): Promise<readonly { readonly name: string; readonly path: string; readonly size: number }[]> {
+  const names = (await nodeDisk.list(folder)).filter((name) => /^state\.\d+$/.test(name));
+  return Promise.all(
+    names.map(async (name) => {
+      const path = join(folder, name);
+      return { name, path, size: (await stat(path)).size };
+    }),
+  );
 }
 
 export async function findSnapshot(path: string): Promise<SnapshotRef | undefined> {

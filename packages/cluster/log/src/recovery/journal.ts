@@ -18,6 +18,8 @@ export interface RecoveryNotes {
   readonly deployments?: readonly { readonly index: number }[] | undefined;
   /** Whether the recovery point should outlast one ordinary snapshot. */
   readonly isHeld?: boolean | undefined;
+  /** Set while the state is unconfirmed, even after the recovery point has ended. A recovery would start at `from`. */
+  readonly doubt?: { readonly from: number } | undefined;
   /** A choice that stays in force until a later snapshot holds its outcome. Any but `'snapshot'` is a rollback. */
   readonly override?: { readonly startFrom: 'log' | 'snapshot' | number; readonly index: number } | undefined;
 }

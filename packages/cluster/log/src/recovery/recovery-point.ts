@@ -9,8 +9,10 @@ import {
   corruptionError,
   findLogSnapshot,
   findSnapshot,
+  ignoreDiskFull,
   isDiskFull,
   isRecoveryFile,
+  listStates,
   readChunks,
   recoveryDirectoryName,
   retainFile,
@@ -60,6 +62,8 @@ export class RecoveryPoint {
   notes: RecoveryNotes = {};
   /** Examines the snapshot of a graceful stop, and returns the notes to store with it. */
   onStop: (() => Promise<RecoveryNotes>) | undefined;
+  /** The snapshots that `makeRoom` last had to leave on the disk, besides the log's own. */
+  heldFiles: readonly { readonly path: string; readonly size: number }[] = [];
   readonly folder: string;
   readonly #dataDir: string;
   readonly #postponed = new PostponedWrites((error) => this.host?.fail(error));
@@ -68,6 +72,8 @@ export class RecoveryPoint {
   #stop = 0;
   /** The index of the log's own snapshot. */
   #compacted = 0;
+  /** The index of the last snapshot of the log that this process has taken. */
+  #taken: number | undefined;
   #lastIndex = 0;
   /** The replica holds most of these commands too, so they take little extra memory. */
   #runs: CommandRun[] = [];
@@ -117,6 +123,7 @@ export class RecoveryPoint {
       this.host?.onSize(size);
       const hasJournal = (await nodeDisk.list(this.folder)).includes(journalName);
       const stored = hasJournal ? await decodeJournal(this.#readOwn(journalName)) : undefined;
+      if (stored?.manifest.disk === owner.disk) this.notes = { doubt: stored.manifest.notes.doubt };
       // A crash, or a release without recovery points, may have left one that the log has passed.
       if (
         stored?.manifest.disk !== owner.disk ||
@@ -179,6 +186,38 @@ export class RecoveryPoint {
     this.#isReleased = this.#lastIndex > this.#compacted;
   }
 
+  /**
+   * Stores that the operator has confirmed the state, and deletes the snapshots that the next start does not need.
+   *
+   * @param keepFrom the index from which they stay
+   */
+  confirm(update: () => RecoveryNotes, keepFrom: number): Promise<void> {
+    return this.#exclusively(async () => {
+      this.notes = update();
+      this.#dropBefore(keepFrom);
+      await this.#saveSmaller();
+      this.heldFiles = [];
+    });
+  }
+
+  /** Deletes the snapshots that no doubt holds, because the disk is nearly full. */
+  makeRoom(): Promise<void> {
+    return this.#inOrder(async () => {
+      if (this.#isClosed || this.isPaused) return;
+      const { doubt, anchor = this.#base } = this.notes;
+      const base = this.#base;
+      this.#dropBefore(doubt?.from ?? Infinity);
+      // The next start then replays the log, as after a crash.
+      if (doubt === undefined && !this.#hasOverride && anchor < this.#stop)
+        this.#stop = anchor > this.#compacted ? anchor : 0;
+      const needed = this.#neededStates();
+      const hasSurplus = (await listStates(this.folder)).some(({ name }) => !needed.includes(name));
+      if (hasSurplus || base < this.#base) await this.#saveSmaller().catch(ignoreDiskFull);
+      const states = await listStates(this.folder);
+      this.heldFiles = states.filter(({ name }) => name !== stateName(this.#compacted));
+    });
+  }
+
   onApplied(run: CommandRun): void {
     if (run.index <= this.#lastIndex || run.commands.length === 0) return;
     this.#runs.push(run);
@@ -206,6 +245,17 @@ export class RecoveryPoint {
     });
   }
 
+  /** At a stop that needs no snapshot of its own, examines the log's. Only the code that wrote it can vouch for it. */
+  examineLatest(): Promise<void> {
+    return this.#exclusively(async () => {
+      if (this.#taken !== this.latest) return;
+      const { size = Infinity } = (await findLogSnapshot(this.#dataDir)) ?? {};
+      if (size > maxExaminedBytes || this.onStop === undefined) return;
+      this.notes = await this.onStop();
+      await this.#save(this.latest).catch(ignoreDiskFull);
+    });
+  }
+
   /**
    * Commits a snapshot of the log. Unless that is ordinary compaction, it first saves what the log will discard.
    *
@@ -214,6 +264,7 @@ export class RecoveryPoint {
   commit(index: number, compaction: Compaction | undefined, commit: () => Promise<void>): Promise<void> {
     // The log waits for its own commits before it unlocks the directory.
     return this.#inOrder(async () => {
+      const isNew = compaction !== undefined && index > this.latest;
       const isSpent = compaction === undefined ? index > this.latest : this.#isSpent(compaction);
       if (isSpent && index >= this.latest) {
         await commit();
@@ -228,6 +279,7 @@ export class RecoveryPoint {
         if (compaction !== undefined) this.#dropExpired(compaction);
         await this.#save(index);
       }
+      if (isNew) this.#taken = index;
     });
   }
 
@@ -303,12 +355,58 @@ export class RecoveryPoint {
     this.onEnded?.(base);
   }
 
+  get #hasOverride(): boolean {
+    return this.notes.override?.index === this.latest;
+  }
+
+  /** Forgets the kept snapshots before an index, as far as the log's own can replace them. */
+  #dropBefore(limit: number): void {
+    const { anchor = this.#base, deployments = [], override, isHeld } = this.notes;
+    // Until a rollback has taken a snapshot, the log may have that of the faulty code.
+    const isOverruled =
+      override !== undefined && override.startFrom !== 'snapshot' && override.index >= this.#compacted;
+    const oldest = isOverruled ? Math.min(limit, anchor) : limit;
+    const starts = [...this.kept, this.#compacted].filter(
+      (index) => index <= Math.min(oldest, this.#compacted),
+    );
+    const base = Math.max(this.#base, ...starts);
+    const remaining = deployments.filter(({ index }) => index >= oldest);
+    this.notes = {
+      ...this.notes,
+      anchor: Math.max(anchor, base),
+      deployments: remaining.length > 0 ? remaining : undefined,
+      isHeld: isHeld === true && limit < Infinity,
+    };
+    if (isHeld === true && base > this.#base) this.onEnded?.(base);
+    this.#startAt(base);
+  }
+
+  /** Even a shorter journal needs space, but a start can often do without one. */
+  async #saveSmaller(): Promise<void> {
+    try {
+      await this.#save(this.latest);
+    } catch (error) {
+      const needsJournal = this.#base < this.latest || this.#hasOverride || this.notes.doubt !== undefined;
+      if (needsJournal || !isDiskFull(error)) throw error;
+      await this.#removeAll();
+    }
+  }
+
   async #restartAt(index: number): Promise<void> {
     if (this.notes.isHeld === true) this.onEnded?.(index);
     [this.#compacted, this.#stop] = [index, 0];
     this.#lastIndex = Math.max(this.#lastIndex, index);
     this.#startAt(index);
-    [this.notes, this.#isReleased] = [{}, false];
+    const { doubt } = this.notes;
+    this.notes = { doubt };
+    this.#isReleased = false;
+    this.heldFiles = [];
+    if (doubt === undefined) return this.#removeAll();
+    // If the disk is full, the old journal still has the doubt.
+    await this.#save(index).catch(ignoreDiskFull);
+  }
+
+  async #removeAll(): Promise<void> {
     // The journal goes first, so that it never names a missing file.
     await rm(join(this.folder, journalName), { force: true });
     await this.#removeAllBut([]);

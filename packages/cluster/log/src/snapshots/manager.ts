@@ -59,6 +59,7 @@ export class SnapshotManager {
   #lastCommit: Promise<unknown> = Promise.resolve();
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
+  #expectedSize = 0;
   #backpressure: SnapshotBackpressure | undefined;
   /** Why the snapshot in progress is taken. */
   #compaction: Compaction | undefined;
@@ -144,6 +145,7 @@ export class SnapshotManager {
     // A snapshot was requested, but the latest one is up to date.
     if (meta.slot <= this.#latestSlot) return true;
     const chunks = serialize();
+    this.#expectedSize = this.nextSize;
     this.#logBytes = 0;
     this.#compaction = { isDue: bytes < Infinity || keptBytes >= dueBytes, thresholdBytes: dueBytes };
     this.#inProgress = (
@@ -162,13 +164,14 @@ export class SnapshotManager {
     const { serialize, store, recovery, flushTrace } = this.#options;
     this.#isFinishing = true;
     await this.#inProgress;
-    if (serialize === undefined || meta.slot <= this.#latestSlot) return;
+    if (serialize === undefined || meta.slot <= this.#latestSlot) return recovery?.point?.examineLatest();
     if (recovery?.point === undefined) return void (await this.#take(meta, serialize()));
     flushTrace();
     // The log stays, and must show that everything in the snapshot was chosen.
     if (this.#lastExecuted !== undefined) store.append([{ type: 'learned', ...this.#lastExecuted }]);
     await store.sync();
     await recovery.point.saveStop(meta, serialize);
+    await recovery.point.examineLatest();
   }
 
   /** Must be called for each executed batch, so that a snapshot in progress keeps pace with the log. */
@@ -209,7 +212,11 @@ export class SnapshotManager {
 
   /** Writes a snapshot, and returns whether it is now the latest one. */
   async #take(meta: SnapshotMeta, chunks: Chunks, backpressure?: SnapshotBackpressure): Promise<boolean> {
-    const writer = await this.#options.store.writeSnapshot(meta);
+    const { store, recovery, hasSpaceFor } = this.#options;
+    // The disk is measured only periodically, and a write that fails stops the member.
+    if (recovery?.point !== undefined && !(await hasSpaceFor(this.#expectedSize)))
+      await recovery.point.makeRoom();
+    const writer = await store.writeSnapshot(meta);
     // A snapshot from another member may have superseded this one.
     const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latestSlot;
     const size = await writeChunks(backpressure?.track(writer) ?? writer, chunks, isObsolete);

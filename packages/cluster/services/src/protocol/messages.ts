@@ -14,6 +14,7 @@ import type { Outcome } from './results.js';
  * - `backup`: streams a snapshot (see `BackupMessage`). `ack` and `cancel` work as for `subscribe`.
  * - `unconfirmed-read`: a read served by a member that believes it is the leader. It is valid only if a concurrent
  *   `confirm` request to a second member confirms the leadership (see `readWithConfirmation`).
+ * - `confirm-state`: the operator's `confirmState`. Releases up to 1.2.0 ignore it.
  */
 export interface ServiceRequest {
   readonly type: (typeof requestKinds)[number];
@@ -61,6 +62,7 @@ const requestKinds = [
   'backup',
   'unconfirmed-read',
   'confirm',
+  'confirm-state',
 ] as const;
 /** The kind of an `outcome` response that carries the application's result (outcome type `answered`). */
 const answeredKind = 0;

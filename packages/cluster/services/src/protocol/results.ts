@@ -1,4 +1,4 @@
-import { decodeReply } from './data.js';
+import { decodeData, decodeReply, encodeData } from './data.js';
 import { CommandRejectedError, ServiceError } from './errors.js';
 import { rejectionText } from './rejection-text.js';
 
@@ -26,6 +26,17 @@ export type Result =
 
 /** Large results that were already encoded incrementally, keyed by their value. */
 export const encodedResults: WeakMap<object, Uint8Array> = new WeakMap();
+
+/** An encoded result is a map with at most one key. Its second byte, the length of that key, tells the two kinds apart. */
+const rejectionMark = encodeData({ refused: null })[1];
+
+/** The rejection in an encoded `Result`, if it is one. An answer is not decoded. */
+export function rejectionIn(
+  encoded: Uint8Array,
+): { readonly code: string; readonly message: string } | undefined {
+  const result = encoded[1] === rejectionMark ? (decodeData(encoded) as Result) : undefined;
+  return result !== undefined && 'refused' in result ? result.refused : undefined;
+}
 
 /** Converts an error thrown by the application to a rejection. */
 export function toRejection(error: unknown): Result {

@@ -13,6 +13,11 @@ export interface ServiceStatus extends LogStatus, MemberHealth {
   readonly supportedMachineVersion?: number;
   /** Why this member's rehearsal of the switch to a new version has failed. The version in force stays while it is set. */
   readonly migrationFailure?: string;
+  /**
+   * Why this member doubts its state after a deployment, and what to do. It keeps serving, but the version in force stays
+   * until the state is confirmed or recovered.
+   */
+  readonly unconfirmed?: string;
   /** The members whose state differs from a clear majority, if any. They only vote, until it agrees or they are replaced. */
   readonly quarantined?: readonly string[];
   readonly addresses: Readonly<Record<string, string>>;

@@ -121,6 +121,8 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
   const { state, log, quarantine, onRestored, consistency, startup } = context;
   const apply = createEntryHandler(context, leases);
   const after = await start(context);
+  // The members then compare their states, until a majority has this one.
+  if (startup?.isRebuilt === true) consistency.check.doubtfulIndex = after + 1;
   for await (const entry of log.entries({ after, skipped: (count) => skip(context, count) })) {
     if (entry.type === 'command') {
       try {

@@ -8,6 +8,7 @@ import { checkSnapshotRoundTrip } from '../state/snapshot-round-trip.js';
 import { reserveInstances } from '../state/spare-instances.js';
 import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
+import { Confirmation } from './startup/confirmation.js';
 import { renewable } from './startup/renewable.js';
 import { Startup } from './startup/startup.js';
 import { recordCommands } from './trace-commands.js';
@@ -29,6 +30,7 @@ interface Machine extends RestoreRecorder {
   readonly point: RecoveryPoint | undefined;
   readonly versions: VersionSupport;
   readonly startup: Startup | undefined;
+  readonly confirmation: Confirmation | undefined;
 }
 
 /** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
@@ -52,15 +54,20 @@ export async function createMachine(
     point &&
     instance &&
     new Startup({ point, instance, state, options, report: reporter.report, onReadable });
+  const confirmation = point && new Confirmation(point, options.id, reporter.report);
+  const isUnconfirmed = (): boolean => confirmation?.isAwaited === true;
+  const rehearse = await prepareRehearsal(
+    instances.createCopy,
+    application,
+    () => startup?.mayBePersistent === true,
+    () => confirmation?.wasGiven === false && !isUnconfirmed(),
+  );
   return {
     state,
     application,
     point,
-    versions: new VersionSupport(
-      state,
-      await prepareRehearsal(instances.createCopy, application, () => startup?.mayBePersistent === true),
-      reporter.report,
-    ),
+    versions: new VersionSupport(state, rehearse, reporter.report, isUnconfirmed),
+    confirmation,
     startup,
     snapshot: (divergence) => (restores ?? state).snapshot(divergence),
     async onRestored() {

@@ -265,6 +265,11 @@ function registerDeploymentMetrics(registry: Registry, { machine, status }: Serv
       () => machine.supportedVersion,
     ),
     computedGauge(
+      'synod_state_unconfirmed',
+      'Whether the state of this member is unconfirmed after a deployment (1) or not (0).',
+      () => Number(status().unconfirmed !== undefined),
+    ),
+    computedGauge(
       'synod_results_different',
       'Whether members have returned different results in the last minute (1) or not (0).',
       () => Number(status().differentResults !== undefined),

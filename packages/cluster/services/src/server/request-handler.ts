@@ -49,7 +49,7 @@ interface Client {
  * confirms the leader with a quorum, using `confirm` requests.
  */
 interface UnaryRequest extends ServiceRequest {
-  readonly type: 'send' | 'read' | 'stale-read' | 'unconfirmed-read';
+  readonly type: 'send' | 'read' | 'stale-read' | 'unconfirmed-read' | 'confirm-state';
 }
 
 interface OpenStream {
@@ -133,6 +133,7 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
     case 'read':
     case 'stale-read':
     case 'unconfirmed-read':
+    case 'confirm-state':
       return admit(service, client, { type, id, body });
   }
 }
@@ -175,7 +176,7 @@ function encodeRejection(code: string, message: string): Uint8Array {
 }
 
 async function serve(
-  { machine, send, unconfirmedReadPosition, readBarrier, quarantine, trace }: Service,
+  { machine, send, unconfirmedReadPosition, readBarrier, quarantine, trace, confirmState }: Service,
   client: Client,
   request: UnaryRequest,
 ): Promise<void> {
@@ -186,6 +187,10 @@ async function serve(
     client.respond(response);
     return 0;
   };
+  if (type === 'confirm-state') {
+    const result = await confirmState?.().catch(toRejection);
+    return void finish({ type: 'result', id, body: encodeData(result ?? {}) });
+  }
   const read = type === 'send' || type === 'stale-read' ? undefined : trace?.reads.arrive();
   let position: BallotPosition | undefined;
   try {

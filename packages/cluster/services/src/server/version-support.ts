@@ -27,6 +27,7 @@ export class VersionSupport {
   readonly #state: Versions;
   readonly #rehearse: Rehearsal;
   readonly #report: EventReporter['report'];
+  readonly #isUnconfirmed: () => boolean;
   /** The nodes that this member is adding. It answers polls on their behalf too. */
   readonly #joiners = new Set<{ readonly version: number }>();
   #last: (RehearsalOutcome & { readonly index: number; readonly version: number }) | undefined;
@@ -34,7 +35,13 @@ export class VersionSupport {
   #index = 0;
   #pause: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
 
-  constructor(state: Versions, rehearse: Rehearsal, report: EventReporter['report']) {
+  constructor(
+    state: Versions,
+    rehearse: Rehearsal,
+    report: EventReporter['report'],
+    isUnconfirmed: () => boolean = () => false,
+  ) {
+    this.#isUnconfirmed = isUnconfirmed;
     this.#state = state;
     this.#rehearse = rehearse;
     this.#report = report;
@@ -51,6 +58,7 @@ export class VersionSupport {
 
   /** This member's answer to a poll. */
   get supported(): number {
+    if (this.#isUnconfirmed()) return this.#state.version;
     const rehearsed = this.#last === undefined || this.#last.type === 'failed' ? 0 : this.#last.version;
     const joining = Array.from(this.#joiners, ({ version }) => version);
     return Math.max(this.#state.version, Math.min(rehearsed, ...joining));

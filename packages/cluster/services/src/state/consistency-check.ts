@@ -83,7 +83,7 @@ export class ConsistencyCheck {
    * the other reports at earlier ones may come from code that no member runs any more.
    */
   freshAfter: number = Infinity;
-  /** The last checkpoint with different results, or 0 if this member's state has been confirmed since. */
+  /** The index of the last different results or recovery, or 0 if this member's state has been confirmed since. */
   doubtfulIndex = 0;
   /** How often results have begun to differ. */
   differences = 0;

@@ -1,18 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize } from 'node:v8';
 import { type Image, isSame } from './image.js';
-import { addSerializedValue } from './v8-digest.js';
 
 /** The value of a snapshot in JSON, JSON Lines or V8's format, and otherwise undefined. */
-function decode({ bytes }: Image): unknown {
+export function decode({ bytes, isSerialized }: Image): unknown {
   if (bytes === undefined) return undefined;
   const lines = (): unknown =>
     bytes
       .toString()
       .split('\n')
       .flatMap((line) => (line === '' ? [] : [JSON.parse(line) as unknown]));
-  const serialized = (): unknown =>
-    addSerializedValue(0, bytes) === undefined ? undefined : deserialize(bytes);
+  const serialized = (): unknown => (isSerialized ? deserialize(bytes) : undefined);
   for (const parse of [(): unknown => JSON.parse(bytes.toString()), lines, serialized]) {
     try {
       return parse();
@@ -106,7 +104,7 @@ export function isEmptied(stored: Image, restored: Image, initial: Image | undef
   if (!isBlank && !isSame(restored, initial)) return false;
   const before = after && contentOf(stored);
   if (before !== undefined && after !== undefined) return before.values.size > after.values.size;
-  return stored.size - (stored.histogram[0] ?? 0) > 2 * restored.size + emptyFormatSlack;
+  return stored.size - stored.zeroBytes > 2 * restored.size + emptyFormatSlack;
 }
 
 /** A snapshot, and what one release of the code makes of it, of the log, and of nothing. */

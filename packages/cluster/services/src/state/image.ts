@@ -5,10 +5,11 @@ import { addSerializedValue } from './v8-digest.js';
 export interface Image {
   readonly size: number;
   readonly digest: number;
-  /** A digest that ignores the order of the bytes, and so that of keys and elements. */
-  readonly unordered: number;
-  /** How often each byte value occurs. */
-  readonly histogram: Float64Array;
+  /** A checksum that no change of order alters. It can rule out a mere reordering, but misplaced values pass it too. */
+  readonly byteSum: number;
+  readonly zeroBytes: number;
+  /** Whether it is one value in V8's format. `digest` is then that of the value, because the bytes vary. */
+  readonly isSerialized: boolean;
   /** Undefined for a large snapshot. */
   readonly bytes: Buffer | undefined;
 }
@@ -16,8 +17,11 @@ export interface Image {
 /** Decoding blocks the event loop, and takes several times this much memory. */
 const maxKeptBytes = 16_777_216;
 
-export async function imageOf(chunks: AsyncIterable<Uint8Array | string>): Promise<Image> {
-  const histogram = new Float64Array(256);
+export async function imageOf(
+  chunks: AsyncIterable<Uint8Array | string>,
+  maxBytes: number = maxKeptBytes,
+): Promise<Image> {
+  const sums = { byteSum: 0, zeroBytes: 0 };
   let kept: Buffer[] | undefined = [];
   let [size, digest] = [0, 0];
   for await (const chunk of chunks) {
@@ -26,23 +30,30 @@ export async function imageOf(chunks: AsyncIterable<Uint8Array | string>): Promi
     const bytes = Buffer.from(chunk);
     size += bytes.length;
     digest = crc32(bytes, digest);
-    countBytes(bytes, histogram);
-    if (size > maxKeptBytes) kept = undefined;
+    addBytes(bytes, sums);
+    if (size > maxBytes) kept = undefined;
     kept?.push(bytes);
   }
   const bytes = kept && Buffer.concat(kept);
   const byValue = bytes && addSerializedValue(0, bytes);
-  return { size, digest: byValue ?? digest, unordered: byValue ?? crc32(histogram.join()), histogram, bytes };
+  if (byValue === undefined) return { size, digest, ...sums, isSerialized: false, bytes };
+  return { size, digest: byValue, ...sums, isSerialized: true, bytes };
 }
 
-function countBytes(bytes: Uint8Array, histogram: Float64Array): void {
-  for (let i = 0; i < bytes.length; i += 1) (histogram[bytes[i] as number] as number) += 1;
+function addBytes(bytes: Uint8Array, sums: { byteSum: number; zeroBytes: number }): void {
+  for (let i = 0; i < bytes.length; i += 1) {
+    const byte = bytes[i] as number;
+    sums.byteSum = (sums.byteSum + (byte + 1) * (byte + 1)) | 0;
+    if (byte === 0) sums.zeroBytes += 1;
+  }
 }
 
 export function isSame(a: Image | undefined, b: Image | undefined): boolean {
-  return a !== undefined && a.digest === b?.digest && a.unordered === b.unordered;
+  return a?.digest === b?.digest && mayBeReordered(a, b);
 }
 
-export function isSameUnordered(a: Image | undefined, b: Image | undefined): boolean {
-  return a !== undefined && a.unordered === b?.unordered;
+/** A necessary condition only: it never shows that two states are equal. */
+export function mayBeReordered(a: Image | undefined, b: Image | undefined): boolean {
+  if (a === undefined || b === undefined) return false;
+  return a.isSerialized ? a.digest === b.digest : a.byteSum === b.byteSum;
 }

@@ -3,7 +3,8 @@ import { crc32 } from 'node:zlib';
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
-import { imageOf, isSameUnordered } from './image.js';
+import { type Image, imageOf } from './image.js';
+import { isFaithfulRoundTrip } from './image-order.js';
 import { snapshotChunks } from './snapshot.js';
 import { addSerializedValue } from './v8-digest.js';
 import { supportedVersion, switchVersion, versionArgument } from './versions.js';
@@ -28,11 +29,14 @@ const bytesPerTurn = 1_048_576;
 /**
  * Call it before the live instance changes. An instance that is never used serves as a witness: if its snapshot
  * changes, the factory's instances share their state, and migrating a copy would migrate the live state too.
+ *
+ * @param needsConfirmation whether the operator has yet to accept a `restore` that changes the state at both versions
  */
 export async function prepareRehearsal(
   create: () => StateMachine,
   live: StateMachine,
   mayBePersistent: () => boolean,
+  needsConfirmation: () => boolean = () => false,
 ): Promise<Rehearsal> {
   let witness = live;
   try {
@@ -57,7 +61,12 @@ export async function prepareRehearsal(
       // A state in a file is already there when the witness is created, so the witness has not seen it change.
       if (mayBePersistent() && digestOf(chunks) === (await observe(from))) return { type: 'impossible' };
       const ms = timeout.ms + chunks.reduce((sum, { length }) => sum + length, 0) / timeout.bytesPerMs;
-      await withTimeout(ms, switchCopy(create, chunks, from, to), () => '"snapshot" or "restore" timed out');
+      const isStrict = isStable && needsConfirmation();
+      await withTimeout(
+        ms,
+        switchCopy(create, chunks, { from, to, isStrict }),
+        () => '"snapshot" or "restore" timed out',
+      );
     } catch (error) {
       outcome = { type: 'failed', reason: error instanceof Error ? error.message : String(error) };
     }
@@ -80,26 +89,39 @@ export async function prepareRehearsal(
 async function switchCopy(
   create: () => StateMachine,
   chunks: Chunks,
-  from: number,
-  to: number,
+  { from, to, isStrict }: { readonly from: number; readonly to: number; readonly isStrict: boolean },
 ): Promise<void> {
-  const survivesRestore = async (saved: Chunks, version: number): Promise<boolean> => {
-    const again = await save(await load(create(), saved, version), version);
-    return (
-      digestOf(again) === digestOf(saved) ||
-      isSameUnordered(await imageOf(copies(again)), await imageOf(copies(saved)))
+  const survivesRestore = async (
+    saved: Chunks,
+    version: number,
+    restored?: StateMachine,
+  ): Promise<boolean> => {
+    const roundTrip = async (input: Chunks): Promise<Chunks> =>
+      save(await load(create(), input, version), version);
+    const again = await (restored === undefined ? roundTrip(saved) : save(restored, version));
+    if (digestOf(again) === digestOf(saved)) return true;
+    return isFaithfulRoundTrip(await wholeImage(saved), await wholeImage(again), () =>
+      roundTrip(again).then(wholeImage),
     );
   };
   const copy = await load(create(), chunks, from);
   try {
+    const survivedBefore = await survivesRestore(chunks, from, copy);
     switchVersion({ version: from }, copy, to);
-    // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
-    if (!(await survivesRestore(await save(copy, to), to)) && (await survivesRestore(chunks, from)))
-      throw new Error(`"snapshot" gives different bytes after "restore" at version ${to}`);
+    const survivesAfter = await survivesRestore(await save(copy, to), to);
+    const problem = '"snapshot" gives different bytes after "restore" at version';
+    if (survivedBefore && !survivesAfter) throw new Error(`${problem} ${to}`);
+    // The start may have had no snapshot with such data. Otherwise, snapshots that were never stable prove nothing.
+    if (!survivedBefore && isStrict)
+      throw new Error(`${problem} ${from}. If that is intended, run "synod member confirm" for this member`);
   } finally {
     // `migrate` may have set variables outside the factory, which `restore` derives from the version.
     await load(copy, chunks, from).catch(() => {});
   }
+}
+
+function wholeImage(chunks: Chunks): Promise<Image> {
+  return imageOf(copies(chunks), Infinity);
 }
 
 /** @returns the application's own chunks */

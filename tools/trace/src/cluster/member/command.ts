@@ -20,7 +20,10 @@ remove <id>  remove a member and shut down its server
 synod member remove a3
 
 replace <id> [address]  replace a member after disk loss (the new server needs an empty data directory), or change a member's address
-synod member replace a3`;
+synod member replace a3
+
+confirm <id>  confirm a member's state after you have checked its data; this allows a version switch, and deletes the snapshots kept for a rollback
+synod member confirm a1`;
 
 const forceHelp = `
 Force a new single-member cluster after a majority is permanently lost. The command reports what may be lost and asks for confirmation. Run it on the surviving member's machine, with its server stopped.

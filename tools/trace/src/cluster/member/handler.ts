@@ -1,5 +1,5 @@
 import type { LogStatus, MemberChange } from '@synod/log';
-import { thousands } from '@synod/tla';
+import { InputError, thousands } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-result.js';
 import { terminalProgress } from '../../terminal/progress.js';
@@ -34,6 +34,20 @@ export function replace(options: StoreOptions, id: string, address?: string): Pr
 
 export function remove(options: StoreOptions, id: string): Promise<0 | 1> {
   return change(options, { type: 'remove', id });
+}
+
+export function confirm(options: StoreOptions, id: string): Promise<0 | 1> {
+  return withMembers(options, async (addresses, client) => {
+    const { getMemberStatuses } = await import('@synod/services');
+    const { confirmMemberState } = await import('@synod/services/internal');
+    const reports = await getMemberStatuses(addresses, client);
+    const member = reports.find(({ status }) => status?.member === id);
+    if (member === undefined)
+      throw new InputError('no-member', `no reachable member is named ${id}. Run "synod member list".`);
+    const reason = await confirmMemberState(member.address, client);
+    if (reason !== undefined) return printResult(options.json, 1, { verdict: 'refused', reason }, reason);
+    return printResult(options.json, 0, { member: id }, `The state of ${id} is confirmed.`);
+  });
 }
 
 function change(options: StoreOptions, request: MemberChange): Promise<0 | 1> {

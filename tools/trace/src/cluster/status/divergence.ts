@@ -41,6 +41,14 @@ export function resultProblems(statuses: readonly ServiceStatus[]): readonly Pro
 }
 
 function quarantineAdvice(id: string, statuses: readonly ServiceStatus[], flags: string): string {
+  const doubting = statuses
+    .filter(({ unconfirmed }) => unconfirmed !== undefined)
+    .map(({ member }) => member);
+  if (doubting.length > 0 && !doubting.includes(id))
+    return (
+      `keep its data directory. It may have the only correct state, because that of ${doubting.join(' and ')} is unconfirmed. ` +
+      'See "If the new code loses data" in docs/store/deploy-a-new-version.md'
+    );
   const size = Math.max(...statuses.map(({ addresses }) => Object.keys(addresses).length));
   const otherVoters = statuses.filter(({ member, joining }) => member !== id && joining === undefined);
   return 2 * otherVoters.length > size

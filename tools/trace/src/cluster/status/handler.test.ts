@@ -253,3 +253,19 @@ it('formats sizes and times compactly', () => {
   ]);
   expect(timeText(new Date(2026, 3, 4, 9, 5, 1), now)).toBe('2026-04-04 09:05:01');
 });
+
+it('reports an unconfirmed state, with a command that reaches the cluster', () => {
+  const members = [member('a1', { unconfirmed: 'run "synod member confirm a1"' }), member('a2')];
+  expect(assessHealth(members, ' --config c.json')).toMatchObject({
+    exitCode: 1,
+    problems: [{ text: 'a1 has an unconfirmed state: run "synod member confirm a1 --config c.json"' }],
+  });
+});
+
+it('does not advise replacing the only member whose state is not in doubt', () => {
+  const found = { quarantined: ['a3'], different: { in: 'state', index: 9, members: ['a3'] } } as const;
+  const doubting = ['a1', 'a2'].map((id) => member(id, { ...found, unconfirmed: 'why' }));
+  const text = problemTexts([...doubting, member('a3', found)]).join('\n');
+  expect(text).toContain('a3 is quarantined: keep its data directory');
+  expect(text).not.toContain('member replace');
+});

@@ -144,6 +144,15 @@ function memberProblems(
             'no longer reports a failed migration',
           ),
         ]),
+    ...(status.unconfirmed === undefined
+      ? []
+      : [
+          createProblem(
+            'unconfirmed',
+            `has an unconfirmed state: ${status.unconfirmed.replaceAll(`confirm ${name}`, (command) => command + flags)}`,
+            'no longer has an unconfirmed state',
+          ),
+        ]),
     ...(status.troubles ?? []).map((warning) => createProblem(warning, ...warningTexts[warning])),
   ];
 }

@@ -1,5 +1,5 @@
 import { hasCode, ServiceError } from '../../protocol/errors.js';
-import { type Image, isSame, isSameUnordered } from '../../state/image.js';
+import { type Image, isSame, mayBeReordered } from '../../state/image.js';
 import {
   dropsValues,
   isEmptied,
@@ -8,7 +8,8 @@ import {
   onlyFillsFields,
   resetsField,
 } from '../../state/image-content.js';
-import { type Notes, withDeployment } from './notes.js';
+import { hasSameEntries, isSameValue } from '../../state/image-order.js';
+import { type Finding, type Notes, withDeployment } from './notes.js';
 import type { Rebuilder } from './rebuilder.js';
 
 export interface Evidence {
@@ -19,6 +20,10 @@ export interface Evidence {
   readonly latest: number;
   /** The latest snapshot. */
   readonly stored: Image;
+  /** Its digest of all results that clients have received. */
+  readonly results: number;
+  /** The indexes of the snapshots from which a replay can start, in ascending order. */
+  readonly kept: readonly number[];
 }
 
 export interface Choice {
@@ -31,24 +36,10 @@ export interface Choice {
    */
   readonly isForPeers?: boolean;
   /** Why the state cannot be confirmed. */
-  readonly warning?: keyof typeof warnings | undefined;
+  readonly warning?: Finding | undefined;
+  /** Whether there was no replay, because the instances share their state. */
+  readonly isShared?: boolean;
 }
-
-const recovery =
-  'Check the data. If any is missing, start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point';
-
-export const warnings: Readonly<
-  Record<'changedSnapshot' | 'changedReplay' | 'unreadable' | 'rolledBack' | 'shared', string>
-> = {
-  changedSnapshot: `this code restores a snapshot into a state whose own snapshot is different. Either the format has changed, or "restore" or "snapshot" loses data. ${recovery}`,
-  changedReplay: `a replay of the log does not give the state in the latest snapshot, so the snapshot is used. Either the rules have changed, or that snapshot is incomplete. ${recovery}`,
-  rolledBack:
-    'the last deployment has dropped data that this code would have kept, and the state still lacks it. To bring it back, start all members once with the option startFrom: "log"',
-  shared:
-    'the snapshot was not compared with the log, because the factory does not create independent instances. Create all state inside the factory, or set the option startFrom: "snapshot". If data is missing, start once with startFrom: 0',
-  unreadable:
-    'this code does not restore its own snapshot as it was, so the log was replayed instead. Correct "restore" and "snapshot" before compaction ends the recovery point. If "restore" changes the state on purpose, set the option startFrom: "snapshot"',
-};
 
 /**
  * Leaves the state at the latest snapshot's index in the rebuilder. That snapshot decides: new rules and conversions in
@@ -64,15 +55,17 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
     throw error;
   });
   const isShared = from < latest && (await sharesState(restored, evidence));
+  const undone = isShared ? undefined : await undoDeclaredVersion(restored, evidence);
+  if (undone !== undefined) return undone;
   const replayed = from === latest || isShared ? undefined : await rebuilder.tryReplay(from, latest);
   if (isSame(replayed, stored) && restoresLikeWriter(restored, evidence)) {
-    const warning = isSameUnordered(restored, stored) ? undefined : 'unreadable';
+    const warning = reproduces(restored, evidence) ? undefined : 'unreadable';
     return { source: 'replay', notes, warning };
   }
   if (restored && replayed && !isSame(replayed, restored) && (await precedesLoss(evidence)))
     return undoLoss(restored, replayed, evidence);
   if (restored && isMisread(restored, replayed, evidence)) throw misreadError(latest);
-  if (isShared) return keepSnapshot(restored, evidence, 'shared');
+  if (isShared) return { ...keepSnapshot(restored, evidence), isShared };
   const source = isSame(replayed, restored) ? 'replay' : 'snapshot';
   if (source === 'snapshot') await rebuilder.restore(latest);
   return conclude(source, restored, from === latest ? restored : replayed, evidence);
@@ -90,8 +83,8 @@ export async function acceptSnapshot(evidence: Evidence): Promise<Choice> {
 }
 
 /** Concludes without a replay, and so without knowing whether the rules have changed. */
-function keepSnapshot(restored: Image | undefined, evidence: Evidence, reason?: 'shared'): Choice {
-  const { notes, warning = reason } = conclude('snapshot', restored, evidence.stored, evidence);
+function keepSnapshot(restored: Image | undefined, evidence: Evidence): Choice {
+  const { notes, warning } = conclude('snapshot', restored, evidence.stored, evidence);
   return { source: 'snapshot', notes, warning, isForPeers: true };
 }
 
@@ -110,8 +103,8 @@ function conclude(
 ): Choice {
   const { rebuilder, from, latest, stored } = evidence;
   const notes = source === 'snapshot' ? { ...evidence.notes, anchor: latest } : evidence.notes;
-  const isFaithful = isSameUnordered(restored, stored);
-  if (isFaithful && isSameUnordered(replayed, stored))
+  const isFaithful = reproduces(restored, evidence);
+  if (isFaithful && replayAgrees(replayed, restored, stored))
     return { source, notes, isForPeers: source === 'snapshot' && !isSame(replayed, stored) };
   const warning = isFaithful ? 'changedReplay' : 'changedSnapshot';
   // Restarts of code that does not reproduce its own snapshots must not displace the snapshots of real deployments.
@@ -128,17 +121,51 @@ function conclude(
   return { source, notes: withDeployment(notes, deployment), warning, isForPeers: source === 'snapshot' };
 }
 
+/** Whether this code restores the latest snapshot as well as the code that wrote it did in the trial at its stop. */
+function reproduces(restored: Image | undefined, evidence: Evidence): boolean {
+  const { notes, latest, stored } = evidence;
+  const trial = notes.roundTrip?.index === latest ? notes.roundTrip : undefined;
+  if (trial?.digest === stored.digest) return isSame(restored, stored);
+  const reordersAsBefore = trial?.isFaithful === true && restoresLikeWriter(restored, evidence);
+  return reordersAsBefore || isSameValue(restored, stored);
+}
+
+/** A `restore` that is known to reorder has also reordered the snapshot at which the replay began. */
+function replayAgrees(replayed: Image | undefined, restored: Image | undefined, stored: Image): boolean {
+  if (isSameValue(replayed, stored)) return true;
+  if (replayed === undefined || isSame(restored, stored)) return false;
+  return mayBeReordered(replayed, stored) || hasSameEntries(replayed, stored);
+}
+
+/**
+ * A declared version that changes a snapshot before its switch is faulty. Code that reproduces that snapshot therefore
+ * goes back to it unasked, provided that the later commands keep their results.
+ */
+async function undoDeclaredVersion(
+  restored: Image | undefined,
+  evidence: Evidence,
+): Promise<Choice | undefined> {
+  const { rebuilder, notes, latest, results, kept } = evidence;
+  const { doubt } = notes;
+  const wasMisread = doubt?.isDeclared === true && doubt.reason === 'changedSnapshot';
+  if (!wasMisread || !kept.includes(doubt.index) || (await sharesState(restored, evidence))) return undefined;
+  const { image } = await rebuilder.stored(doubt.index);
+  if (!isSame(await rebuilder.tryReplay(doubt.index, doubt.index), image)) return undefined;
+  const replayed = await rebuilder.tryReplay(doubt.index, latest);
+  return replayed && rebuilder.machine.digest === results ? rollBack(doubt.index, evidence) : undefined;
+}
+
 /** Whether the code that wrote the latest snapshot has restored it with this outcome. */
 function restoresLikeWriter(image: Image | undefined, { notes, latest }: Evidence): boolean {
   return notes.roundTrip?.index === latest && notes.roundTrip.digest === image?.digest;
 }
 
-/** Whether this code reproduces the snapshot from which the last deployment dropped data. The replay stops there. */
+/** Whether this code keeps all of the snapshot from which the last deployment dropped data. The replay stops there. */
 async function precedesLoss({ rebuilder, notes, from }: Evidence): Promise<boolean> {
   const last = notes.deployments?.at(-1);
   if (last?.isLossy !== true || last.index < from) return false;
   const { image } = await rebuilder.stored(last.index);
-  return isSameUnordered(await rebuilder.tryReplay(from, last.index), image);
+  return mayBeReordered(await rebuilder.tryReplay(from, last.index), image);
 }
 
 /** The data may have been purged on purpose, so only fields that the snapshot lacks altogether come back unasked. */
@@ -158,7 +185,7 @@ function isMisread(restored: Image, replayed: Image | undefined, evidence: Evide
   const { initial, machine } = rebuilder;
   // No `restore` has had a part in this replay.
   const isComplete = from === 0 && replayed !== undefined;
-  if (isSameUnordered(restored, stored) || (isComplete && isSame(replayed, restored))) return false;
+  if (reproduces(restored, evidence) || (isComplete && isSame(replayed, restored))) return false;
   if (isEmptied(stored, restored, initial)) return true;
   if (!dropsValues(stored, restored, initial)) return false;
   const wasReadable = notes.roundTrip?.index === latest && notes.roundTrip.isFaithful;

@@ -1,4 +1,4 @@
-import type { RecoveryNotes } from '@synod/log/internal';
+import type { RecoveryNotes, RecoveryPoint } from '@synod/log/internal';
 import type { ReplicateOptions } from '../options.js';
 
 export type StartFrom = NonNullable<ReplicateOptions['startFrom']>;
@@ -14,15 +14,37 @@ export interface Deployment {
   readonly version?: number;
 }
 
+/** Why a start cannot confirm the state. */
+export type Finding = 'changedSnapshot' | 'changedReplay' | 'unreadable' | 'rolledBack';
+
+/** The first finding since the state was last confirmed or recovered. */
+export interface Doubt {
+  readonly reason: Finding;
+  /** The snapshot that was examined, and the one from which the previous code had reached it. */
+  readonly index: number;
+  readonly from: number;
+  /** Identifies the latest finding, which a start from the same snapshot would repeat. */
+  readonly fingerprint: string;
+  /** Whether the code declared a version that was not in force, and so had to leave the state as it was. */
+  readonly isDeclared: boolean;
+}
+
 /** What a member remembers between starts. The property names are part of the stored format. */
 export interface Notes extends RecoveryNotes {
   readonly deployments?: readonly Deployment[] | undefined;
+  readonly doubt?: Doubt | undefined;
+  /** The fingerprint of the last finding that the operator has confirmed. */
+  readonly confirmed?: string | undefined;
   /** The digest of a stop's snapshot after the code that wrote it had restored it. It is absent if `restore` threw. */
   readonly roundTrip?:
     | { readonly index: number; readonly digest?: number | undefined; readonly isFaithful: boolean }
     | undefined;
   /** Whether a new instance had the state of the live one at a stop. The state may then outlast the process. */
   readonly isShared?: boolean | undefined;
+}
+
+export function notesOf(point: RecoveryPoint): Notes {
+  return point.notes as Notes;
 }
 
 /** Each costs a snapshot on the disk. The oldest snapshot and all commands stay in any case. */

@@ -1,19 +1,14 @@
 import { ServiceError } from '../../protocol/errors.js';
-import { isSame, isSameUnordered } from '../../state/image.js';
+import { isSame, mayBeReordered } from '../../state/image.js';
 import { isEmptied } from '../../state/image-content.js';
+import { isSameValue } from '../../state/image-order.js';
 import { type Choice, type Evidence, misreadError, rollBack } from './choose-state.js';
+import { lastTrusted, otherSources } from './doubt.js';
+import type { StartFrom } from './notes.js';
 
-/**
- * Rebuilds the state from an earlier snapshot, at the operator's request.
- *
- * @param kept the indexes of the snapshots from which a replay can start, in ascending order
- */
-export async function recoverState(
-  startFrom: 'log' | number,
-  kept: readonly number[],
-  evidence: Evidence,
-): Promise<Choice> {
-  const { rebuilder, notes, latest, stored } = evidence;
+/** Rebuilds the state from an earlier snapshot, at the operator's request. */
+export async function recoverState(startFrom: 'log' | number, evidence: Evidence): Promise<Choice> {
+  const { rebuilder, notes, latest, stored, kept } = evidence;
   await rebuilder.restore(0);
   const isPersistent = notes.isShared === true && isSame(rebuilder.initial, stored);
   if (isPersistent && kept[0] === 0)
@@ -22,13 +17,13 @@ export async function recoverState(
       'a new instance already has the data, so a replay would apply commands twice. Move away the files in which the state machine keeps its state, and start again.',
     );
   const found =
-    startFrom === 'log' ? await findOwnStart(kept, evidence) : kept.findLast((index) => index <= startFrom);
+    startFrom === 'log' ? await findOwnStart(evidence) : kept.findLast((index) => index <= startFrom);
   const from = found ?? kept[0] ?? 0;
   const restored = await rebuilder.imageAt(from);
   const original = from === 0 ? restored : (await rebuilder.stored(from)).image;
   if (original && restored && isEmptied(original, restored, rebuilder.initial)) throw misreadError(from);
   await rebuilder.replayTo(latest);
-  const warning = isSameUnordered(restored, original) ? undefined : 'changedSnapshot';
+  const warning = isSameValue(restored, original) ? undefined : 'changedSnapshot';
   // A rollback ends with a snapshot of the log, which would pass an incomplete `snapshot` on to lagging members.
   if (from === evidence.from && isSame(await rebuilder.image(), stored))
     return { source: 'replay', notes, warning };
@@ -39,15 +34,53 @@ export async function recoverState(
  * Finds the last deployment whose earlier history this code reproduces, and returns the start of that history. An older
  * snapshot may have another format, and its commands other rules.
  */
-async function findOwnStart(kept: readonly number[], evidence: Evidence): Promise<number | undefined> {
-  const { rebuilder, notes } = evidence;
+async function findOwnStart({ rebuilder, notes, kept }: Evidence): Promise<number | undefined> {
   for (const { index, from } of notes.deployments?.toReversed() ?? []) {
     if (from === undefined) continue;
     const start = kept.findLast((each) => each <= from) ?? kept[0] ?? 0;
     const restored = await rebuilder.tryReplay(index, index);
     const expected =
       start === index ? (await rebuilder.stored(index)).image : await rebuilder.tryReplay(start, index);
-    if (isSameUnordered(restored, expected)) return start;
+    // This only chooses where to start. A start that is too late leaves the state unconfirmed.
+    if (mayBeReordered(restored, expected)) return start;
   }
   return undefined;
+}
+
+interface Recovery {
+  /** The snapshot at which it began. */
+  readonly from: number;
+  readonly startFrom: StartFrom | undefined;
+  /** The snapshots that are kept afterwards. */
+  readonly kept: readonly number[];
+}
+
+/** Says how far back a recovery has gone, and whether that was far enough. */
+export function describeRecovery(
+  { from, startFrom, kept }: Recovery,
+  { source }: Choice,
+  { notes: { doubt, deployments = [] } }: Evidence,
+): readonly [event: string, detail: string] {
+  const requested = typeof startFrom === 'number' && startFrom > 0 ? startFrom : Infinity;
+  const needed = Math.min(requested, doubt === undefined ? Infinity : lastTrusted(doubt));
+  const indexes = `"startFrom" accepts these indexes: ${kept.join(', ')}`;
+  if (from > needed) {
+    const earlier = kept.findLast((index) => index <= needed);
+    const detail =
+      earlier === undefined
+        ? `the snapshot from before the deployment is gone, so nothing that was lost between index ${needed} and ${from} has come back. Instead, ${otherSources}`
+        : `the state was rebuilt only from index ${from}, but was unconfirmed before that. If data is still wrong, start with startFrom: ${earlier}. ${indexes}`;
+    return ['recovery-incomplete', detail];
+  }
+  const older = `For a mistake from before index ${kept[0]}, ${otherSources}`;
+  const hadNothingToUndo = source === 'replay' && doubt === undefined && deployments.length === 0;
+  if (hadNothingToUndo && from > 0)
+    return [
+      'state-not-rebuilt',
+      `no snapshot from before a deployment is kept, so only the commands after index ${from} were executed again. ${older}`,
+    ];
+  const detail =
+    `the state was rebuilt from index ${from}. This code has executed the later commands again, so their results ` +
+    `may differ from those that clients received. ${kept[0] === 0 ? '' : `${older}. `}${indexes}`;
+  return ['state-rebuilt', detail];
 }

@@ -1,9 +1,12 @@
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type { RecoveryPoint } from '@synod/log/internal';
 import type { StateMachine } from '../../state/application.js';
-import { isSame, isSameUnordered } from '../../state/image.js';
+import { isSame } from '../../state/image.js';
+import { isFaithfulRoundTrip } from '../../state/image-order.js';
 import { createStateMachine } from '../../state/machine.js';
 import { withTimeout } from '../../util/async.js';
-import type { Notes } from './notes.js';
+import { type Notes, notesOf } from './notes.js';
 import { imageOfState, type Rebuilder } from './rebuilder.js';
 
 /** A supervisor allows a stop only so much time. */
@@ -19,7 +22,7 @@ export async function recordRoundTrip(
   rebuilder: Rebuilder,
 ): Promise<Notes> {
   const index = point.latest;
-  const notes: Notes = point.notes;
+  const notes = notesOf(point);
   const attempt = async (): Promise<Notes> => {
     const machine = createStateMachine(create());
     const [fresh, { image: stored }] = [await imageOfState(machine), await rebuilder.stored(index)];
@@ -31,7 +34,13 @@ export async function recordRoundTrip(
       () => undefined,
     );
     await chunks.return();
-    const roundTrip = { index, digest: image?.digest, isFaithful: isSameUnordered(image, stored) };
+    const isFaithful = await isFaithfulRoundTrip(stored, image, async () => {
+      const second = createStateMachine(create());
+      const bytes = await buffer(Readable.from(machine.snapshot()));
+      await second.restore(Readable.from([bytes]), index);
+      return imageOfState(second);
+    }).catch(() => false);
+    const roundTrip = { index, digest: image?.digest, isFaithful };
     return { ...notes, isShared: undefined, roundTrip };
   };
   return withTimeout(timeoutMs, attempt(), () => undefined).catch(() => notes);

@@ -3,8 +3,9 @@ import type { ReplicatedLog } from '@synod/log';
 import type { RecoveryPoint } from '@synod/log/internal';
 import { hasCode } from '../../protocol/errors.js';
 import type { StoredDivergenceRecord } from '../../state/divergence-record.js';
-import { isSame } from '../../state/image.js';
+import { type Image, isSame } from '../../state/image.js';
 import { hasValues, isEmptied, isLossy } from '../../state/image-content.js';
+import { isSameValue } from '../../state/image-order.js';
 import type { SessionStateMachine } from '../../state/machine.js';
 import { initialSessionState } from '../../state/sessions.js';
 import { decodeSessions, encodeSessions } from '../../state/snapshot.js';
@@ -12,17 +13,11 @@ import { requireVersion } from '../../state/versions.js';
 import { withTimeout } from '../../util/async.js';
 import type { EventReporter } from '../event-reporter.js';
 import type { ReplicateOptions } from '../options.js';
-import {
-  acceptSnapshot,
-  type Choice,
-  chooseState,
-  type Evidence,
-  misreadError,
-  warnings,
-} from './choose-state.js';
-import { type Notes, type StartFrom, withDeployment } from './notes.js';
+import { acceptSnapshot, type Choice, chooseState, type Evidence, misreadError } from './choose-state.js';
+import { describeDoubt, lastTrusted, withDoubt } from './doubt.js';
+import { type Doubt, type Finding, type Notes, notesOf, type StartFrom, withDeployment } from './notes.js';
 import { imageOfState, Rebuilder } from './rebuilder.js';
-import { recoverState } from './recover.js';
+import { describeRecovery, recoverState } from './recover.js';
 import type { Renewable } from './renewable.js';
 import { recordRoundTrip } from './round-trip.js';
 
@@ -42,10 +37,15 @@ const setupMs = 100;
 /** A `snapshot` of the initial state that takes longer is probably waiting for the code after `replicate`. */
 const initialSnapshotMs = 5000;
 
+const sharedWarning =
+  'the snapshot was not compared with the log, because the factory does not create independent instances. Create all state inside the factory, or set the option startFrom: "snapshot". If data is missing, start once with startFrom: 0';
+
 /** Gives a member with a data directory its state, and checks the snapshots that it restores. */
 export class Startup {
   /** Whether the results that this member has recorded come from code that was rolled back. */
   isRollback = false;
+  /** Whether this start was a recovery. Members can go back to different snapshots, and so reach different states. */
+  isRebuilt = false;
   readonly #context: StartupOptions;
   readonly #rebuilder: Rebuilder;
   #hasCaughtUp = false;
@@ -68,7 +68,7 @@ export class Startup {
 
   /** Whether there is reason to think that the state lives in a file. */
   get mayBePersistent(): boolean {
-    const { isShared = false, roundTrip }: Notes = this.#context.point.notes;
+    const { isShared = false, roundTrip } = notesOf(this.#context.point);
     return (
       isShared ||
       (this.#wasPreloaded && roundTrip === undefined) ||
@@ -89,18 +89,19 @@ export class Startup {
     const { cluster, member: node, disk = '', index } = log.status();
     await point.load({ cluster, node, disk });
     const { latest } = point;
-    const { override }: Notes = point.notes;
+    const { override } = point.notes;
     const startFrom = options.startFrom ?? (override?.index === latest ? override.startFrom : undefined);
     const initial = this.#rebuilder.restore(0);
     await withTimeout(initialSnapshotMs, initial, () => undefined).catch(() => latest > 0 && onReadable());
     if (latest === 0) state.index = 0;
     else await onRestored(await initial.then(() => this.#rebuild(startFrom)), latest);
     if (startFrom !== undefined && !this.isRollback) {
-      const notes: Notes = { ...point.notes, override: { startFrom, index: latest } };
+      const notes: Notes = { ...notesOf(point), override: { startFrom, index: latest } };
       await point.annotate(notes);
     }
     if (index > 0 && state.supportedVersion > state.version) point.notes = { ...point.notes, isHeld: true };
     if (startFrom !== undefined && startFrom !== 'snapshot' && index > latest) this.isRollback = true;
+    this.isRebuilt ||= this.isRollback;
     point.isPaused = false;
     onReadable();
     // The caller of `replicate` continues before the next command is applied.
@@ -121,48 +122,42 @@ export class Startup {
     const restored = await imageOfState(state);
     // A newer snapshot may have replaced this one, and is checked in its turn.
     const stored = (await this.#rebuilder.stored(index).catch(() => undefined))?.image;
-    if (stored && restored && point.latest === index && stored.unordered !== restored.unordered) {
+    if (stored && restored && point.latest === index && !isSameValue(stored, restored)) {
       if (options.startFrom !== 'snapshot' && isEmptied(stored, restored, this.#rebuilder.initial))
         throw misreadError(index);
       const deployment = { index, from: index, isLossy: isLossy(stored, restored, this.#rebuilder.initial) };
-      await point.annotate(withDeployment({}, deployment));
-      this.#warn('changedSnapshot');
+      const found = { ...this.#finding('changedSnapshot', restored, state.version), index, from: index };
+      const notes = withDeployment({ doubt: notesOf(point).doubt }, deployment);
+      await point.annotate(withDoubt(notes, found));
+      this.#warn(found);
     }
     state.index = index;
   }
 
   async #rebuild(startFrom: StartFrom | undefined): Promise<StoredDivergenceRecord | undefined> {
-    const { point, state, instance, report } = this.#context;
-    const { base, latest, notes } = point;
+    const { point, state, instance } = this.#context;
+    const { base, latest, kept } = point;
+    const notes = notesOf(point);
     const rebuilder = this.#rebuilder;
     const { sessionTable, image: stored } = await rebuilder.stored(latest);
     const sessions = { ...initialSessionState(), unordered: state.unordered };
     const record = decodeSessions(sessionTable, sessions);
     requireVersion(instance.application, sessions.version);
-    const evidence = { rebuilder, notes, from: notes.anchor ?? base, latest, stored };
-    const choice = await this.#attemptTwice(
-      () => this.#choose(startFrom, evidence),
-      sessions.digest,
-      evidence,
-    );
+    const evidence = {
+      rebuilder,
+      notes,
+      from: notes.anchor ?? base,
+      latest,
+      stored,
+      kept,
+      results: sessions.digest,
+    };
+    const choice = await this.#attemptTwice(() => this.#choose(startFrom, evidence), evidence);
     this.#wasPreloaded = sessions.digest !== 0 && isSame(rebuilder.initial, stored) && hasValues(stored);
-    const from = choice.notes.anchor ?? base;
-    // A declared version behaves like the old code until its switch, so no comparison has found it changed.
-    const version = state.supportedVersion;
-    await point.annotate(
-      version > sessions.version
-        ? withDeployment(choice.notes, { index: latest, from, version })
-        : choice.notes,
-    );
     this.isRollback = choice.source === 'rollback';
-    if (this.isRollback || (startFrom ?? 'snapshot') !== 'snapshot') {
-      const detail =
-        `the state was rebuilt from index ${from}. This code has executed the later commands again, so their results ` +
-        `may differ from those that clients received. "startFrom" accepts these indexes: ${point.kept.join(', ')}`;
-      report('warn', 'state-rebuilt', detail);
-    }
+    this.isRebuilt = this.isRollback || (startFrom ?? 'snapshot') !== 'snapshot';
+    await this.#record(choice, evidence, sessions.version);
     if (choice.isForPeers === true) await point.adoptStop();
-    if (choice.warning !== undefined) this.#warn(choice.warning);
     // The stored table has the results as clients received them, even if this code words them differently.
     decodeSessions(this.isRollback ? encodeSessions(rebuilder.machine, record) : sessionTable, state);
     state.index = latest;
@@ -170,23 +165,58 @@ export class Startup {
     return record;
   }
 
+  /** Stores and reports what the start has found. */
+  async #record(choice: Choice, evidence: Evidence, inForce: number): Promise<void> {
+    const { point, state, options, report } = this.#context;
+    const { latest, rebuilder } = evidence;
+    let { notes } = choice;
+    const from = notes.anchor ?? point.base;
+    // A declared version behaves like the old code until its switch, so no comparison has found it changed.
+    const version = state.supportedVersion;
+    if (version > inForce) notes = withDeployment(notes, { index: latest, from, version });
+    const endsDoubt = this.isRebuilt && notes.doubt !== undefined && from <= lastTrusted(notes.doubt);
+    if (endsDoubt) notes = { ...notes, doubt: undefined };
+    const examined = this.isRebuilt ? { index: from, from } : { index: latest, from: evidence.from };
+    const found = choice.warning && {
+      ...this.#finding(choice.warning, await rebuilder.image(), inForce),
+      ...examined,
+    };
+    await point.annotate(found === undefined ? notes : withDoubt(notes, found));
+    if (this.isRebuilt)
+      report(
+        'warn',
+        ...describeRecovery({ from, startFrom: options.startFrom, kept: point.kept }, choice, evidence),
+      );
+    if (choice.isShared === true) report('warn', 'state-not-compared', sharedWarning);
+    this.#warn(found);
+  }
+
+  #finding(reason: Finding, served: Image | undefined, inForce: number): Omit<Doubt, 'index' | 'from'> {
+    const { point, state } = this.#context;
+    const fingerprint = `${reason} ${point.latest} ${served?.digest}`;
+    return { reason, fingerprint, isDeclared: state.supportedVersion > inForce };
+  }
+
   #choose(startFrom: StartFrom | undefined, evidence: Evidence): Promise<Choice> {
     if (startFrom === undefined) return chooseState(evidence);
     if (startFrom === 'snapshot') return acceptSnapshot(evidence);
-    return recoverState(startFrom, this.#context.point.kept, evidence);
+    return recoverState(startFrom, evidence);
   }
 
   /**
    * `restore`, `snapshot` and `apply` may use variables that the program initializes only after `replicate`. If they throw, the
    * program therefore continues, and they get a second attempt.
    */
-  async #attemptTwice(choose: () => Promise<Choice>, results: number, evidence: Evidence): Promise<Choice> {
+  async #attemptTwice(choose: () => Promise<Choice>, evidence: Evidence): Promise<Choice> {
     const { state, instance, onReadable } = this.#context;
     const rebuilder = this.#rebuilder;
     try {
       const choice = await choose();
       // The recorded results may include such errors.
-      if (!rebuilder.hasThrown || (choice.source === 'replay' && rebuilder.machine.digest === results))
+      if (
+        !rebuilder.hasThrown ||
+        (choice.source === 'replay' && rebuilder.machine.digest === evidence.results)
+      )
         return choice;
       decodeSessions(encodeSessions(rebuilder.machine), state);
       state.index = evidence.latest;
@@ -205,8 +235,11 @@ export class Startup {
     return instance.whileServing(choose);
   }
 
-  #warn(warning: keyof typeof warnings): void {
-    const { report, point } = this.#context;
-    report('warn', 'state-unconfirmed', `at index ${point.latest}, ${warnings[warning]}`);
+  /** Every start repeats the warning, even if it has found nothing new. */
+  #warn(found: Doubt | undefined): void {
+    const { report, point, options } = this.#context;
+    const { doubt } = notesOf(point);
+    if (doubt === undefined) return;
+    report('warn', 'state-unconfirmed', describeDoubt(doubt, point, options.id, found));
   }
 }

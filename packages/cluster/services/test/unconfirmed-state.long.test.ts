@@ -1,0 +1,287 @@
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { nodeDisk } from '@synod/runtime';
+import type { ReplicateOptions } from '@synod/services';
+import { confirmMemberState } from '@synod/services/internal';
+import { describe, expect, test, vi } from 'vitest';
+import { type Code, deployedCluster, until } from './deployed-cluster.js';
+import { eventually } from './etcd/served-members.js';
+
+interface Format {
+  readonly write?: (items: number[]) => string | Buffer;
+  readonly read?: (bytes: Buffer, version?: number) => number[];
+  readonly result?: (items: number[]) => unknown;
+}
+
+const parse = (bytes: Buffer): number[] => JSON.parse(String(bytes));
+
+/** A list of numbers. Other commands only lengthen the log. */
+function list({ write = JSON.stringify, read = parse, result }: Format = {}, machineVersion = 1): Code {
+  return () => {
+    let items: number[] = [];
+    return {
+      machineVersion,
+      apply(item) {
+        if (item > 0) items.push(item);
+        return result?.(items);
+      },
+      query: () => items,
+      snapshot: () => [write(items)],
+      async restore(chunks, version?: number) {
+        items = read(await buffer(chunks), version);
+      },
+    };
+  };
+}
+
+const words = (bytes: Buffer) => [...new Uint32Array(new Uint8Array(bytes).buffer)];
+const binary: Format = { write: (items) => Buffer.from(new Uint32Array(items).buffer), read: words };
+const byteSwapped: Format = { ...binary, read: (bytes) => words(Buffer.from(bytes).swap32()) };
+const reversing: Format = { read: (bytes) => parse(bytes).toReversed() };
+const sorting: Format = { read: (bytes) => parse(bytes).toSorted((a, b) => a - b) };
+const truncating: Format = { read: (bytes) => parse(bytes).slice(0, 2) };
+const indented: Format = { write: (items) => JSON.stringify(items, null, 1) };
+
+const items = [300, 100, 200];
+const one = ['a1'];
+const three = ['a1', 'a2', 'a3'];
+const fromLog = { startFrom: 'log' } as const;
+const crashing = { snapshotOnStop: false };
+
+async function filled(code: Code, ids = one, options: Partial<ReplicateOptions> = {}) {
+  const reports = new Map<string, string>();
+  const log: ReplicateOptions['log'] = ({ event, fields }) =>
+    void (/^(?:state|recovery|migration)-/.test(event) && reports.set(event, String(fields['detail'])));
+  const cluster = await deployedCluster(
+    code,
+    { check: false, log, tick: ids === one ? 3 : 20, ...options },
+    ids,
+  );
+  const { member, dir } = cluster;
+  for (const item of items) await member('a1').execute(item);
+  await cluster.expectServing(items);
+  const status = (id = 'a1') => member(id).status();
+  const compact = async (id = 'a1'): Promise<void> => {
+    await member(id).execute(0);
+    const { slot } = status(id);
+    member(id).takeSnapshot();
+    await until(() => status(id).snapshot >= slot);
+  };
+  const endRecoveryPoint = async (): Promise<void> => {
+    while (!reports.has('recovery-point-ended')) await member('a1').execute('x'.repeat(5000) as never);
+  };
+  /** A switch would need fewer entries than these polls. */
+  const expectNoSwitch = async (): Promise<void> => {
+    await member('a1').read();
+    const end = status().applied + 10 * ids.length;
+    await until(() => status().applied > end || status().machineVersion !== 1);
+    expect(status().machineVersion).toBe(1);
+  };
+  /** The bytes in the data directory, with hard links counted once. */
+  const usedBytes = (): number => {
+    const stats = readdirSync(dir, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /(?:state|snapshot)\b/.test(name))
+      .flatMap((name) => statSync(join(dir, name), { throwIfNoEntry: false }) ?? []);
+    return [...new Map(stats.map(({ ino, size }) => [ino, size])).values()].reduce((a, b) => a + b, 0);
+  };
+  return { ...cluster, reports, status, compact, endRecoveryPoint, expectNoSwitch, usedBytes };
+}
+
+describe.each(['a stop', 'a compaction and a stop', 'a compaction and a crash'])('after %s', (history) => {
+  const prepare = async (format: Format) => {
+    const options = history.includes('crash') ? crashing : {};
+    const cluster = await filled(list(format), one, { ...options, compareEvery: 600_000 });
+    if (history.includes('compaction')) await cluster.compact();
+    return cluster;
+  };
+
+  test.each<[string, Format, Format]>([
+    ['swaps bytes', binary, byteSwapped],
+    ['reverses a queue', {}, reversing],
+    ['sorts a column', {}, sorting],
+  ])('a restore that %s is unconfirmed until a recovery', async (_, correct, faulty) => {
+    const { deploy, member, status, metrics, compact, expectServing, reports } = await prepare(correct);
+    await deploy(list(correct));
+    expect(reports).toEqual(new Map());
+    for (const format of [faulty, faulty, correct]) {
+      reports.clear();
+      await deploy(list(format));
+      await expectServing(await member('a1').read());
+      expect(status().unconfirmed).toContain('synod member confirm a1');
+      expect([...reports.keys()]).toEqual(['state-unconfirmed']);
+      expect(await metrics('a1')).toContain('synod_state_unconfirmed{node="a1"} 1');
+      await compact();
+    }
+    for (const options of [fromLog, {}]) {
+      await deploy(list(correct), one, options);
+      await expectServing(items);
+      expect(await metrics('a1')).toContain('synod_state_unconfirmed{node="a1"} 0');
+    }
+  });
+
+  test('unchanged code that sorts is quiet if there was a trial', async () => {
+    const { deploy, status } = await prepare(sorting);
+    await deploy(list(sorting));
+    expect(status().unconfirmed !== undefined).toBe(history.includes('crash'));
+  });
+
+  test('unchanged code that has always swapped bytes is unconfirmed', async () => {
+    const { deploy, status } = await prepare(byteSwapped);
+    await deploy(list(byteSwapped));
+    expect(status().unconfirmed).toBeDefined();
+  });
+});
+
+describe('a declared version', () => {
+  test.each([[one], [three]])(
+    'that misreads does not switch on %j, and the old code undoes it',
+    async (ids) => {
+      const { deploy, member, status, expectNoSwitch, expectServing } = await filled(list(), ids);
+      for (let start = 0; start < 2; start += 1) {
+        await deploy(list(sorting, 2));
+        await expectNoSwitch();
+      }
+      await member('a1').execute(4);
+      await deploy(list());
+      await expectServing([...items, 4]);
+      await deploy(list({}, 2));
+      await until(() => status().machineVersion === 2);
+    },
+  );
+
+  test('is not undone unasked if that would change an acknowledged result', async () => {
+    const { deploy, member, status, expectServing } = await filled(list({ result: String }));
+    await deploy(list({ ...sorting, result: String }, 2));
+    await member('a1').execute(4);
+    await deploy(list({ result: String }));
+    await expectServing([100, 200, 300, 4]);
+    expect(status().unconfirmed).toBeDefined();
+  });
+
+  test('switches once every member is confirmed', async () => {
+    const { deploy, member, status, expectNoSwitch, expectServing } = await filled(list(), three);
+    await deploy(list(indented, 2));
+    await expectServing(items);
+    for (const id of ['a1', 'a2']) await member(id).confirmState();
+    await expectNoSwitch();
+    expect(await confirmMemberState(status().addresses['a3'] ?? '', { timeout: 120_000 })).toBeUndefined();
+    await until(() => status().machineVersion === 2);
+  });
+
+  test('that misreads waits for the operator even if there was no snapshot to misread', async () => {
+    const { deploy, member, status } = await filled(list(), one, crashing);
+    await deploy(list(truncating, 2));
+    await until(() => status().migrationFailure?.includes('at version 1'));
+    await member('a1').confirmState();
+    await until(() => status().machineVersion === 2);
+  });
+
+  test('that misplaces values only in its own format fails the rehearsal', async () => {
+    const { deploy, status } = await filled(list());
+    await deploy(
+      list({ read: (bytes, version) => (version === 2 ? parse(bytes).toReversed() : parse(bytes)) }, 2),
+    );
+    await until(() => status().migrationFailure?.includes('at version 2'));
+  });
+});
+
+test.each([{}, crashing])(
+  'a confirmation outlasts restarts with %j, but covers no other code',
+  async (options) => {
+    const { deploy, member, status } = await filled(list());
+    await deploy(list(truncating), one, options);
+    await member('a1').confirmState();
+    for (let start = 0; start < 2; start += 1) {
+      await deploy(list(truncating), one, options);
+      expect(await member('a1').read()).toEqual([300, 100]);
+      expect(status().unconfirmed).toBeUndefined();
+    }
+    await deploy(list(reversing));
+    expect(status().unconfirmed).toBeDefined();
+  },
+);
+
+describe('kept snapshots', () => {
+  const stateBytes = 100_000;
+  const padded = (extra = 0): Format => ({ write: (all) => JSON.stringify(all).padEnd(stateBytes + extra) });
+  const reserve = stateBytes / 4;
+
+  test.each([2.5, 5])('give way on a disk of %d times the state', async (factor) => {
+    const { deploy, status, compact, usedBytes, expectServing } = await filled(list(padded()), one, {
+      reserve,
+    });
+    const free = () => factor * stateBytes - usedBytes();
+    const measure = vi.spyOn(nodeDisk, 'free').mockImplementation(async () => free());
+    for (const version of [2, 3, 4, 5]) {
+      await deploy(list(padded(), version));
+      await until(() => status().machineVersion === version);
+      await compact();
+      await until(() => free() > stateBytes + reserve);
+    }
+    measure.mockRestore();
+    await deploy(list(padded(), 5));
+    await expectServing(items);
+    expect(status().unconfirmed).toBeUndefined();
+  });
+
+  test('that a doubt holds are named in the error, and a confirmation releases them', async () => {
+    const { deploy, member, status, compact, usedBytes, expectServing } = await filled(list(padded()), one, {
+      reserve,
+    });
+    await deploy(list(padded(1)));
+    await compact();
+    vi.spyOn(nodeDisk, 'free').mockImplementation(async () => 3 * stateBytes - usedBytes());
+    const message = expect.stringMatching(
+      /0\.1 MiB of snapshots \(.*state\.\d+\).*"synod member confirm a1"/,
+    );
+    await eventually(() =>
+      expect(member('a1').execute(0)).rejects.toMatchObject({ code: 'no-room', message }),
+    );
+    expect(status().unconfirmed).toEqual(message);
+    await member('a1').confirmState();
+    expect(usedBytes()).toBeLessThan(1.1 * stateBytes);
+    await eventually(() => member('a1').execute(4));
+    await deploy(list(padded(1)));
+    await expectServing([...items, 4]);
+    expect(status().unconfirmed).toBeUndefined();
+  });
+});
+
+describe('a recovery after the end of the recovery point', () => {
+  const short = { snapshotEvery: 10_000 };
+
+  test.each([{}, crashing])('says so, and leaves the state unconfirmed: %j', async (options) => {
+    const { deploy, status, endRecoveryPoint, reports } = await filled(list());
+    await deploy(list(truncating), one, { ...short, ...options });
+    await endRecoveryPoint();
+    await deploy(list(), one, fromLog);
+    expect(reports.get('recovery-incomplete')).toMatch(/is gone.*backup.*member/);
+    expect(reports.has('state-rebuilt')).toBe(false);
+    expect(status().unconfirmed).toContain('can no longer rebuild');
+  });
+
+  test('claims no success without a doubt either', async () => {
+    const { deploy, compact, reports } = await filled(list());
+    await compact();
+    await deploy(list(), one, fromLog);
+    expect([...reports.keys()]).toEqual(['state-not-rebuilt']);
+    await deploy(list(), one, { startFrom: 1 });
+    expect(reports.has('recovery-incomplete')).toBe(true);
+  });
+
+  test('on one member is found by a comparison of states', async () => {
+    const cluster = await filled(list(), three, { compareEvery: 5000 });
+    const { deploy, stop, member, status, endRecoveryPoint, expectServing } = cluster;
+    await stop(...three);
+    await deploy(list(truncating), ['a2', 'a3']);
+    await expectServing([300, 100], ['a2', 'a3']);
+    await deploy(list(truncating), one, short);
+    await endRecoveryPoint();
+    await expectServing([300, 100]);
+    await deploy(list(), three, fromLog);
+    await until(() => status().quarantined?.includes('a1'));
+    await expectServing(items, ['a2', 'a3']);
+    await expect(member('a1').confirmState()).rejects.toThrow('quarantined');
+  });
+});
