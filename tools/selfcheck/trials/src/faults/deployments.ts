@@ -10,7 +10,7 @@ export interface DeploymentContext {
   readonly ids: readonly string[];
   readonly random: Random;
   readonly timeoutMs: number;
-  /** Waits for more commands, and checks that every member serves all acknowledged ones under this release's version. */
+  /** Waits for more commands, and checks that every member serves all acknowledged ones under this release's version, in a confirmed state. */
   readonly verify: (release: Release) => Promise<void>;
   /** Waits until a member's report meets a condition. @param failure what is wrong with the member otherwise */
   readonly until: (
@@ -47,11 +47,13 @@ export const deployments: Readonly<Record<string, Deployment>> = {
     await members.start(victim, next);
     return next;
   },
-  async 'full stop with a new rule'({ members, ids, random }, current) {
+  async 'full stop with a new rule'(context, current) {
+    const { members, ids, random } = context;
     if (random() < 0.5) await Promise.all(ids.map((id) => members.end(id, 'SIGTERM')));
     else for (const id of ids) await members.end(id, 'SIGTERM');
     const next = { ...current, bonus: current.bonus + 1 };
     for (const id of ids) await members.start(id, next);
+    await confirmAll(context);
     return next;
   },
   async 'full crash with a new rule'(context, current) {
@@ -74,7 +76,7 @@ type FaultyDeployment = (
   current: Release,
 ) => Promise<void>;
 
-export const faultyDeployments: Readonly<Record<NonNullable<Release['fault']>, FaultyDeployment>> = {
+export const faultyDeployments: Readonly<Record<string, FaultyDeployment>> = {
   async 'renamed field'(context, targets, current) {
     for (const id of targets) {
       await context.members.end(id, 'SIGTERM');
@@ -82,17 +84,12 @@ export const faultyDeployments: Readonly<Record<NonNullable<Release['fault']>, F
     }
     await restart(context, targets, current);
   },
-  async 'forgotten field'(context, targets, current) {
-    for (const id of targets) {
-      await restart(context, [id], { ...current, fault: 'forgotten field' });
-      // The member answers after its read, which fails if it has been quarantined meanwhile.
-      await context.until(id, 'does not answer', () => true);
-    }
-    await restart(context, context.ids, { ...current, startFrom: 'log' });
-    for (const id of context.ids)
-      await context.until(id, 'serves no reads', ({ journal }) => journal !== undefined);
-    await restart(context, context.ids, current);
-  },
+  'forgotten field': unconfirmed((current) => ({ ...current, fault: 'forgotten field' })),
+  'swapped columns': unconfirmed((current) => ({ ...current, fault: 'swapped columns' })),
+  'swapped columns in a new version': unconfirmed((current) => ({
+    ...nextVersion(current),
+    fault: 'swapped columns',
+  })),
   async 'failing migration'(context, targets, current) {
     for (const id of targets)
       await restart(context, [id], { ...nextVersion(current), fault: 'failing migration' });
@@ -106,8 +103,37 @@ export const faultyDeployments: Readonly<Record<NonNullable<Release['fault']>, F
   },
 };
 
+/** Longer than a version switch usually takes. After one, the old code would not start. */
+const switchMs = 1500;
+
+/** A release that serves wrong data, and must say so. */
+function unconfirmed(change: (current: Release) => Release): FaultyDeployment {
+  return async (context, targets, current) => {
+    const { ids, until } = context;
+    const faulty = change(current);
+    for (const id of targets) {
+      await restart(context, [id], faulty);
+      await until(id, 'does not report an unconfirmed state', (report) => report.unconfirmed !== undefined);
+    }
+    if (faulty.machineVersion > current.machineVersion) await delay(switchMs);
+    await restart(context, ids, { ...current, startFrom: 'log' });
+    for (const id of ids) await until(id, 'serves no reads', ({ journal }) => journal !== undefined);
+    // A member that has installed another's snapshot meanwhile cannot tell that it has recovered.
+    if (ids.length > 1) await confirmAll(context);
+    await restart(context, ids, current);
+  };
+}
+
+async function confirmAll({ members, ids, until }: DeploymentContext): Promise<void> {
+  for (const id of ids)
+    await until(id, 'cannot be confirmed', (report) => {
+      if (report.unconfirmed !== undefined) members.tell(id, 'confirm');
+      return report.journal !== undefined && report.unconfirmed === undefined;
+    });
+}
+
 /** Stops members gracefully, which gives faulty code its chance to write a snapshot, and starts them with a release. */
-async function restart(
+export async function restart(
   { members }: DeploymentContext,
   ids: readonly string[],
   release: Release,
@@ -116,7 +142,7 @@ async function restart(
   await Promise.all(ids.map((id) => members.start(id, release)));
 }
 
-function nextVersion(release: Release): Release {
+export function nextVersion(release: Release): Release {
   return { ...release, machineVersion: release.machineVersion + 1 };
 }
 

@@ -1,5 +1,6 @@
 // Runs one member of a deployment test. The only argument is a `DeploymentTask` as JSON. The process answers each line on
-// standard input with a `DeploymentReport`, except that "snapshot" starts one. It exits when that input ends.
+// standard input with a `DeploymentReport`, except that "snapshot" starts one, and "confirm" confirms the state. It exits
+// when that input ends.
 import { createInterface } from 'node:readline';
 import { pinoLog } from '@synod/runtime';
 import { replicate } from '@synod/services';
@@ -19,6 +20,7 @@ export interface DeploymentReport {
   readonly journal: Journal | undefined;
   readonly machineVersion: number | undefined;
   readonly migrationFailure: string | undefined;
+  readonly unconfirmed: string | undefined;
   readonly snapshot: number;
 }
 
@@ -50,15 +52,26 @@ async function run({ id, members, data, release, mayDiffer }: DeploymentTask): P
     );
   const answer = async (): Promise<void> => {
     const journal = await member.read().catch(() => undefined);
-    const { machineVersion, migrationFailure, snapshot } = member.status();
+    const { machineVersion, migrationFailure, unconfirmed, snapshot } = member.status();
     console.log(
-      JSON.stringify({ journal, machineVersion, migrationFailure, snapshot } satisfies DeploymentReport),
+      JSON.stringify({
+        journal,
+        machineVersion,
+        migrationFailure,
+        unconfirmed,
+        snapshot,
+      } satisfies DeploymentReport),
     );
   };
   const stop = (): void => void member.stop().catch(() => {});
   process.on('SIGTERM', stop);
   createInterface(process.stdin)
-    .on('line', (line) => (line === '"snapshot"' ? member.takeSnapshot() : void answer()))
+    .on('line', (line) => {
+      if (line === '"snapshot"') member.takeSnapshot();
+      // The next report shows whether it has worked.
+      else if (line === '"confirm"') member.confirmState().catch(() => {});
+      else void answer();
+    })
     .on('close', stop);
   console.log(`${id} is ready at ${members[id]}`);
   await member.stopped;

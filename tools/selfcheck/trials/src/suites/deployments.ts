@@ -3,7 +3,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { backUp } from '@synod/services';
 import { randomNumbers } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
-import { type DeploymentContext, deployments, faultyDeployments } from '../faults/deployments.js';
+import {
+  type DeploymentContext,
+  deployments,
+  faultyDeployments,
+  nextVersion,
+  restart,
+} from '../faults/deployments.js';
 import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
 import {
   countFault,
@@ -106,6 +112,10 @@ function deployFaults(run: Run, { count, size }: (typeof faultScopes)[number]): 
         await (load === 'idle' ? payments.whileIdle(work) : work());
         await verify(firstRelease);
       }
+    // The same deployment without its fault needs no operator.
+    begin(counted(size, 'member'), 'corrected version');
+    await restart(context, ids, nextVersion(firstRelease));
+    await verify(nextVersion(firstRelease));
   });
 }
 
@@ -204,6 +214,8 @@ function createChecks(
     for (const id of members.ids) {
       const journal = await expectSoon(`${id} serves no reads under version ${machineVersion}.`, async () => {
         const report = await members.ask(id);
+        if (report?.unconfirmed !== undefined)
+          throw new Error(`${id} doubts its state: ${report.unconfirmed}.`);
         return report?.machineVersion === machineVersion ? report.journal : undefined;
       });
       const problem = journalProblem(journal, acknowledged);

@@ -9,7 +9,7 @@ export interface Release {
   readonly wording: string;
   /** A change of the rule that no version declares. */
   readonly bonus: number;
-  readonly fault?: 'renamed field' | 'forgotten field' | 'failing migration';
+  readonly fault?: 'renamed field' | 'forgotten field' | 'failing migration' | 'swapped columns';
   /** The option of `replicate`. */
   readonly startFrom?: 'log';
 }
@@ -47,6 +47,7 @@ export function journalMachine({
       const stored = JSON.parse(await text(chunks))[prefix + version];
       balance = stored?.balance ?? 0;
       entries = isForgetful ? [] : (stored?.entries ?? []);
+      if (fault === 'swapped columns') entries = entries.map(([first, second]) => [second, first]);
     },
   };
 }
