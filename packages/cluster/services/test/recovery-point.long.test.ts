@@ -21,7 +21,7 @@ interface Variant {
   readonly result?: (state: Shop) => unknown;
   readonly factor?: number;
   readonly machineVersion?: number;
-  readonly migrate?: (state: Shop) => unknown;
+  readonly migrate?: (state: Shop, version: number) => unknown;
 }
 
 /** By default its results say nothing about its state, so that no check of results can help. */
@@ -29,7 +29,10 @@ function shop({ write, read, result, factor = 1, machineVersion, migrate }: Vari
   return () => {
     let state: Shop = { orders: [], total: 0 };
     return {
-      ...(machineVersion !== undefined && { machineVersion, migrate: () => void migrate?.(state) }),
+      ...(machineVersion !== undefined && {
+        machineVersion,
+        migrate: (version: number) => void migrate?.(state, version),
+      }),
       apply(amount) {
         if (amount !== 0) state.orders.push(amount);
         state.total += factor * amount;
@@ -562,7 +565,7 @@ test('the end of one deployment’s term leaves the next deployment recoverable'
   await fill();
   for (const variant of [
     { machineVersion: 2 },
-    { machineVersion: 3, migrate: ({ orders }: Shop) => orders.pop() },
+    { machineVersion: 3, migrate: ({ orders }: Shop, version: number) => version === 3 && orders.pop() },
   ]) {
     await deploy(ignoringText(variant));
     await until(() => member('a1').status().machineVersion === variant.machineVersion);

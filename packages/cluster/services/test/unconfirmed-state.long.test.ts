@@ -202,6 +202,33 @@ test.each([{}, crashing])(
   },
 );
 
+test('a recovery with the faulty code leaves the state unconfirmed', async () => {
+  const { deploy, status, expectNoSwitch } = await filled(list());
+  await deploy(list(sorting, 2));
+  await deploy(list(sorting, 2), one, fromLog);
+  await expectNoSwitch();
+  await deploy(list({}, 2), one, fromLog);
+  await until(() => status().machineVersion === 2);
+});
+
+test('code that has always sorted recovers from a faulty deployment', async () => {
+  const { deploy, status, compact, expectServing } = await filled(list(sorting));
+  await compact();
+  await deploy(list(truncating));
+  await deploy(list(sorting), one, fromLog);
+  await expectServing([100, 200, 300]);
+  expect(status().unconfirmed).toBeUndefined();
+});
+
+test('a confirmation keeps the replay on which a faulty restore depends', async () => {
+  const { deploy, member, compact, expectServing } = await filled(list(truncating));
+  await deploy(list(truncating));
+  await compact();
+  await member('a1').confirmState();
+  await deploy(list(truncating));
+  await expectServing(items);
+});
+
 describe('kept snapshots', () => {
   const stateBytes = 100_000;
   const padded = (extra = 0): Format => ({ write: (all) => JSON.stringify(all).padEnd(stateBytes + extra) });
@@ -223,6 +250,28 @@ describe('kept snapshots', () => {
     await deploy(list(padded(), 5));
     await expectServing(items);
     expect(status().unconfirmed).toBeUndefined();
+  });
+
+  test('of a rollback are released too', async () => {
+    const { deploy, member, usedBytes, expectServing } = await filled(list(padded()));
+    await deploy(list({ ...padded(), ...truncating }));
+    await member('a1').execute(4);
+    await deploy(list(padded()), one, { ...fromLog, ...crashing });
+    await until(() =>
+      member('a1')
+        .confirmState()
+        .then(() => usedBytes() < 1.1 * stateBytes),
+    );
+    await deploy(list(padded()));
+    await expectServing([...items, 4]);
+  });
+
+  test("include the stop's, which stays if deleting it would not help", async () => {
+    const { deploy, status, usedBytes } = await filled(list(padded()));
+    vi.spyOn(nodeDisk, 'free').mockResolvedValue(1e9);
+    await deploy(list(padded()), one, { reserve: 2e9 });
+    await until(() => status().full);
+    expect(usedBytes()).toBeGreaterThan(stateBytes);
   });
 
   test('that a doubt holds are named in the error, and a confirmation releases them', async () => {

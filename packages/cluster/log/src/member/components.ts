@@ -117,7 +117,7 @@ function recoverReplica({
 }
 
 function monitorDiskSpace(
-  { cluster, options, freeBytes, log }: MemberOptions,
+  { cluster, options, freeBytes, log, applyStream }: MemberOptions,
   { versions, snapshots }: Pick<Components, 'versions' | 'snapshots'>,
 ): DiskSpaceMonitor {
   const point = recoveryPointOf(options);
@@ -126,7 +126,7 @@ function monitorDiskSpace(
     freeBytes: freeBytes,
     // The next snapshot is written while the previous one still exists.
     reserveBytes: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
-    makeRoom: point && (() => point.makeRoom()),
+    makeRoom: point && ((missingBytes) => point.makeRoom(missingBytes, () => applyStream.takeSnapshot())),
     peerDisks: () => versions.diskFullByPeer,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
     log,
@@ -140,6 +140,14 @@ function monitorDiskSpace(
 async function hasSpaceFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<boolean> {
   const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
   return available >= bytes + (options.reserve ?? defaults.reserveBytes) / 4;
+}
+
+/** The disk is measured only periodically, and a snapshot that does not fit stops the member. */
+async function makeRoomFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<void> {
+  const point = recoveryPointOf(options);
+  if (point === undefined) return;
+  const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
+  if (available < bytes) await point.makeRoom(bytes - available, () => {});
 }
 
 /**
@@ -178,6 +186,7 @@ export function createComponents(
     flushTrace: () => recorder.flush(),
     executed: () => replica.status.slot,
     hasSpaceFor: (bytes) => hasSpaceFor(context, bytes),
+    makeRoomFor: (bytes) => makeRoomFor(context, bytes),
     onIdle: () => context.applyStream.retrySnapshot(),
     fail,
   });

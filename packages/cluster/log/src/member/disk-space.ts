@@ -7,7 +7,7 @@ interface DiskSpaceOptions {
   readonly freeBytes: () => Promise<number | undefined>;
   readonly reserveBytes: () => number;
   /** Deletes the files that should give way before the disk counts as full. */
-  readonly makeRoom?: (() => Promise<void>) | undefined;
+  readonly makeRoom?: ((missingBytes: number) => Promise<void>) | undefined;
   /** The recently active peers, and whether each one's disk is nearly full. */
   readonly peerDisks: () => ReadonlyMap<NodeId, boolean>;
   readonly isQuorum: (members: ReadonlySet<NodeId>) => boolean;
@@ -52,7 +52,7 @@ export function createDiskSpaceMonitor({
   const measure = async (neededBytes: number): Promise<number | undefined> => {
     const bytes = await freeBytes();
     if (bytes === undefined || bytes >= neededBytes || makeRoom === undefined) return bytes;
-    return makeRoom().then(freeBytes, () => bytes);
+    return makeRoom(neededBytes - bytes).then(freeBytes, () => bytes);
   };
   return {
     async check() {

@@ -200,22 +200,31 @@ export class RecoveryPoint {
     });
   }
 
-  /** Deletes the snapshots that no doubt holds, because the disk is nearly full. */
-  makeRoom(): Promise<void> {
+  /**
+   * Deletes the snapshots that no doubt holds, because the disk is nearly full.
+   *
+   * @param replaceStop takes a snapshot of the log. Like the stop's, that keeps new rules from the earlier commands
+   */
+  makeRoom(missingBytes: number, replaceStop: () => void): Promise<void> {
     return this.#inOrder(async () => {
       if (this.#isClosed || this.isPaused) return;
       const { doubt, anchor = this.#base } = this.notes;
       const base = this.#base;
+      const states = (await listStates(this.folder)).filter(
+        ({ name }) => name !== stateName(this.#compacted),
+      );
+      const bytesExcept = (names: readonly string[]): number =>
+        states.reduce((sum, { name, size }) => sum + (names.includes(name) ? 0 : size), 0);
       this.#dropBefore(doubt?.from ?? Infinity);
-      // The next start then replays the log, as after a crash.
-      if (doubt === undefined && !this.#hasOverride && anchor < this.#stop)
-        this.#stop = anchor > this.#compacted ? anchor : 0;
+      const isStopSpare = doubt === undefined && !this.#hasOverride && anchor < this.#stop;
+      const isStillFull = bytesExcept(this.#neededStates()) < missingBytes;
+      const dropsStop = isStopSpare && isStillFull && bytesExcept(this.kept.map(stateName)) >= missingBytes;
+      if (dropsStop) this.#stop = anchor > this.#compacted ? anchor : 0;
       const needed = this.#neededStates();
-      const hasSurplus = (await listStates(this.folder)).some(({ name }) => !needed.includes(name));
-      if (hasSurplus || base < this.#base) await this.#saveSmaller().catch(ignoreDiskFull);
-      const states = await listStates(this.folder);
-      this.heldFiles = states.filter(({ name }) => name !== stateName(this.#compacted));
-    });
+      this.heldFiles = states.filter(({ name }) => needed.includes(name));
+      if (bytesExcept(needed) > 0 || base < this.#base) await this.#saveSmaller();
+      if (dropsStop) replaceStop();
+    }).catch(ignoreDiskFull);
   }
 
   onApplied(run: CommandRun): void {

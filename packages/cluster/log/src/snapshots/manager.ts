@@ -31,6 +31,8 @@ export interface SnapshotOptions {
   readonly executed: () => number;
   /** Whether the disk has space for a snapshot of this size. */
   readonly hasSpaceFor: (bytes: number) => Promise<boolean>;
+  /** Called before a snapshot of about this size is taken. */
+  readonly makeRoomFor?: (bytes: number) => Promise<void>;
   /** Called when a snapshot has ended, so that another can start. */
   readonly onIdle?: () => void;
   readonly fail: (error: unknown) => void;
@@ -212,11 +214,8 @@ export class SnapshotManager {
 
   /** Writes a snapshot, and returns whether it is now the latest one. */
   async #take(meta: SnapshotMeta, chunks: Chunks, backpressure?: SnapshotBackpressure): Promise<boolean> {
-    const { store, recovery, hasSpaceFor } = this.#options;
-    // The disk is measured only periodically, and a write that fails stops the member.
-    if (recovery?.point !== undefined && !(await hasSpaceFor(this.#expectedSize)))
-      await recovery.point.makeRoom();
-    const writer = await store.writeSnapshot(meta);
+    await this.#options.makeRoomFor?.(this.#expectedSize);
+    const writer = await this.#options.store.writeSnapshot(meta);
     // A snapshot from another member may have superseded this one.
     const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latestSlot;
     const size = await writeChunks(backpressure?.track(writer) ?? writer, chunks, isObsolete);

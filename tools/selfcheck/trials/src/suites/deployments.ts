@@ -78,9 +78,10 @@ export async function runDeploymentTest(
       await verify(release);
     }
   });
-  const scopes = faultScopes.filter(({ count, size }) => count === size || rounds > kinds.length);
+  const isShort = rounds <= kinds.length;
+  const scopes = faultScopes.filter(({ count, size }) => count === size || !isShort);
   // These clusters spend much of their time waiting for elections, so they run together.
-  if (completed === rounds) await Promise.all(scopes.map((scope) => deployFaults(run, scope)));
+  if (completed === rounds) await Promise.all(scopes.map((scope) => deployFaults(run, scope, isShort)));
   return formatReport({
     title: `${counted(completed, 'round')}, seed ${seed}`,
     lines: [
@@ -97,7 +98,11 @@ export async function runDeploymentTest(
   });
 }
 
-function deployFaults(run: Run, { count, size }: (typeof faultScopes)[number]): Promise<void> {
+function deployFaults(
+  run: Run,
+  { count, size }: (typeof faultScopes)[number],
+  isShort: boolean,
+): Promise<void> {
   const folder = join(run.folder, `faulty-${count}-of-${size}`);
   return withCluster(run, { folder, size, mayDiffer: true }, async (context) => {
     const { members, ids, payments, until, verify, begin } = context;
@@ -107,6 +112,8 @@ function deployFaults(run: Run, { count, size }: (typeof faultScopes)[number]): 
     for (const load of ['idle', 'under load'])
       for (const [name, deploy] of Object.entries(faultyDeployments)) {
         if (run.signal.aborted) return;
+        // They are found and recovered like the forgotten field, which does run under load.
+        if (isShort && load !== 'idle' && name.startsWith('swapped columns')) continue;
         begin(`${count} of ${counted(size, 'member')}, ${load}`, name);
         const work = (): Promise<void> => deploy(context, ids.slice(0, count), firstRelease);
         await (load === 'idle' ? payments.whileIdle(work) : work());

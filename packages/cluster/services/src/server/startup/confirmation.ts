@@ -50,7 +50,8 @@ export class Confirmation {
       throw new ServiceError('not-executed', `${this.#id} has not restored its state. Try again later.`);
     // A migration that is still to come may be wrong too.
     const isSwitchPending = machine.supportedVersion > machine.version;
-    const keepFrom = isSwitchPending ? (point.notes.anchor ?? point.base) : Infinity;
+    const needsReplay = notesOf(point).doubt?.reason === 'unreadable';
+    const keepFrom = isSwitchPending || needsReplay ? (point.notes.anchor ?? point.base) : Infinity;
     await point.confirm((): Notes => {
       const { doubt, ...notes } = notesOf(point);
       return { ...notes, confirmed: doubt?.fingerprint ?? notes.confirmed };

@@ -10,7 +10,7 @@ const findings: Readonly<Record<Finding, string>> = {
   rolledBack:
     'the last deployment had dropped data that the code would have kept, and the state still lacks it',
   unreadable:
-    'the code did not restore its own snapshot as it was, so the log was replayed instead. Correct "restore" and "snapshot" first, because the data is lost after compaction. If "restore" changes the state on purpose, set the option startFrom: "snapshot"',
+    'the code did not restore its own snapshot as it was, so the log was replayed instead. Correct "restore" and "snapshot" before you confirm it, because a start after compaction depends on them. If "restore" changes the state on purpose, set the option startFrom: "snapshot"',
 };
 
 export const otherSources =
@@ -33,7 +33,7 @@ export function describeDoubt(doubt: Doubt, point: RecoveryPoint, id: string, la
   const since =
     latest.index > doubt.index ? ` The state has been unconfirmed since index ${doubt.index}.` : '';
   const recovery =
-    point.base <= lastTrusted(doubt)
+    point.base <= doubt.index
       ? 'start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point'
       : `this member can no longer rebuild it: ${otherSources}`;
   return (

@@ -27,6 +27,8 @@ export interface Doubt {
   readonly fingerprint: string;
   /** Whether the code declared a version that was not in force, and so had to leave the state as it was. */
   readonly isDeclared: boolean;
+  /** The last trial before it, by which a recovery recognizes the previous `restore`. */
+  readonly trial: Notes['roundTrip'];
 }
 
 /** What a member remembers between starts. The property names are part of the stored format. */

@@ -19,15 +19,34 @@ export async function recoverState(startFrom: 'log' | number, evidence: Evidence
   const found =
     startFrom === 'log' ? await findOwnStart(evidence) : kept.findLast((index) => index <= startFrom);
   const from = found ?? kept[0] ?? 0;
+  const reorders = await reordersAsBefore(evidence);
+  const isRepeated = !reorders && (await repeatsFinding(evidence));
   const restored = await rebuilder.imageAt(from);
   const original = from === 0 ? restored : (await rebuilder.stored(from)).image;
   if (original && restored && isEmptied(original, restored, rebuilder.initial)) throw misreadError(from);
   await rebuilder.replayTo(latest);
-  const warning = isSameValue(restored, original) ? undefined : 'changedSnapshot';
+  const isFaithful = isSameValue(restored, original) || (reorders && mayBeReordered(restored, original));
+  const warning = isFaithful && !isRepeated ? undefined : 'changedSnapshot';
   // A rollback ends with a snapshot of the log, which would pass an incomplete `snapshot` on to lagging members.
   if (from === evidence.from && isSame(await rebuilder.image(), stored))
     return { source: 'replay', notes, warning };
   return { ...rollBack(from, evidence), warning };
+}
+
+/** Whether this `restore` reorders a snapshot just as it did in a trial before any doubt. */
+async function reordersAsBefore({ rebuilder, notes, kept, latest }: Evidence): Promise<boolean> {
+  const trial = notes.doubt === undefined ? notes.roundTrip : notes.doubt.trial;
+  if (trial?.isFaithful !== true || ![...kept, latest].includes(trial.index)) return false;
+  if (trial.digest === (await rebuilder.stored(trial.index)).image.digest) return false;
+  return trial.digest === (await rebuilder.tryReplay(trial.index, trial.index))?.digest;
+}
+
+/** Whether this code changes the snapshot that raised the doubt too. A replay from an earlier one would not show that. */
+async function repeatsFinding({ rebuilder, notes: { doubt }, kept, latest }: Evidence): Promise<boolean> {
+  if (doubt === undefined || doubt.index === 0 || lastTrusted(doubt) < doubt.index) return false;
+  if (![...kept, latest].includes(doubt.index)) return false;
+  const { image } = await rebuilder.stored(doubt.index);
+  return !isSameValue(await rebuilder.tryReplay(doubt.index, doubt.index), image);
 }
 
 /**
@@ -64,6 +83,11 @@ export function describeRecovery(
   const requested = typeof startFrom === 'number' && startFrom > 0 ? startFrom : Infinity;
   const needed = Math.min(requested, doubt === undefined ? Infinity : lastTrusted(doubt));
   const indexes = `"startFrom" accepts these indexes: ${kept.join(', ')}`;
+  if (from > needed && from === doubt?.index && from === kept[0])
+    return [
+      'recovery-incomplete',
+      `the state was rebuilt from the snapshot at index ${from}, which was taken just before the deployment. Whatever that snapshot omits has not come back. If data is still missing, ${otherSources}`,
+    ];
   if (from > needed) {
     const earlier = kept.findLast((index) => index <= needed);
     const detail =

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { RecoveryPoint } from '@synod/log/internal';
 import type { StateMachine } from '../../state/application.js';
-import { isSame } from '../../state/image.js';
+import { type Image, isSame } from '../../state/image.js';
 import { isFaithfulRoundTrip } from '../../state/image-order.js';
 import { createStateMachine } from '../../state/machine.js';
 import { withTimeout } from '../../util/async.js';
@@ -44,4 +44,19 @@ export async function recordRoundTrip(
     return { ...notes, isShared: undefined, roundTrip };
   };
   return withTimeout(timeoutMs, attempt(), () => undefined).catch(() => notes);
+}
+
+/** Repeats a trial that has found another order, because release 1.2.0 took misplaced values for that too. */
+export async function recheckRoundTrip(
+  point: RecoveryPoint,
+  create: () => StateMachine,
+  rebuilder: Rebuilder,
+  stored: Image,
+): Promise<Notes> {
+  const notes = notesOf(point);
+  const trial = notes.roundTrip;
+  const hasReordered = trial?.index === point.latest && trial.isFaithful && trial.digest !== stored.digest;
+  if (!hasReordered) return notes;
+  const { roundTrip } = await recordRoundTrip(point, create, rebuilder);
+  return roundTrip?.digest === trial.digest ? { ...notes, roundTrip } : notes;
 }

@@ -19,7 +19,7 @@ import { type Doubt, type Finding, type Notes, notesOf, type StartFrom, withDepl
 import { imageOfState, Rebuilder } from './rebuilder.js';
 import { describeRecovery, recoverState } from './recover.js';
 import type { Renewable } from './renewable.js';
-import { recordRoundTrip } from './round-trip.js';
+import { recheckRoundTrip, recordRoundTrip } from './round-trip.js';
 
 export interface StartupOptions {
   readonly point: RecoveryPoint;
@@ -111,6 +111,9 @@ export class Startup {
 
   /** After a rollback, replaces the other code's snapshot and recorded results, so that no peer or later start uses them. */
   onCaughtUp(log: Pick<ReplicatedLog, 'takeSnapshot'>): void {
+    const { state, point } = this.#context;
+    // At the index of the overruled snapshot, the two could not be told apart. The comparison of states adds entries.
+    if ((state.index ?? 0) <= (point.notes.override?.index ?? 0)) return;
     if (this.isRollback && !this.#hasCaughtUp) log.takeSnapshot();
     this.#hasCaughtUp = true;
   }
@@ -137,12 +140,12 @@ export class Startup {
   async #rebuild(startFrom: StartFrom | undefined): Promise<StoredDivergenceRecord | undefined> {
     const { point, state, instance } = this.#context;
     const { base, latest, kept } = point;
-    const notes = notesOf(point);
     const rebuilder = this.#rebuilder;
     const { sessionTable, image: stored } = await rebuilder.stored(latest);
     const sessions = { ...initialSessionState(), unordered: state.unordered };
     const record = decodeSessions(sessionTable, sessions);
     requireVersion(instance.application, sessions.version);
+    const notes = await recheckRoundTrip(point, instance.createCopy, rebuilder, stored);
     const evidence = {
       rebuilder,
       notes,
@@ -174,8 +177,8 @@ export class Startup {
     // A declared version behaves like the old code until its switch, so no comparison has found it changed.
     const version = state.supportedVersion;
     if (version > inForce) notes = withDeployment(notes, { index: latest, from, version });
-    const endsDoubt = this.isRebuilt && notes.doubt !== undefined && from <= lastTrusted(notes.doubt);
-    if (endsDoubt) notes = { ...notes, doubt: undefined };
+    const precedesDoubt = this.isRebuilt && notes.doubt !== undefined && from <= lastTrusted(notes.doubt);
+    if (precedesDoubt && choice.warning === undefined) notes = { ...notes, doubt: undefined };
     const examined = this.isRebuilt ? { index: from, from } : { index: latest, from: evidence.from };
     const found = choice.warning && {
       ...this.#finding(choice.warning, await rebuilder.image(), inForce),
@@ -194,7 +197,12 @@ export class Startup {
   #finding(reason: Finding, served: Image | undefined, inForce: number): Omit<Doubt, 'index' | 'from'> {
     const { point, state } = this.#context;
     const fingerprint = `${reason} ${point.latest} ${served?.digest}`;
-    return { reason, fingerprint, isDeclared: state.supportedVersion > inForce };
+    return {
+      reason,
+      fingerprint,
+      trial: notesOf(point).roundTrip,
+      isDeclared: state.supportedVersion > inForce,
+    };
   }
 
   #choose(startFrom: StartFrom | undefined, evidence: Evidence): Promise<Choice> {
