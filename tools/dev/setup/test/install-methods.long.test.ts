@@ -19,12 +19,14 @@ const allowBuilds = String(/^allowBuilds:\n.*\n/m.exec(guide)).replace(/git\+htt
 
 const methods: [string, (tarball: string) => string[], Record<string, string>][] = [
   ['pnpm-tarball', (tarball) => npmExec(packageManager, 'add', tarball), {}],
-  ['pnpm-git', () => npmExec(packageManager, 'add', url), { 'pnpm-workspace.yaml': allowBuilds }],
   ['npm-git', () => ['install', '--no-audit', '--no-fund', url], {}],
 ];
-// `pnpm trials` sets this.
+// `pnpm trials` sets this. Each installation from git builds the whole package, so CI makes only one.
 if (process.env['SYNOD_INSTALL'] === 'all')
-  methods.push(['yarn-tarball', (tarball) => npmExec('yarn', 'add', tarball), {}]);
+  methods.push(
+    ['pnpm-git', () => npmExec(packageManager, 'add', url), { 'pnpm-workspace.yaml': allowBuilds }],
+    ['yarn-tarball', (tarball) => npmExec('yarn', 'add', tarball), {}],
+  );
 
 it.each(methods)(
   '%s: the models conform, and no released export, command or option is missing',
