@@ -169,20 +169,35 @@ describe('a declared version', () => {
     await until(() => status().machineVersion === 2);
   });
 
-  test('that misreads waits for the operator even if there was no snapshot to misread', async () => {
+  const inVersion2 = ({ read = parse }: Format): Format => ({
+    read: (bytes, version) => (version === 2 ? read : parse)(bytes),
+  });
+
+  test.each<[string, Format, number]>([
+    ['drops values', truncating, 1],
+    ['sorts', sorting, 1],
+    ['sorts in its own format', inVersion2(sorting), 2],
+  ])('that %s waits for the operator, with no snapshot to misread', async (_, format, version) => {
     const { deploy, member, status } = await filled(list(), one, crashing);
-    await deploy(list(truncating, 2));
-    await until(() => status().migrationFailure?.includes('at version 1'));
+    await deploy(list(format, 2));
+    await until(() => status().migrationFailure);
+    expect(status().migrationFailure).toContain(`at version ${version}. If that is intended`);
     await member('a1').confirmState();
     await until(() => status().machineVersion === 2);
   });
 
   test('that misplaces values only in its own format fails the rehearsal', async () => {
     const { deploy, status } = await filled(list());
-    await deploy(
-      list({ read: (bytes, version) => (version === 2 ? parse(bytes).toReversed() : parse(bytes)) }, 2),
-    );
-    await until(() => status().migrationFailure?.includes('at version 2'));
+    await deploy(list(inVersion2(reversing), 2));
+    await until(() => status().migrationFailure);
+    expect(status().migrationFailure).toContain('at version 2. The cluster stays');
+  });
+
+  test('that sorts as the old code did switches by itself', async () => {
+    const { deploy, status, reports } = await filled(list(sorting));
+    await deploy(list(sorting, 2));
+    await until(() => status().machineVersion === 2);
+    expect(reports).toEqual(new Map());
   });
 });
 

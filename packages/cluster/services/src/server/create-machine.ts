@@ -60,7 +60,7 @@ export async function createMachine(
     instances.createCopy,
     application,
     () => startup?.mayBePersistent === true,
-    () => confirmation?.wasGiven === false && !isUnconfirmed(),
+    () => confirmation?.acceptedChange ?? 'any',
   );
   return {
     state,

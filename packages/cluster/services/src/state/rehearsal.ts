@@ -4,7 +4,7 @@ import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
 import { type Image, imageOf } from './image.js';
-import { isFaithfulRoundTrip } from './image-order.js';
+import { hasSameEntries, isFaithfulRoundTrip } from './image-order.js';
 import { snapshotChunks } from './snapshot.js';
 import { addSerializedValue } from './v8-digest.js';
 import { supportedVersion, switchVersion, versionArgument } from './versions.js';
@@ -18,6 +18,9 @@ export type RehearsalOutcome =
 /** Tries a switch on a copy of the state. No entry may be applied meanwhile. @throws if the live state is damaged */
 export type Rehearsal = (from: number, to: number) => Promise<RehearsalOutcome>;
 
+/** What a `restore` does to a snapshot, apart from reordering keys. */
+export type Change = 'none' | 'order' | 'any';
+
 type Chunks = readonly Uint8Array[];
 
 /** A `snapshot` or `restore` that never ends must not block the member for good. */
@@ -30,13 +33,13 @@ const bytesPerTurn = 1_048_576;
  * Call it before the live instance changes. An instance that is never used serves as a witness: if its snapshot
  * changes, the factory's instances share their state, and migrating a copy would migrate the live state too.
  *
- * @param needsConfirmation whether the operator has yet to accept a `restore` that changes the state at both versions
+ * @param acceptedChange what `restore` may do at the version in force
  */
 export async function prepareRehearsal(
   create: () => StateMachine,
   live: StateMachine,
   mayBePersistent: () => boolean,
-  needsConfirmation: () => boolean = () => false,
+  acceptedChange: () => Change = () => 'any',
 ): Promise<Rehearsal> {
   let witness = live;
   try {
@@ -61,10 +64,10 @@ export async function prepareRehearsal(
       // A state in a file is already there when the witness is created, so the witness has not seen it change.
       if (mayBePersistent() && digestOf(chunks) === (await observe(from))) return { type: 'impossible' };
       const ms = timeout.ms + chunks.reduce((sum, { length }) => sum + length, 0) / timeout.bytesPerMs;
-      const isStrict = isStable && needsConfirmation();
+      const accepted = isStable ? acceptedChange() : 'any';
       await withTimeout(
         ms,
-        switchCopy(create, chunks, { from, to, isStrict }),
+        switchCopy(create, chunks, { from, to, accepted }),
         () => '"snapshot" or "restore" timed out',
       );
     } catch (error) {
@@ -86,34 +89,41 @@ export async function prepareRehearsal(
   };
 }
 
+interface Switch {
+  readonly from: number;
+  readonly to: number;
+  readonly accepted: Change;
+}
+
 async function switchCopy(
   create: () => StateMachine,
   chunks: Chunks,
-  { from, to, isStrict }: { readonly from: number; readonly to: number; readonly isStrict: boolean },
+  { from, to, accepted }: Switch,
 ): Promise<void> {
-  const survivesRestore = async (
-    saved: Chunks,
-    version: number,
-    restored?: StateMachine,
-  ): Promise<boolean> => {
-    const roundTrip = async (input: Chunks): Promise<Chunks> =>
-      save(await load(create(), input, version), version);
-    const again = await (restored === undefined ? roundTrip(saved) : save(restored, version));
-    if (digestOf(again) === digestOf(saved)) return true;
-    return isFaithfulRoundTrip(await wholeImage(saved), await wholeImage(again), () =>
-      roundTrip(again).then(wholeImage),
-    );
+  const roundTrip = async (saved: Chunks, version: number): Promise<Chunks> =>
+    save(await load(create(), saved, version), version);
+  const changeBetween = async (saved: Chunks, again: Chunks, version: number): Promise<Change> => {
+    if (digestOf(again) === digestOf(saved)) return 'none';
+    const stored = await wholeImage(saved);
+    const restored = await wholeImage(again);
+    if (hasSameEntries(stored, restored)) return 'none';
+    const restoreAgain = (): Promise<Image> => roundTrip(again, version).then(wholeImage);
+    return (await isFaithfulRoundTrip(stored, restored, restoreAgain)) ? 'order' : 'any';
   };
   const copy = await load(create(), chunks, from);
   try {
-    const survivedBefore = await survivesRestore(chunks, from, copy);
+    const before = await changeBetween(chunks, await save(copy, from), from);
     switchVersion({ version: from }, copy, to);
-    const survivesAfter = await survivesRestore(await save(copy, to), to);
+    const migrated = await save(copy, to);
+    const after = await changeBetween(migrated, await roundTrip(migrated, to), to);
     const problem = '"snapshot" gives different bytes after "restore" at version';
-    if (survivedBefore && !survivesAfter) throw new Error(`${problem} ${to}`);
-    // The start may have had no snapshot with such data. Otherwise, snapshots that were never stable prove nothing.
-    if (!survivedBefore && isStrict)
-      throw new Error(`${problem} ${from}. If that is intended, run "synod member confirm" for this member`);
+    // Different bytes prove nothing about a state machine whose snapshots were not stable before either.
+    if (after === 'any' && before !== 'any') throw new Error(`${problem} ${to}`);
+    if (accepted === 'any') return;
+    const remedy = 'If that is intended, run "synod member confirm" for this member';
+    // The start may have had no snapshot with such data.
+    if (before !== 'none' && before !== accepted) throw new Error(`${problem} ${from}. ${remedy}`);
+    if (before === 'none' && after !== 'none') throw new Error(`${problem} ${to}. ${remedy}`);
   } finally {
     // `migrate` may have set variables outside the factory, which `restore` derives from the version.
     await load(copy, chunks, from).catch(() => {});

@@ -3,6 +3,7 @@ import { encodeData } from '../../protocol/data.js';
 import { quarantinedError, ServiceError } from '../../protocol/errors.js';
 import { rejectionText } from '../../protocol/rejection-text.js';
 import { type Outcome, type Result, rejectionIn } from '../../protocol/results.js';
+import type { Change } from '../../state/rehearsal.js';
 import type { EventReporter } from '../event-reporter.js';
 import type { Service } from '../service.js';
 import { describeDoubt, describeHeldFiles } from './doubt.js';
@@ -11,7 +12,7 @@ import { type Notes, notesOf } from './notes.js';
 /** Shows an unconfirmed state to the clients of a running member, and lets the operator confirm it. */
 export class Confirmation {
   /** Whether the operator has confirmed the state under this process's code. */
-  wasGiven = false;
+  #wasGiven = false;
   readonly #point: RecoveryPoint;
   readonly #id: string;
   readonly #report: EventReporter['report'];
@@ -24,6 +25,12 @@ export class Confirmation {
 
   get isAwaited(): boolean {
     return this.#point.notes.doubt !== undefined;
+  }
+
+  /** What a rehearsal need not report, because the operator decides it, or the start has compared it with a trial. */
+  get acceptedChange(): Change {
+    if (this.#wasGiven || this.isAwaited) return 'any';
+    return notesOf(this.#point).roundTrip?.isFaithful === true ? 'order' : 'none';
   }
 
   wrap(service: Service): Service {
@@ -56,7 +63,7 @@ export class Confirmation {
       const { doubt, ...notes } = notesOf(point);
       return { ...notes, confirmed: doubt?.fingerprint ?? notes.confirmed };
     }, keepFrom);
-    this.wasGiven = true;
+    this.#wasGiven = true;
     this.#report('info', 'state-confirmed', 'the operator has confirmed the state');
   }
 
