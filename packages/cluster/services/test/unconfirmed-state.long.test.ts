@@ -9,7 +9,7 @@ import { type Code, deployedCluster, until } from './deployed-cluster.js';
 import { eventually } from './etcd/served-members.js';
 
 interface Format {
-  readonly write?: (items: number[]) => string | Buffer;
+  readonly write?: (items: number[]) => string | Uint8Array;
   readonly read?: (bytes: Buffer, version?: number) => number[];
   readonly result?: (items: number[]) => unknown;
 }

@@ -1,7 +1,7 @@
 // The data of a state machine with a recovery point that spans two deployments, one of them a rehearsed switch.
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import type { ReplicateOptions, ServiceError, ServiceMember, StateMachine } from '@synod/services';
+import type { ReplicateOptions, ServiceError, StateMachine, StateMachineMember } from '@synod/services';
 import { importPackage, type Scratch, until, withScratch } from './clone.js';
 import { takeSnapshot, untilReported } from './machine-versions.js';
 import { type Files, pack, unpack } from './stored-data.js';
@@ -22,7 +22,7 @@ interface Variant {
 }
 
 type Orders = StateMachine<string, object, null, string>;
-type Member = ServiceMember<string, object, null, string>;
+type Member = StateMachineMember<string, object, null, string>;
 
 function orders({ rules, machineVersion = 1, result, isMisreading = false }: Variant): Orders {
   let state: string[] = [];
@@ -73,6 +73,8 @@ export function writeRecoverySample(root: string): Promise<RecoverySample> {
     await second.stop();
 
     const third = await start(root, scratch, 'stopped', latest);
+    // The second deployment has changed the rules without a version.
+    if (third.status().unconfirmed !== undefined) await third.confirmState();
     await until('the switch', () => third.status().machineVersion === 2);
     await third.execute('switched');
     await third.stop();

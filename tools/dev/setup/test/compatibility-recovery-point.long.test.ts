@@ -24,7 +24,7 @@ it('records a sample whose outcomes depend on its recovery point', async () => {
     'new rules': state,
     'misreading code': 'snapshot-misread',
     'from the log': state,
-    'from the oldest snapshot': 'compacted@a kept@c deployed@c migrate switched@c',
+    'from the oldest snapshot': 'compacted@a kept@a deployed@c migrate switched@c',
     'after a crash': `${state} logged@b`,
     'keys in another order': `${state} logged@b`,
     'other results': 'replay-mismatch',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { imageOf } from './image.js';
 import { isFaithfulRoundTrip, isSameValue } from './image-order.js';
 
-const image = (bytes: string | Buffer) => imageOf(Readable.from([bytes]));
+const image = (bytes: string | Uint8Array) => imageOf(Readable.from([bytes]));
 
 test.each([
   ['the keys of an object', '{"a":1,"b":2}', '{"b":2,"a":1}', true],
