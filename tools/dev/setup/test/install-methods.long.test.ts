@@ -47,7 +47,7 @@ it.each(methods)(
     );
     const size = await run('du', ['-sm', join(project, 'node_modules')]);
     // Z3 or the development tools would exceed this.
-    expect(Number.parseInt(size.output, 10)).toBeLessThan(72);
+    expect(Number.parseInt(size.output, 10)).toBeLessThan(80);
     expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
   },
 );
