@@ -118,6 +118,7 @@ async function observeStore(observer: Observer): Promise<void> {
   await until('the first disk space measurement', () => a1.status().space !== undefined);
   await runUntilSuccess(observer, 'status', ...client);
   await runUntilSuccess(observer, 'member list', ...client);
+  await runUntilSuccess(observer, 'member confirm a1', ...client);
   record.routes['serve: http'] = await memberRoutes(addresses.http);
   record.routes['serve: etcd'] = await etcdRoutes(addresses.etcd);
   record.metrics['serve'] = await scrapeMetrics(addresses.http);
