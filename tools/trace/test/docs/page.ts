@@ -29,11 +29,6 @@ export interface Sandbox {
   readonly remove: () => void;
 }
 
-/** The flags of vitest.config.ts that keep V8 from optimising code that is about to finish. */
-const shortRunFlags = process.execArgv.filter((flag) =>
-  /^--(?:interrupt-budget|invocation-count|max-inlined)/.test(flag),
-);
-
 /** Creates a sandbox, optionally as a copy of a directory, with `synod`, `npx` and all packages available. */
 function createSandbox(from?: string): Sandbox {
   const scratch = mkdtempSync(join(realpathSync(tmpdir()), 'synod-page-'));
@@ -48,8 +43,7 @@ function createSandbox(from?: string): Sandbox {
     writeFileSync(join(bin, name), `#!/bin/sh\n${line}\n`);
     chmodSync(join(bin, name), 0o755);
   };
-  const main = join(root, 'tools/trace/dist/bundle/main.js');
-  writeScript('synod', `exec "${process.execPath}" ${shortRunFlags.join(' ')} "${main}" "$@"`);
+  writeScript('synod', `exec "${process.execPath}" "${join(root, 'tools/trace/dist/bundle/main.js')}" "$@"`);
   writeScript('npx', 'exec "$@"');
   writeScript('npm', 'exit 0');
   const tools = join(root, 'node_modules', '.bin');
