@@ -27,6 +27,8 @@ export { innermostConjuncts } from './explain/innermost-conjuncts.js';
 export { partsReadBy } from './explain/reads.js';
 export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-logs.js';
 export { type ViolatingBehaviour, ViolationExplainer } from './explain/violation.js';
+export type { Access } from './footprint/accesses.js';
+export { type Footprint, FootprintAnalysis } from './footprint/footprints.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { subformulas } from './ir/traverse.js';

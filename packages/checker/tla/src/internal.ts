@@ -38,4 +38,14 @@ export { detectEncoding } from './text/encoding.js';
 export { nonAsciiGuard } from './tlc-output/non-ascii.js';
 export { JsonValueError } from './values/json.js';
 export { lookUp } from './values/lookup.js';
+export {
+  entryOf,
+  forEachScalar,
+  isElement,
+  isExact,
+  KnownParts,
+  mayBeEqual,
+  type PartialValue,
+  partsOf,
+} from './values/partial.js';
 export { assertRecord, isReadableAsRecord } from './values/record.js';

@@ -12,6 +12,7 @@ import type { Conjunct } from '../conjunct.js';
 import { getOrCreate } from '../memoize.js';
 import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
+import { footprintsOf } from './footprints.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
 import { matches } from './pattern.js';
@@ -134,6 +135,7 @@ function createSpace(
   if (options.hasRegisters !== false) return space;
   return withRenewal(space, {
     ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
+    footprints: isGoalDirected && lowered ? () => footprintsOf(lowered(), modelValue) : undefined,
     size: stepsOf.size,
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
   });

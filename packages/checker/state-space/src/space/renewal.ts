@@ -1,5 +1,6 @@
 // A space that is explored on demand remembers every state. A long run therefore continues in a new space from time
 // to time, with only the states that it needs, and leaves the old one to the garbage collector. No state ID can dangle.
+import type { Footprints } from './footprints.js';
 import type { ExtendedSpace, StateSpace } from './state-space.js';
 
 /** Set by tests, so that short traces cross every threshold that is meant for long ones. */
@@ -32,6 +33,10 @@ export interface Renewal {
   readonly renew: () => ExtendedSpace;
   readonly save: (state: number) => SavedState;
   readonly load: (saved: SavedState) => number;
+  /** Absent without a compiled module. It is kept here because a copy of the space with other steps must lose it. */
+  readonly footprints?: (() => Footprints) | undefined;
+  /** The invariants and properties that have excluded a step so far. Undefined if one could not be evaluated. */
+  readonly enforced?: () => readonly string[] | undefined;
 }
 
 const renewals = new WeakMap<StateSpace['steps'], readonly [StateSpace, Renewal]>();

@@ -32,6 +32,13 @@ export function specializeForQueries(
   return { ...lowered, actions, next: { step: 'either', branches, span } };
 }
 
+/** The plan for the steps of one action, in a result of `specializeForQueries`. */
+export function planOfAction({ actions, next }: Lowered, action: string): Plan | undefined {
+  const index = actions.findIndex(({ name }) => name === action);
+  const branch = index >= 0 && next?.step === 'either' ? next.branches[index + 1] : undefined;
+  return branch?.step === 'when' ? branch.next : undefined;
+}
+
 /** The actions that label steps and those that enclose them, except the next-state relation itself. */
 function actionsOf(
   next: Plan,
