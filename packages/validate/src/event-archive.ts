@@ -1,7 +1,13 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Observation } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
-import { createPatternReader, type PatternReader, type TraceEvent } from '@synod/trace-validation/internal';
+import {
+  createPatternReader,
+  type EventArchive,
+  type PatternReader,
+  partitionPoint,
+  type TraceEvent,
+} from '@synod/trace-validation/internal';
 
 type Entries<Value> = readonly (readonly [name: string, value: Value])[];
 
@@ -24,31 +30,52 @@ type Latest = Map<string | undefined, TraceEvent>;
 const blockLength = 64 * 1024;
 
 /** Holds events in a few bytes each. They must have been read from lines, in Synod's format or with a mapping. */
-export function createArchive(): { add(events: readonly TraceEvent[]): void; read(): TraceEvent[] } {
+export function createArchive(): EventArchive {
   // Strings, because a deflated buffer keeps its whole output chunk alive.
   const blocks: string[] = [];
+  /** The position of each block's first event. The last is that of the pending events. */
+  const starts = [0];
   let pending = '';
   const latest: Latest = new Map();
-  return {
-    add(events) {
+  const processes = new Set<string | undefined>();
+  /** The blocks that were decoded last. A search is at one place in the log of each process. */
+  const decoded = new Map<number, readonly TraceEvent[]>();
+  const decode = (block: number, patterns: PatternReader): readonly TraceEvent[] => {
+    const deflated = blocks[block];
+    const text =
+      deflated === undefined ? pending : inflateRawSync(Buffer.from(deflated, 'latin1')).toString();
+    const restored: Latest = new Map();
+    const rows = text
+      .split('\n')
+      .slice(0, -1)
+      .flatMap((line) => JSON.parse(line) as readonly Row[]);
+    return rows.map((row) => fromRow(row, restored, patterns));
+  };
+  const archive = {
+    length: 0,
+    add(events: readonly TraceEvent[]): void {
       pending += `${JSON.stringify(events.map((event) => toRow(event, latest)))}\n`;
+      archive.length += events.length;
+      decoded.delete(blocks.length);
       if (pending.length < blockLength) return;
       blocks.push(deflateRawSync(pending, { level: 3 }).toString('latin1'));
+      starts.push(archive.length);
       pending = '';
+      for (const process of latest.keys()) processes.add(process);
+      latest.clear();
     },
-    read() {
-      const events: TraceEvent[] = [];
-      const restored: Latest = new Map();
+    at(position: number): TraceEvent | undefined {
+      const block = partitionPoint(starts, position) - 1;
+      if (!decoded.has(block)) decoded.set(block, decode(block, createPatternReader()));
+      if (decoded.size > processes.size + 2) decoded.delete(decoded.keys().next().value as number);
+      return decoded.get(block)?.[position - (starts[block] as number)];
+    },
+    read(): TraceEvent[] {
       const patterns = createPatternReader();
-      const restore = (text: string): void => {
-        for (const rows of text.split('\n').slice(0, -1))
-          for (const row of JSON.parse(rows) as readonly Row[]) events.push(fromRow(row, restored, patterns));
-      };
-      for (const block of blocks) restore(inflateRawSync(Buffer.from(block, 'latin1')).toString());
-      restore(pending);
-      return events;
+      return starts.flatMap((_, block) => decode(block, patterns));
     },
   };
+  return archive;
 }
 
 function toRow(event: TraceEvent, latest: Latest): { readonly [Field in keyof Row]-?: unknown } {

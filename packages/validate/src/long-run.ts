@@ -74,7 +74,7 @@ export async function validateLongRun(
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     timeout = error;
   }
-  const first = validator.finish(options.onWarning);
+  const first = validator.finish();
   // A part of a run has no verdict, but the validator's own error says more: how far it got, and why no further.
   if (timeout !== undefined && !(first.result instanceof InputError)) throw timeout;
   const { report: found, result } = reopen ? await withInvariants(first, reopen, choice, context) : first;
@@ -87,11 +87,11 @@ export async function validateLongRun(
 }
 
 function createValidator(
-  { files, log, batches }: LongRun,
+  { files, log, batches, pacing }: LongRun,
   { engine, target }: Choice,
   { options, search, host }: ValidationContext,
 ): RunValidator {
-  return new RunValidator({
+  const validator = new RunValidator({
     log,
     model: target,
     files,
@@ -99,7 +99,10 @@ function createValidator(
     // Events that stay in memory anyway gain nothing, and may have a format that the archive cannot restore.
     createArchive: Symbol.asyncIterator in batches ? createArchive : undefined,
     showsStates: host.onValidated !== undefined,
+    onWarning: options.onWarning,
   });
+  if (pacing !== undefined) pacing.isAhead = (process) => validator.isAhead(process);
+  return validator;
 }
 
 /** Reads a run again for its deferred invariants. If time runs out, the first verdict stands and they are listed. */

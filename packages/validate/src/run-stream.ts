@@ -25,6 +25,8 @@ export interface RunStream extends Pick<BatchedStream, 'batches'> {
   readonly files: readonly string[];
   /** Its fields are complete after the last batch. */
   readonly log: Omit<Trace, 'events'>;
+  /** For several logs: its `isAhead` decides which is read next, and the validator replaces it. */
+  readonly pacing?: { isAhead: (process: string) => boolean };
   /** Starts another reading, which a pipe does not allow. */
   readonly reopen?: (() => Promise<RunStream>) | undefined;
 }
@@ -59,15 +61,16 @@ export async function openRun(
   const { active, traces, files, withWarnings } = await readParts(paths, open, options, skipped);
   assertJoinable(traces, false);
   const { order } = joinLogs(traces).header;
+  const pacing: NonNullable<RunStream['pacing']> = { isAhead: () => false };
   async function* batches(): BatchedStream['batches'] {
     const sequenceChecker = createSequenceChecker(order);
-    for await (const batch of mergeLogs(active, order)) {
+    for await (const batch of mergeLogs(active, order, (process) => pacing.isAhead(process))) {
       for (const event of batch) sequenceChecker.add(event);
       yield batch;
     }
     sequenceChecker.finish();
   }
-  return { files, log: liveView(() => withWarnings(joinLogs(traces))), batches: batches() };
+  return { files, log: liveView(() => withWarnings(joinLogs(traces))), batches: batches(), pacing };
 }
 
 /**

@@ -10,8 +10,8 @@ export class TupleTable {
 
   constructor(width: number) {
     this.width = width;
-    this.#tuples = new Int32Array(width * 1024);
-    this.#slots = new Int32Array(4096).fill(-1);
+    this.#tuples = new Int32Array(width * 4);
+    this.#slots = new Int32Array(16).fill(-1);
   }
 
   get size(): number {

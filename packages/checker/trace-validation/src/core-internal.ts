@@ -10,12 +10,12 @@ export { eventReport, explainTrace } from './explain/explain.js';
 export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/inconclusive.js';
 export { shrinkTrace } from './explain/shrink.js';
 export { suggestHidden } from './explain/suggest.js';
+export { nextEvents } from './order.js';
 export { detectTraceFormat, readExecution } from './read/any-format.js';
 export { joinTraces } from './read/join.js';
 export {
   followTrace,
   type IncrementalValidator,
-  nextEvents,
   type SearchContext,
   type Validation,
   validateTrace,

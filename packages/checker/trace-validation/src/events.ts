@@ -1,5 +1,6 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
+import { runOf } from './stream/checkpoint.js';
 import type { EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
@@ -11,7 +12,7 @@ export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
 
 /** Returns the number of events in a trace without materializing them. */
 export function eventCount(trace: Trace): number {
-  return trace.log?.length ?? trace.events.length;
+  return (trace.log ?? runOf(trace)?.stored?.events)?.length ?? trace.events.length;
 }
 
 /** Whether any event records the value of a parameterless operator (its `derived` field). */
@@ -86,7 +87,8 @@ export function isMidRun(meta: unknown): boolean {
 export function gapReason(trace: Trace): string | undefined {
   const { gap, order } = trace.header;
   // Only events with vector clocks can have `midRun`. Scanning other traces could materialize all their events.
-  const place = gap ?? (order === 'clock' ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
+  const mayHaveGap = order === 'clock' && runOf(trace)?.stored === undefined;
+  const place = gap ?? (mayHaveGap ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
   return place && gapText(place);
 }
 

@@ -33,7 +33,7 @@ export { lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
-export { type EventOrder, orderEvents, orderWarnings } from './order.js';
+export { type EventOrder, orderEvents, orderWarnings, partitionPoint } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
@@ -108,12 +108,12 @@ export {
   satisfiesChecks,
   spaceName,
 } from './search/bind.js';
+export { commutativity } from './search/commutativity.js';
 export { anyStep, Matcher } from './search/matcher.js';
 export { searchOptionKinds } from './search/options.js';
 export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
-export { commutativity } from './search/stubborn-sets.js';
 export type { EventArchive } from './stream/history.js';
 export { canStream, RunValidator } from './stream/run-validator.js';
 export { maxUnstreamedEvents } from './stream/sizes.js';

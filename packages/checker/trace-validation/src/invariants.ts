@@ -5,6 +5,7 @@ import {
   type StateSpace,
 } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
+import { namingUnmatched } from './explain/undecided.js';
 import { type MonitoredSpace, withMonitors } from './monitored-space.js';
 import type { InvariantReport } from './report.js';
 import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
@@ -76,7 +77,9 @@ export function checkSafety(matched: Validation, options: InvariantOptions): Saf
     const validation = space === matched.space ? matched : revalidate(matched, space, options);
     const first = evaluator.isEmpty
       ? []
-      : interruptible(options.expired, () => findProblems(validation, evaluator, options, place));
+      : namingUnmatched(validation, options, () =>
+          interruptible(options.expired, () => findProblems(validation, evaluator, options, place)),
+        );
     const problems = first.length === 0 ? first : withLaterViolations(first, validation, evaluator, options);
     if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
     const evaluated = [

@@ -1,4 +1,4 @@
-import { didYouMean, getOrCreate } from '@synod/state-space/core/internal';
+import { didYouMean, getOrCreate, once } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
 import { eventAt, eventCount } from './events.js';
@@ -6,8 +6,9 @@ import { lineOrderWarnings } from './line-order.js';
 import { assertSingleRun } from './partition/single-run.js';
 import { describeValue, printable } from './read/field-errors.js';
 import type { Cut } from './search/search.js';
-import { comparableTimes, compareDecimals, type Times, timeText } from './times.js';
-import type { Trace, TraceEvent } from './trace.js';
+import { type Lanes, Stamps } from './stamps.js';
+import { comparableTimes, compareDecimals, timeText } from './times.js';
+import type { EventList, Trace, TraceEvent } from './trace.js';
 
 /** The partial order of a trace: its events by process, and their dependencies. */
 export interface EventOrder {
@@ -46,56 +47,136 @@ export function orderEvents(trace: Trace): EventOrder {
       needs: (_, index) => [index],
     };
   }
-  return partialOrderOf(trace, true);
+  return partialOrderOf(trace.header, trace.events, true);
 }
 
-/** @param isWhole false for a stretch of a run, whose clocks also refer to events outside it */
-export function partialOrderOf(trace: Trace, isWhole: boolean): EventOrder {
-  const { order } = trace.header;
-  const byProcess = new Map<string, TraceEvent[]>();
-  for (const event of trace.events) {
-    getOrCreate(byProcess, event.process as string, () => []).push(event);
+/** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
+export function nextEvents(order: EventOrder, cut: Cut): readonly { process: number; index: number }[] {
+  return order.counts.flatMap((count, process) => {
+    const index = cut[process] as number;
+    if (index >= count) return [];
+    const isReady = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
+    return isReady ? [{ process, index }] : [];
+  });
+}
+
+/** A partial order, with what a search needs to know about its events without reading them. */
+export interface PartialOrder extends EventOrder {
+  /** By process, an estimate of when each event happened. It affects only speed. */
+  readonly priorities: readonly (readonly number[])[];
+  /** By process, where each event is in the list that was ordered. */
+  readonly positions: Lanes;
+  /** Numbers the events by their files and lines. */
+  readonly lineRank: (
+    process: number,
+    index: number,
+    rankOfFile: (file: string | undefined) => number,
+  ) => number;
+}
+
+/** Sorts some events of each process by their positions. In any other order, an archive decodes each block many times. */
+export function inStoredOrder(
+  order: EventOrder,
+  indices: readonly Iterable<number>[],
+): readonly { readonly process: number; readonly index: number }[] {
+  const { positions } = order as PartialOrder;
+  const events = indices.flatMap((lane, process) => {
+    // The events of a process keep their order.
+    let position = 0;
+    return [...lane]
+      .toSorted((a, b) => a - b)
+      .map((index) => {
+        position = Math.max(position, positions[process]?.[index] as number);
+        return { process, index, position };
+      });
+  });
+  return events.toSorted((a, b) => a.position - b.position);
+}
+
+/** The number of events per process whose predecessors are cached. A search asks about events near each other. */
+const maxCachedCuts = 512;
+
+/**
+ * Reads each event once, and keeps only its stamps.
+ *
+ * @param isWhole false for a stretch of a run, whose clocks also refer to events outside it
+ */
+export function partialOrderOf(
+  header: Trace['header'],
+  events: EventList,
+  isWhole: boolean,
+  onEvent?: (event: TraceEvent, position: number) => void,
+): PartialOrder {
+  const stamps = new Stamps(header.order);
+  for (let position = 0; position < events.length; position++) {
+    const read = events.at(position) as TraceEvent;
+    stamps.add(read);
+    onEvent?.(read, position);
   }
-  const processes = [...byProcess.keys()].toSorted();
-  const logs = processes.map((process) =>
-    (byProcess.get(process) as TraceEvent[]).toSorted((a, b) => (a.seq as number) - (b.seq as number)),
-  );
-  if (order === 'clock' && isWhole) assertNoMissingEvents(trace, processes, logs);
-  const countBefore =
-    order === 'clock'
-      ? clockPredecessors(processes, logs)
-      : intervalPredecessors(logs, comparableTimes(trace.events));
-  if (order === 'interval')
-    logs.forEach((log, process) => assertTimesFollowSeq(log, (event) => countBefore(event, process)));
-  const cached: (Cut | undefined)[][] = logs.map(() => []);
-  const predecessorsOf = (process: number, index: number): Cut => {
-    const existing = cached[process]?.[index];
-    if (existing !== undefined) return existing;
-    const event = logs[process]?.[index] as TraceEvent;
-    const cut = logs.map((_, other) => (other === process ? index : countBefore(event, other)));
-    (cached[process] as Cut[])[index] = cut;
-    return cut;
-  };
-  assertAcyclic({ logs, needs: predecessorsOf });
-  return {
+  const { processes, lanes } = stamps.byProcess();
+  // Events are compared by identity, but an archive decodes them anew.
+  const decoded = new Map<number, TraceEvent>();
+  const eventAtPosition = (position: number): TraceEvent =>
+    getOrCreate(decoded, position, () => events.at(position) as TraceEvent);
+  const isClock = header.order === 'clock';
+  if (isClock && isWhole) assertNoMissingEvents(header, events, stamps, processes, lanes);
+  const countBefore = isClock
+    ? clockPredecessors(stamps, processes, lanes)
+    : intervalPredecessors(stamps, lanes);
+  if (!isClock)
+    for (const [process, lane] of lanes.entries()) {
+      const late = lane.find((position, index) => countBefore(position, process) > index + 1);
+      if (late !== undefined) throw lateStartError(eventAtPosition(late));
+    }
+  const cached = lanes.map((): (Cut | undefined)[] => []);
+  const logs = once(() => lanes.map((lane) => lane.map(eventAtPosition)));
+  let ranks: Int32Array | undefined;
+  const order: PartialOrder = {
     processes,
-    logs,
-    counts: logs.map((log) => log.length),
-    event: (process, index) => logs[process]?.[index],
-    needs: predecessorsOf,
+    get logs() {
+      return logs();
+    },
+    counts: lanes.map(({ length }) => length),
+    event(process, index) {
+      const position = lanes[process]?.[index];
+      return position === undefined ? undefined : eventAtPosition(position);
+    },
+    needs(process, index) {
+      const slots = cached[process] as (Cut | undefined)[];
+      const known = slots[index % maxCachedCuts];
+      if (known?.[process] === index) return known;
+      const position = lanes[process]?.[index] as number;
+      return (slots[index % maxCachedCuts] = lanes.map((_, other) =>
+        other === process ? index : countBefore(position, other),
+      ));
+    },
+    positions: lanes,
+    priorities: lanes.map((lane) => lane.map((position) => stamps.priority(position))),
+    lineRank: (process, index, rankOfFile) =>
+      (ranks ??= stamps.lineRanks(rankOfFile))[lanes[process]?.[index] as number] as number,
   };
+  assertAcyclic(order);
+  return order;
 }
 
 /** Rejects a clock that refers to a missing event, because no verdict would then cover the entire execution. */
 function assertNoMissingEvents(
-  { header, events }: Trace,
+  header: Trace['header'],
+  events: EventList,
+  stamps: Stamps,
   processes: readonly string[],
-  logs: EventOrder['logs'],
+  lanes: Lanes,
 ): void {
-  const latest = new Map(processes.map((name, i) => [name, logs[i]?.at(-1)?.clock?.get(name) ?? 0]));
+  const latest = new Map(
+    processes.map((name, i) => [name, stamps.clocks.get(name)?.[lanes[i]?.at(-1) as number] ?? 0]),
+  );
   for (const [name, { logged }] of header.loggedClocks ?? [])
     if (logged > (latest.get(name) ?? 0)) latest.set(name, logged);
-  for (const { clock = [], place } of events) {
+  const offenders = Array.from(stamps.clocks, ([name, entries]) =>
+    entries.findIndex((count) => count > (latest.get(name) ?? 0)),
+  );
+  for (const position of offenders.filter((found) => found >= 0).toSorted((a, b) => a - b)) {
+    const { clock = [], place } = events.at(position) as TraceEvent;
     for (const [process, count] of clock) {
       const last = latest.get(process);
       if (count <= (last ?? 0)) continue;
@@ -131,71 +212,66 @@ export function orderWarnings(trace: Trace): readonly string[] {
   });
 }
 
-/** Returns how many events of `process` precede `event`. */
-type CountBefore = (event: TraceEvent, process: number) => number;
+/** Returns how many events of `process` precede the event at a position. */
+type CountBefore = (position: number, process: number) => number;
 
 /**
  * An event e of process p precedes f if `f.clock[p] >= e.clock[p]`. The entry for p increases with every event of p, so
  * these events form a prefix.
  */
-function clockPredecessors(processes: readonly string[], logs: EventOrder['logs']): CountBefore {
-  const entries = logs.map((log, process) =>
-    log.map(({ clock }) => clock?.get(processes[process] as string) ?? 0),
-  );
-  return ({ clock }, process) => {
-    const entry = clock?.get(processes[process] as string) ?? 0;
-    return partitionPoint(entries[process] as readonly number[], entry);
-  };
+function clockPredecessors({ clocks }: Stamps, processes: readonly string[], lanes: Lanes): CountBefore {
+  const entries = processes.map((name) => clocks.get(name) ?? []);
+  const own = lanes.map((lane, process) => lane.map((position) => entries[process]?.[position] ?? 0));
+  return (position, process) =>
+    partitionPoint(own[process] as readonly number[], entries[process]?.[position] ?? 0);
 }
 
 /**
  * An event e precedes f if e ended before f started. All earlier events of e's process then precede f too, because
  * `seq` orders them.
  */
-function intervalPredecessors(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
+function intervalPredecessors({ intervals }: Stamps, lanes: Lanes): CountBefore {
+  const times = intervals.map(comparableTimes(intervals));
   // Suffix minima of the end times. Unlike the end times, they are sorted, so binary search works even if an event
   // ended after its successors.
-  const ends = logs.map((log) => {
-    const earliest = log.map((event) => times(event).end as number);
+  const ends = lanes.map((lane) => {
+    const earliest = lane.map((position) => times[position]?.end as number);
     for (let i = earliest.length - 2; i >= 0; i--) {
       earliest[i] = Math.min(earliest[i] as number, earliest[i + 1] as number);
     }
     return earliest;
   });
-  return (event, process) => {
-    const start = times(event).start as number;
+  return (position, process) => {
+    const start = times[position]?.start as number;
     return partitionPoint(ends[process] as readonly number[], start, (end, limit) => end < limit);
   };
 }
 
-/** Rejects a process in which an event ended before an earlier one started. */
-function assertTimesFollowSeq(log: readonly TraceEvent[], countBefore: (event: TraceEvent) => number): void {
-  const index = log.findIndex((event, i) => countBefore(event) > i + 1);
-  const event = log[index];
-  if (event === undefined) return;
+function lateStartError(event: TraceEvent): InputError {
   const message = `start: this event, ${describeEvent(event)}, started after a later event of the same process had ended. Correct seq or the timestamps, or use "orderBy" in a mapping.`;
-  throw new InputError('trace-order', message, event.place);
+  return new InputError('trace-order', message, event.place);
 }
 
 /** Binary search for the index of the first number that fails `within`. All numbers that pass must come first. */
 export function partitionPoint(
-  numbers: readonly number[],
+  numbers: ArrayLike<number>,
   limit: number,
-  within: (number: number, limit: number) => boolean = (number, max) => number <= max,
+  within?: (number: number, limit: number) => boolean,
 ): number {
   let low = 0;
   let high = numbers.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (within(numbers[middle] as number, limit)) low = middle + 1;
+    const number = numbers[middle] as number;
+    if (within === undefined ? number <= limit : within(number, limit)) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
 /** Detects cycles with a topological sort: if any events cannot be sorted, the order has a cycle. */
-function assertAcyclic({ logs, needs: predecessorsOf }: Pick<EventOrder, 'logs' | 'needs'>): void {
-  const cut = logs.map(() => 0);
+function assertAcyclic({ counts, event, needs: predecessorsOf }: EventOrder): void {
+  const cut = counts.map(() => 0);
   /** A process with an unsorted event that must precede the next event of `process`, or -1. */
   const blockerOf = (process: number): number =>
     predecessorsOf(process, cut[process] as number).findIndex(
@@ -203,18 +279,15 @@ function assertAcyclic({ logs, needs: predecessorsOf }: Pick<EventOrder, 'logs' 
     );
   for (let moved = true; moved; ) {
     moved = false;
-    for (let process = 0; process < logs.length; process++) {
-      while (
-        (cut[process] as number) < (logs[process] as readonly TraceEvent[]).length &&
-        blockerOf(process) === -1
-      ) {
+    for (let process = 0; process < counts.length; process++) {
+      while ((cut[process] as number) < (counts[process] as number) && blockerOf(process) === -1) {
         cut[process] = (cut[process] as number) + 1;
         moved = true;
       }
     }
   }
-  const nextEventOf = (process: number): TraceEvent | undefined => logs[process]?.[cut[process] as number];
-  let process = logs.findIndex((_, index) => nextEventOf(index) !== undefined);
+  const nextEventOf = (process: number): TraceEvent | undefined => event(process, cut[process] as number);
+  let process = counts.findIndex((_, index) => nextEventOf(index) !== undefined);
   if (process === -1) return;
   // A blocked process may only be waiting for the cycle. Following the blockers leads onto it.
   for (const seen = new Set<number>(); !seen.has(process); process = blockerOf(process)) seen.add(process);

@@ -20,6 +20,7 @@ import {
 } from './divergence.js';
 import { doubtsOf } from './doubts.js';
 import { eventCount } from './events.js';
+import { namingUnmatched } from './explain/undecided.js';
 import { explainViolation } from './explain/violation.js';
 import { checkSafety, type InvariantOptions } from './invariants.js';
 import { lineOrderReason } from './line-order.js';
@@ -63,7 +64,9 @@ export function validateAgainstSpace(
   const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
   const search = searchOptionsOf(options);
   const result = namingSlowFormula(space, () =>
-    interruptible(search.expired, () => validateTrace(trace, space, search)),
+    namingUnmatched({ trace, space, guards }, search, () =>
+      interruptible(search.expired, () => validateTrace(trace, space, search)),
+    ),
   );
   const warn = (warning: string): void => void warnings.push(warning);
   const cause = inconclusiveCause({ validation: result, guards, constants }, search, warn, advice);

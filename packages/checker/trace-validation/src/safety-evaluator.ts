@@ -101,7 +101,12 @@ export class SafetyEvaluator {
       const next = renewal.renew();
       return this.movedTo(next).restrict(next, isExcluded);
     };
-    return withRenewal({ ...space, steps }, { ...renewal, renew });
+    const enforced = (): readonly string[] | undefined => {
+      const { failedNames, lastError } = this.findings;
+      // An error in one instance of a check can hide the value of another.
+      return lastError === undefined ? [...failedNames].filter((name) => isExcluded({ name })) : undefined;
+    };
+    return withRenewal({ ...space, steps }, { ...renewal, renew, enforced });
   }
 
   /** An evaluator of the same checks in a renewal of its space. */

@@ -3,11 +3,13 @@ import type { ExactTimes, TraceEvent } from './trace.js';
 /** An event's start and end, as numbers that sort in the same order as the logged timestamps. */
 export type Times = Pick<TraceEvent, 'start' | 'end'>;
 
+export type Interval = Pick<TraceEvent, 'start' | 'end' | 'exact'>;
+
 /**
  * Returns comparable times for each event. If any timestamp is too precise for a JavaScript number, all timestamps are
  * replaced by their ranks.
  */
-export function comparableTimes(events: readonly TraceEvent[]): (event: TraceEvent) => Times {
+export function comparableTimes(events: readonly Interval[]): (event: Interval) => Times {
   if (events.every(({ exact }) => exact === undefined)) return (event) => event;
   const texts = events.flatMap((event) => [timeText(event, 'start'), timeText(event, 'end')]);
   const ranks = new Map<string, number>();
@@ -33,10 +35,7 @@ export function compareTimes(
 }
 
 /** A time exactly as it was written. */
-export function timeText(
-  event: Pick<TraceEvent, 'start' | 'end' | 'exact'>,
-  field: keyof ExactTimes,
-): string {
+export function timeText(event: Interval, field: keyof ExactTimes): string {
   return event.exact?.[field] ?? String(event[field]);
 }
 

@@ -75,6 +75,9 @@ export interface Trace {
   readonly records?: RecordCounts | undefined;
 }
 
+/** Events in memory, or in an archive. */
+export type EventList = Pick<readonly TraceEvent[], 'length' | 'at'>;
+
 /** The payload of an event. Events with equal payloads share one object. */
 export type EventPayload = Pick<TraceEvent, 'action' | 'parameters' | 'step' | 'state' | 'derived'>;
 

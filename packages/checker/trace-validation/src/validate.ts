@@ -1,7 +1,7 @@
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { LineOrderChecker } from './line-order.js';
-import { type EventOrder, orderEvents, orderWarnings } from './order.js';
+import { type EventOrder, nextEvents, orderEvents, orderWarnings } from './order.js';
 import { assertSingleRun } from './partition/single-run.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
 import {
@@ -14,7 +14,7 @@ import {
 import { Matcher } from './search/matcher.js';
 import { checkSearchOptions } from './search/options.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
-import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
+import { type PartiallyOrderedEvents, searchProgress } from './search/partial-order-successors.js';
 import {
   type Cut,
   cutSize,
@@ -25,7 +25,15 @@ import {
   type Walk,
 } from './search/search.js';
 import { TotalOrderSearch } from './search/total-order.js';
-import { checkpointOf, exactMatching, type MatchFailure, resumedStarts } from './stream/checkpoint.js';
+import {
+  checkpointOf,
+  exactMatching,
+  type MatchFailure,
+  resumedStarts,
+  runOf,
+  type StoredRun,
+} from './stream/checkpoint.js';
+import { bindNear, bindStoredRun } from './stream/stored-run.js';
 import type { EventLog, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** The result of validating a trace against a state space, with the data needed to explain it. */
@@ -68,8 +76,7 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   const ignored = checkSearchOptions(options, 'validateTrace');
   assertSingleRun(trace.header, 'validateTrace');
   assertSameSpec(trace, space);
-  const order = orderEvents(trace);
-  const exact = runValidation(trace, order, space, options);
+  const exact = runValidation(trace, space, options);
   const { coarse: ambiguous } = space;
   const namesActions = exact.search.binder.kinds.some(
     ({ question: eventQuery }) => eventQuery?.action !== undefined,
@@ -79,7 +86,7 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   if (ambiguous === undefined || !namesActions) return exact;
   // A transition whose label does not identify its action may match the rejected event, so retry with such labels
   // as wildcards.
-  const relaxed = runValidation(trace, order, space, options, ambiguous.labels);
+  const relaxed = runValidation(trace, space, options, ambiguous.labels);
   if (!relaxed.outcome.conforms) return relaxed;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
   const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), ambiguous)}. ${labelledExportAdvice}.`;
@@ -91,6 +98,7 @@ function wildcardWarnings(validation: Validation, options: SearchOptions): reado
   const { trace, space, search } = validation;
   const { init, place } = trace.header;
   const kinds = search.binder.kinds.map(exactKind);
+  const exact = { at: (id: number) => kinds[id] ?? exactKind(search.matcher.kind(id)) };
   const checkpoint = checkpointOf(space);
   const hasEarlier = checkpoint?.restricted.has(exactMatching) ?? [...init.values()].some(hasWildcard);
   if (!hasEarlier && kinds.every((kind, i) => kind === search.binder.kinds[i])) return [];
@@ -98,7 +106,7 @@ function wildcardWarnings(validation: Validation, options: SearchOptions): reado
   const starts =
     resumedStarts(space, exactMatching) ?? search.starts.filter((state) => satisfiesChecks(initial, state));
   try {
-    const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
+    const failure = rematch(validation, search.matcher.restricted(space, exact), starts, options);
     return failure === undefined ? [] : [wildcardWarning(trace, failure.event, checkpoint?.firstWildcard)];
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
@@ -122,17 +130,13 @@ export function rematch(
 ): MatchFailure | undefined {
   if ('event' in starts) return starts;
   if (starts.length === 0) return { event: undefined };
-  const { trace, order, search } = validation;
+  const { trace, order } = validation;
   // The order that the first search found usually still works, and is much cheaper to try than all orders.
   const kinds = linearization(validation)?.kinds;
   const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
   if (kinds !== undefined && matched === kinds.length) return undefined;
   if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
-  const { maximal } = matchPartial(
-    { matcher, order, kinds: search.kinds as readonly number[][] },
-    starts,
-    options,
-  );
+  const { maximal } = searchAgain(validation, matcher, starts, options);
   return maximal && { event: firstUnmatched(order, maximal) };
 }
 
@@ -146,7 +150,7 @@ export function searchAgain(
   const { trace, order, search } = validation;
   if (trace.header.order === 'total')
     return matchTotal(trace, linearization(validation)?.kinds ?? [], matcher, starts, options);
-  return matchPartial({ matcher, order, kinds: search.kinds as readonly number[][] }, starts, options);
+  return matchPartial(trace, { matcher, order, kinds: search.kinds as readonly number[][] }, starts, options);
 }
 
 /** Events in a total order. */
@@ -179,11 +183,13 @@ export function linearization({ trace, order, outcome, search }: Validation): Li
 /** @param wildcardLabels labels that match any action */
 function runValidation(
   trace: Trace,
-  order: EventOrder,
   space: StateSpace,
   options: SearchOptions,
   wildcardLabels?: ReadonlySet<string>,
 ): Validation {
+  const stored = runOf(trace)?.stored;
+  if (stored !== undefined) return validateStored(trace, stored, space, options);
+  const order = orderEvents(trace);
   const { binder, matcher, starts } = bindHeader(trace.header, space, options, wildcardLabels);
   const eventKinds =
     trace.header.order === 'total' && trace.log !== undefined
@@ -192,12 +198,40 @@ function runValidation(
   const result =
     trace.header.order === 'total'
       ? matchTotal(trace, eventKinds[0] ?? [], matcher, starts, options)
-      : matchPartial({ matcher, order, kinds: eventKinds as readonly number[][] }, starts, options);
+      : matchPartial(trace, { matcher, order, kinds: eventKinds as readonly number[][] }, starts, options);
+  return validationOf(trace, order, { binder, matcher, kinds: eventKinds, starts }, result);
+}
+
+function validateStored(
+  trace: Trace,
+  stored: StoredRun,
+  space: StateSpace,
+  options: SearchOptions,
+): Validation {
+  const { binder, matcher: unbound, starts } = bindHeader(trace.header, space, options);
+  const events = bindStoredRun(trace, stored, binder, unbound);
+  const { order, matcher } = events;
+  // A search in which `{}` is exact may not reach its states.
+  if (!stored.checkpoint.restricted.has(exactMatching)) checkpoints.set(order, events.checkpoint);
+  const result = matchPartial(trace, events, starts, options);
+  const kinds = bindNear(result.maximal ?? [], events, binder);
+  return validationOf(trace, order, { binder, matcher, kinds, starts }, result);
+}
+
+/** Where the later searches of an archived run may start. */
+const checkpoints = new WeakMap<EventOrder, PartiallyOrderedEvents['checkpoint']>();
+
+function validationOf(
+  trace: Trace,
+  order: EventOrder,
+  context: Omit<SearchContext, 'walk'>,
+  result: SearchResult,
+): Validation {
   const { matched, visited, maximal, walk } = result;
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
-  const search = { binder, matcher, kinds: eventKinds, starts, walk };
-  return { trace, space, order, outcome, warnings: [...binder.warnings, ...orderWarnings(trace)], search };
+  const warnings = [...context.binder.warnings, ...orderWarnings(trace)];
+  return { trace, space: context.matcher.space, order, outcome, warnings, search: { ...context, walk } };
 }
 
 /** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
@@ -277,11 +311,16 @@ function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
 }
 
 function matchPartial(
+  trace: Trace,
   events: PartiallyOrderedEvents,
   starts: readonly number[],
   options: SearchOptions,
 ): SearchResult {
-  const { end, deadEnds, visited } = searchPartial(events, starts, options);
+  const isArchived = runOf(trace)?.stored !== undefined;
+  const progress = { events: { checkpoint: checkpoints.get(events.order), ...events, isArchived } };
+  searchProgress.set(trace, progress);
+  const { end, deadEnds, visited } = searchPartial(progress, starts, options);
+  searchProgress.delete(trace);
   const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
   const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(deadEnds, options);
   return {
@@ -289,22 +328,14 @@ function matchPartial(
     visited,
     maximal,
     walk(cut, maxSteps, last) {
+      // Callers take the walk of a conforming run for all of it.
+      if (end !== undefined && isArchived) return undefined;
       const cutKey = cut.join(' ');
       const isWanted = (node: SearchNode): boolean =>
         (last === undefined || node.state === last) && node.cut.join(' ') === cutKey;
       return (end ?? deadEnds.find(isWanted))?.walk(maxSteps);
     },
   };
-}
-
-/** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
-export function nextEvents(order: EventOrder, cut: Cut): readonly { process: number; index: number }[] {
-  return order.counts.flatMap((count, process) => {
-    const index = cut[process] as number;
-    if (index >= count) return [];
-    const isReady = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
-    return isReady ? [{ process, index }] : [];
-  });
 }
 
 /** Returns the first event, ordered by process and then by index, that may directly follow one of the largest cuts. */

@@ -1,4 +1,4 @@
-import type { Model } from '@synod/state-space/internal';
+import { type Model, onDemandOf } from '@synod/state-space/internal';
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
 import { reportTrace } from '../src/check-trace.js';
@@ -8,6 +8,7 @@ import { canStream, RunValidator } from '../src/stream/run-validator.js';
 import { maxUnstreamedEvents } from '../src/stream/sizes.js';
 import type { Trace } from '../src/trace.js';
 import { type Draft, linesOfDraft } from './oracle/draft.js';
+import { randomRun, randomSpecification } from './oracle/generated-runs.js';
 import { type TraceLines, textOf } from './oracle/lines.js';
 import { mutateTrace } from './oracle/mutate.js';
 import { chance, randomSubset } from './oracle/random.js';
@@ -173,6 +174,32 @@ it.each<TestCase>([
     expect(verdicts.size).toBe(3);
   },
 );
+
+it('a streamed and reduced search ends where a search of every order does', async () => {
+  const endOf = ({ matched, divergence, invariants = [] }: TraceReport) => ({
+    matched,
+    first: divergence?.first,
+    cuts: divergence?.prefixes.map(({ cut }) => cut),
+    violated: invariants
+      .filter(({ status }) => status === 'violated')
+      .map(({ message }) => message)
+      .toSorted(),
+  });
+  for (let seed = 0; seed < runs(25); seed++) {
+    const rng = random(104, seed);
+    const specification = randomSpecification(rng);
+    const model = await modelOfText(specification.text, specification.config);
+    for (let run = 0; run < 6; run++) {
+      const { header, events } = randomRun((onDemandOf(model) ?? model).space, rng);
+      const trace = traceOfLines(header, events);
+      const files = rng.pick([['run'], ['run', 'silent']]);
+      const options = { invariants: true, patience: rng.pick([100, 400]) };
+      const { report } = reportRun(trace, model, files, { ...options, patience: 1e6 });
+      const context = [seed, ...Object.values(specification), JSON.stringify([header, ...events])].join('\n');
+      expect(endOf(reportTrace(trace, model, files, options)), context).toEqual(endOf(report));
+    }
+  }
+});
 
 it('rejects a last line that matches only where its interval forbids it', async () => {
   const actions = ['Request', 'Acquire', 'Release'];

@@ -42,8 +42,8 @@ export function behaviourOf({ search, space, trace }: Validation, cut: Cut, walk
   return { start: walk.start, steps, earlier };
 }
 
-export function kindAt({ binder, kinds }: SearchContext, process: number, index: number): EventKind {
-  return binder.kinds[kinds[process]?.[index] as number] as EventKind;
+export function kindAt({ matcher, kinds }: SearchContext, process: number, index: number): EventKind {
+  return matcher.kind(kinds[process]?.[index] as number);
 }
 
 /**

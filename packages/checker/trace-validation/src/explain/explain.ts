@@ -2,6 +2,7 @@ import { differences, getOrCreate, type Pattern } from '@synod/state-space/core/
 import type { ExplainGuards, StatePart, StateSpace } from '@synod/state-space/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { payloadJson } from '../events.js';
+import { nextEvents, type PartialOrder } from '../order.js';
 import type {
   BehaviourStep,
   DivergenceReport,
@@ -17,8 +18,9 @@ import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
 import { checkpointOf, runOf } from '../stream/checkpoint.js';
+import { contextEvents, maxListedEvents } from '../stream/sizes.js';
 import { type TraceEvent } from '../trace.js';
-import { nextEvents, type Validation } from '../validate.js';
+import { type Validation } from '../validate.js';
 import { behaviourOf, kindAt } from './behaviour.js';
 import { explainMismatch, isTruncated, labelsOf, type ReadReporter } from './mismatch.js';
 import { readReports } from './reads.js';
@@ -196,13 +198,6 @@ function nearestInitial({ trace, space }: Validation): { readonly nearest?: Near
   return best === undefined ? {} : { nearest: { differences: best } };
 }
 
-/**
- * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
- * the divergence.
- */
-export const maxListedEvents = 10_000;
-export const contextEvents = 1000;
-
 /** The number of events to report before a cut. */
 function contextLimit({ order, trace }: Validation): number {
   const events = runOf(trace)?.events ?? order.counts.reduce((sum, count) => sum + count, 0);
@@ -215,15 +210,19 @@ export type EventReporter = (process: number, index: number) => EventReport;
 /** @param earlier the number of events of the run before the trace */
 export function createEventReporter({ trace, order, space }: Validation, earlier = 0): EventReporter {
   let traceIndices: ReadonlyMap<TraceEvent, number> | undefined;
-  const traceIndexOf = (event: TraceEvent, index: number): number => {
+  const stored = runOf(trace)?.stored;
+  const traceIndexOf = (event: TraceEvent, process: number, index: number): number => {
     if (trace.header.order === 'total') return index;
+    if (stored !== undefined) return (order as PartialOrder).lineRank(process, index, stored.rankOfFile);
     traceIndices ??= new Map(trace.events.map((item, i) => [item, i]));
     return traceIndices.get(event) as number;
   };
   const cache = new Map<TraceEvent, EventReport>();
   return (process, index) => {
     const event = order.event(process, index) as TraceEvent;
-    return getOrCreate(cache, event, () => eventReport(event, earlier + traceIndexOf(event, index), space));
+    return getOrCreate(cache, event, () =>
+      eventReport(event, earlier + traceIndexOf(event, process, index), space),
+    );
   };
 }
 

@@ -1,11 +1,12 @@
 // Tries the usual logging mistakes on a divergence. A bug can look like each of them, so a hint says what was found,
 // and leaves the cause open.
 import { eventAt, eventCount } from '../events.js';
+import { nextEvents } from '../order.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkpointOf } from '../stream/checkpoint.js';
 import type { TraceEvent } from '../trace.js';
-import { nextEvents, type Validation } from '../validate.js';
+import { type Validation } from '../validate.js';
 import { conversionHint, encodingHint } from './encoding-hint.js';
 import { BudgetExhausted, withBudget } from './suggest.js';
 import { firstOf, mistypedParameter, mistypedState } from './type-mismatch.js';

@@ -3,12 +3,13 @@ import { getOrCreate, matches, traceKey } from '@synod/state-space/core/internal
 import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { earlierLoss, lossText } from '../losses.js';
+import { nextEvents } from '../order.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
 import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Trace } from '../trace.js';
 import { type TraceEvent } from '../trace.js';
-import { nextEvents, type Validation } from '../validate.js';
+import { type Validation } from '../validate.js';
 import { conversionHint, namingHint, parameterOrderHint } from './encoding-hint.js';
 import {
   compareScalars,

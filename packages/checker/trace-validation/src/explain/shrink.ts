@@ -2,12 +2,12 @@ import { getOrCreate } from '@synod/state-space/core/internal';
 import type { ExplainGuards } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceLines } from '../events.js';
-import { partitionPoint } from '../order.js';
+import { nextEvents, partitionPoint } from '../order.js';
 import type { MismatchReport, ShrunkReport } from '../report.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { nextEvents, type Validation, validateTrace } from '../validate.js';
+import { type Validation, validateTrace } from '../validate.js';
 import { createEventReporter, eventReport } from './explain.js';
 import { explainMismatch } from './mismatch.js';
 

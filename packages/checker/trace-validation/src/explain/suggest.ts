@@ -1,12 +1,13 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { eventCount } from '../events.js';
+import { nextEvents } from '../order.js';
 import type { SuggestionReport } from '../report.js';
 import { Matcher, sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { searchPartial } from '../search/partial-order.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
-import { nextEvents, searchTotal, type Validation } from '../validate.js';
+import { searchTotal, type Validation } from '../validate.js';
 
 /** The maximum numbers of longest matching prefixes to try, and of suggestions to return. */
 const maxPrefixes = 20;
@@ -128,7 +129,7 @@ function maxMatched(
     return first + searchTotal(trace, search.kinds[0] ?? [], matcher, states, options, first).matched;
   }
   const kinds = search.kinds.map((processKinds) => Array.from(processKinds));
-  const { end, deadEnds } = searchPartial({ matcher, order, kinds }, states, options, cut);
+  const { end, deadEnds } = searchPartial({ events: { matcher, order, kinds } }, states, options, cut);
   return end === undefined
     ? deadEnds.reduce((max, node) => Math.max(max, cutSize(node.cut)), 0)
     : eventCount(trace);

@@ -2,11 +2,12 @@
 import { type ExtendedSpace, explainCheck, interruptible, namedValues } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import { type InvariantOptions, monitoredValidation, safetyEvaluatorOf } from '../invariants.js';
+import { nextEvents } from '../order.js';
 import type { InvariantReport, ViolationReport } from '../report.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
 import { type Cut, cutSize, type Walk } from '../search/search.js';
 import { checkpointOf, type Restriction, resumedStarts, violationOf } from '../stream/checkpoint.js';
-import { nextEvents, searchAgain, searchTotal, type Validation } from '../validate.js';
+import { searchAgain, searchTotal, type Validation } from '../validate.js';
 import { behaviourOf, type MatchedBehaviour } from './behaviour.js';
 import { createEventReporter, graceMs, stateReport } from './explain.js';
 import { isFromStart, latestValues, readReports } from './reads.js';

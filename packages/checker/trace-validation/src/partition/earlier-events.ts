@@ -34,7 +34,7 @@ export class EarlierEvents {
 
   /** Undefined until they have been handed over. */
   report(options: ReportOptions): ReportedRun | undefined {
-    const run = this.validator?.finish(undefined, options);
+    const run = this.validator?.finish(options);
     return run && { ...run, result: (run.result ?? run.windowResult) as ReportedRun['result'] };
   }
 

@@ -107,3 +107,7 @@ export function emptyObjectWarningText(fields: readonly string[], place: Place =
   const message = `${fields.join(' or ')}: {} is a wildcard, and matched a non-empty function without checking its entries. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
   return formatError(new InputError('empty-object', message, place));
 }
+
+export function usesWildcard(kind: EventKind): boolean {
+  return exactKind(kind) !== kind;
+}

@@ -1,4 +1,5 @@
 import type { TraceOrder } from '@synod/state-space/internal';
+import { clockSum, precedes } from '../stamps.js';
 import type { TraceEvent } from '../trace.js';
 import { maxBatchEvents } from './batches.js';
 
@@ -19,25 +20,37 @@ interface Cursor {
 /**
  * Interleaves the logs of one run, and holds one batch of each. If every log is sorted by time, no event comes before one
  * that must precede it. Otherwise the result is only a worse guess: each log keeps its order, and nothing is lost.
+ *
+ * @param isAhead whether the log of a process should wait, unless another depends on it
  */
 export async function* mergeLogs(
   logs: readonly OpenLog[],
   order: TraceOrder,
+  isAhead: (process: string) => boolean,
 ): AsyncGenerator<readonly TraceEvent[]> {
   /** Sorted by descending time. */
   const cursors: Cursor[] = [];
   const enqueue = (cursor: Cursor): void => {
     const event = cursor.batch[cursor.index];
     if (event === undefined) return;
-    cursor.time = timeOf(event, order);
+    cursor.time = order === 'clock' ? clockSum(event) : (event.start ?? 0);
     let slot = cursors.length;
     for (; slot > 0 && (cursors[slot - 1] as Cursor).time <= cursor.time; slot--)
       cursors[slot] = cursors[slot - 1] as Cursor;
     cursors[slot] = cursor;
   };
+  const headOf = ({ batch, index }: Cursor): TraceEvent => batch[index] as TraceEvent;
+  const dequeue = (): Cursor | undefined => {
+    let chosen = cursors.findLastIndex((cursor) => !isAhead(headOf(cursor).process ?? ''));
+    if (chosen < 0 || chosen === cursors.length - 1) return cursors.pop();
+    for (let earlier = chosen + 1; earlier < cursors.length; earlier++)
+      if (precedes(headOf(cursors[earlier] as Cursor), headOf(cursors[chosen] as Cursor), order))
+        chosen = earlier;
+    return cursors.splice(chosen, 1)[0];
+  };
   for (const { events, rest } of logs) enqueue({ rest, batch: events, index: 0, time: 0 });
   const merged: TraceEvent[] = [];
-  for (let cursor = cursors.pop(); cursor !== undefined; cursor = cursors.pop()) {
+  for (let cursor = dequeue(); cursor !== undefined; cursor = dequeue()) {
     merged.push(cursor.batch[cursor.index++] as TraceEvent);
     if (merged.length === maxBatchEvents) yield merged.splice(0);
     if (cursor.index === cursor.batch.length) {
@@ -48,12 +61,4 @@ export async function* mergeLogs(
     enqueue(cursor);
   }
   if (merged.length > 0) yield merged;
-}
-
-/** The sum of a vector clock grows along every causal chain. */
-function timeOf({ clock, start = 0 }: TraceEvent, order: TraceOrder): number {
-  if (order !== 'clock' || clock === undefined) return start;
-  let sum = 0;
-  for (const count of clock.values()) sum += count;
-  return sum;
 }

@@ -1,5 +1,7 @@
+// For events whose footprints are unknown or too coarse, in a model with few states.
 import type { Matcher } from './matcher.js';
-import type { PartiallyOrderedEvents, StubbornSetSelector } from './partial-order-successors.js';
+import type { PartiallyOrderedEvents } from './partial-order-successors.js';
+import type { Dependence } from './stubborn-sets.js';
 
 /** The budget, in (event kind, state) lookups, for enumerating the states in which commutativity is checked. */
 const maxReachabilityLookups = 5_000_000;
@@ -69,15 +71,7 @@ export function commutativity(
 /** The maximum number of entries in the dependency index: 100 MB. */
 const maxIndexEntries = 25_000_000;
 
-/**
- * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut (the number of matched events per
- * process) at which the search gets stuck. If a stubborn set contains an event, it also contains every non-commuting
- * event that may precede that event, and any of the event's predecessors that are not yet matched.
- */
-export function stubbornSets(
-  { order, kinds }: PartiallyOrderedEvents,
-  commute: Commute,
-): StubbornSetSelector {
+export function enumeratedDependence({ kinds }: PartiallyOrderedEvents, commute: Commute): Dependence {
   /** For a kind and a process, maps each index to the next index whose event does not commute with the kind. */
   const dependents = new Map<number, Int32Array>();
   let indexEntries = 0;
@@ -96,37 +90,12 @@ export function stubbornSets(
     dependents.set(indexKey, next);
     return next;
   };
-  /**
-   * Whether another process has an event, at or after `from`, that may precede this one and does not commute with it.
-   */
-  const mayConflict = (process: number, index: number, other: number, from: number): boolean => {
-    const kind = (kinds[process] as readonly number[])[index] as number;
-    const conflict = dependentsOf(kind, other)?.[from] ?? from;
-    if (conflict >= (kinds[other] as readonly number[]).length) return false;
-    return (order.needs(other, conflict)[process] as number) <= index;
-  };
-  const stubbornSet = (cut: ArrayLike<number>, seed: number): ReadonlySet<number> => {
-    const chosen = new Set([seed]);
-    for (const process of chosen) {
-      const index = cut[process] as number;
-      const predecessors = order.needs(process, index);
-      for (const [other, processKinds] of kinds.entries()) {
-        const next = cut[other] as number;
-        if (chosen.has(other) || next >= processKinds.length) continue;
-        if ((predecessors[other] as number) > next || mayConflict(process, index, other, next))
-          chosen.add(other);
-      }
+  return (cut, process, _, visit) => {
+    const kind = kinds[process]?.[cut[process] as number] as number;
+    for (const [other, { length }] of kinds.entries()) {
+      const from = cut[other] as number;
+      const index = other === process ? length : (dependentsOf(kind, other)?.[from] ?? from);
+      if (index < length) visit(other, index);
     }
-    return chosen;
-  };
-  return (cut, enabled) => {
-    let best = enabled;
-    for (const seed of enabled) {
-      const chosen = stubbornSet(cut, seed);
-      const reduced = enabled.filter((process) => chosen.has(process));
-      if (reduced.length < best.length) best = reduced;
-      if (best.length === 1) break;
-    }
-    return best;
   };
 }

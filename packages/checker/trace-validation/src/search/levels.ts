@@ -3,8 +3,8 @@ import { isStressTest, limitError, renewalOf } from '@synod/state-space/core/int
 import type { Matcher } from './matcher.js';
 import type { PartialOrderSuccessors } from './partial-order-successors.js';
 import {
+  type Attempt,
   defaultMaxFrontier,
-  type PartialResult,
   type SearchNode,
   type SearchOptions,
   timeoutError,
@@ -12,11 +12,6 @@ import {
 
 /** The number of transitions after which the search drops the states of its earlier levels. */
 const renewalInterval = isStressTest ? 0 : 10_000;
-
-interface LevelResult extends PartialResult {
-  /** False if the filter dropped pairs, and no behaviour was found among the others. */
-  readonly isDecided: boolean;
-}
 
 /**
  * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
@@ -30,9 +25,9 @@ export function searchByLevels(
   starts: readonly Int32Array[],
   { maxFrontier = defaultMaxFrontier, expired }: SearchOptions,
   filterLevel: (level: TupleTable) => TupleTable = (level) => level,
-): LevelResult {
+): Attempt {
   const { processCount, eventCount } = successors;
-  const place = successors.order.logs[0]?.[0]?.place;
+  const place = successors.order.event(0, 0)?.place;
   const pair = new Int32Array(processCount + 1);
   const held = new HeldPairs(successors, starts);
   let [visited, isDecided] = [0, true];
@@ -41,12 +36,13 @@ export function searchByLevels(
     const next = new TupleTable(pair.length);
     for (let row = 0; row < level.size; row++) {
       for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
-      if ((++visited & 255) === 0 && expired?.() === true) throw timeoutError(successors.size(pair), place);
+      const size = successors.size(pair);
+      if ((++visited & 255) === 0 && expired?.() === true) throw timeoutError(size, place);
       const chosen = successors.selectProcesses(pair);
       for (const process of chosen)
         successors.forEachSuccessor(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
-      if (successors.size(pair) === eventCount)
+      if (size === eventCount)
         return { end: held.release([pair])[0], deadEnds: [], visited, isDecided: true };
       deadEnds.push(pair.slice());
     }

@@ -21,11 +21,11 @@ const cachedDeadlineCheckInterval = 4096;
  */
 export class Matcher {
   readonly #space: StateSpace;
-  readonly #kinds: readonly EventKind[];
+  readonly #kinds: Pick<readonly EventKind[], 'at'>;
   readonly #hidden: readonly StepQuery[];
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
-  readonly #successorCache: Map<number, readonly number[]>[] = [];
+  readonly #successorCache = new Map<number, Map<number, readonly number[]>>();
   readonly #matchesVariable: VariableMatcher;
   #calls = 0;
 
@@ -36,7 +36,7 @@ export class Matcher {
    */
   constructor(
     space: StateSpace,
-    kinds: readonly EventKind[],
+    kinds: Pick<readonly EventKind[], 'at'>,
     hidden: readonly StepQuery[],
     options: SearchOptions = {},
   ) {
@@ -48,13 +48,23 @@ export class Matcher {
   }
 
   /** Returns a matcher with the same hidden actions for a restricted state space or restricted event kinds. */
-  restricted(space: StateSpace, kinds: readonly EventKind[] = this.#kinds): Matcher {
+  restricted(space: StateSpace, kinds: Pick<readonly EventKind[], 'at'> = this.#kinds): Matcher {
     return new Matcher(space, kinds, this.#hidden, this.#options);
   }
 
   /** The space whose state IDs it uses. */
   get space(): StateSpace {
     return this.#space;
+  }
+
+  /** The event kind with this index. */
+  kind(id: number): EventKind {
+    return this.#kinds.at(id) as EventKind;
+  }
+
+  /** One query for each hidden action. */
+  get hidden(): readonly StepQuery[] {
+    return this.#hidden;
   }
 
   /** Whether there are any hidden actions. */
@@ -111,13 +121,13 @@ export class Matcher {
    */
   after(kind: number, state: number): readonly number[] {
     if (++this.#calls % cachedDeadlineCheckInterval === 0) this.#checkTime();
-    const cache = (this.#successorCache[kind] ??= new Map<number, readonly number[]>());
+    const cache = getOrCreate(this.#successorCache, kind, () => new Map<number, readonly number[]>());
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
     const successors = this.hides
-      ? [...this.#matchingSuccessors(this.#kinds[kind] as EventKind, this.closure(state))]
-      : this.#successorsOf(this.#kinds[kind] as EventKind, state);
+      ? [...this.#matchingSuccessors(this.kind(kind), this.closure(state))]
+      : this.#successorsOf(this.kind(kind), state);
     cache.set(state, successors);
     return successors;
   }
@@ -136,7 +146,7 @@ export class Matcher {
     const reached = this.#boundedClosure(states, maxStates);
     return (
       reached && {
-        after: this.#matchingSuccessors(this.#kinds[kind] as EventKind, reached),
+        after: this.#matchingSuccessors(this.kind(kind), reached),
         looked: reached.size,
       }
     );
@@ -144,7 +154,7 @@ export class Matcher {
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
   directly(kind: number, state: number): Iterable<number> {
-    return this.#successorsOf(this.#kinds[kind] as EventKind, state);
+    return this.#successorsOf(this.kind(kind), state);
   }
 
   #matchingSuccessors(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {

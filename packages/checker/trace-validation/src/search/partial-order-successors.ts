@@ -1,5 +1,10 @@
-import type { EventOrder } from '../order.js';
+import type { SavedState } from '@synod/state-space/core/internal';
+import type { EventOrder, PartialOrder } from '../order.js';
+import type { Trace } from '../trace.js';
+import type { AccessIndex } from './access-index.js';
 import type { Matcher } from './matcher.js';
+import type { Cut } from './search.js';
+import { type Dependence, stubbornSet } from './stubborn-sets.js';
 
 /** The events of a partial order, and the matcher that applies them. */
 export interface PartiallyOrderedEvents {
@@ -7,10 +12,31 @@ export interface PartiallyOrderedEvents {
   readonly order: EventOrder;
   /** The kind of each event, by process. Events of the same kind place the same conditions on a step. */
   readonly kinds: readonly (readonly number[])[];
+  /** Set for an archived run, of whose states only the recent ones may be kept. */
+  readonly isArchived?: boolean;
+  /** The footprints of the events, if they are indexed already. */
+  readonly accesses?: AccessIndex | undefined;
+  /** Where one order of the first events has led, and the process of each event in that order. */
+  readonly checkpoint?:
+    | { readonly cut: Cut; readonly states: readonly SavedState[]; readonly schedule: Int32Array }
+    | undefined;
 }
 
-/** Selects a sufficient subset of the processes whose next event is enabled after a cut. */
-export type StubbornSetSelector = (cut: ArrayLike<number>, enabled: readonly number[]) => readonly number[];
+/** How far the searches of some events have got. */
+export interface SearchProgress {
+  readonly events: PartiallyOrderedEvents;
+  /** The first pair with the largest cut. */
+  furthest?: { readonly size: number; readonly pair: Int32Array; readonly matcher: Matcher };
+  /** The latest pair from which several events had to be tried. */
+  choice?: {
+    readonly pair: Int32Array;
+    readonly processes: readonly number[];
+    readonly dependence?: Dependence | undefined;
+  };
+}
+
+/** The unfinished search of a trace. It is not attached to an error, because an interrupted search throws none. */
+export const searchProgress: WeakMap<Trace, SearchProgress> = new WeakMap();
 
 /**
  * The successor function of the partial-order search. A `pair` is an array that holds a cut (the number of matched
@@ -21,36 +47,50 @@ export class PartialOrderSuccessors {
   /** A long search replaces it when it renews its state space. */
   matcher: Matcher;
   readonly #kinds: PartiallyOrderedEvents['kinds'];
-  readonly #selector: StubbornSetSelector | undefined;
+  readonly progress: SearchProgress;
+  readonly #dependences: readonly Dependence[];
   readonly processCount: number;
   readonly eventCount: number;
-  /** The number of events in the largest cut seen. */
-  maxCutSize = 0;
 
-  /** @param selector the partial-order reduction; without it, every enabled event is tried */
-  constructor({ matcher, order, kinds }: PartiallyOrderedEvents, selector?: StubbornSetSelector) {
+  /** @param dependences each gives a partial-order reduction; without one, every enabled event is tried */
+  constructor(progress: SearchProgress, dependences: readonly Dependence[] = []) {
+    const { matcher, order, kinds } = progress.events;
+    this.progress = progress;
     this.matcher = matcher;
     this.order = order;
     this.#kinds = kinds;
-    this.#selector = selector;
+    this.#dependences = dependences;
     this.processCount = kinds.length;
     this.eventCount = kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
   }
 
   /** Returns the processes whose next events must be tried. The list is empty if no event is enabled. */
   selectProcesses(pair: Int32Array): readonly number[] {
-    const enabled = this.candidates(pair).filter((process) => this.#targets(pair, process).length > 0);
-    return enabled.length > 1 && this.#selector !== undefined ? this.#selector(pair, enabled) : enabled;
+    const ready = this.candidates(pair).toReversed();
+    const known: (boolean | undefined)[] = [];
+    const isEnabled = (process: number): boolean =>
+      (known[process] ??= this.#targets(pair, process).length > 0);
+    const sets = this.#dependences.map((dependence) =>
+      stubbornSet(this.order, dependence, pair, ready, isEnabled, () =>
+        this.matcher.space.values(pair.at(-1) as number),
+      ),
+    );
+    const processes = sets.toSorted((a, b) => a.length - b.length)[0] ?? ready.filter(isEnabled);
+    if (processes.length > 1)
+      this.progress.choice = { pair: pair.slice(), processes, dependence: this.#dependences[0] };
+    return processes;
   }
 
-  /** Returns the processes whose next event has all its predecessors in the cut. */
-  candidates(pair: Int32Array): readonly number[] {
+  /** Returns the processes whose next event has all its predecessors in the cut. The one that seems earliest is last. */
+  candidates(pair: Int32Array): number[] {
     const candidates: number[] = [];
     for (let process = 0; process < this.processCount; process++) {
       const { length } = this.#kinds[process] as readonly number[];
       if ((pair[process] as number) < length && this.#isReady(process, pair)) candidates.push(process);
     }
-    return candidates;
+    const { priorities } = this.order as PartialOrder;
+    const priority = (process: number): number => priorities[process]?.[pair[process] as number] as number;
+    return candidates.toSorted((a, b) => priority(b) - priority(a));
   }
 
   /**
@@ -72,11 +112,12 @@ export class PartialOrderSuccessors {
     return targets.length;
   }
 
-  /** Returns the size of a pair's cut, and updates `maxCutSize`. */
+  /** Returns the size of a pair's cut, and notes the progress. */
   size(pair: Int32Array): number {
     let size = 0;
     for (let process = 0; process < this.processCount; process++) size += pair[process] as number;
-    if (size > this.maxCutSize) this.maxCutSize = size;
+    if (size > (this.progress.furthest?.size ?? -1))
+      this.progress.furthest = { size, pair: pair.slice(), matcher: this.matcher };
     return size;
   }
 

@@ -1,11 +1,16 @@
-import { IntList, TupleTable } from '@synod/spec';
-import { getOrCreate, isStressTest, renewalOf } from '@synod/state-space/core/internal';
-import type { EventOrder } from '../order.js';
-import type { TraceEvent } from '../trace.js';
+import { TupleTable } from '@synod/spec';
+import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
+import { type EventOrder, inStoredOrder, type PartialOrder } from '../order.js';
+import { AccessIndex } from './access-index.js';
+import { commutativity, enumeratedDependence } from './commutativity.js';
+import { searchInCone } from './cone-of-influence.js';
+import { searchDepthFirst, searchRunDepthFirst } from './depth-first.js';
 import { searchByLevels } from './levels.js';
+import { isNeverExtended } from './never-enabled.js';
 import { checkSearchOptions } from './options.js';
-import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-order-successors.js';
+import { PartialOrderSuccessors, type SearchProgress } from './partial-order-successors.js';
 import {
+  type Attempt,
   type Cut,
   cutSize,
   defaultMaxFrontier,
@@ -15,59 +20,216 @@ import {
   type SearchNode,
   type SearchOptions,
   timeoutError,
-  type Walk,
   withLimitLocation,
 } from './search.js';
-import { commutativity, stubbornSets } from './stubborn-sets.js';
-
-/** The states of a longer trace would bloat the caches of the model's own space, which outlives the search. */
-const maxCachedEvents = isStressTest ? 4 : 10_000;
+import { type Dependence, footprintDependence, racesOf } from './stubborn-sets.js';
 
 /** The number of lookups that are spent on commutativity before the search is known to need it. */
 const quickLookups = 20_000;
 
+/** The share of the patience that is spent before footprints are consulted. */
+const quickShare = 1 / 40;
+
 /**
  * Matches a partially ordered trace by searching over (cut, state) pairs, where a cut is the number of matched events
- * per process. The search starts depth first, which is fast if the trace conforms. If that gets stuck, it switches
- * to breadth-first search with stubborn sets, so that commuting events are tried in only one order. The breadth-first
- * search runs first as a beam search around the estimated event order, and then exhaustively.
+ * per process.
  *
  * @param from the events already matched; none by default
  * @throws InputError `limit` if a limit is reached
  */
 export function searchPartial(
-  events: PartiallyOrderedEvents,
+  progress: SearchProgress,
   starts: readonly number[],
   options: SearchOptions = {},
-  from: Cut = events.kinds.map(() => 0),
+  from: Cut = progress.events.kinds.map(() => 0),
 ): PartialResult {
-  const { matcher, order, kinds } = events;
-  const { patience: strategyThreshold = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } =
-    options;
-  const pairs = starts.map((state) => Int32Array.from([...from, state]));
-  const successors = new PartialOrderSuccessors(events);
+  const { matcher, order } = progress.events;
+  const { enforced = () => [] } = renewalOf(matcher.space);
   const search = (): PartialResult => {
-    const depthFirst = successors.eventCount > maxCachedEvents ? searchInNewSpace : searchDepthFirst;
-    const depthFirstResult = depthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
-    if (depthFirstResult !== undefined) return depthFirstResult;
-    const distinct = [...new Set(kinds.flat())];
-    let commute =
-      distinct.length > quickLookups / 10
-        ? undefined
-        : commutativity(matcher, starts, distinct, quickLookups);
-    if (commute === undefined) {
-      // Finding out which events commute takes longer than trying every order of a trace with little concurrency.
-      const narrow = narrowLevels(strategyThreshold, maxFrontier);
-      const result = searchByLevels(successors, pairs, { ...options, maxFrontier: Infinity }, narrow);
-      if (result.isDecided) return result;
-      commute = commutativity(matcher, starts, distinct);
-    }
-    const reduced = new PartialOrderSuccessors(events, commute && stubbornSets(events, commute));
-    const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
-    return beamResult.isDecided ? beamResult : searchByLevels(reduced, pairs, options);
+    const run = new PartialOrderSearch(progress, starts, options, from);
+    const result = run.decide();
+    // A check that has excluded no step cannot have ended a path. One that first did so during the reduction may have.
+    const isStale = run.respected !== undefined && run.respected !== enforced()?.length;
+    return result.end === undefined && isStale ? search() : result;
   };
-  return withLimitLocation(order.logs[0]?.[0]?.place, () => successors.maxCutSize, search);
+  return withLimitLocation(order.event(0, 0)?.place, () => progress.furthest?.size ?? 0, search);
 }
+
+/** Tries strategies in the order of their cost. All that decide find the same maximal cuts. */
+export class PartialOrderSearch {
+  /** The number of enforced checks that the footprints cover, once they are in use. */
+  respected: number | undefined;
+  readonly #progress: SearchProgress;
+  readonly #starts: readonly number[];
+  readonly #options: SearchOptions;
+  readonly #from: Cut;
+  readonly #pairs: readonly Int32Array[];
+  readonly #patience: number;
+  /** The dead ends of the latest depth-first search, which know their paths. */
+  #guessed: readonly SearchNode[] = [];
+
+  constructor(progress: SearchProgress, starts: readonly number[], options: SearchOptions, from: Cut) {
+    const { patience = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } = options;
+    this.#progress = progress;
+    this.#starts = starts;
+    this.#options = options;
+    this.#from = from;
+    this.#pairs = starts.map((state) => Int32Array.from([...from, state]));
+    this.#patience = Math.min(patience, maxFrontier);
+  }
+
+  decide(): PartialResult {
+    if (renewalOf(this.#progress.events.matcher.space).footprints !== undefined) {
+      const guess = this.#depthFirst(this.#patience * quickShare);
+      const quick = guess.isDecided ? guess : this.#quickDivergence(guess);
+      if (quick !== undefined) return quick;
+    }
+    return this.#settled(this.#depthFirst(this.#patience)) ?? this.#breadthFirst();
+  }
+
+  /** Searches, within a budget, for a behaviour that matches this many of the events. */
+  findPrefix(size: number): SearchNode | undefined {
+    const search = (maxPairs: number): Attempt =>
+      searchDepthFirst(new PartialOrderSuccessors(this.#progress), this.#pairs, maxPairs, size);
+    const guess = search(this.#patience / 10);
+    if (guess.isDecided) return guess.end;
+    const isHopeless = this.#quickDivergence(guess)?.deadEnds.every(({ cut }) => cutSize(cut) < size);
+    return isHopeless === true ? undefined : search(this.#patience).end;
+  }
+
+  /** Proves a divergence if that takes a few steps per event. */
+  #quickDivergence(guess: Attempt): PartialResult | undefined {
+    const { events } = this.#progress;
+    const accesses = this.#accesses();
+    if (accesses === undefined) return undefined;
+    const search = (dependence: Dependence): Attempt => this.#narrow([dependence], this.#patience / 10, 4);
+    const reduce = (): Attempt | undefined => {
+      const result = search(footprintDependence(accesses));
+      return result.isDecided ? result : undefined;
+    };
+    const isolate = (): PartialResult | undefined =>
+      this.#settled(guess) ?? searchInCone(events, accesses, search);
+    // Only a reduction finds every state of a maximal cut, but that is not worth reading an archive again.
+    const result = events.isArchived === true ? (isolate() ?? reduce()) : (reduce() ?? isolate());
+    // A conforming run is left to the depth-first search, whose order the invariants are checked in.
+    return result?.end === undefined ? result : undefined;
+  }
+
+  /** With stubborn sets: first as a beam search around the estimated order of the events, and then exhaustively. */
+  #breadthFirst(): PartialResult {
+    const { events } = this.#progress;
+    const accesses = this.#accesses();
+    const dependences = accesses ? [footprintDependence(accesses)] : [];
+    const distinct = [...new Set(events.kinds.flat())];
+    const canEnumerate = distinct.every((kind) => kind >= 0);
+    const enumerate = (budget?: number): ReturnType<typeof commutativity> =>
+      canEnumerate ? commutativity(events.matcher, this.#starts, distinct, budget) : undefined;
+    let commute = distinct.length > quickLookups / 10 ? undefined : enumerate(quickLookups);
+    if (commute === undefined) {
+      // Enumerating states takes longer than trying every order of a trace with few races.
+      const result = this.#narrow(dependences, this.#options.patience ?? defaultStrategyThreshold, beamWidth);
+      if (result.isDecided) return result;
+      commute = enumerate();
+    }
+    if (commute !== undefined) dependences.push(enumeratedDependence(events, commute));
+    const beam = this.#levels(dependences, this.#options, createBeamFilter(events.order as PartialOrder));
+    return this.#settled(beam) ?? this.#levels(dependences, this.#options);
+  }
+
+  #depthFirst(maxPairs: number): Attempt {
+    const pairs = this.#checkpointPairs();
+    const result = searchRunDepthFirst(new PartialOrderSuccessors(this.#progress), pairs, maxPairs);
+    this.#guessed = result.deadEnds;
+    return result;
+  }
+
+  /** A search that gives up once its levels exceed an average width by more than an allowance. */
+  #narrow(dependences: readonly Dependence[], allowance: number, width: number): Attempt {
+    const { maxFrontier = defaultMaxFrontier } = this.#options;
+    let remaining = allowance;
+    return this.#levels(dependences, { ...this.#options, maxFrontier: Infinity }, (level) => {
+      remaining += width - level.size;
+      return remaining < 0 || level.size > maxFrontier ? new TupleTable(level.width) : level;
+    });
+  }
+
+  #levels(
+    dependences: readonly Dependence[],
+    options: SearchOptions,
+    filter?: (level: TupleTable) => TupleTable,
+  ): Attempt {
+    const successors = new PartialOrderSuccessors(this.#progress, dependences);
+    const result = searchByLevels(successors, this.#exhaustivePairs(dependences[0]), options, filter);
+    const deadEnds = result.deadEnds.map((node): SearchNode => {
+      const twin = once(() => this.#withPath(node));
+      return { ...node, walk: (maxSteps) => twin()?.walk(maxSteps) };
+    });
+    return { ...result, deadEnds: result.end ? [] : [...this.#guessed, ...deadEnds] };
+  }
+
+  /** A breadth-first search keeps no paths, so this looks for one among the events of the node's cut. */
+  #withPath({ cut, state }: SearchNode): SearchNode | undefined {
+    const { events } = this.#progress;
+    const kinds = events.kinds.map((lane, process) => lane.slice(0, cut[process]));
+    const isInCut = (pair: Int32Array): boolean =>
+      cut.every((count, process) => (pair[process] as number) <= count);
+    const pairs = this.#checkpointPairs().filter(isInCut);
+    const successors = new PartialOrderSuccessors({ events: { ...events, kinds } });
+    const { end } = searchRunDepthFirst(successors, pairs, this.#patience * quickShare);
+    return end?.state === state ? end : undefined;
+  }
+
+  /** The result of an attempt, if it is decided or no order gets past its furthest cut. */
+  #settled(attempt: Attempt): PartialResult | undefined {
+    if (attempt.isDecided) return attempt;
+    const accesses = this.#accesses();
+    const cut = attempt.deadEnds.toSorted((a, b) => cutSize(b.cut) - cutSize(a.cut))[0]?.cut;
+    if (accesses === undefined || cut === undefined) return undefined;
+    const prefix = { ...this.#progress.events, accesses, starts: this.#starts, from: this.#from, cut };
+    return isNeverExtended(prefix) ? attempt : undefined;
+  }
+
+  readonly #accesses = once((): AccessIndex | undefined => {
+    const { matcher, order, kinds, accesses: indexed } = this.#progress.events;
+    const accesses = indexed ?? AccessIndex.of(matcher);
+    if (accesses === undefined || accesses === indexed) return accesses;
+    const enforced = renewalOf(matcher.space).enforced?.();
+    this.respected = enforced?.length;
+    const ofRun = getOrCreate(indexes, order, () => new Map<string, AccessIndex>());
+    return getOrCreate(ofRun, JSON.stringify([enforced, matcher.hidden]), () => {
+      for (const { process, index } of inStoredOrder(
+        order,
+        kinds.map((lane) => lane.keys()),
+      ))
+        accesses.add(process, kinds[process]?.[index] as number);
+      return accesses;
+    });
+  });
+
+  /** A checkpoint stands for every order if each event before it was a stubborn set by itself. */
+  #exhaustivePairs(dependence: Dependence | undefined): readonly Int32Array[] {
+    const { order, checkpoint } = this.#progress.events;
+    const hasOneBehaviour = this.#accesses()?.isDeterministic === true && this.#starts.length === 1;
+    if (checkpoint === undefined || dependence === undefined || !hasOneBehaviour) return this.#pairs;
+    const cut = [...this.#from];
+    for (const process of checkpoint.schedule) {
+      if (racesOf(order, dependence, cut, process).size > 0) return this.#pairs;
+      cut[process] = (cut[process] as number) + 1;
+    }
+    return this.#checkpointPairs();
+  }
+
+  #checkpointPairs(): readonly Int32Array[] {
+    const { matcher, checkpoint } = this.#progress.events;
+    const { load } = renewalOf(matcher.space);
+    return (
+      checkpoint?.states.map((state) => Int32Array.from([...checkpoint.cut, load(state)])) ?? this.#pairs
+    );
+  }
+}
+
+/** A run is searched once for each violated check, and again to explain it. */
+const indexes = new WeakMap<EventOrder, Map<string, AccessIndex>>();
 
 /**
  * Returns the maximal cuts among the dead-end pairs, each with all of its states.
@@ -114,149 +276,6 @@ export function maximalAmong(
   return maximal;
 }
 
-/** A (cut, state) pair on the search stack, and the processes whose next event has not yet been tried from it. */
-interface StackFrame {
-  readonly id: number;
-  readonly untried: number[];
-  hasSuccessor: boolean;
-}
-
-/**
- * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
- * fast if such a behaviour exists and its events are roughly in the order of the trace's lines.
- *
- * @param goal the number of events to match
- * @returns undefined if it visits more than `maxPairs` pairs without getting further, or as many for every 200 events
- */
-export function searchDepthFirst(
-  successors: PartialOrderSuccessors,
-  starts: readonly Int32Array[],
-  maxPairs: number,
-  goal: number = successors.eventCount,
-): PartialResult | undefined {
-  const { processCount: width } = successors;
-  const pairs = new TupleTable(width + 1);
-  const parents = new IntList();
-  const deadEnds: number[] = [];
-  const stack: StackFrame[] = [];
-  const priorities = prioritiesOf(successors.order);
-  let end: number | undefined;
-  let [furthest, limit] = [0, maxPairs];
-  /** Adds a pair if it is new. A cut that contains every event ends the search. */
-  const add = (pair: Int32Array, parent: number): void => {
-    const before = pairs.size;
-    const id = pairs.add(pair);
-    if (pairs.size === before) return;
-    parents.push(parent);
-    const size = successors.size(pair);
-    if (size > furthest) [furthest, limit] = [size, maxPairs + Math.min(pairs.size, (maxPairs * size) / 200)];
-    if (size === goal) {
-      end = id;
-      return;
-    }
-    const priority = (process: number): number =>
-      (priorities[process] as readonly number[])[pair[process] as number] as number;
-    // The last entry is tried first, so it is the event that seems to have happened first.
-    const untried = successors.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
-    stack.push({ id, untried, hasSuccessor: false });
-  };
-  const nodeAt = (id: number): SearchNode => ({
-    cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
-    state: pairs.at(id, width),
-    walk: (maxSteps) => walkTo(pairs, parents, id, maxSteps),
-  });
-
-  for (const start of starts) add(start, -1);
-  const pair = new Int32Array(width + 1);
-  // Successors are generated one event at a time, because the first one usually succeeds.
-  for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
-    if (pairs.size > limit) return undefined;
-    const { id } = frame;
-    const process = frame.untried.pop();
-    if (process === undefined) {
-      stack.pop();
-      if (!frame.hasSuccessor) deadEnds.push(id);
-      continue;
-    }
-    for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
-    const next: Int32Array[] = [];
-    successors.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
-    // Add them in reverse, so that the first successor ends up on top of the stack. This favours stuttering steps.
-    for (const target of next.toReversed()) add(target, id);
-    if (end !== undefined) break;
-    frame.hasSuccessor ||= next.length > 0;
-  }
-  return end === undefined
-    ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }
-    : { end: nodeAt(end), deadEnds: [], visited: pairs.size };
-}
-
-/** Searches depth first in a renewal of the state space, and brings back only the states that are asked for. */
-function searchInNewSpace(
-  successors: PartialOrderSuccessors,
-  starts: readonly Int32Array[],
-  maxPairs: number,
-): PartialResult | undefined {
-  const { matcher } = successors;
-  const outer = renewalOf(matcher.space);
-  successors.matcher = matcher.restricted(outer.renew());
-  const inner = renewalOf(successors.matcher.space);
-  const moved = starts.map((pair) =>
-    pair.with(successors.processCount, inner.load(outer.save(pair.at(-1) as number))),
-  );
-  const result = searchDepthFirst(successors, moved, maxPairs);
-  successors.matcher = matcher;
-  const back = (state: number): number => outer.load(inner.save(state));
-  const restored = (node: SearchNode): SearchNode => ({
-    cut: node.cut,
-    state: back(node.state),
-    walk(maxSteps) {
-      const { start, steps } = node.walk(maxSteps) as Walk;
-      return {
-        start: back(start),
-        steps: steps.map(({ process, state }) => ({ process, state: back(state) })),
-      };
-    },
-  });
-  return (
-    result && { ...result, end: result.end && restored(result.end), deadEnds: result.deadEnds.map(restored) }
-  );
-}
-
-function walkTo(
-  pairs: TupleTable,
-  parents: IntList,
-  last: number,
-  maxSteps: number = Number.POSITIVE_INFINITY,
-): Walk {
-  const stateColumn = pairs.width - 1;
-  const steps: { process: number; state: number }[] = [];
-  for (let id = last; ; ) {
-    const parent = parents.at(id);
-    if (parent < 0 || steps.length >= maxSteps)
-      return { start: pairs.at(id, stateColumn), steps: steps.toReversed() };
-    let process = 0;
-    while (pairs.at(id, process) === pairs.at(parent, process)) process++;
-    steps.push({ process, state: pairs.at(id, stateColumn) });
-    id = parent;
-  }
-}
-
-/** Estimates when each event happened. The estimate affects only speed. */
-function prioritiesOf({ logs }: EventOrder): readonly (readonly number[])[] {
-  const files = new Set(logs.flatMap((log) => log.map(({ place }) => place.file)));
-  return logs.map((log) =>
-    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : estimatedTime(event))),
-  );
-}
-
-function estimatedTime({ start, clock }: TraceEvent): number {
-  if (start !== undefined) return start;
-  let sum = 0;
-  for (const entry of clock?.values() ?? []) sum += entry;
-  return sum;
-}
-
 /** The number of pairs per level that the beam search keeps. */
 const beamWidth = 300;
 
@@ -264,8 +283,7 @@ const beamWidth = 300;
  * Returns a beam filter that keeps the cuts closest to the estimated event order. A search with it can find a
  * behaviour, but cannot prove that there is none.
  */
-function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable {
-  const priorities = prioritiesOf(order);
+function createBeamFilter({ priorities }: PartialOrder): (level: TupleTable) => TupleTable {
   const sorted = priorities.flat().toSorted((a, b) => a - b);
   const ranks = new Map(sorted.map((priority, rank) => [priority, rank]));
   // For each process, the prefix sums of its events' ranks.
@@ -285,14 +303,5 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
     for (const row of best.slice(0, beamWidth))
       beam.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
     return beam;
-  };
-}
-
-/** Returns a filter that ends a search once it costs more than a beam search would. */
-function narrowLevels(allowance: number, maxSize: number): (level: TupleTable) => TupleTable {
-  let remaining = allowance;
-  return (level) => {
-    remaining += beamWidth - level.size;
-    return remaining < 0 || level.size > maxSize ? new TupleTable(level.width) : level;
   };
 }

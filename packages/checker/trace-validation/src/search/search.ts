@@ -95,6 +95,12 @@ export interface PartialResult {
   readonly visited: number;
 }
 
+/** The result of a search that may give up. */
+export interface Attempt extends PartialResult {
+  /** False if it left out pairs, and found no behaviour among the others. */
+  readonly isDecided: boolean;
+}
+
 /** The states of one matching behaviour: an initial state, then the state directly after each event. */
 export interface Walk {
   readonly start: number;

@@ -1,4 +1,4 @@
-import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import { memoize, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import {
@@ -9,14 +9,13 @@ import {
   violationAt,
 } from '../invariants.js';
 import { partialOrderOf } from '../order.js';
-import { exactChecks, exactKind, hasWildcard } from '../pattern/empty-objects.js';
+import { exactChecks, hasWildcard, usesWildcard } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
 import { BestFirstSearch } from '../search/best-first.js';
 import { Binder, type EventKind, satisfiesChecks } from '../search/bind.js';
 import { noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
-import { searchDepthFirst } from '../search/partial-order.js';
-import { PartialOrderSuccessors } from '../search/partial-order-successors.js';
+import { PartialOrderSearch } from '../search/partial-order.js';
 import {
   defaultMaxFrontier,
   defaultStrategyThreshold,
@@ -36,6 +35,7 @@ import {
   violationOf,
 } from './checkpoint.js';
 import { Epoch } from './epoch.js';
+import { greedyOrder } from './greedy-order.js';
 import { TakenSteps } from './taken-steps.js';
 
 /** Consecutive events, and the checkpoint before them. */
@@ -151,7 +151,9 @@ export class BlockMatcher {
   advance(from: Checkpoint, events: readonly TraceEvent[], guess?: Guess): Checkpoint | BlockFailure {
     const taken = new Set<string>();
     const block = {
-      ...this.#bind(from, events, taken),
+      from,
+      events,
+      kinds: events.map(this.#binderAfter(from, taken)),
       lookahead: this.#bindLookahead(guess),
       maxStates: guess?.maxStates,
     };
@@ -160,6 +162,42 @@ export class BlockMatcher {
     const reached = this.#match(block, from.states, matcher);
     this.cost = renewal.size() - before;
     if ('event' in reached) return from.isExhaustive ? 'rejected' : 'undecided';
+    return this.#checkpointAfter(block, reached, taken);
+  }
+
+  /**
+   * Lets the specification and its checks choose up to `count` partially ordered events, without backtracking.
+   *
+   * @returns the checkpoint after them too, unless that takes a call of `advance`
+   */
+  choose(
+    from: Checkpoint,
+    queue: readonly TraceEvent[],
+    count: number,
+  ): ReturnType<typeof greedyOrder> & { readonly checkpoint?: Checkpoint | BlockFailure } {
+    const { order, hidden, repeatable = [] } = this.#header;
+    const { patience = defaultStrategyThreshold } = this.#options;
+    const kindOf = memoize(this.#binderAfter(from, new Set()));
+    const epoch = this.#epoch;
+    const frontiers = epoch.frontiersOf(
+      epoch.evaluator.isEmpty ? epoch.matcher : epoch.restrictedMatcher(anyFailure),
+    );
+    let states: readonly number[] = from.states.map(epoch.renewal.load);
+    const chosen = greedyOrder(queue, order, count, (event) => {
+      epoch.transitions += 1;
+      const next = frontiers.after(states, kindOf(event), patience) ?? [];
+      if (next.length > 0) states = next;
+      return next.length > 0;
+    });
+    if (hidden.length + repeatable.length + from.findings.failedNames.size > 0) return chosen;
+    const block = { from, events: chosen.events, kinds: chosen.events.map(kindOf) };
+    const reached = { states, isExhaustive: true, hiddenBudget: from.hiddenBudget };
+    return { ...chosen, checkpoint: this.#checkpointAfter(block, reached, []) };
+  }
+
+  #checkpointAfter(block: BoundBlock, reached: Reached, taken: Iterable<string>): Checkpoint | BlockFailure {
+    const { from, events } = block;
+    const { renewal } = this.#epoch;
     const checked = this.#check(block, reached);
     if (checked === undefined) return 'undecided';
     const position = from.position + events.length;
@@ -178,21 +216,22 @@ export class BlockMatcher {
 
   /** Searches, within a budget, for `count` of some partially ordered events that match, and returns them in that order. */
   reorder(from: Checkpoint, events: readonly TraceEvent[], count: number): readonly TraceEvent[] | undefined {
-    const block = this.#bind(from, events, new Set());
+    const kindOf = memoize(this.#binderAfter(from, new Set()));
     const { renewal, space, matcher } = this.#epoch;
-    const order = partialOrderOf({ header: this.#header, events, warnings: [] }, false);
-    const kindOf = new Map(events.map((event, index) => [event, block.kinds[index] as number]));
-    const kinds = order.logs.map((log) => log.map((event) => kindOf.get(event) as number));
-    const starts = from.states.map((state) => Int32Array.from([...kinds.map(() => 0), renewal.load(state)]));
-    const successors = new PartialOrderSuccessors({ matcher: matcher.restricted(space), order, kinds });
-    const found = searchDepthFirst(
-      successors,
-      starts,
-      this.#options.patience ?? defaultStrategyThreshold,
-      count,
+    const order = partialOrderOf(this.#header, events, false, kindOf);
+    const kinds = order.logs.map((log) => log.map(kindOf));
+    const progress = { events: { matcher: matcher.restricted(space), order, kinds } };
+    const search = new PartialOrderSearch(
+      progress,
+      from.states.map(renewal.load),
+      this.#options,
+      kinds.map(() => 0),
     );
     const lanes = order.logs.map((log) => log.values());
-    return found?.end?.walk()?.steps.map(({ process }) => lanes[process]?.next().value as TraceEvent);
+    return search
+      .findPrefix(count)
+      ?.walk()
+      ?.steps.map(({ process }) => lanes[process]?.next().value as TraceEvent);
   }
 
   #createEpoch(space: ExtendedSpace, previous: SafetyEvaluator, memoizes: boolean): Epoch {
@@ -203,8 +242,12 @@ export class BlockMatcher {
     );
   }
 
-  /** @param taken receives the new steps of repeatable actions */
-  #bind(from: Checkpoint, events: readonly TraceEvent[], taken: Set<string>): BoundBlock {
+  /**
+   * Starts a block, and returns a function that gives each of its events a kind.
+   *
+   * @param taken receives the new steps of repeatable actions
+   */
+  #binderAfter(from: Checkpoint, taken: Set<string>): (event: TraceEvent) => number {
     const old = this.#epoch;
     if (old.isOver(from.states.length)) {
       this.#scans.add(old.space);
@@ -217,12 +260,14 @@ export class BlockMatcher {
       );
     }
     const epoch = this.#epoch;
-    epoch.events += events.length;
     const markRepeat = epoch.binder.markRepeats(this.#header, {
       has: (step) => taken.has(step) || from.hasTaken(step),
       add: (step) => taken.add(step),
     });
-    return { from, events, kinds: events.map((event) => markRepeat(epoch.kindOf(event), () => event)) };
+    return (event) => {
+      epoch.events += 1;
+      return markRepeat(epoch.kindOf(event), () => event);
+    };
   }
 
   #match(
@@ -354,10 +399,6 @@ function promisingStates(search: BestFirstSearch, lookahead: readonly number[]):
   const { matched } = search;
   for (const kind of lookahead) if (!search.push(kind)) break;
   return search.walk().slice(matched, matched + 1);
-}
-
-function usesWildcard(kind: EventKind): boolean {
-  return exactKind(kind) !== kind;
 }
 
 /** The restrictions that a report on the failures so far may ask about. */

@@ -2,6 +2,7 @@
 // precede earlier ones, so `extendPast` checks it independently.
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
+import { ownTime } from '../stamps.js';
 import { compareTimes } from '../times.js';
 import type { TraceEvent } from '../trace.js';
 
@@ -24,6 +25,11 @@ export class CausalBuffer {
 
   constructor({ order }: TraceHeader) {
     this.#usesClocks = order === 'clock';
+  }
+
+  /** The sorted names of the processes so far. */
+  get processes(): readonly string[] {
+    return [...this.#lanes.keys()].toSorted();
   }
 
   get waiting(): readonly TraceEvent[] {
@@ -76,10 +82,6 @@ function pass(lane: Lane, event: TraceEvent): TraceEvent {
   lane.next += 1;
   lane.time = ownTime(event);
   return event;
-}
-
-function ownTime({ process = '', clock }: TraceEvent): number {
-  return clock?.get(process) ?? 0;
 }
 
 /** What some events say about the events that precede them. */

@@ -3,7 +3,7 @@ import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
 import type { Activity } from '../activity.js';
 import type { Failure, Findings } from '../safety-evaluator.js';
-import type { Trace, TraceEvent } from '../trace.js';
+import type { EventList, Trace, TraceEvent } from '../trace.js';
 
 /** All that the verdict on a run needs to know about its first events, so that they can be dropped. */
 export interface Checkpoint {
@@ -99,7 +99,19 @@ export interface WindowTrace extends Trace {
     readonly activity: Activity;
     readonly uncompared: readonly string[];
     readonly orderWarnings: readonly string[];
+    /** Set if the window is the whole run. Reading its `events` then decodes them all. */
+    readonly stored?: StoredRun;
   };
+}
+
+/** A partially ordered run in an archive. */
+export interface StoredRun {
+  /** The events of each process are in the order of `seq`. */
+  readonly events: EventList;
+  readonly processes: readonly string[];
+  /** Where the first events lead, in the order of the archive. */
+  readonly checkpoint: Checkpoint;
+  readonly rankOfFile: (file: string | undefined) => number;
 }
 
 export function runOf({ run }: WindowTrace): WindowTrace['run'] {

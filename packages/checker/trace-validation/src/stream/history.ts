@@ -1,10 +1,10 @@
-import type { TraceEvent } from '../trace.js';
+import type { EventList, TraceEvent } from '../trace.js';
 import { noPast, type Past } from './causal-order.js';
 import type { Checkpoint } from './checkpoint.js';
 import { blockEvents, maxExplainedEvents, maxUnstreamedEvents, windowEvents } from './sizes.js';
 
 /** Compact storage for events that will probably not be needed again. */
-export interface EventArchive {
+export interface EventArchive extends EventList {
   add(events: readonly TraceEvent[]): void;
   read(): TraceEvent[];
 }
@@ -74,6 +74,16 @@ export class History {
     return { ...from, events: [...archive.read(), ...blocks.events] };
   }
 
+  /** The events of `all` and then some others, without decoding them. */
+  followedBy(...later: readonly EventList[]): EventList {
+    const lists = [this.#archived?.archive ?? [], this.#joined(this.#blocks).events, ...later];
+    const at = (position: number, list = 0): TraceEvent | undefined => {
+      const { length = Infinity } = lists[list] ?? {};
+      return position < length ? lists[list]?.at(position) : at(position - length, list + 1);
+    };
+    return { length: lists.reduce((sum, { length }) => sum + length, 0), at };
+  }
+
   #joined(blocks: readonly Stretch[]): Stretch {
     return { ...(blocks[0] ?? this.head), events: blocks.flatMap(({ events }) => events) };
   }
@@ -89,6 +99,7 @@ export class History {
 }
 
 export function arrayArchive(): EventArchive {
-  const blocks: (readonly TraceEvent[])[] = [];
-  return { add: (events) => void blocks.push(events), read: () => blocks.flat() };
+  const all: TraceEvent[] = [];
+  const add = (events: readonly TraceEvent[]): void => events.forEach((event) => all.push(event));
+  return Object.assign(all, { add, read: () => [...all] });
 }

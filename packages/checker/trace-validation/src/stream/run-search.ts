@@ -27,10 +27,24 @@ export class RunSearch {
   readonly #header: TraceHeader;
   #blockLength = Math.min(16, blockEvents);
 
-  constructor(header: TraceHeader, matcher: BlockMatcher, history: History) {
+  /** For each process that the specification has just made wait, the number of its events in the queue. */
+  #backlogs: ReadonlyMap<string, number> = new Map();
+  /** Whether to search for an order before a process is made to wait. */
+  #backtracks: boolean;
+  /** Where that search has last failed, and the length of the queue from which it is tried again. */
+  #failedSearch = { position: -1, retryLength: 0 };
+
+  /** @param isMerged whether the order of the queue is only that in which several files were read */
+  constructor(header: TraceHeader, matcher: BlockMatcher, history: History, isMerged: boolean) {
+    this.#backtracks = !isMerged;
     this.#header = header;
     this.matcher = matcher;
     this.history = history;
+  }
+
+  /** Whether reading more events of a process would only lengthen the queue. */
+  isAhead(process: string): boolean {
+    return (this.#backlogs.get(process) ?? 0) > blockEvents / 4;
   }
 
   /** Set once every behaviour has violated an invariant or an enforced property. */
@@ -71,23 +85,59 @@ export class RunSearch {
     return undefined;
   }
 
-  /** Matches and removes `count` events of a partially ordered queue. The others serve as a lookahead. */
-  takeInAnyOrder(queue: TraceEvent[], count: number): BlockFailure | undefined {
+  /**
+   * Matches and removes some events of a partially ordered queue. The others serve as a lookahead.
+   *
+   * @param isComplete whether no more events will come
+   * @returns whether it removed any
+   */
+  takeInAnyOrder(queue: TraceEvent[], isComplete: boolean): boolean {
+    if (this.#backlogs.size === 0 && this.#takeAsRecorded(queue)) return true;
+    const maySearch = (): boolean => queue.length > this.#failedSearch.retryLength;
+    if (this.#backtracks && maySearch() && this.#takeBySearch(queue)) return true;
+    if (this.#takeGreedily(queue)) return true;
+    // The missing event may still be unread.
+    const isOverdue = maySearch() && queue.length > 2 * windowEvents;
+    return (isComplete || isOverdue) && this.#takeBySearch(queue);
+  }
+
+  #takeAsRecorded(queue: TraceEvent[]): boolean {
     const { head } = this.history;
-    const recorded = orUndecided(() => this.#try(head, queue.slice(0, count)));
-    if (typeof recorded !== 'string') {
-      this.history.append(head, queue.splice(0, count), recorded.to);
-      return undefined;
-    }
+    const found = orUndecided(() => this.#try(head, queue.slice(0, blockOf(queue))));
+    if (typeof found === 'string') return false;
+    this.history.append(head, queue.splice(0, found.events.length), found.to);
+    return true;
+  }
+
+  #takeGreedily(queue: TraceEvent[]): boolean {
+    const { head } = this.history;
+    const found = orUndecided(() => {
+      const { events, backlogs, checkpoint } = this.matcher.choose(head.checkpoint, queue, blockOf(queue));
+      this.#backlogs = backlogs;
+      return events.length === 0 ? 'undecided' : this.#try(head, events, {}, checkpoint);
+    });
+    if (typeof found === 'string') return false;
+    this.history.append(head, found.events, found.to);
+    remove(queue, found.events);
+    return true;
+  }
+
+  #takeBySearch(queue: TraceEvent[]): boolean {
+    const { head } = this.history;
+    const { position } = head.checkpoint;
+    if (position === this.#failedSearch.position) return false;
+    const count = blockOf(queue);
     for (const from of [{ ...head, events: [] }, this.history.recent()]) {
-      const next = queue.slice(0, count + blockEvents);
-      const order = this.#reorder(from, next, count);
+      const order = this.#reorder(from, queue.slice(0, count + blockEvents), count);
       if (order === undefined || !this.#rewrite(from, order)) continue;
-      const taken = new Set(order);
-      queue.splice(0, next.length, ...[...from.events, ...next].filter((event) => !taken.has(event)));
-      return undefined;
+      queue.unshift(...from.events);
+      remove(queue, order);
+      this.#backtracks = true;
+      this.#backlogs = new Map();
+      return true;
     }
-    return 'undecided';
+    this.#failedSearch = { position, retryLength: 2 * queue.length };
+    return false;
   }
 
   /** Whether partially ordered events are known to match after the history, which stays as it is. */
@@ -120,13 +170,31 @@ export class RunSearch {
     return order === 'undecided' ? undefined : order?.slice(0, length);
   }
 
-  #try(from: Mark, events: readonly TraceEvent[], guess?: Partial<Guess>): Continuation | BlockFailure {
+  #try(
+    from: Mark,
+    events: readonly TraceEvent[],
+    guess?: Partial<Guess>,
+    known?: Checkpoint | BlockFailure,
+  ): Continuation | BlockFailure {
     const maxStates = from.checkpoint.isExhaustive ? Infinity : maxGuessedStates;
     const past = extendPast(from.past, events, this.#header);
     if (past === undefined) return 'undecided';
-    const checkpoint = this.matcher.advance(from.checkpoint, events, { lookahead: [], maxStates, ...guess });
+    const checkpoint =
+      known ?? this.matcher.advance(from.checkpoint, events, { lookahead: [], maxStates, ...guess });
     return typeof checkpoint === 'string' ? checkpoint : { from, events, to: { checkpoint, past } };
   }
+}
+
+/** The number of partially ordered events to match next. */
+function blockOf({ length }: readonly TraceEvent[]): number {
+  return length > 2 * blockEvents ? blockEvents : length;
+}
+
+function remove(queue: TraceEvent[], events: readonly TraceEvent[]): void {
+  const removed = new Set(events);
+  let length = 0;
+  for (const event of queue) if (!removed.has(event)) queue[length++] = event;
+  queue.length = length;
 }
 
 function violationIn({ restricted }: Checkpoint): Place | undefined {

@@ -6,10 +6,12 @@ import {
   isCompiledModel,
   isolatesRuns,
   type Model,
+  memoize,
+  once,
   onDemandOf,
   type Vocabulary,
 } from '@synod/state-space/internal';
-import { InputError, thousands } from '@synod/tla';
+import { InputError, type Place, thousands } from '@synod/tla';
 import { Activity } from '../activity.js';
 import { isTruncated } from '../coarse-times.js';
 import { concludeTrace } from '../conclude-trace.js';
@@ -37,13 +39,14 @@ import { assertSameSpec, type Validation, validateTrace } from '../validate.js';
 import { type BlockFailure, BlockMatcher } from './block-matcher.js';
 import { CausalBuffer } from './causal-order.js';
 import { type Checkpoint, resumedAt, violationOf, type WindowTrace } from './checkpoint.js';
-import { type EventArchive, History, type Stretch } from './history.js';
+import { arrayArchive, type EventArchive, History, type Stretch } from './history.js';
 import { RunSearch } from './run-search.js';
 import {
   blockEvents,
   lookaheadEvents,
   maxExplainedEvents,
   maxUnstreamedEvents,
+  maxWaitingEvents,
   windowEvents,
 } from './sizes.js';
 import { placeInRun } from './window-report.js';
@@ -61,6 +64,8 @@ interface RunRequest {
   readonly showsStates?: boolean | undefined;
   /** Whether totally ordered events are matched at once, and the run ends with the first one that fails. */
   readonly isFollowed?: boolean | undefined;
+  /** Receives the reason if a long run stops being validated as it is read. */
+  readonly onWarning?: ((message: string) => void) | undefined;
 }
 
 interface StreamedRun extends Omit<ReportedRun, 'result'> {
@@ -96,6 +101,12 @@ export class RunValidator {
   readonly #explainsAll: boolean;
   /** The events that have not been matched. */
   readonly #queue: TraceEvent[] = [];
+  /** Unmatched events before the queue, once no order of them was found. */
+  readonly #unmatched: EventArchive;
+  #firstGap: Place | undefined;
+  /** Why the run is no longer validated as it is read. */
+  #setback: string | undefined;
+  readonly #warnOnce = memoize((message: string) => this.#request.onWarning?.(message) ?? true);
   readonly #activity = new Activity();
   /** For each restriction that no behaviour obeys any more, the last events at that time, to explain it later. */
   readonly #violatingWindows = new Map<string, Stretch>();
@@ -106,9 +117,10 @@ export class RunValidator {
   #failure: BlockFailure | 'violated' | InputError | undefined;
 
   constructor(request: RunRequest) {
-    const { log, model, options, showsStates } = request;
+    const { log, model, options, showsStates, createArchive = arrayArchive } = request;
     const { header } = log;
     this.#request = request;
+    this.#unmatched = createArchive();
     this.#lineOrder = new LineOrderChecker(header);
     this.#causal = header.order === 'total' ? undefined : new CausalBuffer(header);
     this.#explainsAll = [showsStates, options.shrink, options.suggestHidden].includes(true);
@@ -144,13 +156,21 @@ export class RunValidator {
     return this.#matcher?.scans.warnings(this.#position)[0];
   }
 
-  /** Set if `finish` has to search more than the last events, which may take long. */
-  #setback(): string | undefined {
-    const place = this.#queue[0]?.place;
-    if (this.#failure !== 'undecided' || this.#position < maxUnstreamedEvents || place === undefined)
-      return undefined;
-    const choices = this.#causal ? 'order of the earlier events' : 'choice of the earlier hidden steps';
-    return `${place.file}:${place.line}: the run may fail within ${2 * blockEvents} events after this line; trying every ${choices}`;
+  /** Whether the specification has made a process wait, so that other logs should be read first. */
+  isAhead(process: string): boolean {
+    return this.#failure === undefined && this.#search?.isAhead(process) === true;
+  }
+
+  #stopStreaming(event: TraceEvent | undefined, reason: string): void {
+    if (this.#failure !== undefined) return;
+    this.#failure = 'undecided';
+    this.#setback = `${event?.place.file}:${event?.place.line}: streaming stops here, because ${reason}; the verdict needs the whole run`;
+  }
+
+  #warnOfSetback(): string | undefined {
+    const setback = this.events > maxUnstreamedEvents ? this.#setback : undefined;
+    if (setback !== undefined) this.#warnOnce(setback);
+    return setback;
   }
 
   /** Throws the error that has ended the validation, if there is one. */
@@ -167,6 +187,7 @@ export class RunValidator {
       for (let from = 0; from < events.length; from += blockEvents)
         this.#add(events.slice(from, from + blockEvents));
     });
+    this.#warnOfSetback();
     if (this.#request.isFollowed !== true || !this.isOver) return;
     this.#queue.splice(this.#failure === 'violated' ? 0 : 1);
     this.events = this.#position + this.#queue.length;
@@ -178,7 +199,7 @@ export class RunValidator {
    */
   review(): TraceReport | undefined {
     this.#causal?.release(this.#queue, this.#request.log.header.loggedClocks);
-    let isMatched = this.#queue.length === 0;
+    let isMatched = this.#queue.length + this.#unmatched.length === 0;
     if (!isMatched && this.#failure === undefined)
       this.#guarded(() => void (isMatched = this.#search?.admits(this.#queue) === true));
     const options = { ...this.#request.options, shrink: false, suggestHidden: false };
@@ -186,12 +207,11 @@ export class RunValidator {
   }
 
   /** Returns the report on all events so far. More may follow if the run is totally ordered. */
-  finish(onWarning?: (message: string) => void, options: ReportOptions = this.#request.options): StreamedRun {
+  finish(options: ReportOptions = this.#request.options): StreamedRun {
     const { log } = this.#request;
     this.#causal?.release(this.#queue, log.header.loggedClocks);
     if (this.events > maxUnstreamedEvents && this.#failure === undefined) this.#guarded(() => this.#match(0));
-    const setback = this.#setback();
-    if (setback !== undefined) onWarning?.(setback);
+    const setback = this.#warnOfSetback();
     const run = this.#report([...this.#queue, ...(this.#causal?.waiting ?? [])], options);
     const notes = [
       this.slowFormula,
@@ -209,7 +229,7 @@ export class RunValidator {
   }
 
   #open(model: Model<Vocabulary>): BlockFailure | undefined {
-    const { log, options, createArchive } = this.#request;
+    const { log, options, createArchive, files } = this.#request;
     const { space, guards } = onDemandOf(model) ?? model;
     headerCheckOf(model)?.(log);
     assertSameSpec(log, space);
@@ -230,6 +250,7 @@ export class RunValidator {
       log.header,
       this.#matcher,
       new History(this.#matcher.start, this.#explainsAll, createArchive),
+      files.length > 1,
     );
     return undefined;
   }
@@ -258,12 +279,20 @@ export class RunValidator {
     if (causal === undefined) queue.push(...events);
     else {
       // Whether the verdict rests on truncated timestamps is found by a second search of the whole run.
-      if (log.header.byTime === true && events.some(isTruncated)) this.#failure ??= 'undecided';
+      if (log.header.byTime === true && events.some(isTruncated))
+        this.#stopStreaming(events[0], 'its timestamps are truncated to milliseconds');
+      this.#firstGap ??= events.find(({ midRun }) => midRun)?.place;
       for (const event of events) causal.add(event, queue);
       if (causal.size > maxUnstreamedEvents) causal.release(queue, log.header.loggedClocks);
     }
-    if (causal !== undefined) this.#match(2 * blockEvents);
-    else this.#match(isFollowed === true ? 0 : blockEvents + lookaheadEvents);
+    if (causal === undefined) return this.#match(isFollowed === true ? 0 : blockEvents + lookaheadEvents);
+    if (causal.size > maxWaitingEvents)
+      this.#warnOnce(
+        `${this.#request.files[0]}: over ${thousands(maxWaitingEvents)} events are kept in memory, because their predecessors have not been read. Pass the log of each process as its own file, with --together`,
+      );
+    this.#match(2 * blockEvents);
+    if (this.#failure !== 'undecided' || this.#search === undefined) return;
+    while (queue.length > 0) this.#unmatched.add(queue.splice(0, blockEvents));
   }
 
   /** Matches the queue, until at most `reserve` events are left. */
@@ -272,10 +301,17 @@ export class RunValidator {
     const [search, queue] = [this.#search, this.#queue];
     if (search === undefined) return;
     while (this.#failure === undefined && queue.length > reserve) {
-      this.#failure =
-        this.#causal === undefined
-          ? search.takeInOrder(queue, isFollowed)
-          : search.takeInAnyOrder(queue, queue.length > 2 * blockEvents ? blockEvents : queue.length);
+      if (this.#causal === undefined) {
+        const failure = search.takeInOrder(queue, isFollowed);
+        if (failure === 'undecided')
+          this.#stopStreaming(queue[0], 'the next events fail after the hidden steps that were tried');
+        else this.#failure = failure;
+      } else if (!search.takeInAnyOrder(queue, reserve === 0)) {
+        if (reserve > 0 && queue.length <= maxWaitingEvents) return;
+        const failed = [...search.history.head.checkpoint.findings.failedNames];
+        const checks = failed.length === 0 ? '' : ` and satisfies ${failed.join(', ')}`;
+        this.#stopStreaming(queue[0], `no order of the nearby events matches${checks}`);
+      }
       for (const [key, end] of search.history.head.checkpoint.restricted)
         if ('event' in end && !this.#violatingWindows.has(key))
           this.#violatingWindows.set(key, search.history.recent());
@@ -283,7 +319,7 @@ export class RunValidator {
       const mayEnd = isFollowed && options.invariants === true && this.#causal === undefined;
       if (mayEnd && search.violatedAt && earlierLoss(log.leftOut ?? [], search.violatedAt) === undefined)
         this.#failure ??= 'violated';
-      if (this.#failure === 'undecided' && options.expired?.() === true)
+      if (this.#setback !== undefined && options.expired?.() === true)
         throw timeoutError(this.#position, queue[0]?.place);
     }
   }
@@ -294,14 +330,14 @@ export class RunValidator {
     const history = this.#search?.history;
     // Whether a check may be violated depends on the order that is found, so it should be that of a short run.
     const isDoubtful = this.#causal !== undefined && history?.head.checkpoint.findings.failedNames.size !== 0;
-    if (
-      history &&
-      unmatched.length === 0 &&
-      this.events > (showsStates === true || isDoubtful ? maxExplainedEvents : maxUnstreamedEvents)
-    )
+    const maxKeptEvents = showsStates === true || isDoubtful ? maxExplainedEvents : maxUnstreamedEvents;
+    const isMatched = unmatched.length + this.#unmatched.length === 0;
+    if (history && isMatched && this.events > maxKeptEvents)
       return this.#reportWindow(history.head.checkpoint, [], options);
+    const stored = history && !isMatched ? this.#reportStored(history, options) : undefined;
+    if (stored !== undefined) return stored;
     const { checkpoint, events: matched = [] } = history?.all() ?? {};
-    const events = [...matched, ...unmatched];
+    const events = [...matched, ...this.#unmatched.read(), ...unmatched];
     if (this.#causal === undefined && events.length < this.events)
       return this.#reportWindow(checkpoint, events, options);
     if (this.#causal !== undefined)
@@ -316,6 +352,43 @@ export class RunValidator {
     return prefix.report.verdict === 'diverges' ? prefix : run;
   }
 
+  /** Searches a long, partially ordered run in its archive. Undefined if the report needs all events in memory. */
+  #reportStored(history: History, options: ReportOptions): StreamedRun | undefined {
+    const { log, model, files } = this.#request;
+    const needsEvents = this.#explainsAll || log.header.byTime === true || this.events <= maxUnstreamedEvents;
+    if (this.#causal?.size !== 0 || needsEvents) return undefined;
+    const events = history.followedBy(this.#unmatched, [...this.#queue]);
+    const all = once(() =>
+      this.#inLineOrder(Array.from({ length: events.length }, (_, i) => events.at(i) as TraceEvent)),
+    );
+    const { checkpoint } = history.recent();
+    const stored = { events, checkpoint, processes: this.#causal.processes, rankOfFile: fileRanks(files) };
+    const trace: WindowTrace = {
+      ...this.#traceOf([]),
+      header: { ...log.header, gap: log.header.gap ?? this.#firstGap },
+      get events() {
+        return all();
+      },
+      run: { ...this.#summary(), stored },
+    };
+    const run = reportRun(trace, model, files, options);
+    const { held = [], problems = [] } = run.evidence?.safety ?? {};
+    // That a check holds is a claim about every behaviour with the order that was found, and that order is not kept.
+    const isSettled =
+      held.length + problems.length === 0 || problems.some(({ status }) => status === 'violated');
+    return isSettled || (problems.length > 0 && options.expired?.() === true) ? run : undefined;
+  }
+
+  #summary(): NonNullable<WindowTrace['run']> {
+    return {
+      events: this.events,
+      order: this.#request.log.header.order,
+      activity: this.#activity,
+      uncompared: this.#matcher?.warnings ?? [],
+      orderWarnings: this.#causal ? orderWarnings(this.#traceOf([])) : this.#lineOrder.warnings,
+    };
+  }
+
   #reportWindow(
     checkpoint: Checkpoint | undefined,
     events: readonly TraceEvent[],
@@ -327,13 +400,7 @@ export class RunValidator {
     const trace: WindowTrace = {
       ...this.#traceOf(events),
       header: { ...log.header, order: 'total' },
-      run: {
-        events: this.events,
-        order: log.header.order,
-        activity: this.#activity,
-        uncompared: this.#matcher?.warnings ?? [],
-        orderWarnings: this.#causal ? orderWarnings(this.#traceOf([])) : this.#lineOrder.warnings,
-      },
+      run: this.#summary(),
     };
     const resumed = { ...target, space: resumedAt(target.space, checkpoint) };
     const windowOptions = { ...options, engine: engineOf(model, options), onJudged: undefined };
@@ -400,15 +467,19 @@ export class RunValidator {
   /** Undoes the search's reordering, because reports number the events as they were read. */
   #inLineOrder(events: readonly TraceEvent[]): readonly TraceEvent[] {
     const { log, files } = this.#request;
-    const ranks = new Map<string | undefined, number>(files.map((file, index) => [file, index]));
-    // The events of `-` are located in "standard input".
-    const rankOf = ({ place }: TraceEvent): number => ranks.get(place.file) ?? ranks.get('-') ?? 0;
+    const rankOf = fileRanks(files);
     const isByTime = log.header.byTime === true;
     return events.toSorted(
       (a, b) =>
         (isByTime ? compareTimes(a, 'start', b, 'start') : 0) ||
-        rankOf(a) - rankOf(b) ||
+        rankOf(a.place.file) - rankOf(b.place.file) ||
         (a.place.line ?? 0) - (b.place.line ?? 0),
     );
   }
+}
+
+function fileRanks(files: readonly string[]): (file: string | undefined) => number {
+  const ranks = new Map<string | undefined, number>(files.map((file, index) => [file, index]));
+  // The events of `-` are located in "standard input".
+  return (file) => ranks.get(file) ?? ranks.get('-') ?? 0;
 }

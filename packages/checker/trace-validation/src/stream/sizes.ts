@@ -1,5 +1,11 @@
 import { isStressTest } from '@synod/state-space/core/internal';
-import { contextEvents, maxListedEvents } from '../explain/explain.js';
+
+/**
+ * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
+ * the divergence.
+ */
+export const maxListedEvents = 10_000;
+export const contextEvents = 1000;
 
 /** A run with no more events is kept whole, because its report lists them all. */
 export const maxUnstreamedEvents: number = isStressTest ? 4 : maxListedEvents;
@@ -15,3 +21,6 @@ export const lookaheadEvents: number = isStressTest ? 1 : 32;
 
 /** The length up to which a run is kept for the explanations that search all of it, such as `--shrink`. */
 export const maxExplainedEvents = 100_000;
+
+/** The number of concurrent events that may wait for one that has not been read. */
+export const maxWaitingEvents: number = isStressTest ? 12 : 20_000;

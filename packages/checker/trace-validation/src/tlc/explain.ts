@@ -1,9 +1,9 @@
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { eventReport } from '../explain/explain.js';
-import { type EventOrder, orderEvents } from '../order.js';
+import { type EventOrder, nextEvents, orderEvents } from '../order.js';
 import type { DivergenceReport, EventReport, MismatchReport } from '../report.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { nextEvents } from '../validate.js';
+import {} from '../validate.js';
 import type { TlcModel } from './model.js';
 import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate.js';
 

@@ -1,0 +1,58 @@
+import { getOrCreate } from '@synod/state-space/core/internal';
+import type { TraceOrder } from '@synod/state-space/internal';
+import { precedes } from '../stamps.js';
+import type { TraceEvent } from '../trace.js';
+
+/** A rejected event is offered again after this many others, or when no other is left. */
+const retryInterval = 32;
+
+/**
+ * Offers partially ordered events in the order of a queue, and skips a process while its next event is rejected.
+ *
+ * @param take returns whether the event is accepted
+ * @returns at most `count` accepted events and, for each process that was skipped, how many of its events are left
+ */
+export function greedyOrder(
+  queue: readonly TraceEvent[],
+  order: TraceOrder,
+  count: number,
+  take: (event: TraceEvent) => boolean,
+): { readonly events: readonly TraceEvent[]; readonly backlogs: ReadonlyMap<string, number> } {
+  const byProcess = new Map<string, number[]>();
+  for (let position = queue.length - 1; position >= 0; position--)
+    getOrCreate(byProcess, queue[position]?.process ?? '', () => []).push(position);
+  // The next event of a lane is its last.
+  const lanes = Array.from(byProcess, ([process, positions]) => ({
+    process,
+    positions,
+    rejectedAt: -Infinity,
+    wasSkipped: false,
+  }));
+  type Lane = (typeof lanes)[number];
+  const positionOf = (lane: Lane | undefined): number => lane?.positions.at(-1) ?? Infinity;
+  const headOf = (lane: Lane): TraceEvent => queue[positionOf(lane)] as TraceEvent;
+  const isReady = (lane: Lane): boolean =>
+    lanes.every(
+      (other) =>
+        other === lane || other.positions.length === 0 || !precedes(headOf(other), headOf(lane), order),
+    );
+  const events: TraceEvent[] = [];
+  const earliest = (delay: number): Lane | undefined => {
+    let best: Lane | undefined;
+    for (const lane of lanes) {
+      const isDue = lane.rejectedAt + delay <= events.length;
+      if (isDue && positionOf(lane) < positionOf(best) && isReady(lane)) best = lane;
+    }
+    return best;
+  };
+  while (events.length < count) {
+    const lane = earliest(retryInterval) ?? earliest(1);
+    if (lane === undefined) break;
+    const isTaken = take(headOf(lane));
+    if (isTaken) events.push(queue[lane.positions.pop() as number] as TraceEvent);
+    lane.rejectedAt = isTaken ? -Infinity : events.length;
+    lane.wasSkipped ||= !isTaken;
+  }
+  const skipped = lanes.filter(({ wasSkipped }) => wasSkipped);
+  return { events, backlogs: new Map(skipped.map(({ process, positions }) => [process, positions.length])) };
+}
