@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { type TraceReport, validateTraces } from '@synod/validate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { pipe, splitByProcess } from '../src/inputs/concurrent-runs.js';
 import {
   overdrawnBank,
   type Workload,
@@ -63,7 +64,6 @@ it.each([
   ['oplog', 30_000, 150],
   ['files', 30_000, 150],
   ['store10000', 10_000, 150],
-  ['clocks', 19_000, 150],
   ['clocks', 21_000, 150],
 ] as const)('%s conforms for %d events in a heap of %d MB', (name, events, heapMb) => {
   const model = generate(workloads[name], events);
@@ -72,8 +72,8 @@ it.each([
 
 describe('a divergence with vector clocks', () => {
   it('is explained at the end of a long trace', () => {
-    const model = generate({ ...workloads.clocks, lastParams: { total: 1e6 } }, 1901);
-    expectDivergence(validate(150, ['-', ...model], readFileSync(trace)), 1902, /^total <?= count/);
+    const model = generate({ ...workloads.clocks, lastParams: { total: 1e6 } }, 60_000);
+    expectDivergence(validate(80, ['-', ...model], readFileSync(trace)), 60_001, /^total <?= count/);
   });
 
   it('is reported while the trace is followed', async () => {
@@ -155,16 +155,10 @@ describe('memory does not grow with the events', () => {
     expect(report).toMatchObject({ ...conforming(events), instances: { total: jobs.length } });
   });
 
-  it('of one file per process, with vector clocks', () => {
-    const model = generate(workloads.clocks, events);
-    const lines = traceLines();
-    const files = ['p1', 'p2', 'p3', 'p4'].map((name) =>
-      write(
-        `${name}.ndjson`,
-        lines.filter((line, index) => index === 0 || line.includes(`"process":"${name}"`)),
-      ),
-    );
-    expect(validate(heapMb, ['--together', ...files, ...model])).toMatchObject(conforming(events));
+  it('of one file per process, whose clocks let one of them run ahead', () => {
+    const model = generate(pipe, events);
+    splitByProcess(trace, join(dir, 'parts'));
+    expect(validate(heapMb, ['--together', join(dir, 'parts'), ...model])).toMatchObject(conforming(events));
   });
 
   it('with action and temporal properties', () => {

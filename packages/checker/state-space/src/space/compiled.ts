@@ -102,9 +102,7 @@ function createSpace(
   const space: ExtendedSpace = {
     name: engine.name,
     variables: engine.variables,
-    actions: new Map(
-      engine.actions.map(({ name, formals: names }) => [name, { formals: names, arity: names.length }]),
-    ),
+    actions: new Map(engine.actions.map(({ name, formals }) => [name, { formals, arity: formals.length }])),
     initial,
     values: (state) => states.values(state),
     steps(state, query) {

@@ -10,7 +10,7 @@ import { InputError } from '@synod/tla';
 import { type InvariantOptions, monitoredSpace, safetyEvaluatorOf } from '../invariants.js';
 import { LineOrderChecker } from '../line-order.js';
 import type { MonitoredSpace } from '../monitored-space.js';
-import { exactKind, hasWildcard } from '../pattern/empty-objects.js';
+import { hasWildcard, usesWildcard } from '../pattern/empty-objects.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
 import { Binder, type EventKind } from '../search/bind.js';
 import { Frontiers, initialFrontier, noFrontier } from '../search/frontiers.js';
@@ -258,7 +258,7 @@ export class SharedSearch {
       if (evaluator.findings.hasStepFailures && frontiers.states(before).length > 1) return;
     }
     const eventKind = binder.kinds[kind] as EventKind;
-    run.isClean = wasClean && !(this.#tables.hasWildcard[kind] ??= exactKind(eventKind) !== eventKind);
+    run.isClean = wasClean && !(this.#tables.hasWildcard[kind] ??= usesWildcard(eventKind));
   }
 
   /** Undefined if the event uses a name that the specification lacks. The run's own validation reports that. */

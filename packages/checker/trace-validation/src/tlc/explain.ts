@@ -3,7 +3,6 @@ import { eventReport } from '../explain/explain.js';
 import { type EventOrder, nextEvents, orderEvents } from '../order.js';
 import type { DivergenceReport, EventReport, MismatchReport } from '../report.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import {} from '../validate.js';
 import type { TlcModel } from './model.js';
 import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate.js';
 

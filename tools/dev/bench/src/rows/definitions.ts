@@ -4,6 +4,7 @@ import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 import { writeLargeDot } from '../inputs/large-inputs.js';
 import { type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
+import { concurrentBenchmarks } from './concurrent-runs.js';
 import { longTraceBenchmarks } from './long-traces.js';
 import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
@@ -31,6 +32,7 @@ export async function createBenchmarks(
     read: () => exportReadingBenchmarks(bench),
     validate: () => Promise.resolve([...validateBenchmarks(bench), ...longTraceBenchmarks(bench)]),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
+    concurrent: () => Promise.resolve(concurrentBenchmarks(bench)),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
     reducer: () => Promise.resolve([reducerBenchmark(bench)]),
     partition: () => partitionBenchmarks(bench),

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { measure } from '../measure/process.js';
+import { concurrentBenchmarks } from './concurrent-runs.js';
 import { longTraceBenchmarks } from './long-traces.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { type Benchmark, summarizeBenchmark } from './row.js';
@@ -13,6 +14,7 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 const bench = { root: resolve(import.meta.dirname, '../../../../..'), scratch, tlc: { jar: '', java: '' } };
 const rows = [
   ...longTraceBenchmarks({ ...bench, scale: 0.0005 }),
+  ...concurrentBenchmarks({ ...bench, scale: 0.002 }),
   ...raftKitBenchmarks({ ...bench, scale: 0.01 }),
 ];
 

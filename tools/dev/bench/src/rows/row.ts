@@ -35,6 +35,7 @@ export const groups = [
   'check',
   'read',
   'validate',
+  'concurrent',
   'prove',
   'partition',
   'raft',
