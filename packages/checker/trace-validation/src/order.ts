@@ -107,7 +107,7 @@ export function partialOrderOf(
   isWhole: boolean,
   onEvent?: (event: TraceEvent, position: number) => void,
 ): PartialOrder {
-  const stamps = new Stamps(header.order);
+  const stamps = new Stamps(header.order, isWhole ? 'start' : 'end');
   for (let position = 0; position < events.length; position++) {
     const read = events.at(position) as TraceEvent;
     stamps.add(read);

@@ -180,7 +180,9 @@ export interface ReadReport {
 export interface DivergenceReport {
   /** The first event that no behaviour matches. */
   readonly first: EventReport;
-  /** For the Paxos and Raft kits, the rule that this event violates. */
+  /** Of concurrent events, the earliest that no order matches, unless that is `first`, which may only be waiting for it. */
+  readonly earliest?: EventReport;
+  /** For the Paxos and Raft kits, the rule that `first` violates. */
   readonly rule?: RuleReport;
   /** The longest (maximal) matching prefixes, largest first. With a partial order, there can be several, of different sizes. */
   readonly prefixes: readonly PrefixReport[];

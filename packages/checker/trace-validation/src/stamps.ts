@@ -18,7 +18,10 @@ export class Stamps {
   readonly #lines: number[] = [];
   readonly #estimates: number[] = [];
 
-  constructor(order: TraceOrder) {
+  readonly #estimateBy: 'start' | 'end';
+
+  constructor(order: TraceOrder, estimateBy: 'start' | 'end') {
+    this.#estimateBy = estimateBy;
     this.#order = order;
   }
 
@@ -28,7 +31,7 @@ export class Stamps {
     getOrCreate(this.#lanes, process, () => []).push(position);
     getOrCreate(this.#files, place.file, () => []).push(position);
     this.#lines.push(place.line ?? 0);
-    this.#estimates.push(start ?? clockSum(event));
+    this.#estimates.push(event[this.#estimateBy] ?? clockSum(event));
     if (this.#order !== 'clock') this.intervals.push({ start, end, exact });
     else clock?.forEach((count, name) => void (getOrCreate(this.clocks, name, () => [])[position] = count));
   }

@@ -41,7 +41,10 @@ export class FootprintAnalysis {
 
   constructor(lowered: Lowered) {
     this.#lowered = lowered;
-    const accesses = lowered.variables.flatMap((_, variable) => readAndWrite(variable, []));
+    const accesses = lowered.variables.flatMap((_, variable) => [
+      plainAccess('read', variable, []),
+      plainAccess('assign', variable, []),
+    ]);
     this.everything = { accesses, isDeterministic: false, isRefuted: () => false };
   }
 
@@ -62,7 +65,7 @@ export class FootprintAnalysis {
       const body = operators.get(name)?.definition().body;
       const reads = body && ifRecognized(() => readsOf(normalize(body, lowering), 0));
       return (reads?.map((read) => bound(read, new Map())) ?? this.everything.accesses).map(
-        ({ variable, keys }) => ({ variable, keys, type: 'read', trend: 0 }),
+        ({ variable, keys }) => plainAccess('read', variable, keys),
       );
     });
   }
@@ -70,7 +73,7 @@ export class FootprintAnalysis {
   /**
    * Treats each instance of the constraints, and of some invariants and properties, as a variable.
    *
-   * @returns the accesses to those variables that a write implies. Undefined if any two steps may affect one instance
+   * @returns the writes to those variables that a write implies. Undefined if any two steps may affect one instance
    */
   ofChecks(names: readonly string[]): ((write: Access) => readonly Access[]) | undefined {
     const families = ifRecognized(() => this.#familiesOf(names));
@@ -78,7 +81,7 @@ export class FootprintAnalysis {
     if (families === undefined) return undefined;
     return (write) =>
       families.flatMap((family, i) =>
-        changedInstances(family, write).flatMap((keys) => readAndWrite(first + i, keys)),
+        changedInstances(family, write).map((keys) => plainAccess('assign', first + i, keys)),
       );
   }
 
@@ -112,11 +115,8 @@ function ifRecognized<T>(analyse: () => T): T | undefined {
   }
 }
 
-function readAndWrite(variable: number, keys: Access['keys']): readonly Access[] {
-  return [
-    { variable, keys, type: 'read', trend: 0 },
-    { variable, keys, type: 'assign', trend: 0 },
-  ];
+function plainAccess(type: Access['type'], variable: number, keys: Access['keys']): Access {
+  return { variable, keys, type, trend: 0 };
 }
 
 /** Returns a function that binds the locals of a branch, unless the parameters rule the branch out. */

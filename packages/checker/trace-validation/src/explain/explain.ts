@@ -19,6 +19,7 @@ import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
 import { checkpointOf, runOf } from '../stream/checkpoint.js';
 import { contextEvents, maxListedEvents } from '../stream/sizes.js';
+import { compareTimes } from '../times.js';
 import { type TraceEvent } from '../trace.js';
 import { type Validation } from '../validate.js';
 import { behaviourOf, kindAt } from './behaviour.js';
@@ -75,6 +76,7 @@ export function explainTrace(
   const cuts = prefixes.map(({ cut }) => cut);
   return {
     first: firstReport(validation, report),
+    ...earliestReport(validation, report),
     prefixes,
     prefixCount: outcome.maximal.length,
     lanes: laneReports(validation, cuts, report),
@@ -106,6 +108,27 @@ function firstReport({ outcome, order }: Validation, report: EventReporter): Eve
     if (first !== undefined) return report(first.process, first.index);
   }
   throw new Error('the first unmatched event does not follow any longest prefix');
+}
+
+/** A wrong event also blocks the processes that wait for its own, as for a lock. Timestamps or one file show which came first. */
+function earliestReport(
+  { outcome: { maximal, first }, order, trace }: Validation,
+  report: EventReporter,
+): Pick<DivergenceReport, 'earliest'> {
+  const reached = order.counts.map((_, process) =>
+    maximal.reduce((max, { cut }) => Math.max(max, cut[process] as number), 0),
+  );
+  const blocked = maximal
+    .flatMap(({ cut, states }) => (states.length === 0 ? [] : nextEvents(order, cut)))
+    .filter(({ process, index }) => index === reached[process])
+    .map((at) => ({ ...at, event: order.event(at.process, at.index) as TraceEvent }));
+  const isByTime = trace.header.order === 'interval';
+  if (!isByTime && blocked.some(({ event }) => event.place.file !== first?.place.file)) return {};
+  const compare = (a: TraceEvent, b: TraceEvent): number =>
+    isByTime ? compareTimes(a, 'end', b, 'end') : (a.place.line ?? 0) - (b.place.line ?? 0);
+  const [earliest] = blocked.toSorted((a, b) => compare(a.event, b.event));
+  const isEarlier = earliest !== undefined && compare(earliest.event, first as TraceEvent) < 0;
+  return isEarlier ? { earliest: report(earliest.process, earliest.index) } : {};
 }
 
 /** For each event that could follow a prefix, explains why it does not match. */

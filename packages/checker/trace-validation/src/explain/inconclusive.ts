@@ -1,5 +1,5 @@
 import type { Constants } from '@synod/spec';
-import { getOrCreate, matches, traceKey } from '@synod/state-space/core/internal';
+import { getOrCreate, matches, memoize, traceKey } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { earlierLoss, lossText } from '../losses.js';
@@ -48,9 +48,15 @@ export function outOfBoundsReason(
   const { outcome, search, space, order } = validation;
   if (outcome.conforms || constants === undefined) return undefined;
   const domainOf = createDomainLookup(space);
+  const [initial] = initialStatesOf(space);
+  const keysOf = memoize((variable: number) => {
+    const entries = initial === undefined ? [] : entriesOf(space.values(initial)[variable] as TlaValue);
+    return new Set(entries.map(([argument]) => traceKey(argument)));
+  });
   const outOfBoundsByKind = search.binder.kinds.map(
     (kind) =>
-      outOfBoundsParameter(kind, space, constants, domainOf) ?? outOfBoundsKey(kind, space, constants),
+      outOfBoundsParameter(kind, space, constants, domainOf) ??
+      outOfBoundsKey(kind, space, constants, keysOf),
   );
   const inBounds = order.counts.map((count, process) => {
     const kinds = search.kinds[process] ?? [];
@@ -166,13 +172,12 @@ function outOfBoundsKey(
   { steps: stepQuery }: EventKind,
   space: StateSpace,
   constants: Constants,
+  keysOf: (variable: number) => ReadonlySet<string>,
 ): OutOfBoundsValue | undefined {
-  const [initial] = initialStatesOf(space);
-  if (initial === undefined) return undefined;
+  if (initialStatesOf(space).length === 0) return undefined;
   for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
     if (pattern?.type !== 'at') continue;
-    const entries = entriesOf(space.values(initial)[index] as TlaValue);
-    const domain = new Set(entries.map(([argument]) => traceKey(argument)));
+    const domain = keysOf(index);
     for (const { argument, key: name } of pattern.entries) {
       if (domain.has(name) || typeof argument !== 'string' || literalType(argument) !== undefined) continue;
       const bound = boundingSet(domain, name, constants);

@@ -11,7 +11,7 @@ import type { PartiallyOrderedEvents } from './partial-order-successors.js';
 import type { Attempt } from './search.js';
 import type { Dependence } from './stubborn-sets.js';
 
-const maxPlaces = 32;
+const maxPlaces = 100;
 const maxRounds = 5;
 
 /**
@@ -57,13 +57,14 @@ export function searchInCone(
     if (!result.isDecided) return undefined;
     if (result.end !== undefined || missing.size === 0) return result;
     for (const [name, place] of missing) {
+      // An instance of a check stands for all that it reads.
       const isCheck = place.variable >= matcher.space.variables.length;
-      if (isCheck || cone.set(name, place).size > maxPlaces) return undefined;
+      if (cone.set(name, place).size > maxPlaces) return undefined;
       for (const { process, index } of inStoredOrder(order, accesses.writersOf(place, start, order.counts))) {
         writers[process]?.add(index);
         // The place of an item in a queue depends on all of the queue.
         const isSource = (access: Access): boolean =>
-          access.type === 'read' || (access.aspect !== undefined && mayOverlap(access, place));
+          access.type === 'read' || (access.aspect !== undefined && (isCheck || mayOverlap(access, place)));
         accesses
           .footprintOf(kinds[process]?.[index] as number)
           .accesses.filter(isSource)

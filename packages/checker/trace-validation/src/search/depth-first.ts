@@ -6,6 +6,9 @@ import { type Attempt, type Cut, cutSize, type SearchNode, type Walk } from './s
 /** The states of a longer trace would bloat the caches of the model's own space, which outlives the search. */
 const maxCachedEvents = isStressTest ? 4 : 10_000;
 
+/** That space also lists all steps of an action that is asked for twice, which makes backtracking slow. */
+const maxCachedPairs = 1000;
+
 /** An archived run is searched in stages of this many events. The next stage may revise the last quarter. */
 const stageEvents = isStressTest ? 8 : 4000;
 
@@ -92,7 +95,8 @@ export function searchRunDepthFirst(
 ): Attempt {
   const { matcher, eventCount, progress } = successors;
   const { isArchived = false } = progress.events;
-  if (eventCount <= maxCachedEvents && !isArchived) return searchDepthFirst(successors, starts, maxPairs);
+  const isSmall = eventCount <= maxCachedEvents && maxPairs <= maxCachedPairs;
+  if (isSmall && !isArchived) return searchDepthFirst(successors, starts, maxPairs);
   const outer = renewalOf(matcher.space);
   let inner = outer;
   const stage = (cut: Cut, states: readonly SavedState[]): Attempt => {

@@ -40,9 +40,10 @@ export function eventFootprints({ space, hidden }: Matcher): ((kind: EventKind) 
   const names = enforced();
   const ofChecks = names && footprints?.ofChecks(names);
   if (footprints === undefined || ofChecks === undefined) return undefined;
-  const withChecks = ({ accesses }: Footprint): Access[] => {
+  const withChecks = ({ accesses, isDeterministic }: Footprint): Access[] => {
     const all = [...accesses];
-    for (const access of accesses) if (isWrite(access)) all.push(...ofChecks(access));
+    for (const instance of accesses.filter(isWrite).flatMap(ofChecks))
+      all.push(instance, { ...instance, type: isDeterministic ? 'guard' : 'read' });
     return all;
   };
   // A hidden step may be taken any number of times.

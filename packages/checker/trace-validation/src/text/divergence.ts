@@ -234,13 +234,13 @@ function prefixText(
   ];
 }
 
-/** The mismatches after a prefix, with the first unmatched event's mismatch first. */
+/** The mismatches after a prefix, starting with those that the headline names. */
 export function orderedMismatches(
-  { first: { index } }: DivergenceReport,
+  { first, earliest }: DivergenceReport,
   { next }: PrefixReport,
 ): readonly MismatchReport[] {
-  const isFirst = ({ event }: MismatchReport): number => (event.index === index ? 0 : 1);
-  return next.toSorted((a, b) => isFirst(a) - isFirst(b));
+  const rank = ({ event }: MismatchReport): number => [first.index, earliest?.index].indexOf(event.index);
+  return next.toSorted((a, b) => rank(b) - rank(a));
 }
 
 function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] {

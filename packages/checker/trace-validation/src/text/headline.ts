@@ -43,10 +43,10 @@ export function firstMismatch({
   return undefined;
 }
 
-/** The longest matched prefixes of the trace, starting with the one that precedes the first unmatched event. */
+/** The longest matched prefixes of the trace, starting with the one that precedes the earliest unmatched event. */
 export function orderedPrefixes(divergence: DivergenceReport): readonly PrefixReport[] {
   const { prefixes } = divergence;
-  const primary = firstMismatch(divergence)?.prefix;
+  const primary = firstMismatch({ ...divergence, first: divergence.earliest ?? divergence.first })?.prefix;
   return primary === undefined ? prefixes : [primary, ...prefixes.filter((prefix) => prefix !== primary)];
 }
 
@@ -98,9 +98,13 @@ function runHeadline(report: SingleInstanceReport): string {
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
     return `${filesText(report)}: the trace does not conform to ${spec} (${matchedText(report)})`;
   }
+  const { earliest } = divergence;
+  const cause = earliest
+    ? `; the earliest event that no order matches is ${eventText(earliest)} at ${placeText(earliest)}`
+    : '';
   const instance = key === undefined ? '' : `instance ${keyText(key)}; `;
   const progress = afterFinal === true ? 'after its final event' : matchedText(report);
-  return `${divergencePlaceText(divergence)}: ${summary(divergence, spec)} (${instance}${processText(divergence.first)}${progress})`;
+  return `${divergencePlaceText(divergence)}: ${summary(divergence, spec)} (${instance}${processText(divergence.first)}${progress})${cause}`;
 }
 
 function summary(divergence: DivergenceReport, spec: string): string {
