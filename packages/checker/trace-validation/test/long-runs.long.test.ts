@@ -101,3 +101,19 @@ it('numbers the events of standard input by its position among the files', async
   const { divergence } = reportTrace(trace, await modelOfText(text, 'INIT Init NEXT Next'), ['a', '-']);
   expect(divergence?.first).toMatchObject({ process: 'b', index: length });
 });
+
+it('finds commuting events by their states, also if one of them is a repetition', async () => {
+  const body = String.raw`VARIABLE x
+Init == x = 0
+Turn == x' = (x + 1) % 3
+Ping == x' = x
+Stop == x = 7 /\ x' = x
+Next == Turn \/ Ping \/ Stop`;
+  const events = eventsOf((i) => {
+    const seq = Math.floor(i / 3);
+    const action = i < 6 ? 'Ping' : i < length - 1 ? 'Turn' : 'Stop';
+    return { action, process: `p${i % 3}`, seq, clock: { [`p${i % 3}`]: seq + 1 } };
+  });
+  const report = await reportOf(body, { order: 'clock', repeatable: ['Ping'] }, events);
+  expect(report).toMatchObject({ verdict: 'diverges', matched: length - 1 });
+});

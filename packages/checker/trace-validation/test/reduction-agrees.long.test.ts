@@ -103,3 +103,22 @@ it('footprints give the maximal cuts of a search of every order', async () => {
   expect(tally.runs).toBeGreaterThan(3000);
   for (const count of Object.values(tally)) expect(count).toBeGreaterThan(tally.runs / 20);
 });
+
+it('an update may undo a part of another', async () => {
+  const text = String.raw`---- MODULE M ----
+VARIABLE x
+Init == x = <<<<0, 0>>>>
+A == x' = [x EXCEPT ![1] = <<1, 1>>, ![1][1] = x[1][1]]
+B == x[1] = <<0, 1>> /\ x' = x
+Next == A \/ B
+====`;
+  const model = await modelOfText(text, 'INIT Init NEXT Next');
+  const events = ['A', 'B'].map((action, seq) => ({ action, process: 'p', seq, clock: { p: seq + 1 } }));
+  compare(
+    traceOfLines({ trace: 1, spec: 'M', order: 'clock' }, events),
+    (onDemandOf(model) ?? model).space,
+    false,
+    text,
+  );
+  expect.hasAssertions();
+});

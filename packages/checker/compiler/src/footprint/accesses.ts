@@ -182,9 +182,12 @@ function conditional(accesses: Accesses): Accesses {
 function isAt(place: Place, formula: Formula | undefined): boolean {
   const other = placeOf(formula);
   if (other?.variable !== place.variable || other.keys.length !== place.keys.length) return false;
-  return (
-    other === place || place.keys.every((key, i) => isSamePath(key as Formula, other.keys[i] as Formula))
-  );
+  return place.keys.every((key, i) => isSameKey(key as Formula, other.keys[i] as Formula));
+}
+
+/** Two reads that look alike may differ, because their primes are dropped. */
+function isSameKey(a: Formula, b: Formula): boolean {
+  return a === b || (isSamePath(a, b) && readsOf(a, 0).length === 0);
 }
 
 /** Undefined unless the value is a known modification of the one at the place. */
@@ -216,7 +219,10 @@ function exceptUpdates(place: Place, { updates }: Formula<'except'>): Accesses {
   const mayUndo = updates
     .slice(1)
     .some(({ old, value }) => hasPart(value, (part) => isOtherRoot(part, place, old)));
-  return mayUndo ? conditional(accesses) : accesses;
+  if (!mayUndo) return accesses;
+  return conditional(accesses).map((access) =>
+    access.type === 'assign' ? { ...access, value: undefined } : access,
+  );
 }
 
 function isOtherRoot(formula: Formula, { variable }: Place, old: Local): boolean {
@@ -250,7 +256,7 @@ function domainUpdate(place: Place, { bounds, body, self, span }: Formula<'funct
     return isKept(body) ? assignment(within(place, key), undefined, { isPresent: false }) : undefined;
   if (body.op !== 'if' || !isKept(body.alternative)) return undefined;
   const test = operandsOf(body.condition, '=');
-  if (test === undefined || !isSamePath(test[0], argument) || !isSamePath(test[1], key)) return undefined;
+  if (test === undefined || !isSamePath(test[0], argument) || !isSameKey(test[1], key)) return undefined;
   return assignment(within(place, key), body.consequent, { isPresent: true });
 }
 
@@ -268,10 +274,13 @@ function operatorUpdates(
     const value = builtin(name, [constant(0, span), operand], span);
     return [...earlier, { ...place, type: 'offset', trend: 0, value }];
   }
+  const end = { ...place, aspect: trend > 0 ? 'back' : 'front', trend: 0 } as const;
   if (name === 'Append' || name === 'Tail')
     return [
       ...earlier,
-      { ...place, aspect: trend > 0 ? 'back' : 'front', type: 'assign', trend: 0 },
+      { ...end, type: 'assign' },
+      // Items move, so a condition on one of them in the next state may depend on any other.
+      { ...end, type: 'guard' },
       { ...place, aspect: 'length', type: 'offset', trend },
     ];
   const change = (element?: Formula): Access<Formula> => ({

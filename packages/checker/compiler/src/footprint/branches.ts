@@ -78,13 +78,12 @@ export function branchesOf(root: Plan, lowering: Lowering): readonly Branch[] {
         );
         return visit(rest, require({ op: 'and', items, span }, bind(branch, parameters, undefined)));
       }
-      case 'successor':
-        return [
-          {
-            ...branch,
-            parameters: (plan.label?.parameters ?? []).map((value) => normalize(value, lowering)),
-          },
-        ];
+      case 'successor': {
+        const { parameters = [] } = plan.label ?? {};
+        // A logged argument is a condition on the state that it is computed from.
+        const labelled = require(builtin('label', parameters, span));
+        return [{ ...labelled, parameters: parameters.map((value) => normalize(value, lowering)) }];
+      }
       case 'incomplete':
         return [];
       default:

@@ -1,5 +1,6 @@
 import { TupleTable } from '@synod/spec';
 import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
+import { InputError } from '@synod/tla';
 import { type EventOrder, inStoredOrder, type PartialOrder } from '../order.js';
 import { AccessIndex } from './access-index.js';
 import { commutativity, enumeratedDependence } from './commutativity.js';
@@ -79,40 +80,56 @@ export class PartialOrderSearch {
   }
 
   decide(): PartialResult {
-    if (renewalOf(this.#progress.events.matcher.space).footprints !== undefined) {
+    const { matcher, order, checkpoint, isArchived } = this.#progress.events;
+    let quick: PartialResult | undefined;
+    if (renewalOf(matcher.space).footprints !== undefined) {
       const guess = this.#depthFirst(this.#patience * quickShare);
-      const quick = guess.isDecided ? guess : this.#quickDivergence(guess);
-      if (quick !== undefined) return quick;
+      if (guess.isDecided) return guess;
+      // A short run can afford to look for all states of its maximal cuts.
+      quick = this.#byFootprints(guess, this.#patience / (cutSize(order.counts) < 1000 ? 1 : 10));
+      // The invariants of a conforming run are checked along the path of a depth-first search.
+      if (quick !== undefined && (quick.end === undefined || isArchived === true)) return quick;
     }
-    return this.#settled(this.#depthFirst(this.#patience)) ?? this.#breadthFirst();
+    const fromStart = (): PartialResult | undefined =>
+      checkpoint && this.#settled(this.#depthFirst(this.#patience, this.#pairs));
+    return this.#settled(this.#depthFirst(this.#patience)) ?? quick ?? fromStart() ?? this.#breadthFirst();
   }
 
-  /** Searches, within a budget, for a behaviour that matches this many of the events. */
-  findPrefix(size: number): SearchNode | undefined {
+  /**
+   * Searches, within a budget, for a behaviour that matches this many of the events.
+   *
+   * @param isLikely whether there probably is one, so that an attempt to prove the opposite would be wasted
+   */
+  findPrefix(size: number, isLikely: boolean): SearchNode | undefined {
     const search = (maxPairs: number): Attempt =>
       searchDepthFirst(new PartialOrderSuccessors(this.#progress), this.#pairs, maxPairs, size);
-    const guess = search(this.#patience / 10);
-    if (guess.isDecided) return guess.end;
-    const isHopeless = this.#quickDivergence(guess)?.deadEnds.every(({ cut }) => cutSize(cut) < size);
-    return isHopeless === true ? undefined : search(this.#patience).end;
+    const guess = search(this.#patience * (isLikely ? 1 : quickShare));
+    if (guess.isDecided || isLikely) return guess.end;
+    const { end, deadEnds } = this.#byFootprints(guess, this.#patience / 10) ?? {};
+    const isHopeless = end === undefined && deadEnds?.every(({ cut }) => cutSize(cut) < size) === true;
+    return isHopeless ? undefined : search(this.#patience).end;
   }
 
-  /** Proves a divergence if that takes a few steps per event. */
-  #quickDivergence(guess: Attempt): PartialResult | undefined {
+  /** Decides if that takes a few pairs per event, beyond an allowance. */
+  #byFootprints(guess: Attempt, allowance: number): PartialResult | undefined {
     const { events } = this.#progress;
     const accesses = this.#accesses();
     if (accesses === undefined) return undefined;
-    const search = (dependence: Dependence): Attempt => this.#narrow([dependence], this.#patience / 10, 4);
+    const search = (dependence: Dependence): Attempt => this.#narrow([dependence], allowance, 4);
     const reduce = (): Attempt | undefined => {
       const result = search(footprintDependence(accesses));
       return result.isDecided ? result : undefined;
     };
     const isolate = (): PartialResult | undefined =>
       this.#settled(guess) ?? searchInCone(events, accesses, search);
-    // Only a reduction finds every state of a maximal cut, but that is not worth reading an archive again.
-    const result = events.isArchived === true ? (isolate() ?? reduce()) : (reduce() ?? isolate());
-    // A conforming run is left to the depth-first search, whose order the invariants are checked in.
-    return result?.end === undefined ? result : undefined;
+    try {
+      // Only a reduction finds every state of a maximal cut, but that is not worth reading an archive again.
+      return events.isArchived === true ? (isolate() ?? reduce()) : (reduce() ?? isolate());
+    } catch (error) {
+      // A step may be undefined in an order that a conforming run does not need.
+      if (error instanceof InputError && error.code !== 'limit') return this.#settled(guess);
+      throw error;
+    }
   }
 
   /** With stubborn sets: first as a beam search around the estimated order of the events, and then exhaustively. */
@@ -136,8 +153,7 @@ export class PartialOrderSearch {
     return this.#settled(beam) ?? this.#levels(dependences, this.#options);
   }
 
-  #depthFirst(maxPairs: number): Attempt {
-    const pairs = this.#checkpointPairs();
+  #depthFirst(maxPairs: number, pairs = this.#checkpointPairs()): Attempt {
     const result = searchRunDepthFirst(new PartialOrderSuccessors(this.#progress), pairs, maxPairs);
     this.#guessed = result.deadEnds;
     return result;

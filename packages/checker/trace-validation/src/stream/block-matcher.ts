@@ -85,6 +85,7 @@ export class BlockMatcher {
   #epoch: Epoch;
   /** The position from which memoizing is tried again, after the events did not repeat. */
   #memoizesFrom = 0;
+  #hasReordered = false;
 
   /** @throws InputError if the header does not fit the specification */
   constructor(header: TraceHeader, original: ExtendedSpace, options: InvariantOptions) {
@@ -228,10 +229,9 @@ export class BlockMatcher {
       kinds.map(() => 0),
     );
     const lanes = order.logs.map((log) => log.values());
-    return search
-      .findPrefix(count)
-      ?.walk()
-      ?.steps.map(({ process }) => lanes[process]?.next().value as TraceEvent);
+    const found = search.findPrefix(count, this.#hasReordered);
+    this.#hasReordered = found !== undefined;
+    return found?.walk()?.steps.map(({ process }) => lanes[process]?.next().value as TraceEvent);
   }
 
   #createEpoch(space: ExtendedSpace, previous: SafetyEvaluator, memoizes: boolean): Epoch {

@@ -3,7 +3,10 @@ import type { TraceOrder } from '@synod/state-space/internal';
 import { precedes } from '../stamps.js';
 import type { TraceEvent } from '../trace.js';
 
-/** A rejected event is offered again after this many others, or when no other is left. */
+/** A process is tried again at once, to stay close to the order of the queue, until it has been rejected this often. */
+const maxEagerRetries = 16;
+
+/** From then on, it waits for this many other events, or until no other is left. */
 const retryInterval = 32;
 
 /**
@@ -26,7 +29,7 @@ export function greedyOrder(
     process,
     positions,
     rejectedAt: -Infinity,
-    wasSkipped: false,
+    rejections: 0,
   }));
   type Lane = (typeof lanes)[number];
   const positionOf = (lane: Lane | undefined): number => lane?.positions.at(-1) ?? Infinity;
@@ -40,7 +43,7 @@ export function greedyOrder(
   const earliest = (delay: number): Lane | undefined => {
     let best: Lane | undefined;
     for (const lane of lanes) {
-      const isDue = lane.rejectedAt + delay <= events.length;
+      const isDue = lane.rejectedAt + (lane.rejections > maxEagerRetries ? delay : 1) <= events.length;
       if (isDue && positionOf(lane) < positionOf(best) && isReady(lane)) best = lane;
     }
     return best;
@@ -51,8 +54,8 @@ export function greedyOrder(
     const isTaken = take(headOf(lane));
     if (isTaken) events.push(queue[lane.positions.pop() as number] as TraceEvent);
     lane.rejectedAt = isTaken ? -Infinity : events.length;
-    lane.wasSkipped ||= !isTaken;
+    lane.rejections += Number(!isTaken);
   }
-  const skipped = lanes.filter(({ wasSkipped }) => wasSkipped);
+  const skipped = lanes.filter(({ rejections }) => rejections > 0);
   return { events, backlogs: new Map(skipped.map(({ process, positions }) => [process, positions.length])) };
 }

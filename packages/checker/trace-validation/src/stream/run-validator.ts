@@ -213,9 +213,10 @@ export class RunValidator {
     if (this.events > maxUnstreamedEvents && this.#failure === undefined) this.#guarded(() => this.#match(0));
     const setback = this.#warnOfSetback();
     const run = this.#report([...this.#queue, ...(this.#causal?.waiting ?? [])], options);
+    const isAtLimit = run.result instanceof InputError && run.result.code === 'limit';
     const notes = [
       this.slowFormula,
-      run.result instanceof InputError && run.result.code === 'limit' ? setback : undefined,
+      isAtLimit && this.#request.onWarning === undefined ? setback : undefined,
     ];
     const warnings = [...new Set([...run.report.warnings, ...notes.filter((note) => note !== undefined)])];
     return {
@@ -372,6 +373,8 @@ export class RunValidator {
       run: { ...this.#summary(), stored },
     };
     const run = reportRun(trace, model, files, options);
+    // The order that led to the checkpoint may be the cause.
+    if (run.result instanceof InputError && run.result.code === 'evaluation') return undefined;
     const { held = [], problems = [] } = run.evidence?.safety ?? {};
     // That a check holds is a claim about every behaviour with the order that was found, and that order is not kept.
     const isSettled =

@@ -22,6 +22,7 @@ export function bindStoredRun(
     header.repeatable?.map((name) => binder.action(name, 'repeatable', header.place).action),
   );
   const taken = new Set<string>();
+  const asRepeat = binder.markRepeats(header, taken);
   const repeats = new Set<number>();
   const resolve = (position: number): EventKind => {
     const kind = binder.resolve(events.at(position) as TraceEvent);
@@ -46,8 +47,8 @@ export function bindStoredRun(
     const step = actions.has(resolved.question?.action) ? binder.stepKey(event) : undefined;
     if (step !== undefined && taken.has(step)) repeats.add(position);
     if (step !== undefined) taken.add(step);
-    const isShared = binder.kinds.length < maxUnstreamedEvents && !repeats.has(position);
-    const kind = isShared ? binder.kind(event) : ~position;
+    const plain = binder.kinds.length < maxUnstreamedEvents ? binder.kind(event) : ~position;
+    const kind = plain >= 0 && repeats.has(position) ? asRepeat(plain, () => event) : plain;
     kinds[process]?.push(kind);
     accesses?.add(process, kind);
     if (position < checkpoint.position) schedule[position] = process;
