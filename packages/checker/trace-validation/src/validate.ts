@@ -323,9 +323,11 @@ function matchPartial(
   searchProgress.delete(trace);
   const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
   const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(deadEnds, options);
+  const matched = cutSize((end ?? maximal?.[0] ?? emptyCut).cut);
   return {
-    matched: cutSize((end ?? maximal?.[0] ?? emptyCut).cut),
-    visited,
+    matched,
+    // It sets the budgets of explanations, which may start at the first event although this search did not.
+    visited: Math.max(visited, matched),
     maximal,
     walk(cut, maxSteps, last) {
       // Callers take the walk of a conforming run for all of it.

@@ -117,3 +117,10 @@ Next == Turn \/ Ping \/ Stop`;
   const report = await reportOf(body, { order: 'clock', repeatable: ['Ping'] }, events);
   expect(report).toMatchObject({ verdict: 'diverges', matched: length - 1 });
 });
+
+it('does not take a constraint for a divergence of concurrent events', async () => {
+  const body = `VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSmall == x < 5`;
+  const events = eventsOf((seq) => ({ action: 'Next', process: 'p', seq, clock: { p: seq + 1 } }));
+  const report = await reportOf(body, { order: 'clock' }, events, 'CONSTRAINT Small');
+  expect(report).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining('Small') });
+});

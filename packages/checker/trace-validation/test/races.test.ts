@@ -3,7 +3,7 @@ import { reportTrace } from '../src/check-trace.js';
 import { headline } from '../src/text/headline.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
-const modelOf = (init: string, actions: string, next: string) =>
+const modelOf = (init: string, actions: string, next: string, checks = '') =>
   modelOfText(
     String.raw`---- MODULE M ----
 EXTENDS Integers, Sequences
@@ -13,7 +13,7 @@ Skip == UNCHANGED <<x, y>>
 ${actions}
 Next == Skip \/ ${next}
 ====`,
-    'INIT Init NEXT Next',
+    `INIT Init NEXT Next ${checks}`,
   );
 
 /** Processes that never hear of each other. The idle ones exhaust the first depth-first search. */
@@ -77,4 +77,13 @@ it('names the wrong event of a process that holds a lock, and not only one that 
   const report = reportTrace(trace, model, ['run']);
   expect(report.divergence).toMatchObject({ first: { line: 3 }, earliest: { line: 4 } });
   expect(headline(report)).toContain('Unlock(7) at run:4');
+});
+
+it('conforms although hidden steps are endless in another order', async () => {
+  const actions = String.raw`Up == x' = 1 /\ y' = y  Call == x' = 2 - x /\ y' = y  Retry == x > 1 /\ x' = x + 1 /\ y' = y
+    C == y' = 2 /\ x' = x  D == y = 1 /\ Skip`;
+  const model = await modelOf('0', actions, String.raw`Up \/ Call \/ Retry \/ C \/ D`);
+  const { header, events } = concurrent(['Up'], ['Call'], ['C'], ['D']);
+  const trace = { header: { ...header, hidden: ['Retry'] }, events, warnings: [] };
+  expect(reportTrace(trace, model, ['run'], { patience: 200, maxFrontier: 500 }).verdict).toBe('conforms');
 });

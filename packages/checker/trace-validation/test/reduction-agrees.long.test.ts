@@ -104,21 +104,56 @@ it('footprints give the maximal cuts of a search of every order', async () => {
   for (const count of Object.values(tally)) expect(count).toBeGreaterThan(tally.runs / 20);
 });
 
-it('an update may undo a part of another', async () => {
+it.each([
+  {
+    name: 'an update that undoes a part of another',
+    a: String.raw`x' = [x EXCEPT ![1] = <<1, 1>>, ![1][1] = x[1][1]] /\ y' = y`,
+    b: String.raw`x[1] = <<0, 1>> /\ UNCHANGED <<x, y>>`,
+    heard: { p: 1 },
+  },
+  {
+    name: 'an extension that keeps the old entry',
+    a: String.raw`x' = x @@ (2 :> 5) /\ y' = y`,
+    b: String.raw`x[2] = 0 /\ UNCHANGED <<x, y>>`,
+    heard: { p: 1 },
+  },
+  {
+    name: 'a logged state that selects a choice',
+    a: String.raw`\E d \in 0..1 : y' = y + d /\ x' = x`,
+    b: String.raw`y' = y + 1 /\ x' = x`,
+    state: { y: 1 },
+  },
+  {
+    name: 'a hidden step that needs another',
+    a: String.raw`y' = 1 /\ x' = x`,
+    b: String.raw`x[3] = 1 /\ UNCHANGED <<x, y>>`,
+    hidden: ['G', 'H', 'I'],
+  },
+])('so they do with $name', async ({ a, b, heard = {}, state = {}, hidden = [] }) => {
+  expect.hasAssertions();
   const text = String.raw`---- MODULE M ----
-VARIABLE x
-Init == x = <<<<0, 0>>>>
-A == x' = [x EXCEPT ![1] = <<1, 1>>, ![1][1] = x[1][1]]
-B == x[1] = <<0, 1>> /\ x' = x
-Next == A \/ B
+EXTENDS Integers, TLC
+VARIABLES x, y
+Init == x = <<<<0, 0>>, 0, 0, 0>> /\ y = 0
+A == ${a}
+B == ${b}
+G == y = 1 /\ x' = [x EXCEPT ![2] = 1] /\ y' = y
+H == x' = [x EXCEPT ![4] = x[2]] /\ y' = y
+I == x' = [x EXCEPT ![3] = 1, ![1][1] = x[4]] /\ x[3] = 0 /\ y' = y
+Next == A \/ B \/ G \/ H \/ I
 ====`;
   const model = await modelOfText(text, 'INIT Init NEXT Next');
-  const events = ['A', 'B'].map((action, seq) => ({ action, process: 'p', seq, clock: { p: seq + 1 } }));
-  compare(
-    traceOfLines({ trace: 1, spec: 'M', order: 'clock' }, events),
-    (onDemandOf(model) ?? model).space,
-    false,
-    text,
-  );
-  expect.hasAssertions();
+  const events = [
+    { action: 'A', state, process: 'p', seq: 0, clock: { p: 1 } },
+    { action: 'B', process: 'q', seq: 0, clock: { ...heard, q: 1 } },
+    // A conforming run would not have its states compared.
+    { step: false, state: { y: -1 }, process: 'q', seq: 1, clock: { p: 1, q: 2 } },
+  ];
+  for (const lines of [events, events.toReversed()])
+    compare(
+      traceOfLines({ trace: 1, spec: 'M', order: 'clock', hidden }, lines),
+      (onDemandOf(model) ?? model).space,
+      false,
+      text,
+    );
 });

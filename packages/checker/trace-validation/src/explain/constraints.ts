@@ -1,13 +1,15 @@
 import {
   constraintNames,
   isArraySample,
+  isRenewable,
   limitError,
   renewalOf,
   withRenewal,
 } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import type { SearchOptions } from '../search/search.js';
+import { nextEvents } from '../order.js';
+import { cutSize, type SearchOptions } from '../search/search.js';
 import { checkpointOf, resumedAt } from '../stream/checkpoint.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { type Validation, validateTrace } from '../validate.js';
@@ -38,8 +40,13 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
       space.unconstrained((by) => crossed.add(by)),
       checkpoint,
     );
-    const further = rematch(validation, withBudget(unconstrained, 10_000 + 20 * outcome.visited), options);
-    if (crossed.size === 0 || (!further.conforms && further.matched <= outcome.matched)) {
+    // A reduced search visits few pairs, which says little about the cost without the constraints.
+    const budget = (validation.trace.header.order === 'total' ? 10_000 : 200_000) + 20 * outcome.visited;
+    const getsFurther = (): boolean => {
+      const further = rematch(validation, withBudget(unconstrained, budget), options);
+      return further.conforms || further.matched > outcome.matched;
+    };
+    if (!(hasNextStep(validation, unconstrained) || getsFurther()) || crossed.size === 0) {
       if (checkpoint?.hasExcluded === true) throw limitError('only the last events were tried', undefined);
       return undefined;
     }
@@ -49,6 +56,25 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
   }
   const names = [...crossed].join(' or ');
   return `the trace exceeds the model's bounds${formatLocation(outcome.first?.place)}: the specification allows it to continue, but ${names} excludes that. It conforms up to that point. Validate it with a cfg file that has a weaker constraint, or none.`;
+}
+
+/** Whether a concurrent event extends a longest prefix at once. Matching the whole run again may exceed any budget. */
+function hasNextStep(
+  { trace, space, order, outcome, search }: Validation,
+  unconstrained: StateSpace,
+): boolean {
+  if (trace.header.order === 'total' || !isRenewable(space) || !isRenewable(unconstrained)) return false;
+  const matcher = search.matcher.restricted(unconstrained);
+  const moved = (state: number): number => renewalOf(unconstrained).load(renewalOf(space).save(state));
+  const longest = outcome.maximal.filter(({ cut }) => cutSize(cut) === outcome.matched);
+  return longest.some(({ cut, states }) => {
+    const kinds = nextEvents(order, cut).map(
+      ({ process, index }) => search.kinds[process]?.[index] as number,
+    );
+    return search.matcher
+      .closures(states)
+      .some((state) => kinds.some((kind) => [...matcher.directly(kind, moved(state))].length > 0));
+  });
 }
 
 function rematch(

@@ -7,6 +7,7 @@ import { commutativity, enumeratedDependence } from './commutativity.js';
 import { searchInCone } from './cone-of-influence.js';
 import { searchDepthFirst, searchRunDepthFirst } from './depth-first.js';
 import { searchByLevels } from './levels.js';
+import { Matcher } from './matcher.js';
 import { isNeverExtended } from './never-enabled.js';
 import { checkSearchOptions } from './options.js';
 import { PartialOrderSuccessors, type SearchProgress } from './partial-order-successors.js';
@@ -115,7 +116,11 @@ export class PartialOrderSearch {
     const { events } = this.#progress;
     const accesses = this.#accesses();
     if (accesses === undefined) return undefined;
-    const search = (dependence: Dependence): Attempt => this.#narrow([dependence], allowance, 4);
+    const { matcher } = events;
+    // In an order that a conforming run does not need, a step may be undefined, or hidden steps endless.
+    const limits = { ...this.#options, maxFrontier: this.#patience };
+    const bounded = new Matcher(matcher.space, { at: (id) => matcher.kind(id) }, matcher.hidden, limits);
+    const search = (dependence: Dependence): Attempt => this.#narrow([dependence], allowance, 4, bounded);
     const reduce = (): Attempt | undefined => {
       const result = search(footprintDependence(accesses));
       return result.isDecided ? result : undefined;
@@ -126,8 +131,7 @@ export class PartialOrderSearch {
       // Only a reduction finds every state of a maximal cut, but that is not worth reading an archive again.
       return events.isArchived === true ? (isolate() ?? reduce()) : (reduce() ?? isolate());
     } catch (error) {
-      // A step may be undefined in an order that a conforming run does not need.
-      if (error instanceof InputError && error.code !== 'limit') return this.#settled(guess);
+      if (error instanceof InputError && this.#options.expired?.() !== true) return this.#settled(guess);
       throw error;
     }
   }
@@ -160,21 +164,24 @@ export class PartialOrderSearch {
   }
 
   /** A search that gives up once its levels exceed an average width by more than an allowance. */
-  #narrow(dependences: readonly Dependence[], allowance: number, width: number): Attempt {
+  #narrow(dependences: readonly Dependence[], allowance: number, width: number, matcher?: Matcher): Attempt {
     const { maxFrontier = defaultMaxFrontier } = this.#options;
     let remaining = allowance;
-    return this.#levels(dependences, { ...this.#options, maxFrontier: Infinity }, (level) => {
+    const filter = (level: TupleTable): TupleTable => {
       remaining += width - level.size;
       return remaining < 0 || level.size > maxFrontier ? new TupleTable(level.width) : level;
-    });
+    };
+    return this.#levels(dependences, { ...this.#options, maxFrontier: Infinity }, filter, matcher);
   }
 
   #levels(
     dependences: readonly Dependence[],
     options: SearchOptions,
     filter?: (level: TupleTable) => TupleTable,
+    matcher = this.#progress.events.matcher,
   ): Attempt {
     const successors = new PartialOrderSuccessors(this.#progress, dependences);
+    successors.matcher = matcher;
     const result = searchByLevels(successors, this.#exhaustivePairs(dependences[0]), options, filter);
     const deadEnds = result.deadEnds.map((node): SearchNode => {
       const twin = once(() => this.#withPath(node));

@@ -221,7 +221,10 @@ export class BlockMatcher {
     const { renewal, space, matcher } = this.#epoch;
     const order = partialOrderOf(this.#header, events, false, kindOf);
     const kinds = order.logs.map((log) => log.map(kindOf));
-    const progress = { events: { matcher: matcher.restricted(space), order, kinds } };
+    // Checks are worth evaluating in every order only once one has failed.
+    const checked =
+      from.findings.failedNames.size > 0 ? this.#epoch.restrictedMatcher(anyFailure) : undefined;
+    const progress = { events: { matcher: checked ?? matcher.restricted(space), order, kinds } };
     const search = new PartialOrderSearch(
       progress,
       from.states.map(renewal.load),

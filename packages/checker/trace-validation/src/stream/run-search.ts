@@ -133,6 +133,7 @@ export class RunSearch {
       queue.unshift(...from.events);
       remove(queue, order);
       this.#backtracks = true;
+      this.#failedSearch.retryLength = 0;
       this.#backlogs = new Map();
       return true;
     }

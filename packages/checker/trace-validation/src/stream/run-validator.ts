@@ -374,7 +374,9 @@ export class RunValidator {
     };
     const run = reportRun(trace, model, files, options);
     // The order that led to the checkpoint may be the cause.
-    if (run.result instanceof InputError && run.result.code === 'evaluation') return undefined;
+    const code = run.result instanceof InputError ? run.result.code : undefined;
+    const mayBeEndless = code === 'limit' && log.header.hidden.length > 0 && options.expired?.() !== true;
+    if (code === 'evaluation' || mayBeEndless) return undefined;
     const { held = [], problems = [] } = run.evidence?.safety ?? {};
     // That a check holds is a claim about every behaviour with the order that was found, and that order is not kept.
     const isSettled =
