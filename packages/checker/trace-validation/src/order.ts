@@ -107,6 +107,7 @@ export function partialOrderOf(
   isWhole: boolean,
   onEvent?: (event: TraceEvent, position: number) => void,
 ): PartialOrder {
+  // A call that blocks takes effect near its end. A whole run goes by starts, because its order decides what is doubted.
   const stamps = new Stamps(header.order, isWhole ? 'start' : 'end');
   for (let position = 0; position < events.length; position++) {
     const read = events.at(position) as TraceEvent;

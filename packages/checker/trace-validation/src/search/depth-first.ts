@@ -38,7 +38,8 @@ export function searchDepthFirst(
   const deadEnds: number[] = [];
   const stack: StackFrame[] = [];
   let end: number | undefined;
-  let [furthest, limit] = [0, maxPairs];
+  let furthest = 0;
+  let limit = maxPairs;
   /** Adds a pair if it is new. A cut that contains every event ends the search. */
   const add = (pair: Int32Array, parent: number): void => {
     const before = pairs.size;
@@ -46,7 +47,8 @@ export function searchDepthFirst(
     if (pairs.size === before) return;
     parents.push(parent);
     const size = successors.size(pair);
-    if (size > furthest) [furthest, limit] = [size, maxPairs + Math.min(pairs.size, (maxPairs * size) / 200)];
+    if (size > furthest) limit = maxPairs + Math.min(pairs.size, (maxPairs * size) / 200);
+    furthest = Math.max(furthest, size);
     if (size === goal) {
       end = id;
       return;

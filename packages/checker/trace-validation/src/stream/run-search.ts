@@ -124,7 +124,8 @@ export class RunSearch {
 
   #takeBySearch(queue: TraceEvent[]): boolean {
     const { head } = this.history;
-    const { position } = head.checkpoint;
+    const { position, findings } = head.checkpoint;
+    const heedsChecks = findings.failedNames.size > 0;
     if (position === this.#failedSearch.position) return false;
     const count = blockOf(queue);
     for (const from of [{ ...head, events: [] }, this.history.recent()]) {
@@ -137,6 +138,8 @@ export class RunSearch {
       this.#backlogs = new Map();
       return true;
     }
+    // The order that was found may have been the first to violate a check.
+    if (!heedsChecks && findings.failedNames.size > 0) return this.#takeBySearch(queue);
     this.#failedSearch = { position, retryLength: 2 * queue.length };
     return false;
   }
