@@ -84,9 +84,14 @@ export function violationText(
   ];
 }
 
+/** Only a few mismatches are shown, so the likeliest cause comes first. */
+function ledByEarliest(divergence: DivergenceReport): DivergenceReport {
+  return { ...divergence, first: divergence.earliest ?? divergence.first };
+}
+
 function prefixesText(divergence: DivergenceReport, colours: Colours): readonly string[] {
   const { prefixCount } = divergence;
-  const ordered = orderedPrefixes(divergence);
+  const ordered = orderedPrefixes(ledByEarliest(divergence));
   const heading = (index: number): string => colours.bold(`longest prefix ${index + 1} of ${prefixCount}:`);
   const lines = ordered.slice(0, maxFullPrefixes + maxSummaryPrefixes).flatMap((prefix, index) => {
     const cut = cutText(divergence, prefix);
@@ -217,7 +222,7 @@ function prefixText(
   reference: StateReport | undefined,
   colours: Colours,
 ): readonly string[] {
-  const mismatches = orderedMismatches(divergence, prefix);
+  const mismatches = orderedMismatches(ledByEarliest(divergence), prefix);
   const inHeadline = mismatches.length === 1 && mismatches[0]?.event.index === divergence.first.index;
   const explanations = mismatches.map((mismatch) => [
     ...(inHeadline
@@ -234,13 +239,13 @@ function prefixText(
   ];
 }
 
-/** The mismatches after a prefix, starting with those that the headline names. */
+/** The mismatches after a prefix, with the first unmatched event's mismatch first. */
 export function orderedMismatches(
-  { first, earliest }: DivergenceReport,
+  { first: { index } }: DivergenceReport,
   { next }: PrefixReport,
 ): readonly MismatchReport[] {
-  const rank = ({ event }: MismatchReport): number => [first.index, earliest?.index].indexOf(event.index);
-  return next.toSorted((a, b) => rank(b) - rank(a));
+  const isFirst = ({ event }: MismatchReport): number => (event.index === index ? 0 : 1);
+  return next.toSorted((a, b) => isFirst(a) - isFirst(b));
 }
 
 function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] {

@@ -43,10 +43,10 @@ export function firstMismatch({
   return undefined;
 }
 
-/** The longest matched prefixes of the trace, starting with the one that precedes the earliest unmatched event. */
+/** The longest matched prefixes of the trace, starting with the one that precedes the first unmatched event. */
 export function orderedPrefixes(divergence: DivergenceReport): readonly PrefixReport[] {
   const { prefixes } = divergence;
-  const primary = firstMismatch({ ...divergence, first: divergence.earliest ?? divergence.first })?.prefix;
+  const primary = firstMismatch(divergence)?.prefix;
   return primary === undefined ? prefixes : [primary, ...prefixes.filter((prefix) => prefix !== primary)];
 }
 

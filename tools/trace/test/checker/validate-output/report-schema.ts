@@ -119,6 +119,7 @@ const recordCounts = z.strictObject({
 const divergence = z
   .strictObject({
     first: event,
+    earliest: event.exactOptional(),
     rule: z
       .strictObject({
         name: z.string(),
