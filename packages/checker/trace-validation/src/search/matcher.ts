@@ -48,7 +48,10 @@ export class Matcher {
   }
 
   /** Returns a matcher with the same hidden actions for a restricted state space or restricted event kinds. */
-  restricted(space: StateSpace, kinds: Pick<readonly EventKind[], 'at'> = this.#kinds): Matcher {
+  restricted(
+    space: StateSpace,
+    kinds: readonly EventKind[] | Pick<readonly EventKind[], 'at'> = this.#kinds,
+  ): Matcher {
     return new Matcher(space, kinds, this.#hidden, this.#options);
   }
 

@@ -119,7 +119,7 @@ const recordCounts = z.strictObject({
 const divergence = z
   .strictObject({
     first: event,
-    earliest: event.exactOptional(),
+    earliest: event.optional(),
     rule: z
       .strictObject({
         name: z.string(),
