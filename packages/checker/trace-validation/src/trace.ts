@@ -56,7 +56,7 @@ export interface SkippedLines {
   readonly isGap?: true;
   /** Set if the line `damaged` is not in the log's format, but looks like a record. */
   readonly isCorrupt?: true;
-  /** Set for the last line of a trace, if its writer stopped in the middle of it. */
+  /** Set if the writer stopped in the middle of the line. Only in ObservedPaxos can other lines follow it. */
   readonly isTruncated?: true;
 }
 

@@ -3,6 +3,7 @@ import { findJsonSyntaxError, type Json, JsonScanner, type Place } from '@synod/
 import { parseExactly } from './exact-numbers.js';
 import type { ResolveRepeat } from './repeated-keys.js';
 import type { Line } from './split-lines.js';
+import { eventsOfTornLine } from './torn-lines.js';
 
 /** A JSON value in a log, and the line on which it starts. */
 export interface LogValue {
@@ -17,8 +18,10 @@ export interface NonJsonLine {
   readonly text: string;
   /** Whether it looks like corrupt JSON rather than prose. */
   readonly isCorrupt: boolean;
-  /** Whether the file ends in the middle of the value, because its writer was stopped. */
+  /** Whether the writer was stopped in the middle of the value. */
   readonly isTruncated: boolean;
+  /** Set if the writer appended to the file after that. */
+  readonly isRestarted?: true;
   /** Why it is not JSON, if the cause is recognized. */
   readonly cause: string | undefined;
   /** The path of the string that could not be decoded, if `text` is only that string. */
@@ -56,6 +59,8 @@ const maxRescans = 3;
  * elements, or after a prefix. Lines without a value are returned too, so that the caller can report them.
  */
 export class JsonValueScanner {
+  /** Whether to read on after a line that a crash has torn. */
+  allowsRestarts = false;
   readonly #flattenArrays: boolean;
   readonly #resolveRepeat: ResolveRepeat | undefined;
   /** The number of arrays that enclose the next value. */
@@ -90,6 +95,8 @@ export class JsonValueScanner {
   /** Call after the last line. */
   end(): readonly LogItem[] {
     const [pending, last] = [this.#pending, this.#last];
+    const recovered = pending && this.#recover(pending, 0);
+    if (recovered !== undefined) return [...recovered, ...this.end()];
     if (pending !== undefined) return [invalidValueLine(pending, last?.isUnterminated === true)];
     if (this.#arrayDepth === 0 || last === undefined) return [];
     const cause = 'unterminated array';
@@ -128,7 +135,7 @@ export class JsonValueScanner {
         offset = this.#skipSeparators(line, offset);
         if (offset >= text.length) return items;
         const expectsValue = this.#arrayDepth > 0 || (items.length > 0 && text[offset] === '{');
-        const start = expectsValue ? offset : startAfterPrefix(text, offset);
+        const start = expectsValue || this.isTorn(text) ? offset : startAfterPrefix(text, offset);
         if (start === undefined) return [...items, this.#nonJson(line)];
         const prefix = start === offset ? '' : text.slice(0, start);
         this.#pending = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
@@ -144,6 +151,8 @@ export class JsonValueScanner {
       pending.length += end - offset;
       if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return items;
       this.#pending = undefined;
+      const recovered = scanned.type === 'end' ? undefined : this.#recover(pending, rescans);
+      if (recovered !== undefined) return [...items, ...recovered];
       if (scanned.type === 'cut' && line.isUnterminated)
         return [...items, this.#endTruncated(invalidValueLine(pending, true))];
       if (scanned.type !== 'end') return [...items, ...this.#abandon(pending, rescans)];
@@ -168,6 +177,25 @@ export class JsonValueScanner {
       else if (c === ']' && this.#arrayDepth > 0) this.#arrayDepth -= 1;
       else if (c !== ',') return offset;
     }
+  }
+
+  isTorn(text: string): boolean {
+    return this.allowsRestarts && eventsOfTornLine(text) !== undefined;
+  }
+
+  /** Reads a value that did not end as a torn line, followed by the lines of the restarted writer. */
+  #recover({ lines, parts: [text = ''] }: PendingValue, rescans: number): readonly LogItem[] | undefined {
+    const [{ place, isUnterminated }, ...rest] = lines as [Line, ...Line[]];
+    const endsFile = isUnterminated && findJsonSyntaxError(text)?.cut === true;
+    const isMultiline = this.#arrayDepth > 0 || rest.some((line) => !line.text.startsWith('{'));
+    const events = this.allowsRestarts && !endsFile && !isMultiline ? eventsOfTornLine(text) : undefined;
+    if (events === undefined) return undefined;
+    this.#pending = undefined;
+    return [
+      { place, text, isCorrupt: true, isTruncated: true, isRestarted: true, cause: undefined },
+      ...events.flatMap((event) => this.#consume({ text: event, place, isUnterminated }, rescans)),
+      ...rest.flatMap((line) => this.#consume(line, rescans + 1)),
+    ];
   }
 
   /** Abandons an invalid value. Its first line is skipped, and the others are rescanned. */

@@ -11,7 +11,7 @@ import { repeatedKeyError } from './repeated-key-error.js';
 import type { JsonPath } from './repeated-keys.js';
 import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
 import { SilentLogError } from './silent-log.js';
-import type { Line } from './split-lines.js';
+import { encodingError, type Line } from './split-lines.js';
 
 /** The fields of a `TraceSource` that do not depend on how its bytes arrive. */
 export interface LineSource {
@@ -60,8 +60,13 @@ export class TraceLineReader {
 
   /** Returns the events that end in this line: usually one, and none if the line is truncated. */
   line(line: Line): readonly TraceEvent[] {
+    if (line.bytes !== undefined && !this.#isTornInCharacter(line)) throw encodingError(line.place);
     if (line.rotated === true) this.#isRotated = true;
     return this.#events(this.#scanner.line(line));
+  }
+
+  #isTornInCharacter({ text }: Line): boolean {
+    return !/\ufffd(?!\{|\r?$)/.test(text) && this.#scanner.isTorn(text);
   }
 
   /** Counts an event that the caller's fast path has parsed, and checks its `seq`. Only for totally ordered traces. */
@@ -93,11 +98,12 @@ export class TraceLineReader {
       else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
       else if (this.header === undefined) {
         this.header = { ...readHeader(item.json, this.#patternReader, item.place), dropped: [this.#dropped] };
+        this.#scanner.allowsRestarts = this.header.spec === 'ObservedPaxos';
         this.#headerText = withoutMeta(item.json);
         if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
       } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
         events.push(this.#event(item.json, item.place, this.header));
-      this.#isRotated = false;
+      if (item.json !== undefined) this.#isRotated = false;
       noteDropped(this.#dropped, item.json, item.place);
     }
     return events;
@@ -112,11 +118,8 @@ export class TraceLineReader {
     return event;
   }
 
-  /**
-   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
-   * was stopped.
-   */
-  #skipLine({ place, text, isTruncated, cause: knownCause }: NonJsonLine): void {
+  /** Rejects a line that is not JSON, unless it is still being written or its writer was stopped. */
+  #skipLine({ place, text, isTruncated, isRestarted, cause: knownCause }: NonJsonLine): void {
     if (!isTruncated || this.header === undefined) {
       const cause = knownCause ?? missingPunctuation(text);
       const reason = cause ?? 'or it is truncated; expected one JSON object per line';
@@ -127,7 +130,9 @@ export class TraceLineReader {
       );
     }
     const message =
-      'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
+      isRestarted === true
+        ? 'skipped an incomplete event, probably torn by a crash before a restart. Write each line in one call, and a newline when reopening the file.'
+        : 'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
     this.warnings.push(formatError(new InputError('json', message, place)));
     const { file = this.#file, line = 0 } = place;
     this.leftOut.push({

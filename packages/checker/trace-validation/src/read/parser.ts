@@ -27,7 +27,7 @@ export class TraceParser {
 
   constructor(source: Pick<TraceSource, 'file' | 'part'> & ParameterOptions) {
     this.#source = source;
-    this.#lines = new LineSplitter(source.file);
+    this.#lines = new LineSplitter(source.file, true);
     this.#reader = new TraceLineReader(source);
     this.#columns = new EventColumns(this.#fastParser.payloads, source.file);
   }
@@ -81,10 +81,11 @@ export class TraceParser {
 
   /** Fully parses a line. Its event is cached for the fast path if it spans exactly the bytes `start` to `end`. */
   #parse(line: Line, start: number, end: number): void {
+    const skipped = this.#reader.leftOut.length;
     const events = this.#reader.line(line);
-    const { header } = this.#reader;
+    const { header, leftOut } = this.#reader;
     this.#usesFastPath = header?.order === 'total' && this.#source.part !== true;
-    this.#store(events, start, end);
+    this.#store(events, start, leftOut.length === skipped ? end : start);
   }
 
   #store(events: readonly TraceEvent[], start: number, end: number): void {

@@ -51,7 +51,7 @@ export function rotatingLines(file: string, keepsBytes = false): RotatingLines {
       !endsInObject(line.text) &&
       endsInObject(previousFragment.text + line.text)
     ) {
-      yield { ...line, text: previousFragment.text + line.text };
+      yield { ...previousFragment, ...line, text: previousFragment.text + line.text };
       return;
     }
     if (previousFragment !== undefined) yield previousFragment;

@@ -72,7 +72,7 @@ async function* readBatches(
   { chunks, file }: TraceSource,
   reader: TraceLineReader,
 ): AsyncGenerator<readonly TraceEvent[]> {
-  const lines = rotatingLines(file);
+  const lines = rotatingLines(file, true);
   const cache = new BoundedCache(() => new FastEventParser(), cacheLimits);
   /** Reads lines singly, until the rest of their chunk can be taken from the splitter. */
   function* readSingly(
@@ -131,9 +131,11 @@ function readLine(
     batch.push(event);
   } else {
     const line = lines.transientText();
+    const skipped = reader.leftOut.length;
     const events = line === undefined ? [] : reader.line(line);
     for (const event of events) batch.push(event);
-    if (events.length === 1) fastParser?.cacheEvent(buffer, start, end, events[0] as TraceEvent);
+    const isWholeLine = events.length === 1 && reader.leftOut.length === skipped;
+    if (isWholeLine) fastParser?.cacheEvent(buffer, start, end, events[0] as TraceEvent);
   }
   if (fastParser !== undefined) cache.record(end - start, fastParser.size - size);
 }
