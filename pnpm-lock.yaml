@@ -631,6 +631,9 @@ importers:
       '@synod/checklist':
         specifier: workspace:*
         version: link:../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
       '@synod/models':
         specifier: workspace:*
         version: link:../models

@@ -1,9 +1,11 @@
 -------------------------- MODULE MCObservedPaxos ---------------------------
 (* ObservedPaxos with three acceptors, two values, two ballots and a slot. *)
 (* The rule Agreement is waived, so that it must follow from the others.   *)
-EXTENDS ObservedPaxosProof
+EXTENDS ObservedPaxos
 
 CONSTANT Multi   \* the acceptors that use PromiseAll instead of Promise
+
+P == INSTANCE ObservedPaxosProof WITH S <- 1
 
 MCNext ==
    \/ \E n \in Node, v \in Value \ NoOp : Request(n, v)
@@ -14,15 +16,13 @@ MCNext ==
          \/ \E a \in Acceptor, b \in Ballot : Accept(a, s, b, v)
          \/ \E n \in Node : Decide(n, s, v)
 
-(* Replacements that switch a rule off, by number of parameters.           *)
-Off3(a, b, c) == TRUE
-Off4(a, b, c, d) == TRUE
+TypeOK == P!TypeOK
+OneChosen == P!OneChosen
+SameChoice == P!chosen = P!V!chosen
 
-SameChoice == chosen = V!chosen
-
-ImplementsVotingSafe == V!SafeSpec
-ImplementsConsensus == C!Spec
+ImplementsVotingSafe == P!V!SafeSpec
+ImplementsConsensus == P!C!Spec
 
 (* False, for the reasons in ObservedPaxosProof.                           *)
-ImplementsVoting == V!Spec
+ImplementsVoting == P!V!Spec
 =============================================================================

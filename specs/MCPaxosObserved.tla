@@ -11,14 +11,16 @@ Decree ==
     promised |-> [a \in Acceptor |-> Promised(a)],
     maxVBal  |-> maxVBal,
     voted    |-> votes,
-    proposed |-> {<<m.bal, m.val>> : m \in {n \in msgs : n.type = "2a"}},
-    chosen   |-> V!chosen]
+    proposed |-> {<<m.bal, m.val, {}>> : m \in {n \in msgs : n.type = "2a"}},
+    chosen   |-> V!chosen,
+    behind   |-> {}]
 
 O == INSTANCE ObservedPaxos WITH
         Node <- {"p"}, Quorum1 <- Quorum, Quorum2 <- Quorum, Slot <- {1},
         FirstBallot <- -1, NoOp <- Value, Waived <- {}, slots <- <<Decree>>,
         floor <- [a \in Acceptor |-> -1],
-        promisedAll <- [a \in Acceptor |-> {}], requested <- {}
+        promisedAll <- [a \in Acceptor |-> {}], requested <- {},
+        configured <- {}, members <- <<{}>>
 
 Logs(m) == CASE m.type = "1a" -> UNCHANGED Decree
              [] m.type = "1b" -> O!Promise(m.acc, 1, m.bal)

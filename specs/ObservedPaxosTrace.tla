@@ -1,42 +1,58 @@
 ------------------------- MODULE ObservedPaxosTrace -------------------------
 (***************************************************************************)
-(* The model on which traces of ObservedPaxos are validated. A trace may   *)
-(* still be growing, so its slots and ballots are not known in advance.    *)
-(* ObservedPaxosTrace.cfg therefore substitutes other representations of   *)
-(* the same data. The rules and the actions are unchanged.                 *)
+(* The model on which traces of ObservedPaxos are validated, one slot at a *)
+(* time. The validator supplies the state of that slot, the next line, and *)
+(* the parts of the other variables that the line can read.                *)
 (*                                                                         *)
-(* The header of the trace supplies the remaining constants.               *)
+(* ObservedPaxosTrace.cfg substitutes other representations of the ballots *)
+(* and the quorums. The rules and the actions are unchanged. The header of *)
+(* the trace supplies the remaining constants.                             *)
 (***************************************************************************)
-EXTENDS ObservedPaxos, FiniteSets, Sequences
+EXTENDS ObservedPaxosRules, FiniteSets, Sequences
 
 (***************************************************************************)
-(* Any Size1 acceptors are a quorum too, so that the majorities need not   *)
-(* be enumerated. The validator checks that the quorums intersect.         *)
+(* The quorums of ObservedPaxos, counted so that they need not be          *)
+(* enumerated. Besides Quorum1, any Size1 of the initial acceptors are a   *)
+(* quorum. The validator checks that the quorums intersect.                *)
 (***************************************************************************)
-CONSTANTS Size1, Size2
+CONSTANTS InitialAcceptor, Quorum1, Quorum2, Size1, Size2
 
-TraceHasQuorum1(A) ==
-   Cardinality(A) >= Size1 \/ \E Q \in Quorum1 : Q \subseteq A
-TraceHasQuorum2(A) ==
-   Cardinality(A) >= Size2 \/ \E Q \in Quorum2 : Q \subseteq A
+HasQuorum(A, size, Quorum) ==
+   Cardinality(A \cap InitialAcceptor) >= size \/ \E Q \in Quorum : Q \subseteq A
+
+HasMajority(A, M) == 2 * Cardinality(A \cap M) > Cardinality(M)
+
+TraceCanElect(A, M) ==
+   IF M = Initial THEN HasQuorum(A, Size1, Quorum1) ELSE HasMajority(A, M)
+TraceCanChoose(A, M) ==
+   IF M = Initial THEN HasQuorum(A, Size2, Quorum2) ELSE HasMajority(A, M)
+TraceCanBlock(A, M) ==
+   IF M = Initial THEN HasQuorum(A, Size1, Quorum1) ELSE ~HasMajority(M \ A, M)
+
+TraceIsMember(a, M) == a \in IF M = Initial THEN InitialAcceptor ELSE M
 
 (***************************************************************************)
 (* Integers have 32 bits and strings have no order, so a ballot is encoded *)
 (* as a sequence of integers, in lexicographic order.                      *)
 (***************************************************************************)
-TraceBallot == Seq(Int)
 TraceNoBallot == <<>>
 TraceBelow(b, c) ==
    /\ b # c
    /\ \E i \in 1..Len(c) :
          /\ i > Len(b) \/ b[i] < c[i]
          /\ \A j \in 1..(i - 1) : j <= Len(b) /\ b[j] = c[j]
+-----------------------------------------------------------------------------
+VARIABLES action, params
 
-\* The slots are numbered from 1, and stored only up to the last one in use.
-TraceNoSlots == <<>>
-TraceAt(s) == IF s <= Len(slots) THEN slots[s] ELSE EmptySlot
-TraceWith(s, record) ==
-   IF s <= Len(slots)
-      THEN [slots EXCEPT ![s] = record]
-      ELSE slots \o Append([i \in 1..(s - Len(slots) - 1) |-> EmptySlot], record)
+TraceInit == Init /\ action = "" /\ params = <<>>
+
+TraceNext ==
+   /\ CASE action = "Request"    -> Request(params[1], params[2])
+        [] action = "Promise"    -> Promise(params[1], params[2], params[3])
+        [] action = "PromiseAll" -> PromiseAll(params[1], params[2])
+        [] action = "Propose"    -> Propose(params[1], params[2], params[3], params[4])
+        [] action = "Accept"     -> Accept(params[1], params[2], params[3], params[4])
+        [] action = "Decide"     -> Decide(params[1], params[2], params[3])
+        [] action = "Configure"  -> Configure(params[1], params[2], params[3])
+   /\ UNCHANGED <<action, params>>
 =============================================================================

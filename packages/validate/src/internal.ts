@@ -11,7 +11,7 @@ export { hasObservedTrace } from './observed-runs.js';
 export { checkRun } from './paxos/check-run.js';
 export { stepChecker } from './paxos/from-steps.js';
 export { paxosAcceptors, signatures } from './paxos/lines.js';
-export { loadObservedPaxos } from './paxos/matcher.js';
+export { loadObservedPaxos } from './paxos/slot-model.js';
 export type { SkippedFile } from './result.js';
 export { eachRun, groupByDirectory } from './runs.js';
 export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';

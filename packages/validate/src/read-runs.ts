@@ -35,11 +35,18 @@ export async function readOrValidate(
   inputs: Inputs,
   context: EngineContext,
   validate: ValidateStream,
+  reading: Pick<ReadOptions, 'rawParameters' | 'unordered'> = {},
 ): Promise<readonly (ReadResult | TraceReport)[]> {
   const { mapping, ambiguousFiles } = context;
   const files = inputs.map(({ path }) => path);
-  const options: ReadOptions = { ...context.options, mapping, ambiguousFiles, open: inputFinder(inputs) };
-  if (!(await shouldStream(inputs, context))) return readExecutions(files, options);
+  const options: ReadOptions = {
+    ...context.options,
+    ...reading,
+    mapping,
+    ambiguousFiles,
+    open: inputFinder(inputs),
+  };
+  if (!(await shouldStream(inputs, context, options))) return readExecutions(files, options);
   const skipped: ReadFailure[] = [];
   const reopen = inputs.every(({ canReopen }) => canReopen) ? () => openRun(inputs, options, []) : undefined;
   const result = await openRun(inputs, options, skipped)
@@ -80,7 +87,11 @@ async function validateIfLong(
 }
 
 /** Consumes nothing, so that the inputs can still be read whole, which is more compact than a list of their events. */
-async function shouldStream(inputs: Inputs, context: EngineContext): Promise<boolean> {
+async function shouldStream(
+  inputs: Inputs,
+  context: EngineContext,
+  { unordered }: ReadOptions,
+): Promise<boolean> {
   const { options, mapping } = context;
   const header = inputs.find((input) => input.header !== undefined)?.header;
   if (header === undefined || inputs.some(({ isDocument }) => isDocument === true)) return false;
@@ -92,6 +103,7 @@ async function shouldStream(inputs: Inputs, context: EngineContext): Promise<boo
   // Counting the lines of a pipe would delay its errors, and those of a mapped log say little about its events.
   const skipsCount = options.together !== true && (hasPipe || mapping !== undefined);
   if (!skipsCount && !(await mayBeLong(inputs, mapping === undefined))) return false;
+  if (unordered === true) return header.order === 'total';
   const models = new Set(inputs.flatMap((input) => input.header?.model ?? []));
   const model = models.size === 1 ? [...models][0] : undefined;
   try {

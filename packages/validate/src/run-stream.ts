@@ -54,19 +54,25 @@ export async function openRun(
 ): Promise<RunStream> {
   const paths = inputs.map(({ path }) => path);
   if (options.together !== true) {
-    const stream = await openTraceStream(options.mapping, sourceOf(withSmallChunks(inputs)[0] as Input));
+    const source = sourceOf(withSmallChunks(inputs)[0] as Input);
+    const stream = await openTraceStream(options.mapping, {
+      ...source,
+      rawParameters: options.rawParameters,
+    });
     return { files: paths, log: stream, batches: stream.batches };
   }
-  const open = partOpener(withSmallChunks(inputs), options, { patternReader: createPatternReader() });
+  const open = partOpener(withSmallChunks(inputs), options, { patternReader: createPatternReader(options) });
   const { active, traces, files, withWarnings } = await readParts(paths, open, options, skipped);
-  assertJoinable(traces, false);
+  assertJoinable(traces, options.unordered === true);
   const { order } = joinLogs(traces).header;
   const pacing: NonNullable<RunStream['pacing']> = { isAhead: () => false };
   async function* batches(): BatchedStream['batches'] {
     const sequenceChecker = createSequenceChecker(order);
-    for await (const batch of mergeLogs(active, order, (process) => pacing.isAhead(process))) {
-      for (const event of batch) sequenceChecker.add(event);
-      yield batch;
+    for (const logs of options.unordered === true ? active.map((log) => [log]) : [active]) {
+      for await (const batch of mergeLogs(logs, order, (process) => pacing.isAhead(process))) {
+        for (const event of batch) sequenceChecker.add(event);
+        yield batch;
+      }
     }
     sequenceChecker.finish();
   }
@@ -86,7 +92,7 @@ export async function firstError(
   const check = async (): Promise<undefined> => {
     const open = partOpener(withSmallChunks(inputs), options, {
       counts: new Map(),
-      patternReader: createPatternReader(),
+      patternReader: createPatternReader(options),
     });
     let sequenceChecker: ReturnType<typeof createSequenceChecker> | undefined;
     let sequenceError: InputError | undefined;
@@ -112,7 +118,7 @@ export async function firstError(
       options,
       [],
     );
-    assertJoinable(traces, false);
+    assertJoinable(traces, options.unordered === true);
     if (sequenceError !== undefined) throw sequenceError;
     sequenceChecker?.finish();
     joinLogs(traces);

@@ -1,5 +1,6 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
+import { RawParameters } from './pattern/read.js';
 import type { EventList, EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
@@ -69,6 +70,7 @@ export function payloadJson({ action, parameters, step, state, derived }: EventP
 }
 
 function parametersJson(parameters: EventParameters): Json {
+  if (parameters instanceof RawParameters) return parameters.json as Json;
   return parameters.by === 'name'
     ? observationJson(parameters.values)
     : parameters.values.map(({ json }) => json);

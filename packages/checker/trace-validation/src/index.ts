@@ -29,7 +29,7 @@ export {
   type SafetyResult,
   uncheckedInvariants,
 } from './invariants.js';
-export { lineOrderReason } from './line-order.js';
+export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';

@@ -64,10 +64,10 @@ const mutants: readonly (readonly [...Variant, string])[] = [
 
 /** These are small enough for CI. */
 const paxosMutants: typeof mutants = [
-  ['MCObservedPaxos', 'OneValuePerBallot <- Off3', 'OneChosen'],
-  ['MCObservedPaxos', 'KeepsEarlierValue <- Off3', 'OneChosen'],
-  ['MCObservedPaxos', 'WasProposed <- Off3', 'OneChosen'],
-  ['MCObservedPaxos', 'KeepsPromise <- Off4', 'OneChosen'],
+  ...['OneValuePerBallot', 'KeepsEarlierValue', 'WasProposed', 'KeepsPromise'].map(
+    (rule) => ['MCObservedPaxos', `Waived = {"Agreement", "${rule}"}`, 'OneChosen'] as const,
+  ),
+  ['MCObservedPaxosChange', 'Waived = {"Agreement", "KeepsAcceptors"}', 'OneChosen'],
   ['MCObservedPaxos', 'Waived = {"VotesIncrease"}', 'ImplementsVotingSafe'],
   ['MCObservedPaxos', 'ImplementsVotingSafe <- ImplementsVoting', 'ImplementsVotingSafe'],
 ];

@@ -43,13 +43,13 @@ let observedPaxos: ReturnType<typeof loadObservedPaxos> | undefined;
 
 async function openObservedPaxos(): Promise<Engine> {
   observedPaxos ??= openProject(undefined).then(loadObservedPaxos);
-  const createMatcher = await observedPaxos;
+  const loadModel = await observedPaxos;
   return {
     constant: 'Acceptor',
     actions: Object.keys(signatures),
     rawParameters: true,
     membersOf: ({ events }) => ({ names: paxosAcceptors(events) }),
-    check: (trace) => checkRun({ trace, logs: [files] }, { createMatcher, search: {}, strict: true }),
+    check: (trace) => checkRun({ trace, logs: [files] }, { loadModel, search: {}, strict: true }),
   };
 }
 

@@ -139,6 +139,11 @@ export const waivers = {
    * acceptor has lost its state.
    */
   'vote-is-no-promise': 'an acceptor does not treat its vote as a promise',
+  /**
+   * `validate`: A Paxos proposer did not adopt the highest vote of its quorum, but that vote could no longer be chosen.
+   * A leader that adopts whole logs does this by design; any other has ignored a vote.
+   */
+  'safe-by-luck': 'a proposal is safe, but its own quorum does not show that',
   /** `prove`: A conjunct of a theorem is pure liveness. */
   liveness: 'liveness is not proved',
   /** `prove` without a file: A bundled theorem has no proof yet. */

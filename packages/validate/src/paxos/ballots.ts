@@ -10,8 +10,10 @@ export interface Ballot {
   readonly text: string;
   /** Such as `[integer, string]`. Ballots of different forms have no order. */
   readonly form: string;
-  /** An element of `TraceBallot`. */
+  /** As `TraceBelow` compares it. */
   readonly code: readonly number[];
+  /** Equal for equal ballots. */
+  readonly key: string;
 }
 
 export const ballotAdvice =
@@ -22,10 +24,12 @@ export function readBallot(json: Json): Ballot | undefined {
   const parts = partsOf(json);
   if (typeof parts[0] !== 'bigint' || !parts.every((part) => part !== undefined)) return undefined;
   const types = parts.map((part) => (typeof part === 'string' ? 'string' : 'integer'));
+  const code = parts.flatMap((part) => (typeof part === 'string' ? stringCode(part) : integerCode(part)));
   return {
     text: canonicalText(json),
     form: parts.length === 1 ? 'integer' : `[${types.join(', ')}]`,
-    code: parts.flatMap((part) => (typeof part === 'string' ? stringCode(part) : integerCode(part))),
+    code,
+    key: code.join(),
   };
 }
 
@@ -51,8 +55,22 @@ function stringCode(text: string): readonly number[] {
   return [...Array.from(text, (character) => character.codePointAt(0) as number), -1];
 }
 
-/** The order of `TraceBelow`, for reports. No code is a prefix of another of the same form. */
+/** The order of `TraceBelow`. No code is a prefix of another of the same form. */
 export function compareBallots({ code: a }: Ballot, { code: b }: Ballot): number {
   const index = a.findIndex((element, i) => element !== b[i]);
   return index < 0 ? 0 : (a[index] as number) - (b[index] as number);
+}
+
+/** Encodes a ballot by how it compares with these, which are given by key. The first ballot becomes `[0]`. */
+export function ballotRanks(
+  ballots: ReadonlyMap<string, Ballot>,
+  first: Ballot | undefined,
+): (ballot: Ballot) => readonly number[] {
+  const all = first === undefined ? ballots : new Map(ballots).set(first.key, first);
+  const sorted = [...all.values()].toSorted(compareBallots);
+  const ranks = new Map(sorted.map(({ key }, index) => [key, 2 * index]));
+  const zero = ranks.get(first?.key ?? '') ?? 0;
+  const between = (ballot: Ballot): number =>
+    2 * sorted.findLastIndex((other) => compareBallots(other, ballot) < 0) + 1;
+  return (ballot) => [(ranks.get(ballot.key) ?? between(ballot)) - zero];
 }

@@ -1,56 +1,68 @@
 // Reads runs of ObservedPaxos, complete or growing.
 
-import type { TraceEvent, TraceReport, TraceStream } from '@synod/trace-validation/internal';
+import type { TraceReport } from '@synod/trace-validation/internal';
 import { type EngineContext, type Findings, type ValidationContext, withGrace } from '../context.js';
-import { eachExecution, openTraceStream, type ReadFailure, sourceOf } from '../executions.js';
-import { type ClassifiedInput, inputFinder } from '../inputs.js';
+import { openTraceStream, type ReadFailure, sourceOf } from '../executions.js';
+import type { ClassifiedInput } from '../inputs.js';
+import { readOrValidate } from '../read-runs.js';
 import { groupRotatedLogs } from '../rotated-logs.js';
+import { asInputError, type RunStream } from '../run-stream.js';
 import { separateNonTraces } from '../trace-files.js';
 import { unreadableReport } from '../validate-executions.js';
 import { checkRun, type PaxosOptions } from './check-run.js';
-import { readConstants } from './constants.js';
-import { type Line, lineReader } from './lines.js';
-import { type CreateMatcher, loadObservedPaxos } from './matcher.js';
+import { LineMatcher } from './matcher.js';
+import { RunLines } from './run-lines.js';
+import { loadObservedPaxos, type ModelLoader } from './slot-model.js';
+
+/** After any other error, the files are read again in memory, which may avoid it. */
+const kitErrors: ReadonlySet<string> = new Set([
+  'constants',
+  'parameters',
+  'trace-field',
+  'trace-value',
+  'unknown-action',
+]);
 
 /** With `perDirectory`, the engine is called once for each run, with the same host. */
-const loaded = new WeakMap<ValidationContext['host'], CreateMatcher>();
+const loaded = new WeakMap<ValidationContext['host'], ModelLoader>();
 
 async function paxosOptions({ options, search, host }: ValidationContext): Promise<PaxosOptions> {
-  const createMatcher = loaded.get(host) ?? (await loadObservedPaxos(await host.openProject()));
-  loaded.set(host, createMatcher);
-  return { createMatcher, search, strict: options.strict, together: options.together };
+  const loadModel = loaded.get(host) ?? (await loadObservedPaxos(await host.openProject()));
+  loaded.set(host, loadModel);
+  return { loadModel, search, strict: options.strict, together: options.together };
 }
 
 export async function validatePaxosRuns(
   inputs: readonly ClassifiedInput[],
   context: EngineContext,
 ): Promise<Findings> {
-  const { options, mapping, ambiguousFiles, progress } = context;
+  const { options, mapping, progress } = context;
   const settings = await paxosOptions(context);
-  const readOptions = {
-    ...options,
-    mapping,
-    ambiguousFiles,
-    open: inputFinder(inputs),
-    rawParameters: true,
-    unordered: true,
-  };
-  const results: (ReadFailure | TraceReport)[] = [];
-  for await (const result of eachExecution(
-    inputs.map(({ path }) => path),
-    readOptions,
-  )) {
-    if ('error' in result) {
-      results.push(result);
-      continue;
-    }
-    const { files, trace } = result;
-    progress(`${files.join(', ')}: ${trace.events.length} events`);
-    const isRotated = mapping !== undefined && options.together === true;
-    const logs = isRotated
+  const logsOf = (files: readonly string[]): RunLines['logs'] =>
+    mapping !== undefined && options.together === true
       ? groupRotatedLogs(files, mapping).map((log) => log.files)
       : files.map((file) => [file]);
-    results.push(checkRun({ trace, logs }, settings));
+  const validate = ({ files, log, batches }: RunStream): Promise<TraceReport> =>
+    checkStream(log, logsOf(files), settings, async (lines) => {
+      for await (const batch of batches) {
+        for (const event of batch) lines.push(event);
+        progress(`${batch[0]?.place.file}: ${lines.length} events`);
+      }
+    }).catch((error: unknown) => {
+      if (!kitErrors.has(asInputError(error).code)) throw error;
+      return unreadableReport({ files }, asInputError(error), 'spec');
+    });
+  const results: (ReadFailure | TraceReport)[] = [];
+  for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
+    for (const result of await readOrValidate(run, context, validate, {
+      rawParameters: true,
+      unordered: true,
+    })) {
+      if ('trace' in result) progress(`${result.files.join(', ')}: ${result.trace.events.length} events`);
+      results.push(
+        'trace' in result ? checkRun({ trace: result.trace, logs: logsOf(result.files) }, settings) : result,
+      );
+    }
   }
   const { executions, skipped } = separateNonTraces<TraceReport>(results);
   return {
@@ -64,37 +76,53 @@ export async function validatePaxosRuns(
 export async function followPaxosRun(input: ClassifiedInput, context: EngineContext): Promise<TraceReport> {
   const settings = { ...(await paxosOptions(context)), search: withGrace(context.search) };
   const stream = await openTraceStream(context.mapping, { ...sourceOf(input), rawParameters: true });
-  const accepts = createFollower(stream, settings);
-  const events: TraceEvent[] = [];
-  for await (const event of stream.events) {
-    events.push(event);
-    if (!accepts(event)) break;
-    context.progress(`${input.name}: ${events.length} events so far; waiting for more`);
+  return checkStream(stream, [[input.path]], settings, async (lines) => {
+    // In a partial order, the lines of a lagging node may still enable a step.
+    const accepts = stream.header.order === 'total' ? createFollower(lines, settings) : undefined;
+    for await (const event of stream.events) {
+      lines.push(event);
+      if (accepts?.() === false) break;
+      context.progress(`${input.name}: ${lines.length} events so far; waiting for more`);
+    }
+  });
+}
+
+async function checkStream(
+  log: RunStream['log'],
+  logs: RunLines['logs'],
+  settings: PaxosOptions,
+  read: (lines: RunLines) => Promise<void>,
+): Promise<TraceReport> {
+  const started = performance.now();
+  const lines = new RunLines(log.header, logs, settings.together);
+  try {
+    await read(lines);
+    const { header, warnings, leftOut, records } = log;
+    const trace = { header, events: lines.events, warnings, leftOut, records };
+    return { ...checkRun({ trace, logs }, settings, lines), seconds: (performance.now() - started) / 1000 };
+  } finally {
+    lines.close();
   }
-  const { header, warnings, leftOut, records } = stream;
-  const run = { trace: { header, events, warnings, leftOut, records }, logs: [[input.path]] };
-  return checkRun(run, settings);
 }
 
 /** Decides only when to stop reading. The verdict is that on the events read, as if they were a complete trace. */
-function createFollower(
-  { header }: TraceStream,
-  { createMatcher, search }: PaxosOptions,
-): (event: TraceEvent) => boolean {
-  const constants = readConstants(header);
-  // In a partial order, the lines of a lagging node may still enable a step.
-  if (header.order !== 'total') return () => true;
-  const readLine = lineReader(constants);
-  const lines: Line[] = [];
-  let hasRequests = false;
-  let matcher = createMatcher({ constants, hasRequests, search });
-  return (event) => {
-    const line = readLine(event, lines.length);
-    lines.push(line);
-    if (hasRequests || line.action !== 'Request') return matcher.take(line);
-    // Validity now applies to the earlier lines too.
-    hasRequests = true;
-    matcher = createMatcher({ constants, hasRequests, search });
-    return lines.every((earlier) => matcher.take(earlier));
+function createFollower(lines: RunLines, settings: PaxosOptions): () => boolean {
+  let matcher: LineMatcher | undefined;
+  let model = '';
+  let matched = 0;
+  return () => {
+    // Each of these applies to the earlier lines too.
+    const needed = [
+      lines.actions.has('Request'),
+      lines.actions.has('Configure'),
+      lines.acceptors.size,
+    ].join();
+    if (matcher === undefined || model !== needed) {
+      matcher = new LineMatcher(lines, { ...settings, allowsLuck: true, isGrowing: true });
+      model = needed;
+      matched = 0;
+    }
+    while (matched < lines.length && matcher.take(lines.at(matched))) matched += 1;
+    return matched === lines.length;
   };
 }

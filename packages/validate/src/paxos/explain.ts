@@ -1,8 +1,8 @@
 // Finds the lines behind a rule that the module has found violated.
 
 import { compareBallots } from './ballots.js';
-import { hasQuorum } from './constants.js';
-import { type History, highest, isBelow, nodesOf } from './history.js';
+import { acceptorNames, type Change } from './configurations.js';
+import { type History, highest, isBelow, isSameBallot, nodesOf } from './history.js';
 import { sentence, valueText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
@@ -15,54 +15,104 @@ export interface Explanation {
 }
 
 /** @param before the lines that were taken */
-export function explain({ line, rule }: Violation, before: History): Explanation {
-  const [conflict, evidence] = conflicts[rule](line, before);
+export function explain({ line, rule, slotKey }: Violation, before: History): Explanation {
+  const [conflict, evidence] = conflicts[rule](line, before, slotKey);
   return { message: `${sentence(line)}, but ${conflict}`, evidence };
 }
 
-type FindConflict = (line: Line, before: History) => readonly [conflict: string, evidence: readonly Line[]];
+type FindConflict = (
+  line: Line,
+  before: History,
+  slotKey: number,
+) => readonly [conflict: string, evidence: readonly Line[]];
 
 const higherPromise: FindConflict = (line, before) => {
-  const promises = line.action === 'PromiseAll' ? before.lines('PromiseAll') : before.promises(line.slot);
-  const promise = highest(promises.filter(({ node }) => node === line.node)) as Line;
+  const promise = highest(before.promises(line).filter(({ node }) => node === line.node)) as Line;
   return [`it has promised ballot ${promise.ballot.text}`, [promise]];
 };
 
 const otherProposal: FindConflict = (line, before) => {
-  const other = before.lines('Propose', line.slot).find(({ ballot }) => ballot === line.ballot);
+  const other = before.lines('Propose', line.key).find((proposal) => isSameBallot(proposal, line));
   if (other === undefined) return ['nothing has been proposed in that ballot', []];
   return [`${other.node} has proposed ${valueText(other)} in that ballot`, [other]];
 };
 
-const otherChoice: FindConflict = (line, before) => {
-  const chosen = before.chosen(line.slot)[0] as Line;
-  const votes = before.lines('Accept', line.slot).filter(({ ballot }) => ballot === chosen.ballot);
+const otherChoice: FindConflict = (line, before, slotKey) => {
+  const chosen = before.chosen(slotKey)[0] as Line;
+  const votes = votesWith(chosen, before);
   const conflict = `${valueText(chosen)} was chosen in ballot ${chosen.ballot.text}`;
-  return [conflict, [...votes, ...before.lines('Decide', line.slot).slice(0, 1)]];
+  return [conflict, [...votes, ...before.lines('Decide', line.key).slice(0, 1)]];
 };
 
 const missingPromises: FindConflict = (line, before) => {
   const promises = before.promisesFor(line);
   if (promises.length > 0)
-    return [`only ${nodesOf(promises).join(', ')} promised it, which is no quorum`, promises];
-  const all = [
-    ...before.lines('PromiseAll'),
-    ...before.slots.flatMap((slot) => before.lines('Promise', slot)),
-  ];
-  const mayBeFirst = before.constants.firstBallot === undefined && !all.some((other) => isBelow(other, line));
+    return [
+      `only ${nodesOf(promises).join(', ')} promised it, which is no quorum${ofAcceptors(line, before)}`,
+      withChanges(promises, before.changeFor(line)),
+    ];
+  let mayBeFirst = before.constants.firstBallot === undefined;
+  for (const action of ['PromiseAll', 'Promise'] as const)
+    for (const promise of before.all(action)) mayBeFirst &&= !isBelow(promise, line);
   const advice = `. If the lowest ballot skips phase 1 by design, add "FirstBallot": ${line.ballot.text} to the constants`;
   return [`no acceptor has promised it${mayBeFirst ? advice : ''}`, []];
 };
 
+function votesWith(vote: Line, before: History): readonly Line[] {
+  return before.lines('Accept', vote.key).filter((other) => isSameBallot(other, vote));
+}
+
+function withChanges(lines: readonly Line[], ...changes: readonly (Change | undefined)[]): readonly Line[] {
+  return [...lines, ...changes.flatMap((change) => change?.line ?? [])];
+}
+
+function acceptorsText(change: Change | undefined, { constants }: History): string {
+  return `{${acceptorNames(change, constants).join(', ')}}`;
+}
+
+function ofAcceptors(line: Line, before: History): string {
+  return before.run.actions.has('Configure') ? ` of ${acceptorsText(before.changeFor(line), before)}` : '';
+}
+
+/** Prefers a vote that the proposer should have heard of. */
+function ignoredVote(line: Line, before: History, rivals: readonly Line[]): ReturnType<FindConflict> {
+  const promises = before.promisesFor(line);
+  const vote = highest(rivals.filter(({ node }) => nodesOf(promises).includes(node)));
+  // Only if other rules are waived.
+  if (vote === undefined) return ['no quorum shows that this value is safe', promises];
+  const conflict = `${vote.node} voted for ${valueText(vote)} in ballot ${vote.ballot.text}. That vote was lost, not reported or ignored`;
+  return [
+    conflict,
+    [vote, ...before.lastVotes(line).filter(({ index }) => index !== vote.index), ...promises],
+  ];
+}
+
+const otherConfiguration: FindConflict = (line, before, slotKey) => {
+  const all = before.configurations.of(line);
+  const own = before.configurations.of(line, line.node);
+  const isChange = line.action === 'Configure';
+  const slot = Number(line.slot) - Number(isChange);
+  const rival = all.after(slot);
+  if (isChange && rival?.start === slot + 1 && rival.line.value !== line.value)
+    return [sentence(rival.line), [rival.line]];
+  const decisions = before.lines('Decide', slotKey).filter(({ node }) => node === line.node);
+  const conflict = `it uses ${acceptorsText(own.at(slot), before)} for slot ${slot}, where ${all.at(slot)?.line.node} uses ${acceptorsText(all.at(slot), before)}`;
+  return [conflict, withChanges(decisions, all.at(slot), own.at(slot), own.after(slot))];
+};
+
 const conflicts: Readonly<Record<RuleName, FindConflict>> = {
   Agreement: otherChoice,
-  ChosenByQuorum(line, before) {
-    if (before.chosen(line.slot).length > 0) return otherChoice(line, before);
-    const votes = before.lines('Accept', line.slot).filter(({ value }) => value === line.value);
+  ChosenByQuorum(line, before, slotKey) {
+    if (before.chosen(line.key).length > 0) return otherChoice(line, before, slotKey);
+    const votes = before.lines('Accept', line.key).filter(({ value }) => value === line.value);
     if (votes.length === 0) return ['no acceptor has voted for it', []];
-    return hasQuorum(before.constants.phase2, nodesOf(votes))
+    const last = highest(votes) as Line;
+    return before.isQuorum('phase2', votes, last)
       ? ['no single ballot has a quorum of votes for it', votes]
-      : [`only ${nodesOf(votes).join(', ')} voted for it, which is no quorum`, votes];
+      : [
+          `only ${nodesOf(votes).join(', ')} voted for it, which is no quorum${ofAcceptors(last, before)}`,
+          withChanges(votes, before.changeFor(last)),
+        ];
   },
   WasRequested: () => ['no client has requested it', []],
   FirstBallotIsLowest: (_, { constants }) => [
@@ -70,18 +120,37 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
     [],
   ],
   OneValuePerBallot: otherProposal,
-  KeepsEarlierValue(line, before) {
-    const votes = before.lastVotes(line);
-    const vote = highest(votes.filter(({ value }) => value !== line.value));
-    // Only if other rules are waived.
-    if (vote === undefined) return ['no quorum shows that this value is safe', before.promisesFor(line)];
-    const conflict = `${vote.node} voted for ${valueText(vote)} in ballot ${vote.ballot.text}. That vote was lost, not reported or ignored`;
-    return [conflict, [...votes, ...before.promisesFor(line)]];
-  },
+  KeepsEarlierValue: (line, before) => ignoredVote(line, before, before.openVotes(line)),
+  AdoptsHighestVote: (line, before) =>
+    ignoredVote(
+      line,
+      before,
+      before.lastVotes(line).filter(({ value }) => value !== line.value),
+    ),
   WasProposed: otherProposal,
   KeepsPromise: higherPromise,
   PromisesIncrease: higherPromise,
   PromisedByQuorum: missingPromises,
+  ConfigurationAgreement: otherConfiguration,
+  OneConfigurationPerBallot(line, before, slotKey) {
+    const [other] = otherProposal(line, before, slotKey)[1] as [Line];
+    const conflict = `it needs a quorum${ofAcceptors(line, before)}, and an earlier proposal in that ballot one${ofAcceptors(other, before)}`;
+    return [conflict, withChanges([other], before.changeFor(line), before.changeFor(other))];
+  },
+  NoOutdatedQuorum(line, before, slotKey) {
+    const current = before.configurations.of(line).at(Number(line.slot)) as Change;
+    const conflict = `that completes a quorum${ofAcceptors(line, before)}, the acceptors that the proposer uses, and ${sentence(current.line)}`;
+    const [, proposals] = otherProposal(line, before, slotKey);
+    return [
+      conflict,
+      withChanges([...proposals, ...votesWith(line, before)], current, before.changeFor(line)),
+    ];
+  },
+  KeepsAcceptors(_, before, slotKey) {
+    const vote = (before.chosen(slotKey)[0] ?? before.lines('Accept', slotKey)[0]) as Line;
+    const conflict = `a quorum${ofAcceptors(vote, before)} chooses ${valueText(vote)} for slot ${vote.slot}`;
+    return [conflict, withChanges(votesWith(vote, before), before.changeFor(vote))];
+  },
 };
 
 /**
@@ -110,20 +179,18 @@ export function rootCause(
   if (violations.length === 1 || rank(likeliest) < 2) return likeliest;
   // An early decision can hold up the very proposal that would justify it.
   const decision = violations.find(
-    ({ line }) => line.action === 'Decide' && mergeWithout(line).taken.includes(likeliest.line),
+    ({ line }) => line.action === 'Decide' && mergeWithout(line).stepOf(likeliest.line.index) > 0,
   );
   return decision ?? likeliest;
 }
 
 function isSuppliedLater({ line, rule }: Violation, run: History): boolean {
   const hasValue = ({ value }: Line): boolean => value === line.value;
-  if (rule === 'WasRequested') return run.lines('Request').some(hasValue);
-  if (rule === 'ChosenByQuorum') return run.chosen(line.slot).some(hasValue);
+  if (rule === 'WasRequested') return run.lines('Request', line.valueId).length > 0;
+  if (rule === 'ChosenByQuorum') return run.chosen(line.key).some(hasValue);
   if (rule === 'WasProposed')
-    return run.lines('Propose', line.slot).some((other) => other.ballot === line.ballot && hasValue(other));
-  const votes = rule === 'KeepsEarlierValue' ? run.lastVotes(line) : [];
-  const adopted = highest(votes.filter(hasValue));
-  const objectors = nodesOf(votes.filter((vote) => adopted === undefined || isBelow(adopted, vote)));
-  const promised = nodesOf(run.promisesFor(line)).filter((node) => !objectors.includes(node));
-  return hasQuorum(run.constants.phase1, promised);
+    return run.lines('Propose', line.key).some((other) => isSameBallot(other, line) && hasValue(other));
+  if (rule === 'PromisedByQuorum') return run.isQuorum('phase1', run.promisesFor(line), line);
+  const promises = run.promises(line).filter((promise) => !isBelow(promise, line));
+  return run.isQuorum('blocking', promises, line) && run.openVotes(line).length === 0;
 }

@@ -14,7 +14,7 @@ import {
 import { checkRun } from './check-run.js';
 import { elementsOf, nameText } from './json-values.js';
 import type { Action } from './lines.js';
-import { loadObservedPaxos } from './matcher.js';
+import { loadObservedPaxos } from './slot-model.js';
 
 /** Returns undefined if the trace lacks something that ObservedPaxos needs, such as the ballot of a promise. */
 export type StepChecker = (
@@ -25,10 +25,10 @@ export type StepChecker = (
 
 /** Checks the promises, proposals, votes and decisions of such traces, and nothing else that they record. */
 export async function stepChecker(project: Project, cache?: ResultCache): Promise<StepChecker> {
-  const createMatcher = await loadObservedPaxos(project, cache);
+  const loadModel = await loadObservedPaxos(project, cache);
   return (trace, files, search = {}) => {
     const observed = asObserved(trace);
-    return observed && checkRun({ trace: observed, logs: [files] }, { createMatcher, search });
+    return observed && checkRun({ trace: observed, logs: [files] }, { loadModel, search });
   };
 }
 

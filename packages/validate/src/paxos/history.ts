@@ -1,71 +1,154 @@
 import { getOrCreate } from '@synod/state-space/internal';
-import { type Ballot, compareBallots } from './ballots.js';
+import { compareBallots } from './ballots.js';
+import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
 import { hasQuorum, type PaxosConstants } from './constants.js';
-import type { Action, Line } from './lines.js';
+import { type Action, isSlotLine, type Line } from './lines.js';
+import type { Merge } from './merge.js';
+import type { RunLines } from './run-lines.js';
+import { cached } from './storage/cached.js';
+
+/** The distinct lines with one key, and the number of repeats. */
+type Index = ReadonlyMap<Action, { readonly lines: Line[]; repeats: number }>;
 
 /** An index of lines, from which reports quote. It has no part in accepting a line. */
 export class History {
+  readonly run: RunLines;
   readonly constants: PaxosConstants;
-  /** The lines that repeat an earlier one. They are not indexed. */
-  readonly repeats: Line[] = [];
-  readonly #bySlot = new Map<Line['slot'], Line[]>();
-  readonly #promisesForAll = new Map<Ballot, Line[]>();
+  readonly configurations: Configurations = new Configurations();
+  readonly #stepOf: Merge['stepOf'];
+  readonly #indexOf = cached((key: number) => this.#index(key));
+  readonly #floors = cached((groupId: number) => this.#findFloors(groupId));
 
-  constructor(lines: readonly Line[], constants: PaxosConstants) {
-    this.constants = constants;
-    for (const line of lines) getOrCreate(this.#bySlot, line.slot, () => []).push(line);
-    // Repeats are found slot by slot, because the keys of all lines would take more memory than the lines.
-    for (const [slot, all] of this.#bySlot) {
-      const distinct = new Map<string, Line>();
-      for (const line of all) {
-        const key = JSON.stringify([line.action, line.node, line.ballot.text, line.value]);
-        if (getOrCreate(distinct, key, () => line) !== line) this.repeats.push(line);
-      }
-      this.#bySlot.set(slot, [...distinct.values()]);
+  /** @param merged limits it to the lines that were taken */
+  constructor(run: RunLines, merged?: Merge) {
+    this.run = run;
+    this.constants = run.constants;
+    this.#stepOf = merged?.stepOf ?? ((index) => index + 1);
+    if (run.actions.has('Configure'))
+      for (const line of this.all('Configure')) this.configurations.add(changeOf(line, run.constants));
+  }
+
+  #index(key: number): Index {
+    const index = new Map<Action, { readonly lines: Line[]; repeats: number }>();
+    const seen = new Set<string>();
+    for (const line of this.run.withKey(key)) {
+      if (this.#stepOf(line.index) === 0) continue;
+      const entry = getOrCreate(index, line.action, () => ({ lines: [] as Line[], repeats: 0 }));
+      const text = `${line.action} ${line.ballot.key} ${line.valueId} ${line.node}`;
+      if (seen.has(text)) entry.repeats += 1;
+      else entry.lines.push(line);
+      seen.add(text);
     }
-    for (const line of this.lines('PromiseAll'))
-      getOrCreate(this.#promisesForAll, line.ballot, () => []).push(line);
+    for (const { lines } of index.values())
+      lines.sort((a, b) => this.#stepOf(a.index) - this.#stepOf(b.index));
+    return index;
   }
 
-  get slots(): readonly Line['slot'][] {
-    return [...this.#bySlot.keys()];
+  /** The keys of the slots. */
+  *slots(): Generator<number> {
+    for (const first of this.run.firstLines()) if (isSlotLine(first)) yield first.key;
   }
 
-  get nodes(): readonly string[] {
-    return nodesOf([...this.#bySlot.values()].flat());
+  /** Scans the whole run. */
+  *all(action: Action): Generator<Line> {
+    for (const first of this.run.firstLines())
+      if (isSlotLine({ action }) ? isSlotLine(first) : first.action === action)
+        yield* this.lines(action, first.key);
   }
 
-  lines(action: Action, slot?: Line['slot']): readonly Line[] {
-    return this.#bySlot.get(slot)?.filter((line) => line.action === action) ?? [];
+  lines(action: Action, key: number): readonly Line[] {
+    return this.#indexOf(key).get(action)?.lines ?? [];
   }
 
-  /** The promises that cover a slot. */
-  promises(slot: Line['slot']): readonly Line[] {
-    return [...this.lines('PromiseAll'), ...this.lines('Promise', slot)];
+  repeats(action: Action, key: number): number {
+    return this.#indexOf(key).get(action)?.repeats ?? 0;
   }
 
-  promisesFor({ slot, ballot }: Line): readonly Line[] {
-    const own = this.lines('Promise', slot).filter((promise) => promise.ballot === ballot);
-    return [...(this.#promisesForAll.get(ballot) ?? []), ...own];
+  /** The promises of a line's slot, and each acceptor's highest promise for all slots of its group. */
+  promises({ groupId, key }: Line): readonly Line[] {
+    return [...this.#floors(groupId), ...this.lines('Promise', key)];
+  }
+
+  #findFloors(groupId: number): readonly Line[] {
+    const floors = new Map<string, Line>();
+    for (const line of this.all('PromiseAll'))
+      if (line.groupId === groupId && !isBelow(line, floors.get(line.node) ?? line))
+        floors.set(line.node, line);
+    return [...floors.values()];
+  }
+
+  promisesFor(line: Line, acceptors: readonly string[] = this.acceptorsOf(line)): readonly Line[] {
+    const { groupId, key, ballot } = line;
+    const promises = this.lines('Promise', key).filter(
+      (promise) => isSameBallot(promise, line) && acceptors.includes(promise.node),
+    );
+    for (const node of this.run.actions.has('PromiseAll') ? acceptors : [])
+      promises.push(...this.lines('PromiseAll', this.run.promiseKey(groupId, node, ballot)));
+    return promises;
+  }
+
+  /** The configuration that the proposer of a line's ballot used, or else that of its slot. */
+  changeFor(line: Line): Change | undefined {
+    if (this.configurations.groups.size === 0) return undefined;
+    const proposal =
+      line.action === 'Propose'
+        ? line
+        : this.lines('Propose', line.key).find((other) => isSameBallot(other, line));
+    return this.configurations.of(line, proposal?.node).at(Number(line.slot), proposal?.index);
+  }
+
+  acceptorsOf(line: Line): readonly string[] {
+    return acceptorNames(this.changeFor(line), this.constants);
+  }
+
+  /** Whether the nodes of some lines are a quorum for the ballot of a line. */
+  isQuorum(kind: 'phase1' | 'phase2' | 'blocking', lines: readonly Line[], line: Line): boolean {
+    const acceptors = this.acceptorsOf(line);
+    const members = nodesOf(lines).filter((node) => acceptors.includes(node));
+    if (acceptors === this.constants.acceptors)
+      return hasQuorum(this.constants[kind === 'phase2' ? kind : 'phase1'], members);
+    return 2 * members.length + Number(kind === 'blocking') > acceptors.length;
   }
 
   /** The highest vote below a proposal's ballot, of each acceptor that promised that ballot and has one. */
   lastVotes(proposal: Line): readonly Line[] {
-    const earlier = this.lines('Accept', proposal.slot).filter((vote) => isBelow(vote, proposal));
-    return nodesOf(this.promisesFor(proposal)).flatMap(
+    const earlier = this.lines('Accept', proposal.key).filter((vote) => isBelow(vote, proposal));
+    return nodesOf(earlier.length === 0 ? [] : this.promisesFor(proposal)).flatMap(
       (acceptor) => highest(earlier.filter(({ node }) => node === acceptor)) ?? [],
     );
   }
 
+  /** The votes below a proposal's ballot for other values that may still be chosen. */
+  openVotes(proposal: Line): readonly Line[] {
+    const promises = this.promises(proposal);
+    const isOpen = (votes: readonly Line[], vote = votes[0] as Line): boolean => {
+      const competes = isBelow(vote, proposal) && vote.valueId !== proposal.valueId;
+      const isSameConfiguration = this.acceptorsOf(vote).join() === this.acceptorsOf(proposal).join();
+      const refusals = promises.filter(
+        (promise) => isBelow(vote, promise) && !nodesOf(votes).includes(promise.node),
+      );
+      return competes && isSameConfiguration && !this.isQuorum('blocking', refusals, proposal);
+    };
+    return this.#votesByProposal(proposal.key).flatMap((votes) => (isOpen(votes) ? votes : []));
+  }
+
   /** One vote for each proposal that a quorum has accepted. */
-  chosen(slot: Line['slot']): readonly Line[] {
-    const byProposal = new Map<string, Line[]>();
-    for (const vote of this.lines('Accept', slot))
-      getOrCreate(byProposal, `${vote.ballot.text} ${vote.value}`, () => []).push(vote);
-    return [...byProposal.values()]
-      .filter((votes) => hasQuorum(this.constants.phase2, nodesOf(votes)))
+  chosen(key: number): readonly Line[] {
+    return this.#votesByProposal(key)
+      .filter((votes) => this.isQuorum('phase2', votes, votes[0] as Line))
       .map((votes) => votes.at(-1) as Line);
   }
+
+  #votesByProposal(key: number): readonly (readonly Line[])[] {
+    const byProposal = new Map<string, Line[]>();
+    for (const vote of this.lines('Accept', key))
+      getOrCreate(byProposal, `${vote.ballot.key} ${vote.valueId}`, () => []).push(vote);
+    return [...byProposal.values()];
+  }
+}
+
+export function isSameBallot(a: Line, b: Line): boolean {
+  return a.ballot.key === b.ballot.key;
 }
 
 export function nodesOf(lines: readonly Line[]): readonly string[] {

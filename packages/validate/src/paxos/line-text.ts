@@ -9,18 +9,28 @@ export function valueText({ value }: Line): string {
   return `${value.slice(0, maxValueLength - 20)}... (CRC ${crc32(value).toString(16)})`;
 }
 
-export function placeText({ event: { place } }: Line): string {
-  return `${place.file}:${place.line}`;
+export function placeText({ logged }: Line): string {
+  return `${logged.file}:${logged.line}`;
 }
 
-export function slotText({ slot }: Line): string {
-  return slot === undefined ? '' : ` for slot ${slot}`;
+export function slotText({ action, slot, group }: Line): string {
+  const preposition = action === 'Configure' ? 'from' : 'for';
+  return `${slot === undefined ? '' : ` ${preposition} slot ${slot}`}${group === undefined ? '' : ` in group ${group}`}`;
 }
 
 /** `Accept(node-1, [2,"node-3"], "red")` */
 export function callText(line: Line): string {
-  const texts = { ...line, ballot: line.ballot.text, value: valueText(line) };
-  return `${line.action}(${signatures[line.action].flatMap((name) => texts[name] ?? []).join(', ')})`;
+  const { node, slot, group, ballot } = line;
+  const texts = {
+    node,
+    slot,
+    group,
+    ballot: ballot.text,
+    value: valueText(line),
+    acceptors: valueText(line),
+  };
+  const names = [...signatures[line.action], 'group'] as const;
+  return `${line.action}(${names.flatMap((name) => texts[name] ?? []).join(', ')})`;
 }
 
 /** `node-1 votes for "red" in ballot 2` */
@@ -33,6 +43,7 @@ export function sentence(line: Line): string {
     Propose: `proposes ${value} in ${ballot}`,
     Accept: `votes for ${value} in ${ballot}`,
     Decide: `decides ${value}`,
+    Configure: `uses the acceptors ${value}`,
   };
   return `${line.node} ${predicates[line.action]}${slotText(line)}`;
 }

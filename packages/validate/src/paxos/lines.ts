@@ -1,11 +1,12 @@
 // Reads the events of a trace as actions of ObservedPaxos.
 
-import { didYouMean, getOrCreate } from '@synod/state-space/internal';
-import { InputError, type Json } from '@synod/tla';
-import type { TraceEvent } from '@synod/trace-validation/internal';
+import { didYouMean } from '@synod/state-space/internal';
+import { InputError, type Json, type Place } from '@synod/tla';
+import { payloadJson, type TraceEvent } from '@synod/trace-validation/internal';
 import { type Ballot, ballotAdvice, readBallot } from './ballots.js';
 import type { PaxosConstants } from './constants.js';
-import { canonicalText, nameText } from './json-values.js';
+import { canonicalText, elementsOf, nameText } from './json-values.js';
+import { cached } from './storage/cached.js';
 
 export const signatures = {
   Request: ['node', 'value'],
@@ -14,25 +15,47 @@ export const signatures = {
   Propose: ['node', 'slot', 'ballot', 'value'],
   Accept: ['node', 'slot', 'ballot', 'value'],
   Decide: ['node', 'slot', 'value'],
+  Configure: ['node', 'slot', 'acceptors'],
 } as const;
 
 export type Action = keyof typeof signatures;
 
-/** An event with its parameters. Those that its action lacks are empty. */
-export interface Line {
+/** The parameters of an event. Those that its action lacks are empty. */
+export interface LineFields {
   readonly action: Action;
   readonly node: string;
+  readonly group: string | undefined;
   /** Undefined for a single decree too. */
   readonly slot: string | undefined;
-  /** Equal ballots are the same object. */
   readonly ballot: Ballot;
+  /** For Configure, the sorted names of the acceptors, as JSON. */
   readonly value: string;
-  readonly event: TraceEvent;
-  /** The position among the events of all files. */
-  readonly index: number;
 }
 
-const noBallot: Ballot = { text: '', form: '', code: [] };
+/** What a report quotes of an event. */
+export interface Logged {
+  readonly file: string;
+  readonly line: number;
+  readonly params: Json;
+  readonly process?: string;
+  readonly seq?: number;
+}
+
+export interface Line extends LineFields {
+  /** The position among the events of all files. */
+  readonly index: number;
+  /** Shared by the lines of a slot. Any other line shares it with its repeats; for a request, it is `valueId`. */
+  readonly key: number;
+  readonly groupId: number;
+  readonly valueId: number;
+  readonly logged: Logged;
+}
+
+export function isSlotLine({ action }: Pick<Line, 'action'>): boolean {
+  return action !== 'Request' && action !== 'PromiseAll' && action !== 'Configure';
+}
+
+const noBallot: Ballot = { text: '', form: '', code: [], key: '' };
 
 export function isAcceptorLine({ action }: Pick<Line, 'action'>): boolean {
   return action === 'Promise' || action === 'PromiseAll' || action === 'Accept';
@@ -43,34 +66,24 @@ export function isAcceptorLine({ action }: Pick<Line, 'action'>): boolean {
  *
  * @throws InputError from the reader, unless an event is a known action with all of its parameters
  */
-export function lineReader({
-  acceptors,
-  firstBallot,
-}: PaxosConstants): (event: TraceEvent, index: number) => Line {
-  const ballots = new Map<string, Ballot>();
-  const byJson = new Map<string, Ballot>();
+export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent) => LineFields {
+  const parseBallot = cached((text: string) => readBallot(JSON.parse(text) as Json));
   let sample = firstBallot;
   let hasSlots: boolean | undefined;
+  let hasGroups: boolean | undefined;
   const ballotOf = (json: Json, event: TraceEvent): Ballot => {
-    const ballot = readBallot(json) ?? fail(event, `ballot must be ${ballotAdvice}`);
+    const ballot = parseBallot(JSON.stringify(json)) ?? fail(event, `ballot must be ${ballotAdvice}`);
     sample ??= ballot;
     if (ballot.form !== sample.form)
       fail(
         event,
         `ballot ${ballot.text} cannot be compared with ${sample.text}; expected the form ${sample.form}`,
       );
-    return getOrCreate(ballots, ballot.code.join(), () => ballot);
+    return ballot;
   };
-  return (event, index) => {
+  return (event) => {
     const action = actionOf(event);
-    const { node: name = null, slot, ballot, value } = parametersOf(event, action);
-    if (name === null || slot === null) fail(event, `${name === null ? 'node' : 'slot'} must not be null`);
-    const node = nameText(name);
-    if (isAcceptorLine({ action }) && !acceptors.includes(node))
-      fail(
-        event,
-        `${node} logs ${action}, but is not listed in the constant Acceptor${didYouMean(node, acceptors)}`,
-      );
+    const { node, group, slot, ballot, value, acceptors } = parametersOf(event, action);
     if (action !== 'Request' && action !== 'PromiseAll') {
       hasSlots ??= slot !== undefined;
       if (hasSlots !== (slot !== undefined))
@@ -79,25 +92,44 @@ export function lineReader({
           'only some lines have a slot. Log it in all of them, and log a promise for all slots as PromiseAll',
         );
     }
+    if (action !== 'Request') {
+      hasGroups ??= group !== undefined;
+      if (hasGroups !== (group !== undefined))
+        fail(
+          event,
+          'only some lines have a group, which by position is one more parameter. Log it in all of them',
+        );
+    }
+    const content = acceptors === undefined ? value : acceptorNames(acceptors, event);
     return {
       action,
-      node,
-      slot: slot === undefined ? undefined : nameText(slot),
-      ballot:
-        ballot === undefined
-          ? noBallot
-          : getOrCreate(byJson, JSON.stringify(ballot), () => ballotOf(ballot, event)),
-      value: value === undefined ? '' : canonicalText(value),
-      event,
-      index,
+      node: nameOf('node', node, event) as string,
+      group: nameOf('group', group, event),
+      slot: nameOf('slot', slot, event),
+      ballot: ballot === undefined ? noBallot : ballotOf(ballot, event),
+      value: content === undefined ? '' : canonicalText(content),
     };
   };
+}
+
+function nameOf(parameter: string, json: Json | undefined, event: TraceEvent): string | undefined {
+  if (json === null) fail(event, `${parameter} must not be null`);
+  return json === undefined ? undefined : nameText(json);
+}
+
+function acceptorNames(json: Json, event: TraceEvent): readonly string[] {
+  const names = elementsOf(json, '#set')?.map((name) => nameOf('an acceptor', name, event) as string) ?? [];
+  if (names.length === 0 || new Set(names).size < names.length)
+    fail(event, 'acceptors must be an array that lists each acceptor once');
+  return names.toSorted();
 }
 
 /** The nodes that promise or vote. @throws InputError for an invalid event */
 export function paxosAcceptors(events: readonly TraceEvent[]): readonly string[] {
   const names = events.flatMap((event) => {
     const action = actionOf(event);
+    if (action === 'Configure')
+      fail(event, 'the acceptors change, so list the initial ones as Acceptor in "constants"');
     return isAcceptorLine({ action }) ? nameText(parametersOf(event, action)['node'] ?? null) : [];
   });
   return [...new Set(names)];
@@ -114,19 +146,30 @@ function actionOf({ action, state, derived, place }: TraceEvent): Action {
   throw new InputError('unknown-action', message, place);
 }
 
-function parametersOf(event: TraceEvent, action: Action): { readonly [name: string]: Json | undefined } {
-  const logged = event.parameters?.values ?? [];
-  const count = 'size' in logged ? logged.size : logged.length;
+type Parameters = { readonly [name: string]: Json | undefined };
+
+function parametersOf(event: TraceEvent, action: Action): Parameters {
   const all: readonly string[] = signatures[action];
-  const formals = count === all.length ? all : all.filter((name) => name !== 'slot');
-  const values = formals.map((name, i) => ('size' in logged ? logged.get(name) : logged[i]));
-  if (count !== formals.length || values.includes(undefined)) {
+  const logged = (payloadJson(event).params ?? []) as Parameters | readonly Json[];
+  const named = Array.isArray(logged) ? byName(logged, all) : (logged as Parameters);
+  const isComplete = all.every((name) => name === 'slot' || named[name] !== undefined);
+  if (!isComplete || !Object.keys(named).every((name) => name === 'group' || all.includes(name))) {
     const list = all.join(', ').replace('slot', 'slot (unless there is a single decree)');
-    fail(event, `${action} has exactly the parameters ${list}; put other data in "meta"`);
+    fail(
+      event,
+      `${action} has exactly the parameters ${list}, and optionally group; put other data in "meta"`,
+    );
   }
-  return Object.fromEntries(formals.map((name, i) => [name, values[i]?.json]));
+  return named;
 }
 
-function fail({ place }: TraceEvent, problem: string): never {
+function byName(values: readonly Json[], all: readonly string[]): Parameters {
+  const formals = values.length < all.length ? all.filter((name) => name !== 'slot') : [...all, 'group'];
+  const named: { [name: string]: Json | undefined } = {};
+  for (let i = 0; i < values.length; i++) named[formals[i] ?? 'surplus'] = values[i];
+  return named;
+}
+
+export function fail({ place }: { readonly place: Place }, problem: string): never {
   throw new InputError('parameters', `params: ${problem}.`, place);
 }

@@ -1,144 +1,241 @@
-// Runs ObservedPaxos.tla on the general validator's state space.
+// Follows one behaviour of ObservedPaxos. It keeps the state slot by slot, and the module judges every line.
 
-import { join } from 'node:path';
-import type { Project } from '@synod/models/internal';
-import {
-  type Conjunct,
-  compiledEngine,
-  getOrCreate,
-  isStressTest,
-  namedValues,
-  type OpenedEngine,
-  openedModule,
-  type Pattern,
-  type ResultCache,
-  renewalOf,
-  specSpace,
-  withRelativePath,
-} from '@synod/state-space/internal';
-import { openModule } from '@synod/state-space/node/internal';
-import { interval, key, parseConfig, set, type TlaValue } from '@synod/tla';
-import { readText } from '@synod/tla/node';
-import { readPattern, type SearchOptions, timeoutError } from '@synod/trace-validation/internal';
-import type { PaxosConstants, Quorums } from './constants.js';
-import { type Line, signatures } from './lines.js';
-import { type RuleName, rules } from './rules.js';
-
-const root = 'ObservedPaxosTrace';
-
-/** The number of steps after which their states are dropped. Most runs are shorter, and never need a second engine. */
-const maxSteps = isStressTest ? 2 : 2000;
-
-/** A compiled model keeps every value that it has seen, so it is replaced after this many runs. */
-const maxRuns = 5000;
+import { type Conjunct, getOrCreate } from '@synod/state-space/internal';
+import { interval, set, type TlaValue } from '@synod/tla';
+import { type SearchOptions, timeoutError } from '@synod/trace-validation/internal';
+import { type Ballot, ballotRanks, compareBallots } from './ballots.js';
+import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
+import type { Quorums } from './constants.js';
+import { isAcceptorLine, isSlotLine, type Line } from './lines.js';
+import type { RuleName } from './rules.js';
+import type { RunLines } from './run-lines.js';
+import type { ModelLoader, SlotModel, SlotState, Step } from './slot-model.js';
+import { cacheSize } from './storage/cached.js';
+import type { PagedArray } from './storage/pager.js';
 
 /** A line that the module does not allow. */
 export interface Violation {
   readonly line: Line;
   readonly rule: RuleName;
   readonly conjunct: Conjunct;
+  /** The key of the slot in which it fails. Only for Configure is that not the line's own. */
+  readonly slotKey: number;
 }
 
-/** Follows one behaviour of the module. */
-export interface LineMatcher {
-  /** Takes the line's step. If that is disabled, returns false and changes nothing. */
-  take(line: Line): boolean;
-  /** The first false guard of a line that was not taken. */
-  violationOf(line: Line): Violation;
-}
-
-interface MatcherSettings {
-  readonly constants: PaxosConstants;
-  readonly hasRequests: boolean;
+export interface MatcherSettings {
+  readonly loadModel: ModelLoader;
   readonly search: SearchOptions;
+  /** Whether to waive AdoptsHighestVote. */
+  readonly allowsLuck?: boolean;
+  /** Whether more lines may follow, so that the ballots of a slot cannot be ranked. */
+  readonly isGrowing?: boolean;
 }
 
-export type CreateMatcher = (settings: MatcherSettings) => LineMatcher;
-
-/** Loads the module. Runs share a compiled model if their constants differ only in names. */
-export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache): Promise<CreateMatcher> {
-  const [file, cfg] = [join(specs, `${root}.tla`), join(specs, `${root}.cfg`)];
-  const { modules } = await openModule(file, undefined, undefined, cache);
-  const config = parseConfig(await readText(cfg), cfg);
-  const models = new Map<string, OpenedEngine>();
-  let runs = 0;
-  return (settings) => {
-    runs += 1;
-    if (runs % maxRuns === 0) models.clear();
-    const constants = moduleConstants(settings);
-    const compile = (): OpenedEngine =>
-      compiledEngine(openedModule(root, modules, { ...config, constants }), file, true);
-    return createMatcher(getOrCreate(models, key(constants), compile), settings);
-  };
+/** Its ballots and values are renamed, so that it shares its states with other slots. */
+interface Slot {
+  readonly key: number;
+  /** NaN in a run without Configure. */
+  readonly number: number;
+  readonly encode: (ballot: Ballot) => readonly number[];
+  readonly values: Map<number, number>;
+  state: SlotState;
 }
 
-function moduleConstants({ constants, hasRequests }: MatcherSettings): { readonly [name: string]: TlaValue } {
-  const { acceptors, phase1, phase2, firstBallot, noOps, waived } = constants;
+export class LineMatcher {
+  readonly #configurations = new Configurations();
+  readonly #lines: RunLines;
+  readonly #settings: MatcherSettings;
+  readonly #model: SlotModel;
+  readonly #acceptors: ReadonlyMap<string, number>;
+  /** By key: the text of a slot's state, the ballot of a floor, or 1 for any other line that was taken. */
+  readonly #stored: PagedArray;
+  readonly #active = new Map<number, Slot>();
+  /** The highest slot with a line, for each group of a run with Configure. */
+  readonly #lastSlots = new Map<number, number>();
+  #engine: unknown;
+  #matched = 0;
+
+  constructor(lines: RunLines, settings: MatcherSettings) {
+    this.#lines = lines;
+    this.#settings = settings;
+    this.#model = settings.loadModel(moduleConstants(lines, settings));
+    this.#acceptors = new Map(Array.from(lines.acceptors, (name, index) => [name, index + 1]));
+    this.#stored = lines.createArray();
+    for (const value of lines.constants.noOps) this.#stored.set(lines.texts.idOf(value), 1);
+  }
+
+  /** Takes the line's step. If that is disabled, returns false and changes nothing. */
+  take(line: Line): boolean {
+    if (this.#settings.search.expired?.() === true) throw timeoutError(this.#matched, line.logged);
+    for (const slot of this.#slotsOf(line)) {
+      const next = this.#model.next(slot.state, this.#stepOf(line, slot));
+      if (next === false) return false;
+      slot.state = next;
+      if (isSlotLine(line) && slot.number > this.#lastSlot(line))
+        this.#lastSlots.set(line.groupId, slot.number);
+    }
+    if (!isSlotLine(line)) this.#stored.set(line.key, 1);
+    if (line.action === 'Configure') this.#configurations.add(changeOf(line, this.#lines.constants));
+    if (
+      line.action === 'PromiseAll' &&
+      compareBallots(line.ballot, this.#floor(line, line.node) ?? line.ballot) >= 0
+    )
+      this.#stored.set(this.#lines.acceptorKey(line.groupId, line.node), this.#lines.ballotId(line.ballot));
+    this.#matched += 1;
+    return true;
+  }
+
+  violationOf(line: Line): Violation {
+    for (const slot of this.#slotsOf(line)) {
+      const step = this.#stepOf(line, slot);
+      if (this.#model.next(slot.state, step) === false)
+        return { line, slotKey: slot.key, ...this.#model.explain(slot.state, step) };
+    }
+    throw new Error('expected the line to be disabled');
+  }
+
+  #lastSlot({ groupId }: Line): number {
+    return this.#lastSlots.get(groupId) ?? Number.NEGATIVE_INFINITY;
+  }
+
+  #floor(line: Line, node: string): Ballot | undefined {
+    const id = this.#stored.get(this.#lines.acceptorKey(line.groupId, node));
+    return id === 0 ? undefined : this.#lines.ballotOf(id);
+  }
+
+  /** The slots that a line reads. One that reads none is judged in an empty slot. */
+  #slotsOf(line: Line): Iterable<Slot> {
+    if (line.action === 'Configure') return this.#reconfigured(line);
+    if (!isSlotLine(line)) return [this.#createSlot(line.key, Number.NaN, [line], '')];
+    return [this.#slot(line.key, this.#lines.actions.has('Configure') ? Number(line.slot) : Number.NaN)];
+  }
+
+  /** The slot before a change and, if no other line has made that change, the slots in use that it covers. */
+  *#reconfigured(line: Line): Generator<Slot> {
+    const start = Number(line.slot);
+    const slotAt = (number: number): Slot =>
+      this.#slot(this.#lines.slotKey(line.groupId, String(number)), number);
+    const timeline = this.#configurations.of(line);
+    yield slotAt(start - 1);
+    if (timeline.at(start)?.start === start) return;
+    const end = Math.min(this.#lastSlot(line) + 1, timeline.after(start)?.start ?? Number.POSITIVE_INFINITY);
+    const isDense = end - start < this.#lines.length;
+    if (isDense) for (let number = start; number < end; number++) yield slotAt(number);
+    for (const first of isDense ? [] : this.#lines.firstLines()) {
+      const number = Number(first.slot);
+      if (first.groupId === line.groupId && start <= number && number < end) yield slotAt(number);
+    }
+  }
+
+  #slot(key: number, number: number): Slot {
+    const { texts } = this.#lines;
+    // A state would keep a replaced engine alive.
+    if (this.#active.size >= cacheSize || this.#engine !== this.#model.engine) {
+      for (const slot of this.#active.values())
+        this.#stored.set(slot.key, texts.idOf(this.#model.save(slot.state)));
+      this.#active.clear();
+      this.#engine = this.#model.engine;
+    }
+    return getOrCreate(this.#active, key, () => {
+      const id = this.#stored.get(key);
+      return this.#createSlot(key, number, this.#lines.withKey(key), id === 0 ? '' : texts.textOf(id));
+    });
+  }
+
+  #createSlot(key: number, number: number, lines: Iterable<Line>, state: string): Slot {
+    const ballots = new Map<string, Ballot>();
+    const values = new Map<number, number>();
+    for (const { ballot, valueId } of lines) {
+      if (ballot.key !== '') ballots.set(ballot.key, ballot);
+      if (!values.has(valueId)) values.set(valueId, values.size);
+    }
+    const encode =
+      this.#settings.isGrowing === true
+        ? ({ code }: Ballot): readonly number[] => code
+        : ballotRanks(ballots, this.#lines.constants.firstBallot);
+    return { key, number, encode, values, state: this.#model.load(state) };
+  }
+
+  #stepOf(line: Line, { number, encode, values }: Slot): Step {
+    const { action, node, groupId, ballot, valueId } = line;
+    const lines = this.#lines;
+    // 0 is any other node.
+    const numberOf = (name: string): number =>
+      this.#acceptors.get(name) ?? (Number.isNaN(number) ? -1 : -lines.texts.idOf(name));
+    const acceptorsOf = (change: Change | undefined): readonly number[] =>
+      change?.acceptors.map(numberOf) ?? [];
+    const own = this.#configurations.of(line, node);
+    const all = this.#configurations.of(line);
+    // The slot is number 1. Earlier changes are moved to 0, and only one at the very next slot can matter.
+    const configured = (all.changes.length === 0 ? [] : [own, all]).flatMap((timeline) =>
+      [timeline.at(number), timeline.after(number)]
+        .filter((change): change is Change => change !== undefined && change.start <= number + 1)
+        .map(
+          (change) =>
+            [
+              timeline === own ? numberOf(node) : 0,
+              change.start > number ? 2 : 0,
+              acceptorsOf(change),
+            ] as const,
+        ),
+    );
+    const members = acceptorsOf(all.at(number));
+    if (action === 'Configure') {
+      const change = changeOf(line, lines.constants);
+      return [
+        action,
+        numberOf(node),
+        change.start > number ? 2 : 1,
+        [],
+        acceptorsOf(change),
+        false,
+        [],
+        configured,
+        members,
+      ];
+    }
+    const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
+    const promises = (isAcceptorLine(line) ? [node] : voters).map((acceptor) => {
+      const floor = this.#floor(line, acceptor);
+      const hasPromised =
+        floor !== undefined && this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0;
+      return [numberOf(acceptor), floor === undefined ? [] : encode(floor), hasPromised] as const;
+    });
+    const value = getOrCreate(values, valueId, () => values.size);
+    const isRequested = this.#stored.get(valueId) > 0;
+    return [
+      action,
+      numberOf(node),
+      1,
+      ballot.key === '' ? [] : encode(ballot),
+      value,
+      isRequested,
+      promises,
+      configured,
+      members,
+    ];
+  }
+}
+
+function moduleConstants(
+  lines: RunLines,
+  { allowsLuck, isGrowing }: MatcherSettings,
+): { readonly [name: string]: TlaValue } {
+  const { acceptors, phase1, phase2, firstBallot, waived } = lines.constants;
   const listed = ({ sets }: Quorums): TlaValue =>
-    set(sets.map((quorum) => set(quorum.map(numbering(acceptors)))));
+    set(sets.map((quorum) => set(quorum.map((name) => acceptors.indexOf(name) + 1))));
+  // Correct programs can break VotesIncrease, so a run that does is only listed.
+  const skipped = [...waived, 'VotesIncrease'];
+  if (allowsLuck === true) skipped.push('AdoptsHighestVote');
+  if (!lines.actions.has('Request')) skipped.push('WasRequested');
   return {
-    Acceptor: interval(1, acceptors.length),
+    Acceptor: interval(1, lines.acceptors.size),
+    InitialAcceptor: interval(1, acceptors.length),
     Quorum1: listed(phase1),
     Quorum2: listed(phase2),
     Size1: phase1.size,
     Size2: phase2.size,
-    FirstBallot: firstBallot?.code ?? [],
-    NoOp: set(noOps.map(numbering(noOps))),
-    // Correct programs can break VotesIncrease, so a run that does is only listed.
-    Waived: set([...waived, 'VotesIncrease', ...(hasRequests ? [] : ['WasRequested'])]),
-  };
-}
-
-/** Numbers texts from 1, starting with the given ones. */
-function numbering(first: readonly string[]): (text: string | undefined) => number {
-  const numbers = new Map<string | undefined, number>();
-  const numberOf = (text: string | undefined): number => getOrCreate(numbers, text, () => numbers.size + 1);
-  for (const text of first) numberOf(text);
-  return numberOf;
-}
-
-function createMatcher(
-  model: OpenedEngine,
-  { constants, search: { expired } }: MatcherSettings,
-): LineMatcher {
-  let space = specSpace(model);
-  let renewal = renewalOf(space);
-  // Each line determines the next state, so there is nothing to search.
-  let state = space.initial[0] as number;
-  let matched = 0;
-  const renew = (): void => {
-    const saved = renewal.save(state);
-    space = renewal.renew();
-    renewal = renewalOf(space);
-    state = renewal.load(saved);
-  };
-  const numbers = {
-    node: numbering(constants.acceptors),
-    slot: numbering([]),
-    value: numbering(constants.noOps),
-  };
-  const argumentsOf = (line: Line): readonly (number | readonly number[])[] =>
-    signatures[line.action].map((name) => (name === 'ballot' ? line.ballot.code : numbers[name](line[name])));
-  return {
-    take(line) {
-      const { place } = line.event;
-      if (expired?.() === true) throw timeoutError(matched, place);
-      if (renewal.size() >= maxSteps) renew();
-      const parameters = argumentsOf(line).map((json): Pattern => readPattern(json, 'params', place));
-      const [step] = space.steps(state, { action: line.action, parameters, after: [] });
-      if (step === undefined) return false;
-      state = step.to;
-      matched += 1;
-      return true;
-    },
-    violationOf(line) {
-      const values = namedValues(space.variables, space.values(state));
-      const [guard] = model.spec.text?.explainGuards(line.action, argumentsOf(line), values).conjuncts ?? [];
-      const rule = /^Rule\("(\w+)"/.exec(guard?.text ?? '')?.[1] ?? '';
-      if (guard === undefined || !Object.hasOwn(rules, rule))
-        throw new Error(`expected a disabled ${line.action} to violate a named rule`);
-      const conjunct = withRelativePath({ text: rule, file: guard.span.file, line: guard.span.line });
-      return { line, rule: rule as RuleName, conjunct };
-    },
+    FirstBallot: (firstBallot && (isGrowing === true ? firstBallot.code : [0])) ?? [],
+    Waived: set(skipped),
   };
 }

@@ -1,46 +1,45 @@
 // Reports a violated rule in the form that the Raft kit uses.
 
 import { singlePrefixDivergence } from '@synod/monitors/internal';
-import {
-  type DivergenceReport,
-  type EventReport,
-  eventReport,
-  type RuleReport,
-} from '@synod/trace-validation/internal';
+import { type DivergenceReport, type EventReport, type RuleReport } from '@synod/trace-validation/internal';
 import type { Explanation } from './explain.js';
 import type { History } from './history.js';
 import { callText, placeText, sentence, slotText, valueText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
-import type { Merge } from './merge.js';
+import { indexesOf, type Merge } from './merge.js';
 import { rules } from './rules.js';
 
 const recentLines = 6;
 
 export function divergenceReport(
-  { lanes, cut, taken }: Merge,
+  { lanes, cut, matched: total, stepOf }: Merge,
   violation: Violation,
   { message, evidence }: Explanation,
   run: History,
+  conflict: string | undefined,
 ): DivergenceReport {
   const { line, rule, conjunct } = violation;
-  const shown = lanes.map(({ process, lines }, lane) => {
-    const matched = cut[lane] as number;
+  const shown = lanes.map((lane, i) => {
+    const { process, length } = lane;
+    const matched = cut[i] as number;
     const earlier = Math.max(0, matched - recentLines);
-    const events = lines.slice(earlier, matched + 1).map((recent) => lineReport(recent, process));
-    return { process, matched, events, earlier, later: lines.length - earlier - events.length };
+    const events = indexesOf(lane, earlier, matched + 1).map((index) =>
+      lineReport(run.run.at(index), process),
+    );
+    return { process, matched, events, earlier, later: length - earlier - events.length };
   });
   const event = shown
     .flatMap(({ events }) => events)
     .find(({ index }) => index === line.index) as EventReport;
   const next = [{ event, kind: 'action', message, conjuncts: [conjunct], possible: [] }] as const;
-  const divergence = singlePrefixDivergence(taken.length, next, shown);
+  const divergence = singlePrefixDivergence(total, next, shown);
   // Without the order of the merge, a vote could be listed above its proposal.
-  const listed = new Set(shown.flatMap(({ events }) => events.map(({ index }) => index)));
-  const behaviour = taken
-    .filter(({ index }) => listed.has(index))
-    .map((step) => ({ label: callText(step), event: step.index }));
-  const omitted = taken.length - behaviour.length;
+  const behaviour = shown
+    .flatMap(({ events }) => events.filter(({ index }) => stepOf(index) > 0))
+    .toSorted((a, b) => stepOf(a.index) - stepOf(b.index))
+    .map(({ text, index }) => ({ label: text, event: index }));
+  const omitted = total - behaviour.length;
   return {
     ...divergence,
     prefixes: divergence.prefixes.map((prefix) => ({
@@ -51,13 +50,13 @@ export function divergenceReport(
     rule: {
       name: rule,
       requirement: rules[rule].requirement,
-      safety: assessSafety(rule, run),
+      safety: assessSafety(rule, run, conflict),
       loggingHint: rules[rule].loggingHint,
       evidence: evidence
         .toSorted((a, b) => a.index - b.index)
         .map((earlier) => ({
-          file: earlier.event.place.file ?? '',
-          line: earlier.event.place.line ?? 0,
+          file: earlier.logged.file,
+          line: earlier.logged.line,
           note: sentence(earlier),
         })),
     },
@@ -65,12 +64,15 @@ export function divergenceReport(
 }
 
 function lineReport(line: Line, process: string | undefined): EventReport {
-  const event = process === undefined ? line.event : { ...line.event, process };
-  return { ...eventReport(event, line.index, undefined), text: callText(line) };
+  const { index, action, logged } = line;
+  return { index, text: callText(line), action, ...logged, ...(process !== undefined && { process }) };
 }
 
-function assessSafety(rule: Violation['rule'], run: History): NonNullable<RuleReport['safety']> {
-  const conflict = disagreement(run);
+function assessSafety(
+  rule: Violation['rule'],
+  run: History,
+  conflict: string | undefined,
+): NonNullable<RuleReport['safety']> {
   if (conflict !== undefined) return { property: 'agreement', lost: true, reason: conflict };
   const kept = 'no two values were chosen or decided in the lines that were read';
   const invalid = unrequestedDecision(run);
@@ -87,24 +89,27 @@ function assessSafety(rule: Violation['rule'], run: History): NonNullable<RuleRe
 }
 
 function unrequestedDecision(run: History): Line | undefined {
-  const requested = run.lines('Request').map(({ value }) => value);
+  const { constants, byNode, actions } = run.run;
   // In the file of a single node, the requests that the others received are missing.
-  const isPartial = run.constants.acceptors.length > 1 && run.nodes.length === 1;
-  if (requested.length === 0 || isPartial) return undefined;
-  const valid = new Set([...requested, ...run.constants.noOps]);
-  return run.slots.flatMap((slot) => run.lines('Decide', slot)).find(({ value }) => !valid.has(value));
+  const isPartial = constants.acceptors.length > 1 && byNode.size === 1;
+  if (!actions.has('Request') || isPartial) return undefined;
+  for (const line of run.all('Decide'))
+    if (run.lines('Request', line.valueId).length === 0 && !constants.noOps.includes(line.value)) return line;
+  return undefined;
 }
 
 /** Two values in one slot, preferably two decisions. No order of the lines, and no missing line, could excuse them. */
 export function disagreement(run: History): string | undefined {
-  for (const includesChosen of [false, true]) {
-    for (const slot of run.slots) {
-      const outcomes = [...run.lines('Decide', slot), ...(includesChosen ? run.chosen(slot) : [])];
-      const other = outcomes.find(({ value }) => value !== outcomes[0]?.value);
-      if (other !== undefined) return `${outcomeText(outcomes[0] as Line)}, and ${outcomeText(other)}`;
-    }
+  let choice: string | undefined;
+  for (const slot of run.slots()) {
+    const outcomes = [...run.lines('Decide', slot), ...run.chosen(slot)];
+    const other = outcomes.find(({ valueId }) => valueId !== outcomes[0]?.valueId);
+    if (other === undefined) continue;
+    const text = `${outcomeText(outcomes[0] as Line)}, and ${outcomeText(other)}`;
+    if (other.action === 'Decide') return text;
+    choice ??= text;
   }
-  return undefined;
+  return choice;
 }
 
 function outcomeText(line: Line): string {

@@ -5,7 +5,7 @@ interface RuleDescription {
   /** The logging mistakes that make a correct program violate it. */
   readonly loggingHint: string;
   /** `other nodes`: further lines of other nodes could satisfy it. `own lines`: it depends on one acceptor's order. */
-  readonly dependsOn: 'other nodes' | 'own lines' | 'nothing';
+  readonly dependsOn: 'other nodes' | 'own lines' | 'configurations' | 'nothing';
   /** Whether it only protects agreement, so that a trace may waive it. */
   readonly isWaivable: boolean;
 }
@@ -20,10 +20,23 @@ export type RuleName =
   | 'WasProposed'
   | 'KeepsPromise'
   | 'PromisesIncrease'
-  | 'PromisedByQuorum';
+  | 'PromisedByQuorum'
+  | 'AdoptsHighestVote'
+  | 'ConfigurationAgreement'
+  | 'OneConfigurationPerBallot'
+  | 'NoOutdatedQuorum'
+  | 'KeepsAcceptors';
 
 const misordered =
-  'a candidate logs its own promise before that binds its acceptor (log it when phase 1 completes); lines are written when replies are sent, and not in the order of the state changes; the parts of a ballot are not in the order in which the program compares them';
+  'a candidate logs its own promise before that binds its acceptor (log it when phase 1 completes); lines are written when replies are sent, and not in the order of the state changes; the parts of a ballot are not in the order in which the program compares them; independent groups are logged without "group"';
+
+const configurationRule = (requirement: string): RuleDescription => ({
+  requirement,
+  loggingHint:
+    'Configure has the slot of the command, not the first slot that it governs; it is logged before the change is decided, or after a proposal that uses it; each configuration numbers its slots anew (log "group")',
+  dependsOn: 'configurations',
+  isWaivable: false,
+});
 
 export const rules: Readonly<Record<RuleName, RuleDescription>> = {
   Agreement: {
@@ -61,8 +74,7 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
     isWaivable: true,
   },
   KeepsEarlierValue: {
-    requirement:
-      'a proposer adopts the value of the highest vote in its quorum of promises, if there is one (Paxos Made Simple, P2c)',
+    requirement: 'no other value has been or can still be chosen in a lower ballot (Paxos Made Simple, P2b)',
     loggingHint:
       "the client's value is logged instead of the one that is sent; a vote is logged before it is durable; the value includes its ballot",
     dependsOn: 'other nodes',
@@ -95,4 +107,15 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
     dependsOn: 'other nodes',
     isWaivable: true,
   },
+  // A run that breaks only this rule is matched again without it, and listed.
+  AdoptsHighestVote: {
+    requirement: 'a proposer adopts the highest vote in its quorum of promises (Paxos Made Simple, P2c)',
+    loggingHint: '',
+    dependsOn: 'other nodes',
+    isWaivable: false,
+  },
+  ConfigurationAgreement: configurationRule('all nodes use the same acceptors for a slot'),
+  OneConfigurationPerBallot: configurationRule('a ballot has one set of acceptors in each slot'),
+  NoOutdatedQuorum: configurationRule('only the acceptors of a slot choose its value'),
+  KeepsAcceptors: configurationRule('the acceptors of a slot do not change once its value is chosen'),
 };

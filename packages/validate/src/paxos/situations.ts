@@ -5,16 +5,16 @@ import { type History, highest, isBelow, nodesOf } from './history.js';
 import type { Line } from './lines.js';
 
 export function countSituations(run: History): NonNullable<TraceReport['situations']> {
-  const totals = new Map<string, number>();
-  for (const slot of run.slots)
-    for (const [name, count] of Object.entries(situationsIn(slot, run)))
-      totals.set(name, (totals.get(name) ?? 0) + Number(count));
-  totals.set('a repeated promise', run.repeats.filter(({ action }) => action.startsWith('Promise')).length);
-  totals.set('a repeated vote', run.repeats.filter(({ action }) => action === 'Accept').length);
-  return Array.from(totals, ([name, count]) => ({ name, count }));
+  // No line has the key 0, so this lists every situation even if there is no slot.
+  const totals = situationsIn(0, run);
+  for (const { key, action } of run.run.firstLines()) {
+    const counts = action === 'Request' ? {} : situationsIn(key, run);
+    for (const name in counts) totals[name] = Number(totals[name]) + Number(counts[name]);
+  }
+  return Object.entries(totals).map(([name, count]) => ({ name, count: Number(count) }));
 }
 
-function situationsIn(slot: Line['slot'], run: History): { readonly [name: string]: number | boolean } {
+function situationsIn(slot: number, run: History): { [name: string]: number | boolean } {
   const [proposals, decisions, chosen] = [
     run.lines('Propose', slot),
     run.lines('Decide', slot),
@@ -23,8 +23,8 @@ function situationsIn(slot: Line['slot'], run: History): { readonly [name: strin
   const count = (isReached: (proposal: Line) => boolean): number => proposals.filter(isReached).length;
   // A proposer that repeats its own value would do so without reading the promises.
   const adopts = (proposal: Line): boolean =>
-    highest(run.lastVotes(proposal))?.value === proposal.value &&
-    proposals.find(({ value }) => value === proposal.value)?.node !== proposal.node;
+    highest(run.lastVotes(proposal))?.valueId === proposal.valueId &&
+    proposals.find(({ valueId }) => valueId === proposal.valueId)?.node !== proposal.node;
   return {
     'a decision': decisions.length > 0,
     'decisions of several nodes': decisions.length > 1,
@@ -34,14 +34,16 @@ function situationsIn(slot: Line['slot'], run: History): { readonly [name: strin
     'a choice between conflicting votes': count((proposal) => hasSeveralValues(run.lastVotes(proposal))),
     'a proposal above a chosen ballot': count((proposal) => chosen.some((vote) => isBelow(vote, proposal))),
     'a proposal that no quorum accepts': count(
-      ({ ballot }) => !chosen.some((vote) => vote.ballot === ballot),
+      ({ ballot }) => !chosen.some((vote) => vote.ballot.key === ballot.key),
     ),
     'a vote without a promise': run
       .lines('Accept', slot)
-      .filter((vote) => !nodesOf(run.promisesFor(vote)).includes(vote.node)).length,
+      .filter((vote) => run.promisesFor(vote, [vote.node]).length === 0).length,
+    'a repeated promise': run.repeats('Promise', slot) + run.repeats('PromiseAll', slot),
+    'a repeated vote': run.repeats('Accept', slot),
   };
 }
 
 function hasSeveralValues(lines: readonly Line[]): boolean {
-  return lines.some(({ value }) => value !== lines[0]?.value);
+  return lines.some(({ valueId }) => valueId !== lines[0]?.valueId);
 }

@@ -1,56 +1,78 @@
 import { Checklist, type Unchecked, type Waiver } from '@synod/checklist/internal';
-import type { PaxosConstants } from './constants.js';
-import { isBelow, nodesOf } from './history.js';
+import { type History, highest, isBelow } from './history.js';
 import { placeText, sentence } from './line-text.js';
-import { type Action, isAcceptorLine, type Line } from './lines.js';
+import { type Action, isAcceptorLine } from './lines.js';
 import type { Merge } from './merge.js';
 
-/** What a conforming run has no evidence for. */
+/**
+ * What a conforming run has no evidence for.
+ *
+ * @param luck describes the first proposal that breaks AdoptsHighestVote
+ */
 export function uncheckedProperties(
-  { taken, lanes }: Merge,
-  constants: PaxosConstants,
+  merged: Merge,
+  history: History,
+  luck: string | undefined,
 ): readonly Unchecked[] {
+  const { constants, actions, silentAcceptors } = history.run;
+  const { lanes } = merged;
   const checklist = new Checklist();
   const list = (name: string, waiver: Waiver, reason?: string): void => {
     const check = { kind: 'comparison', name } as const;
     checklist.add(check);
     checklist.waive(check, waiver, reason);
   };
-  const lacks = (action: Action): boolean => !taken.some((line) => line.action === action);
+  const lacks = (action: Action): boolean => !actions.has(action);
   if (lacks('Decide')) list('the decisions', 'nothing-to-check', 'no Decide lines');
   if (lacks('Request')) list('the validity of the values', 'not-recorded', 'no Request lines');
   for (const rule of constants.waived) list(`the rule ${rule}`, 'waived-rule');
-  for (const acceptor of silentAcceptors(taken, constants))
+  for (const acceptor of silentAcceptors)
     list(`the acceptor ${acceptor}`, 'not-recorded', 'it logged no promise or vote');
   if (lanes.length > 1 && lanes.every(({ needs }) => needs === undefined))
     list('the order across nodes', 'unordered-nodes');
-  const doubt = stepBelowVote(taken);
+  const doubt = stepBelowVote(merged, history);
   if (doubt !== undefined) list('the rule VotesIncrease', 'vote-is-no-promise', doubt);
+  if (luck !== undefined) list('the rule AdoptsHighestVote', 'safe-by-luck', luck);
+  const late = lateStart(history);
+  if (late !== undefined) list('the first slot of a configuration', 'not-recorded', late);
   return checklist.conclude().unchecked;
 }
 
-export function silentAcceptors(lines: readonly Line[], { acceptors }: PaxosConstants): readonly string[] {
-  const active = nodesOf(lines.filter(isAcceptorLine));
-  return acceptors.filter((acceptor) => !active.includes(acceptor));
+/** A node that catches up from a snapshot logs the same as one that is wrong about where a configuration starts. */
+function lateStart({ configurations }: History): string | undefined {
+  for (const groupId of configurations.groups.keys()) {
+    const all = configurations.of({ groupId });
+    for (const { line, start, acceptors } of all.changes) {
+      const previous = all.at(start - 1);
+      const known = configurations.of(line, line.node).at(start - 1)?.acceptors ?? [];
+      if (previous?.line.valueId === line.valueId && known.join() !== acceptors.join())
+        return `${sentence(line)} (${placeText(line)}), and ${previous.line.node} from slot ${previous.start} (${placeText(previous.line)}). That is right only if ${line.node} skipped the slots between`;
+    }
+  }
+  return undefined;
 }
 
 /** A correct acceptor that does not treat its vote as a promise logs the same as one that has forgotten the vote. */
-function stepBelowVote(lines: readonly Line[]): string | undefined {
-  const highestVotes = new Map<string, Line>();
-  const seen = new Set<string>();
-  for (const line of lines.filter(isAcceptorLine)) {
-    const { action, node, slot, ballot } = line;
-    const acceptor = JSON.stringify([node, slot]);
-    const step = `${acceptor} ${action} ${ballot.text}`;
-    if (seen.has(step)) continue;
-    seen.add(step);
-    const anySlot = JSON.stringify([node]);
-    const vote = highestVotes.get(action === 'PromiseAll' ? anySlot : acceptor);
-    if (vote !== undefined && isBelow(line, vote))
+function stepBelowVote({ taken, stepOf }: Merge, history: History): string | undefined {
+  const { run } = history;
+  /** For each acceptor of each group, the line of its highest vote in any slot, counting from 1. */
+  const highestVotes = run.createArray();
+  for (const line of taken()) {
+    if (!isAcceptorLine(line)) continue;
+    const { action, node, groupId, key, index } = line;
+    const acceptor = run.acceptorKey(groupId, node);
+    const top = highestVotes.get(acceptor) === 0 ? line : run.at(highestVotes.get(acceptor) - 1);
+    if (!isBelow(line, top)) {
+      if (action === 'Accept') highestVotes.set(acceptor, index + 1);
+      continue;
+    }
+    const isRepeat = !history.lines(action, key).some((first) => first.index === index);
+    const earlier = history
+      .lines('Accept', key)
+      .filter((own) => own.node === node && stepOf(own.index) < stepOf(index));
+    const vote = action === 'PromiseAll' ? top : highest(earlier);
+    if (!isRepeat && vote !== undefined && isBelow(line, vote))
       return `${sentence(line)} (${placeText(line)}) after its vote in ballot ${vote.ballot.text} (${placeText(vote)}). That is safe only if it still reports the higher vote`;
-    if (action !== 'Accept') continue;
-    highestVotes.set(acceptor, line);
-    if (!isBelow(line, highestVotes.get(anySlot) ?? line)) highestVotes.set(anySlot, line);
   }
   return undefined;
 }

@@ -5,6 +5,9 @@ import { check, chosen, messageOf, outcomeOf, parse, proposed, split, trace } fr
 const takeover = 'Promise a 2; Promise c 2';
 const twoVotes = `${proposed}; Accept a 1 x; Promise b 2; Promise c 2; Propose q 2 y; Accept b 2 y`;
 const leader = 'PromiseAll a 1; PromiseAll b 1; Propose p 7 1 x';
+const inOld = `${leader}; Accept a 7 1 x; Accept b 7 1 x`;
+const moved = 'Configure p 7 a,d,e; PromiseAll a 1; PromiseAll d 1; Propose p 7 1 x; Accept a 7 1 x';
+const inNew = `${moved}; Accept d 7 1 x`;
 
 /** A rule, a correct prefix, a line that violates the rule, its correct twin, and the lines that the report quotes. */
 const faults: readonly [string, string, string, string, readonly number[], object?][] = [
@@ -80,6 +83,59 @@ const faults: readonly [string, string, string, string, readonly number[], objec
     [2, 3],
     { Waived: ['WasProposed'] },
   ],
+  // A decision, and an election, by a majority of the old members.
+  ['ChosenByQuorum', `${moved}; Accept b 7 1 x`, 'Decide p 7 x', 'Accept e 7 1 x; Decide p 7 x', [2, 6, 7]],
+  ['PromisedByQuorum', `${leader}; Configure p 9 a,d,e`, 'Propose p 9 1 x', 'Propose p 8 1 x', [2, 5]],
+  [
+    'ChosenByQuorum',
+    `Configure a 8 a,d,e; ${leader}; Accept d 7 1 x; Accept e 7 1 x`,
+    'Decide p 7 x',
+    'Accept a 7 1 x; Accept b 7 1 x; Decide p 7 x',
+    [6, 7],
+  ],
+  // A configuration that takes effect one slot early: on a follower, and on the leader.
+  ['KeepsAcceptors', inOld, 'Configure b 7 a,d,e', 'Configure b 8 a,d,e', [5, 6]],
+  [
+    'NoOutdatedQuorum',
+    `${leader}; Configure a 7 a,d,e; Accept a 7 1 x`,
+    'Accept b 7 1 x',
+    'Accept d 7 1 x',
+    [4, 5, 6],
+  ],
+  ['ConfigurationAgreement', `${inNew}; Decide a 7 x`, 'Configure a 8 a,d,e', 'Configure a 7 a,d,e', [2, 8]],
+  [
+    'ConfigurationAgreement',
+    `${inNew}; Configure a 8 a,d,e; Configure e 8 a,d,e`,
+    'Decide a 7 x',
+    'Decide e 7 x',
+    [2, 8],
+  ],
+  ['ConfigurationAgreement', 'Configure a 7 a,d,e', 'Configure b 7 a,b,e', 'Configure b 7 e,d,a', [2]],
+  ['KeepsAcceptors', inOld, 'Configure b 5 a,d,e', 'Configure b 5 a,b,c', [5, 6]],
+  [
+    'KeepsAcceptors',
+    inOld.replaceAll('7', '7000000000'),
+    'Configure b 5 a,d,e',
+    'Configure b 6 a,b,c; Configure b 5 a,d,e',
+    [5, 6],
+  ],
+  [
+    'OneConfigurationPerBallot',
+    `${leader}; Configure p 7 a,b,d`,
+    'Propose p 7 1 x',
+    'Propose p 8 1 x',
+    [4, 5],
+  ],
+  // Groups share nothing but requests.
+  ['PromisesIncrease', 'PromiseAll a 5 g', 'PromiseAll a 2 g', 'PromiseAll a 2 h', [2]],
+  [
+    'PromisedByQuorum',
+    'Request k x; PromiseAll a 1 g; PromiseAll b 1 g; Configure p 0 d,e h',
+    'Propose p 7 1 x i',
+    'Propose p 7 1 x g',
+    [],
+  ],
+  ['ChosenByQuorum', `${inOld.replaceAll(';', ' g;')} g`, 'Decide p 7 x h', 'Decide p 7 x g', []],
 ];
 
 describe('the rules of ObservedPaxos', () => {
@@ -98,12 +154,48 @@ describe('the rules of ObservedPaxos', () => {
   );
 
   it('each have a planted fault', () => {
-    expect(new Set(faults.map(([rule]) => rule))).toEqual(new Set(Object.keys(rules)));
+    expect(new Set(faults.map(([rule]) => rule)).add('AdoptsHighestVote')).toEqual(
+      new Set(Object.keys(rules)),
+    );
+  });
+
+  it.each([trace, split])(
+    'allow a leader to adopt a whole log, and list AdoptsHighestVote',
+    async (write) => {
+      const run = `${leader}; Accept a 7 1 x; PromiseAll b 2; PromiseAll c 2; PromiseAll a 3; PromiseAll c 3`;
+      const outcome = async (text: string, options = {}) =>
+        outcomeOf(await check(write(parse(text)), options));
+      const deny = ['safe-by-luck'];
+      expect(await outcome(`${run}; Propose c 7 3 y`)).toBe('conforms');
+      expect(await outcome(`${run}; Propose c 7 3 y`, { deny })).toMatch(/a voted for "x" in ballot 1/);
+      expect(await outcome(`${run}; Propose c 7 3 x`, { deny })).toBe('conforms');
+      expect(await outcome(`${run.replace(leader, inOld)}; Propose c 7 3 y`)).toBe('KeepsEarlierValue');
+    },
+  );
+
+  it('still count a vote whose proposal is not logged', async () => {
+    const lines = parse(`Accept a 1 x; ${takeover}; Propose q 2 y`);
+    expect(outcomeOf(await check(trace(lines, { Waived: ['WasProposed'] })))).toBe('KeepsEarlierValue');
+  });
+
+  it('list a node that starts a configuration later than another', async () => {
+    const names = async (text: string) =>
+      (await check(trace(parse(text)))).unchecked?.map(({ name }) => name);
+    expect(await names(`${inNew}; Configure a 8 a,d,e`)).toContain('the first slot of a configuration');
+    expect(await names(`${inNew}; Configure p 8 a,d,e`)).not.toContain('the first slot of a configuration');
   });
 
   it.each([
     ['a prepare that arrives after its accept', `${proposed}; Accept c 1 x; Promise c 1`],
     ['the same, after another promise', `Promise c 0; ${proposed}; Accept c 1 x; Promise c 1`],
+    [
+      'a deposed leader that has missed a change',
+      `${inNew}; PromiseAll b 0; PromiseAll c 0; Propose q 7 0 y; Accept c 7 0 y`,
+    ],
+    [
+      'a change under a vote that is never chosen',
+      `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 y`,
+    ],
     ['cached replies', `${chosen}; Promise a 2; Promise a 1; Accept a 1 x`],
     ['a value learned from a rejection', `${twoVotes}; Promise a 3; Promise c 3; Propose p 3 y`],
   ])('allow %s', async (_, text) => {

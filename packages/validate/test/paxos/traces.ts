@@ -27,7 +27,10 @@ export function trace(lines: readonly Line[], constants = {}, header = {}) {
 
 /** One file per node, and per acceptor without lines. */
 export function split(lines: readonly Line[], constants = {}): Record<string, string> {
-  const nodes = [...acceptors, ...lines.map(([, node]) => String(node))];
+  const added = lines.flatMap(([action, , , members]) =>
+    action === 'Configure' ? (members as string[]) : [],
+  );
+  const nodes = [...acceptors, ...added, ...lines.map(([, node]) => String(node))];
   return Object.fromEntries(
     nodes.map((node) => [
       `${node}.ndjson`,
@@ -39,11 +42,16 @@ export function split(lines: readonly Line[], constants = {}): Record<string, st
   );
 }
 
-/** Parses `Promise a 1; Propose p 1 x`. */
+function parseWord(word: string) {
+  if (word.includes(',')) return word.split(',');
+  return /^\d+$/.test(word) ? Number(word) : word;
+}
+
+/** Parses `Promise a 1; Propose p 1 x; Configure p 7 a,b,d`. */
 export function parse(text: string): readonly Line[] {
   return text.split('; ').map((line) => {
     const [action = '', node, ...rest] = line.split(' ');
-    return [action, node, ...rest.map((word) => (/^\d+$/.test(word) ? Number(word) : word))];
+    return [action, node, ...rest.map(parseWord)];
   });
 }
 

@@ -212,19 +212,19 @@ export function rawPattern(json: Json): Pattern {
   return { type: 'resembles', json };
 }
 
-/** The readers of raw parameters keep every event, and the JSON takes a fraction of the memory of its patterns. */
-class RawParameters {
+/** The readers of raw parameters need only the JSON, so the patterns are built on demand. */
+export class RawParameters {
   readonly by: EventParameters['by'];
-  readonly #json: object;
+  readonly json: object;
 
   constructor(json: object) {
     this.by = Array.isArray(json) ? 'position' : 'name';
-    this.#json = json;
+    this.json = json;
   }
 
   get values(): EventParameters['values'] {
-    if (Array.isArray(this.#json)) return this.#json.map(rawPattern);
-    return new Map(Object.entries(this.#json).map(([name, json]) => [name, rawPattern(json as Json)]));
+    if (Array.isArray(this.json)) return this.json.map(rawPattern);
+    return new Map(Object.entries(this.json).map(([name, json]) => [name, rawPattern(json as Json)]));
   }
 }
 

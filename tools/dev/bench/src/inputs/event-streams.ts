@@ -137,13 +137,21 @@ export function* gossip(below: Random): Generator<Event> {
 export const acceptors: readonly string[] = ['n1', 'n2', 'n3'];
 
 export function* multiPaxos(below: Random): Generator<Event> {
+  let ballot = 0;
+  const quorum = (): readonly string[] => acceptors.toSpliced(below(3), 1);
   for (let slot = 0; ; slot++) {
-    const ballot = Math.floor(slot / 1000);
-    const [leader, value] = [acceptors[ballot % 3], nameOf(slot, below)];
-    if (slot % 1000 === 0) for (const node of acceptors) yield event('PromiseAll', { node, ballot });
-    yield event('Request', { node: leader, value });
+    const value = nameOf(slot, below);
+    yield event('Request', { node: acceptors[ballot % 3], value });
+    if (slot === 0 || below(100) === 0) {
+      // The next leader completes the slot of one that has failed.
+      for (const action of slot === 0 ? [] : ['Propose', 'Accept'])
+        yield event(action, { node: acceptors[ballot % 3], slot, ballot, value });
+      ballot += 1 + below(5);
+      for (const node of quorum()) yield event('PromiseAll', { node, ballot });
+    }
+    const leader = acceptors[ballot % 3];
     yield event('Propose', { node: leader, slot, ballot, value });
-    for (const node of acceptors.toSpliced(below(3), 1)) yield event('Accept', { node, slot, ballot, value });
+    for (const node of quorum()) yield event('Accept', { node, slot, ballot, value });
     yield event('Decide', { node: leader, slot, value });
   }
 }

@@ -1,0 +1,111 @@
+import { didYouMean, getOrCreate, type TraceHeader } from '@synod/state-space/internal';
+import { LineOrderChecker, type TraceEvent } from '@synod/trace-validation/internal';
+import { type PaxosConstants, readConstants } from './constants.js';
+import { type Action, fail, isAcceptorLine, type LineFields, lineReader } from './lines.js';
+import { LineStore } from './storage/line-store.js';
+import type { PagedArray } from './storage/pager.js';
+
+/** The lines of one node in one log or, with clocks or intervals, in one process. */
+interface NodeLog {
+  readonly first: number;
+  last: number;
+  length: number;
+  firstAsAcceptor?: TraceEvent;
+}
+
+/** A run as it is read. Close it to free its temporary file. */
+export class RunLines extends LineStore {
+  readonly constants: PaxosConstants;
+  /** The files of each log. A rotated log has several. */
+  readonly logs: readonly (readonly string[])[];
+  /** Whether only each node's own order is known. */
+  readonly isUnordered: boolean;
+  readonly actions: Set<Action> = new Set();
+  /** Those of the header first. A new member may log before its Configure line is read. */
+  readonly acceptors: Set<string>;
+  readonly activeLogs: Set<string> = new Set();
+  readonly byNode: Map<string, Map<string, NodeLog>> = new Map();
+  /** The index of the next line of the same NodeLog. */
+  readonly successors: PagedArray = this.createArray();
+  /** Kept only for their clocks or intervals. */
+  readonly events: TraceEvent[] = [];
+  readonly lineOrder: LineOrderChecker;
+  readonly #header: TraceHeader;
+  readonly #read: (event: TraceEvent) => LineFields;
+  readonly #logNames: ReadonlyMap<string, string | undefined>;
+  readonly #unlisted = new Map<string, TraceEvent>();
+  #nonIntegerSlot: TraceEvent | undefined;
+
+  /** @throws InputError for an invalid header */
+  constructor(header: TraceHeader, logs: RunLines['logs'], together: boolean | undefined) {
+    super();
+    const isMerged = logs.length > 1 || (together === true && header.declaresTotalOrder !== true);
+    this.constants = readConstants(header);
+    this.logs = logs;
+    this.isUnordered = isMerged && header.order === 'total' && header.byTime !== true;
+    this.acceptors = new Set(this.constants.acceptors);
+    this.lineOrder = new LineOrderChecker(header);
+    this.#header = header;
+    this.#read = lineReader(this.constants);
+    this.#logNames = new Map(logs.flatMap((files) => files.map((file) => [file, files[0]])));
+  }
+
+  /** @throws InputError for an invalid event */
+  push(event: TraceEvent): void {
+    const fields = this.#read(event);
+    this.actions.add(fields.action);
+    this.#noteAcceptors(fields, event);
+    const index = this.length;
+    this.add(fields, event);
+    const { file = '' } = event.place;
+    const name = this.#logNames.get(file) ?? file;
+    this.activeLogs.add(name);
+    const logs = getOrCreate(this.byNode, fields.node, () => new Map<string, NodeLog>());
+    const thread =
+      this.#header.order === 'total' || this.#header.byTime === true ? '' : (event.process ?? '');
+    const log = getOrCreate(
+      logs,
+      this.isUnordered ? name : thread,
+      (): NodeLog => ({ first: index, last: index, length: 0 }),
+    );
+    this.successors.set(log.last, index);
+    log.last = index;
+    log.length += 1;
+    if (isAcceptorLine(fields)) log.firstAsAcceptor ??= event;
+    if (this.#header.order !== 'total') this.events.push(event);
+    if (!this.isUnordered) this.lineOrder.add(event);
+  }
+
+  #noteAcceptors({ action, node, slot, value }: LineFields, event: TraceEvent): void {
+    if (isAcceptorLine({ action }) && !this.acceptors.has(node)) {
+      this.acceptors.add(node);
+      this.#unlisted.set(node, event);
+    }
+    for (const acceptor of action === 'Configure' ? (JSON.parse(value) as string[]) : []) {
+      this.acceptors.add(acceptor);
+      this.#unlisted.delete(acceptor);
+    }
+    const needsSlot = action !== 'Request' && action !== 'PromiseAll';
+    if (needsSlot && !/^(?:0|-?[1-9]\d{0,14})$/.test(slot ?? '')) this.#nonIntegerSlot ??= event;
+    if (this.#nonIntegerSlot !== undefined && this.actions.has('Configure'))
+      fail(
+        this.#nonIntegerSlot,
+        'in a run with Configure, every slot must be an integer of at most 15 digits',
+      );
+  }
+
+  /** Call after the last line. */
+  assertAcceptorsListed(): void {
+    for (const [node, event] of this.#unlisted)
+      fail(
+        event,
+        `${node} logs ${event.action}, but is not listed in the constant Acceptor or in a Configure line${didYouMean(node, this.constants.acceptors)}`,
+      );
+  }
+
+  get silentAcceptors(): readonly string[] {
+    const isActive = (node: string): boolean =>
+      [...(this.byNode.get(node)?.values() ?? [])].some((log) => log.firstAsAcceptor !== undefined);
+    return [...this.acceptors].filter((node) => !isActive(node));
+  }
+}

@@ -1,0 +1,168 @@
+// Runs the module on one slot. Its steps are memoized, because most slots of a run go through the same few states.
+
+import { join } from 'node:path';
+import type { Engine } from '@synod/compiler';
+import { type EngineHeap, heapOf } from '@synod/compiler/internal';
+import type { Project } from '@synod/models/internal';
+import {
+  type Conjunct,
+  compiledEngine,
+  getOrCreate,
+  isStressTest,
+  namedValues,
+  type OpenedEngine,
+  openedModule,
+  type ResultCache,
+  withRelativePath,
+} from '@synod/state-space/internal';
+import { openModule } from '@synod/state-space/node/internal';
+import { key, parseConfig, parseValue, set, type TlaValue } from '@synod/tla';
+import { readText } from '@synod/tla/node';
+import { type Action, signatures } from './lines.js';
+import { type RuleName, rules } from './rules.js';
+
+const root = 'ObservedPaxosTrace';
+
+/** An engine keeps every value that it has seen, so it is replaced at about this size. */
+const maxBytes = isStressTest ? 0 : 16_000_000;
+const bytesPerMemo = 600;
+
+type Numbers = readonly number[];
+
+/** A line, and what it can read of the variables that all slots share. Acceptors are numbered from 1. */
+export type Step = readonly [
+  action: Action,
+  node: number,
+  slot: number,
+  ballot: Numbers,
+  valueOrAcceptors: number | Numbers,
+  isRequested: boolean,
+  promises: readonly (readonly [acceptor: number, floor: Numbers, hasPromisedBallot: boolean])[],
+  configured: readonly (readonly [node: number, start: number, acceptors: Numbers])[],
+  members: Numbers,
+];
+
+/** A value of `slots`, which is the first variable. */
+export interface SlotState {
+  readonly engine: Engine;
+  readonly words: Int32Array;
+  readonly successors: Map<string, SlotState | false>;
+  text?: string;
+}
+
+export type ModelLoader = (constants: { readonly [name: string]: TlaValue }) => SlotModel;
+
+/** Loads the module. Runs share a compiled model if their constants differ only in names. */
+export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache): Promise<ModelLoader> {
+  const file = join(specs, `${root}.tla`);
+  const cfg = join(specs, `${root}.cfg`);
+  const { modules } = await openModule(file, undefined, undefined, cache);
+  const config = parseConfig(await readText(cfg), cfg);
+  const models = new Map<string, SlotModel>();
+  return (own) => {
+    if (models.size > 32) models.clear();
+    const constants = { ...config.constants, ...own };
+    const compile = (): OpenedEngine =>
+      compiledEngine(openedModule(root, modules, { ...config, constants }), file, false);
+    return getOrCreate(models, key(own), () => new SlotModel(compile()));
+  };
+}
+
+export class SlotModel {
+  engine: Engine;
+  readonly #spec: OpenedEngine['spec'];
+  #initial: readonly TlaValue[] = [];
+  /** By their first word, and by their text. */
+  readonly #states = new Map<number | string, SlotState>();
+  #memos = 0;
+
+  constructor({ engine, spec }: OpenedEngine) {
+    this.engine = engine;
+    this.#spec = spec;
+    engine.init(() => {
+      this.#initial = engine.decode(engine.successor, 0);
+    });
+  }
+
+  save(state: SlotState): string {
+    state.text ??= key(state.engine.decode(state.words, 0)[0] as TlaValue);
+    return state.text;
+  }
+
+  /** The empty text stands for the empty slot. */
+  load(text: string): SlotState {
+    return getOrCreate(this.#states, text, () => {
+      this.engine.encode(text === '' ? this.#initial : this.#initial.with(0, parseValue(text)));
+      return this.#successor();
+    });
+  }
+
+  /** Returns false if the step is disabled. */
+  next(state: SlotState, step: Step): SlotState | false {
+    return getOrCreate(state.successors, JSON.stringify(step), () => {
+      this.#reclaim();
+      let next: SlotState | false = false;
+      this.engine.next(this.#encode(state, step), 0, () => {
+        next = this.#successor();
+      });
+      return next;
+    });
+  }
+
+  /** The first false guard of a disabled step. */
+  explain(state: SlotState, step: Step): { readonly rule: RuleName; readonly conjunct: Conjunct } {
+    const values = namedValues(this.engine.variables, this.engine.decode(this.#encode(state, step), 0));
+    const [guard] = this.#spec.text?.explainGuards(step[0], parametersOf(step), values).conjuncts ?? [];
+    const rule = /^Rule\("(\w+)"/.exec(guard?.text ?? '')?.[1] ?? '';
+    if (guard === undefined || !Object.hasOwn(rules, rule))
+      throw new Error(`expected a disabled ${step[0]} to violate a named rule`);
+    return {
+      rule: rule as RuleName,
+      conjunct: withRelativePath({ text: rule, file: guard.span.file, line: guard.span.line }),
+    };
+  }
+
+  #reclaim(): void {
+    const heap = heapOf(this.engine) as EngineHeap;
+    this.#memos += 1;
+    if (heap.bytes + this.#memos * bytesPerMemo < maxBytes) return;
+    this.engine = heap.createEngine();
+    this.#states.clear();
+    this.#memos = 0;
+  }
+
+  #encode(state: SlotState, step: Step): Int32Array {
+    const { words } = state.engine === this.engine ? state : this.load(this.save(state));
+    const [action, , , ballot, value, isRequested, promises, changes, members] = step;
+    const floor = [...(this.#initial[1] as readonly TlaValue[])];
+    const promisedAll = [...(this.#initial[2] as readonly TlaValue[])];
+    for (const [acceptor, highest, hasPromised] of promises) {
+      floor[acceptor - 1] = highest;
+      if (hasPromised) promisedAll[acceptor - 1] = set([ballot]);
+    }
+    const requested = set(isRequested ? [value] : []);
+    const configured = set(changes.map(([node, start, acceptors]) => [node, start, set(acceptors)]));
+    this.engine.encode([
+      0,
+      floor,
+      promisedAll,
+      requested,
+      configured,
+      [set(members)],
+      action,
+      parametersOf(step),
+    ]);
+    return this.engine.successor.with(0, words[0] as number);
+  }
+
+  #successor(): SlotState {
+    const { engine } = this;
+    const create = (): SlotState => ({ engine, words: engine.successor.slice(), successors: new Map() });
+    return getOrCreate(this.#states, engine.successor[0] as number, create);
+  }
+}
+
+function parametersOf([action, node, slot, ballot, value]: Step): readonly TlaValue[] {
+  const values = { node, slot, ballot, value, acceptors: set([value].flat()) };
+  return signatures[action].map((name) => values[name]);
+}
