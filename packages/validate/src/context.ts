@@ -2,6 +2,7 @@ import type { ModelCatalogue } from '@synod/models/internal';
 import { type Deadline, deadlineAt } from '@synod/state-space/internal';
 import type {
   ModelValidation,
+  PaxosView,
   ReportOptions,
   SearchOptions,
   TraceReport,
@@ -18,6 +19,8 @@ export interface ValidationHost extends ModelCatalogue {
   readonly beforeMatching?: () => void;
   /** Receives each report of a built-in engine, with the states behind it. */
   readonly onValidated?: ((report: TraceReport, result: ModelValidation | undefined) => void) | undefined;
+  /** Receives each report of the Paxos kit, with the lines behind it. */
+  readonly onPaxosRun?: ((report: TraceReport, view: PaxosView) => void) | undefined;
 }
 
 export interface ValidationContext {

@@ -1,5 +1,6 @@
 // Traces of ObservedRaft and ObservedLog, which need no model and have an engine of their own.
 
+import type { TraceHeader } from '@synod/state-space/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import { openInput } from '@synod/tla/node/internal';
 import type { TraceReport, TraceSource } from '@synod/trace-validation/internal';
@@ -13,11 +14,16 @@ export const observedSpecs: readonly string[] = ['ObservedRaft', 'ObservedLog'];
 const kitSpecs: ReadonlySet<string> = new Set([...observedSpecs, 'ObservedPaxos']);
 
 /** Whether a file, or the mapping, names a specification of the Raft or Paxos kit. Pipes are left unread. */
-export async function hasObservedTrace(files: readonly string[], map: string | undefined): Promise<boolean> {
-  if (map !== undefined) return kitSpecs.has((await loadMapping(map)).header.spec ?? '');
+export async function hasObservedTrace(
+  files: readonly string[],
+  map: string | undefined,
+  isKit = ({ spec = '' }: TraceHeader): boolean => kitSpecs.has(spec),
+): Promise<boolean> {
+  if (map !== undefined) return isKit((await loadMapping(map)).header);
   for (const file of files) {
     const input = openInput(file);
-    if (input.canReopen && kitSpecs.has((await classify(input, undefined)).header?.spec ?? '')) return true;
+    const header = input.canReopen ? (await classify(input, undefined)).header : undefined;
+    if (header !== undefined && isKit(header)) return true;
   }
   return false;
 }

@@ -5,4 +5,5 @@
  */
 
 export { toBehaviour } from './describe/check-result.js';
+export { isMapping } from './opened-files.js';
 export { storyModels } from './story-models.js';

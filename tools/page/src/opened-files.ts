@@ -25,7 +25,7 @@ export function groupFiles(files: readonly OpenedFile[]): FileGroups {
 }
 
 /** Recognizes a mapping by its two required fields, so that one with a syntax error is still reported as a mapping. */
-function isMapping({ name, text }: OpenedFile): boolean {
+export function isMapping({ name, text }: OpenedFile): boolean {
   return name.endsWith('.json') && /"map"\s*:\s*\d/.test(text) && /"lines"\s*:\s*\[/.test(text);
 }
 

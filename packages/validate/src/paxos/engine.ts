@@ -13,6 +13,7 @@ import { checkRun, type PaxosOptions } from './check-run.js';
 import { LineMatcher } from './matcher.js';
 import { RunLines } from './run-lines.js';
 import { loadObservedPaxos, type ModelLoader } from './slot-model.js';
+import { paxosView } from './view.js';
 
 /** After any other error, the files are read again in memory, which may avoid it. */
 const kitErrors: ReadonlySet<string> = new Set([
@@ -29,7 +30,8 @@ const loaded = new WeakMap<ValidationContext['host'], ModelLoader>();
 async function paxosOptions({ options, search, host }: ValidationContext): Promise<PaxosOptions> {
   const loadModel = loaded.get(host) ?? (await loadObservedPaxos(await host.openProject()));
   loaded.set(host, loadModel);
-  return { loadModel, search, strict: options.strict, together: options.together };
+  const onChecked: PaxosOptions['onChecked'] = (report, run) => host.onPaxosRun?.(report, paxosView(run));
+  return { loadModel, search, onChecked, strict: options.strict, together: options.together };
 }
 
 export async function validatePaxosRuns(

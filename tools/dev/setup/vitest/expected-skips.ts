@@ -32,6 +32,7 @@ export const skipsWithout: Readonly<Record<string, readonly string[]>> = {
     'docs/sign-up.long',
     'page/test/learn.long',
     'page/test/page.long',
+    'page/test/paxos-kit.long',
     'page/test/refinement.long',
     'test/site.long',
     'validate/eight-processes.long',

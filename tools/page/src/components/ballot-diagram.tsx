@@ -25,8 +25,11 @@ interface DiagramProps {
   readonly ballotState: BallotState;
   /** All values of the run, so that each keeps its colour. */
   readonly values: readonly string[];
-  /** The number of ballot columns. */
-  readonly ballots: number;
+  /** The number of ballot columns, or the ballots to draw. */
+  readonly ballots: number | readonly number[];
+  /** The ballots as logged, if the numbers are only their ranks. */
+  readonly ballotTexts?: readonly string[];
+  readonly illegalProposal?: Omit<Vote, 'acceptor'> | undefined;
   /** A vote that the specification does not allow. */
   readonly illegalVote?: Vote | undefined;
 }
@@ -35,6 +38,7 @@ const ascending = (numbers: Iterable<number>): number[] => [...new Set(numbers)]
 
 /** The ballots to draw: all of them if they fit, and otherwise the highest ones in use. */
 function ballotColumns({ ballotState, ballots, illegalVote }: DiagramProps): readonly number[] {
+  if (typeof ballots !== 'number') return ballots;
   if (ballots <= maxColumns && (illegalVote?.ballot ?? 0) < ballots)
     return Array.from({ length: ballots }, (_, ballot) => ballot);
   const usedBallots = ascending([...ballotState.started, ...ballotState.promised.values()]).filter(
@@ -49,16 +53,16 @@ type TrackProps = DiagramProps & { readonly columns: readonly number[] };
 
 /** Draws a grid with one row per acceptor and one column per ballot. A promise excludes the lower ballots, which are to its left. */
 export function BallotDiagram(props: DiagramProps): JSX.Element {
-  const { ballotState } = props;
+  const { ballotState, ballotTexts } = props;
   const columns = ballotColumns(props);
   const omitted = [...ballotState.started].filter((ballot) => !columns.includes(ballot)).length;
   return (
     <>
       <div
-        class="ballot-diagram"
+        class={ballotTexts ? 'ballot-diagram stacked' : 'ballot-diagram'}
         style={`--columns: ${Math.max(columns.length, 1)}; --label: ${Math.max(0, ...ballotState.acceptors.map(({ length }) => length))}`}
         role="img"
-        aria-label={describeDiagram(ballotState, omitted > 0)}
+        aria-label={describeDiagram(ballotState, omitted > 0, ballotTexts)}
       >
         <BallotHeader {...props} columns={columns} />
         {ballotState.acceptors.map((acceptor) => (
@@ -71,7 +75,11 @@ export function BallotDiagram(props: DiagramProps): JSX.Element {
         ))}
         {ballotState.safe !== undefined && <SafeValues {...props} columns={columns} />}
       </div>
-      {omitted > 0 && <p class="muted small">Lower ballots not shown: {omitted}.</p>}
+      {omitted > 0 && (
+        <p class="muted small">
+          {ballotTexts ? 'Other' : 'Lower'} ballots not shown: {omitted}.
+        </p>
+      )}
     </>
   );
 }
@@ -93,15 +101,20 @@ function SafeValues({ ballotState: { safe = [] }, columns }: TrackProps): JSX.El
 }
 
 /** The header row: ballot numbers, in bold once started, with their proposed values. */
-function BallotHeader({ ballotState: { started, proposed }, values, columns }: TrackProps): JSX.Element {
+function BallotHeader(props: TrackProps): JSX.Element {
+  const { ballotState, values, columns, ballotTexts, illegalProposal } = props;
+  const { started, proposed } = ballotState;
   return (
     <div class="ballot-row header-row">
       <span class="row-label">ballot</span>
       <span class="track">
         {columns.map((ballot) => (
           <span key={ballot} class={started.has(ballot) ? 'started' : ''}>
-            {ballot}
+            {ballotTexts?.[ballot] ?? ballot}
             {proposed.has(ballot) && <ValueMark value={proposed.get(ballot) ?? ''} values={values} ring />}
+            {illegalProposal?.ballot === ballot && (
+              <span class="mark illegal">× {illegalProposal.value}</span>
+            )}
           </span>
         ))}
       </span>
@@ -168,12 +181,15 @@ export function BallotLegend({ hasChosen = true }: { hasChosen?: boolean }): JSX
 function describeDiagram(
   { acceptors, promised, votes, chosen, safe = [] }: BallotState,
   isPartial: boolean,
+  texts: readonly string[] = [],
 ): string {
   const rows = acceptors.map((acceptor) => {
     const promise = promised.get(acceptor) ?? -1;
     const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);
-    const voteTexts = acceptorVotes.map(({ ballot, value }) => `voted for ${value} in ballot ${ballot}`);
-    return `${acceptor} has ${[promise < 0 ? 'made no promise' : `promised ballot ${promise}`, ...voteTexts].join(', ')}`;
+    const voteTexts = acceptorVotes.map(
+      ({ ballot, value }) => `voted for ${value} in ballot ${texts[ballot] ?? ballot}`,
+    );
+    return `${acceptor} has ${[promise < 0 ? 'made no promise' : `promised ballot ${texts[promise] ?? promise}`, ...voteTexts].join(', ')}`;
   });
   const chosenValues = [...new Set(chosen?.values())].join(' and ') || 'no value';
   return [

@@ -1,4 +1,4 @@
-import type { Conjunct, EventReport, ReadReport, TraceReport } from '@synod/conformance/internal';
+import type { Conjunct, EventReport, PaxosView, ReadReport, TraceReport } from '@synod/conformance/internal';
 import { firstMismatch, shortFileNames } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
@@ -138,6 +138,17 @@ function recordedValue({ state }: EventReport, variable: string, acceptor: strin
   return typeof entry === 'number' || typeof entry === 'string' ? String(entry) : undefined;
 }
 
+export function paxosViewOf(result: ValidatedTrace | PaxosView): PaxosView | undefined {
+  return 'ballotTexts' in result ? result : undefined;
+}
+
+const kitMarkers: { readonly [action: string]: RunRow['marker'] } = {
+  Promise: 'promise',
+  PromiseAll: 'promise',
+  Propose: 'proposal',
+  Accept: 'vote',
+};
+
 /** Converts the events of a trace to rows in the UI's list of steps. */
 export function traceRows(
   result: ValidatedTrace,
@@ -183,6 +194,16 @@ export function traceRows(
   });
 }
 
+export function paxosRows({ steps, allowed }: PaxosView, { divergence }: TraceReport): readonly RunRow[] {
+  const names = shortFileNames(steps);
+  const cited = steps.flatMap(({ isCause }, index) => (isCause ? [index] : []));
+  return steps.map(({ file, line, text, process, action }, index) => {
+    const row = { file: names.get(file), number: line, description: text, label: text, lane: process };
+    if (index === allowed) return { ...row, reads: cited, marker: divergence ? 'rejected' : 'unchecked' };
+    return { ...row, reads: [], marker: index < allowed ? (kitMarkers[action] ?? 'other') : 'unchecked' };
+  });
+}
+
 function lineNumber(step: TraceStep | undefined, index: number): number {
   return step?.line ?? index + 1;
 }
@@ -209,8 +230,8 @@ const [contextBefore, contextAfter] = [6, 2];
 /** Folds the steps that are far from the divergence, except its causes and the steps whose messages they read. */
 export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): readonly Fold[] {
   const { allowed } = result;
-  if (rows[allowed]?.marker !== 'rejected') return [];
-  const visible = new Set([allowed, rows[allowed].brokenPromiseRow ?? allowed, ...causeIndexes(result)]);
+  if (rows[allowed]?.marker !== 'rejected' && paxosViewOf(result) === undefined) return [];
+  const visible = new Set([allowed, rows[allowed]?.brokenPromiseRow ?? allowed, ...causeIndexes(result)]);
   for (const index of visible) for (const read of rows[index]?.reads ?? []) visible.add(read);
   for (let index = allowed - contextBefore; index <= allowed + contextAfter; index++) visible.add(index);
   return foldsBetween(visible, rows.length);

@@ -11,6 +11,7 @@ import { DivergencePanels } from '../components/divergence.js';
 import { FalseConjuncts, ViolationPanels } from '../components/failure.js';
 import { InstanceTable } from '../components/instance-table.js';
 import { lineText, maxUnscrolledRows, RunList, type RunRow, runWidth } from '../components/run-list.js';
+import { SlotPanel } from '../components/slot-panel.js';
 import { StateTables } from '../components/state-tables.js';
 import { Warnings } from '../components/verdict.js';
 import {
@@ -19,6 +20,8 @@ import {
   divergenceReads,
   explainDivergence,
   falseConjuncts,
+  paxosRows,
+  paxosViewOf,
   stateAfter,
   traceFolds,
   traceRows,
@@ -213,6 +216,13 @@ function warningsOf({ warnings, unchecked = [] }: TraceReport): readonly string[
   return [...warnings, ...uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'))];
 }
 
+function omissionsOf(result: ValidatedTrace): readonly string[] {
+  const { report, steps, allowed } = result;
+  if (paxosViewOf(result) === undefined || steps.length === report.events) return [];
+  const which = allowed < steps.length ? 'far from the rejected line' : 'at the end of the run';
+  return [`The list and the diagrams leave out ${thousands(report.events - steps.length)} events ${which}.`];
+}
+
 interface TraceProps {
   readonly result: ValidatedTrace;
   readonly continueFrom: ((path: readonly string[]) => void) | undefined;
@@ -233,12 +243,14 @@ interface TracePosition {
 function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
   const { divergence } = report;
-  const end = divergence === undefined ? steps.length : allowed + 1;
+  const view = paxosViewOf(result);
+  const end =
+    divergence === undefined ? Math.min(steps.length, (view?.allowed ?? steps.length) + 1) : allowed + 1;
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
     const last = stateAfter(result, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
-    const rows = traceRows(result, explanation);
+    const rows = view === undefined ? traceRows(result, explanation) : paxosRows(view, report);
     const folds =
       rows.length > maxUnscrolledRows || divergence?.rule !== undefined ? traceFolds(result, rows) : [];
     return {
@@ -266,7 +278,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
         )}
       </ViewHeader>
       {report.records !== undefined && <p class="muted">{recordsText(report.records)}</p>}
-      <Warnings warnings={warningsOf(report)} />
+      <Warnings warnings={[...warningsOf(report), ...omissionsOf(result)]} />
       <div class={layoutOf(result, derived.width)} style={`--run: ${derived.width}rem`}>
         <Panel
           title="Trace"
@@ -274,7 +286,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
             <Stepper
               position={position}
               lastPosition={end}
-              label={positionText(rows, position)}
+              label={positionText(rows, position, view?.lastLine)}
               goTo={setPosition}
             />
           }
@@ -303,10 +315,10 @@ function layoutOf({ report, start }: ValidatedTrace, widthRem: number): string {
 }
 
 /** Formats the position in a trace as a line number rather than a step number. */
-function positionText(rows: readonly RunRow[], position: number): string {
+function positionText(rows: readonly RunRow[], position: number, lastLine = rows.at(-1)?.number): string {
   const row = rows[position - 1];
   if (row === undefined) return 'start';
-  return row.file === undefined ? `${lineText(row)} of ${rows.at(-1)?.number}` : lineText(row);
+  return row.file === undefined ? `${lineText(row)} of ${lastLine}` : lineText(row);
 }
 
 function TraceSummary({
@@ -338,10 +350,12 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const state = stateAfter(result, stepCount);
   const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
   const conditions = isAtDivergence && divergence.rule === undefined ? falseConjuncts(report) : [];
+  const view = paxosViewOf(result);
   const title = position === 0 ? 'Before the first line' : `After ${lineText(rows[position - 1])}`;
   return (
     <div class="current">
       <ViolationPanels report={report} />
+      {view !== undefined && <SlotPanel {...{ view, position }} />}
       {ballotState !== undefined && (
         <Panel title={isAtDivergence ? 'State at the divergence' : title}>
           <BallotDiagram

@@ -8,6 +8,7 @@ import { type PageContent, pageModels, pageText } from '@synod/page';
 import { storyModels } from '@synod/page/internal';
 import { logStories, stories } from '@synod/simulator';
 import { decodeText, InputError } from '@synod/tla';
+import { paxosContent } from './paxos-run.js';
 
 /** Options of `synod page`. */
 export interface PageOptions {
@@ -21,8 +22,10 @@ export interface PageOptions {
  * @throws InputError if a file cannot be read, or a module has a Java override
  */
 export async function pageCommand(args: readonly string[], { out }: PageOptions): Promise<0> {
-  const text = pageText(contentOf(args));
-  for (const file of withTraceSpecification(expandFolders(args)))
+  const paths = expandFolders(args);
+  const validated = await paxosContent(args, paths);
+  const text = pageText(validated ?? contentOf(args));
+  for (const file of validated === undefined ? withTraceSpecification(paths) : [])
     if (file.endsWith('.tla')) await rejectJavaOverrides(file);
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);

@@ -41,6 +41,7 @@ export async function validateCommand(
       beforeMatching: raiseOptimisationThreshold,
       onValidated:
         page && ((report, states) => void viewerTraces.push(page.toValidatedTrace(report, states))),
+      onPaxosRun: page && ((report, view) => void viewerTraces.push({ report, start: undefined, ...view })),
     });
     progress.done();
     const conclusion = withOverridden(result.conclusion, options);
