@@ -1,4 +1,4 @@
-//! OmniPaxos servers in one thread. A link delivers in order, and loses messages only when its session ends.
+//! OmniPaxos servers in one thread. Unless a scenario interferes, a link delivers in order, and loses messages only when its session ends.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs::File;
@@ -12,6 +12,7 @@ use omnipaxos_storage::memory_storage::MemoryStorage;
 use serde::{Deserialize, Serialize};
 
 use crate::observed_storage::ObservedStorage;
+use crate::paxos_observer::PaxosObserver;
 
 pub static USE_SNAPSHOTS: AtomicBool = AtomicBool::new(false);
 
@@ -58,6 +59,7 @@ pub struct Server<'a> {
     pub config: ClusterConfig,
     pub offset: usize,
     state: State,
+    observer: PaxosObserver<&'a File>,
 }
 
 pub struct Cluster<'a> {
@@ -68,13 +70,21 @@ pub struct Cluster<'a> {
     decided: BTreeMap<usize, u64>,
     cut: BTreeSet<(u64, u64)>,
     batch_size: usize,
-    trace: &'a File,
+    log_trace: &'a File,
+    paxos_trace: &'a File,
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(config: &ClusterConfig, batch_size: usize, trace: &'a File) -> Self {
-        let mut cluster =
-            Self { servers: BTreeMap::new(), links: BTreeMap::new(), decided: BTreeMap::new(), cut: BTreeSet::new(), batch_size, trace };
+    pub fn new(config: &ClusterConfig, batch_size: usize, log_trace: &'a File, paxos_trace: &'a File) -> Self {
+        let mut cluster = Self {
+            servers: BTreeMap::new(),
+            links: BTreeMap::new(),
+            decided: BTreeMap::new(),
+            cut: BTreeSet::new(),
+            batch_size,
+            log_trace,
+            paxos_trace,
+        };
         cluster.start_configuration(config, 0);
         cluster
     }
@@ -84,7 +94,7 @@ impl<'a> Cluster<'a> {
         self.servers.clear();
         self.links.clear();
         for &pid in &config.nodes {
-            let mut disk = ObservedStorage::new(pid, offset, MemoryStorage::default(), self.trace);
+            let mut disk = ObservedStorage::new(pid, offset, MemoryStorage::default(), self.log_trace);
             if offset > 0 {
                 disk.joined(&config.nodes).unwrap();
             }
@@ -118,7 +128,8 @@ impl<'a> Cluster<'a> {
             ..Default::default()
         };
         let node = config.clone().build_for_server(settings, disk.clone()).unwrap();
-        self.servers.insert(pid, Server { node, disk, config, offset, state });
+        let observer = PaxosObserver::new(pid, &config, &disk, self.paxos_trace).unwrap();
+        self.servers.insert(pid, Server { node, disk, config, offset, state, observer });
     }
 
     fn apply_decided(&mut self, pid: u64) {
@@ -172,8 +183,10 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Completes a step of a server: applies what it has decided, and sends its messages.
+    /// Completes a step of a server: logs it, applies what it has decided, and sends its messages.
     pub fn send(&mut self, pid: u64) {
+        let Server { observer, disk, .. } = self.servers.get_mut(&pid).unwrap();
+        observer.observe(disk).unwrap();
         self.apply_decided(pid);
         let mut messages = vec![];
         self.node(pid).take_outgoing_messages(&mut messages);
@@ -201,13 +214,18 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Delivers the oldest message of a link that has one.
-    pub fn deliver(&mut self, link: (u64, u64)) {
+    /// Removes the oldest message of a link that has one.
+    pub fn take(&mut self, link: (u64, u64)) -> Message<Command> {
         let queue = self.links.get_mut(&link).unwrap();
         let message = queue.pop_front().unwrap();
         if queue.is_empty() {
             self.links.remove(&link);
         }
+        message
+    }
+
+    pub fn deliver(&mut self, link: (u64, u64)) {
+        let message = self.take(link);
         self.node(link.1).handle_incoming(message);
         self.send(link.1);
     }

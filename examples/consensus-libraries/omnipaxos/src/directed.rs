@@ -1,4 +1,4 @@
-//! Directed runs that reproduce two bugs of OmniPaxos 0.2.4. The README has their conditions.
+//! Directed runs that reproduce three bugs of OmniPaxos 0.2.4. The README has their conditions.
 
 use crate::cluster::{config, Cluster, Command};
 
@@ -27,6 +27,26 @@ pub fn stop_sign(cluster: &mut Cluster) {
     for (pid, server) in &cluster.servers {
         eprintln!("server {pid} has decided {} slots, and reads {:?}", server.node.get_decided_idx(), server.node.read_decided_suffix(0));
     }
+}
+
+/// The leader trims entries that a follower has not decided, and the follower decides others in their slots.
+pub fn trim(cluster: &mut Cluster) {
+    let (leader, [follower, other]) = decide_two_entries(cluster);
+    cluster.node(leader).append(Command(3)).unwrap();
+    cluster.send(leader);
+    cluster.deliver((leader, follower));
+    cluster.deliver((follower, leader));
+    cluster.disconnect(follower, leader);
+    cluster.disconnect(follower, other);
+    cluster.send_and_deliver_all(leader);
+    cluster.node(leader).trim(None).unwrap();
+    for pid in [other, leader] {
+        cluster.node(pid).try_become_leader();
+        cluster.send_and_deliver_all(pid);
+    }
+    cluster.settle();
+    append(cluster, leader, [4, 5]);
+    eprint!("{}", cluster.final_states());
 }
 
 fn decide_two_entries(cluster: &mut Cluster) -> (u64, [u64; 2]) {

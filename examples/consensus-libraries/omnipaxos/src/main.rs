@@ -1,9 +1,10 @@
-//! Runs OmniPaxos with faults that the seed determines, and writes a trace of ObservedLog.
-//! Usage: harness faults|snapshots|reconfiguration|delta-snapshot|stop-sign SEED OUT
+//! Runs OmniPaxos with faults that the seed determines, and writes a trace of ObservedLog or ObservedPaxos.
+//! Usage: harness [paxos-]SCENARIO SEED OUT
 
 mod cluster;
 mod directed;
 mod observed_storage;
+mod paxos_observer;
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -42,6 +43,18 @@ fn reconfigure(cluster: &mut Cluster, pid: u64, nodes: Vec<u64>) -> bool {
     true
 }
 
+/// Loses or repeats the oldest message of some link, without ending its session. Returns the feature.
+fn drop_or_duplicate(cluster: &mut Cluster, random: &mut Random) -> &'static str {
+    let link = random.key(&cluster.links);
+    if random.below(4) == 0 {
+        cluster.take(link);
+        return "drop";
+    }
+    let queue = cluster.links.get_mut(&link).unwrap();
+    queue.insert(1 + random.below(queue.len()), queue[0].clone());
+    "duplicate"
+}
+
 /// The feature that a message shows to be in use.
 fn feature(message: &Message<Command>) -> Option<&'static str> {
     let Message::SequencePaxos(message) = message else { return None };
@@ -70,8 +83,12 @@ fn run(cluster: &mut Cluster, scenario: &str, mut random: Random) -> BTreeMap<&'
             }
             20..22 => cluster.node(pid).try_become_leader(),
             22..25 if scenario == "snapshots" => _ = cluster.node(pid).snapshot(None, random.below(2) == 0),
-            22..25 => _ = cluster.node(pid).trim(None),
-            25 if scenario == "reconfiguration" => {
+            22..25 => {
+                // By default, OmniPaxos may trim entries that a follower still needs: see `directed::trim`.
+                let decided_everywhere = cluster.servers.values().map(|server| server.node.get_decided_idx()).min();
+                _ = cluster.node(pid).trim(decided_everywhere);
+            }
+            25 if scenario.ends_with("reconfiguration") => {
                 let first = random.below(5) as u64;
                 let nodes = (0..3 + random.below(3) as u64).map(|n| (first + n) % 5 + 1).collect();
                 count("reconfiguration", reconfigure(cluster, pid, nodes).into());
@@ -79,6 +96,7 @@ fn run(cluster: &mut Cluster, scenario: &str, mut random: Random) -> BTreeMap<&'
             }
             26..56 => _ = cluster.node(pid).append(Command(step)),
             56..226 => cluster.node(pid).tick(),
+            226..266 if scenario.starts_with("lossy") && !cluster.links.is_empty() => count(drop_or_duplicate(cluster, &mut random), 1),
             _ if !cluster.links.is_empty() => {
                 let link = random.key(&cluster.links);
                 feature(&cluster.links[&link][0]).into_iter().for_each(|name| count(name, 1));
@@ -97,13 +115,21 @@ fn main() -> std::io::Result<()> {
     let seed: u64 = seed.parse().expect("the seed must be a number");
     USE_SNAPSHOTS.store(scenario.contains("snapshot"), Ordering::Relaxed);
     let voters: Vec<u64> = (1..=if seed % 4 == 0 { 5 } else { 3 }).collect();
-    let trace = File::create(out)?;
-    writeln!(&trace, r#"{{"trace":1,"spec":"ObservedLog","order":"total","constants":{{"Voters":{voters:?}}}}}"#)?;
-    let mut cluster = Cluster::new(&config(1, voters), if seed % 3 == 0 { 3 } else { 1 }, &trace);
-    match scenario.as_str() {
+    let (scenario, log_path, paxos_path) = match scenario.strip_prefix("paxos-") {
+        Some(scenario) => (scenario, "/dev/null", out.as_str()),
+        None => (scenario.as_str(), out.as_str(), "/dev/null"),
+    };
+    let (log_trace, paxos_trace) = (File::create(log_path)?, File::create(paxos_path)?);
+    writeln!(&paxos_trace, r#"{{"trace":1,"spec":"ObservedPaxos","order":"total","constants":{{"Acceptor":{voters:?}}}}}"#)?;
+    writeln!(&log_trace, r#"{{"trace":1,"spec":"ObservedLog","order":"total","constants":{{"Voters":{voters:?}}}}}"#)?;
+    let mut cluster = Cluster::new(&config(1, voters), if seed % 3 == 0 { 3 } else { 1 }, &log_trace, &paxos_trace);
+    match scenario {
         "delta-snapshot" => directed::delta_snapshot(&mut cluster),
+        "trim" => directed::trim(&mut cluster),
         "stop-sign" => directed::stop_sign(&mut cluster),
-        "faults" | "snapshots" | "reconfiguration" => println!("{:?}", run(&mut cluster, scenario, Random(seed))),
+        "faults" | "snapshots" | "reconfiguration" | "lossy" | "lossy-reconfiguration" => {
+            println!("{:?}", run(&mut cluster, scenario, Random(seed)))
+        }
         _ => panic!("unknown scenario {scenario}"),
     }
     std::fs::write(format!("{out}.states"), cluster.final_states())
