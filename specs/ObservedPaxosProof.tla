@@ -100,18 +100,19 @@ IsClassic == /\ \A M \in Configuration : M = Initial
              /\ Blocking[Initial] = Choosing[Initial]
              /\ "VotesIncrease" \notin Waived
 
-ClassicProposalsSafe ==
-   \A b, c \in Ballot, v \in Value : WasProposed(S, b, v) /\ c < b =>
-      \E Q \in Blocking[Initial] : \A a \in Q :
-         /\ MaxBal(a, S) > c
-         /\ \A w \in Value : HasVoted(a, S, c, w) => w = v
+\* VotesProposed without an existential quantifier.
+VotesProposedInitially ==
+   /\ \A p \in At(S).proposed : p[3] = Initial
+   /\ \A a \in Acceptor : \A vt \in votes[a] :
+         <<vt[1], vt[2], Initial>> \in At(S).proposed /\ vt[1] <= At(S).maxVBal[a]
 
-THEOREM ClassicSafety == IsClassic => (Spec => []ClassicProposalsSafe)
+THEOREM ClassicProvenance == IsClassic => (Spec => []VotesProposedInitially)
 
 \* As an action property, this lets the prover hide the definition of SafeAt.
 THEOREM SafeInVoting ==
            IsClassic => (Spec => [][\A b \in Ballot, v \in Value :
-                                       WasProposed(S, b, v) => V!SafeAt(b, v)]_vars)
+                                       <<b, v, Initial>> \in At(S).proposed
+                                          => V!SafeAt(b, v)]_votes)
 
 THEOREM RefinesVotingSafe == IsClassic => (Spec => V!SafeSpec)
 =============================================================================

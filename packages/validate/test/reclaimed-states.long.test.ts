@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
 import { expect, it } from 'vitest';
 import type { TraceReport, ValidateTracesOptions } from '../src/index.js';
-import { acceptors, type Line, ndjson, trace } from './paxos/traces.js';
+import { acceptors, type Line, ndjson, parse, split, trace } from './paxos/traces.js';
 
 // Each state has a new value of 2 KB, so that a few events fill a small heap.
 const model = {
@@ -89,7 +89,7 @@ it('does not keep the states of earlier files', () => {
 });
 
 it('remembers the first slot of a long run of Paxos', () => {
-  const slots = times(8000, (slot): readonly Line[] => [
+  const slots = times(60_000, (slot): readonly Line[] => [
     ['Propose', 'a', slot, 1, slot],
     ['Accept', 'a', slot, 1, slot],
     ['Accept', 'b', slot, 1, slot],
@@ -97,6 +97,36 @@ it('remembers the first slot of a long run of Paxos', () => {
   const promises = acceptors.map((node): Line => ['PromiseAll', node, 1]);
   const log = trace([...promises, ...slots.flat(), ['Decide', 'c', 0, 0], ['Decide', 'c', 0, 1]]);
   expect(validateInSmallHeap({ 'run.ndjson': log }, {})).toMatchObject([
-    { matched: 24_004, divergence: { rule: { name: 'ChosenByQuorum' } } },
+    { matched: 180_004, divergence: { rule: { name: 'ChosenByQuorum' } } },
   ]);
 });
+
+it.each([false, true])(
+  'reports the same on Paxos when all is paged out, with a file per node: %s',
+  (together) => {
+    const slots = times(12, (slot): readonly Line[] => {
+      const value = `\ud800${'é'.repeat(9 * slot)}`;
+      const voters = slot < 6 ? ['a', 'b'] : ['b', 'd'];
+      return [
+        ['Request', 'k', value],
+        ...voters.map((node): Line => ['PromiseAll', node, slot >> 1]),
+        ['Propose', 'p', slot, slot >> 1, value],
+        ...voters.map((node): Line => ['Accept', node, slot, slot >> 1, value]),
+        ['Decide', 'c', slot, value],
+      ];
+    });
+    for (const [last, verdict] of [
+      ['Configure c 6 b,d', 'conforms'],
+      ['Configure c 2 b,d', 'diverges'],
+    ] as const) {
+      const lines = [...parse('Configure p 6 b,d'), ...slots.flat(), ...parse(last)];
+      const logs = together ? split(lines) : { 'run.ndjson': trace(lines) };
+      const [plain, paged] = ['0', '1'].map((SYNOD_TEST_STRESS) => ({
+        ...validateInSmallHeap(logs, { together }, { SYNOD_TEST_STRESS })[0],
+        seconds: 0,
+      }));
+      expect(plain?.verdict).toBe(verdict);
+      expect(paged).toEqual(plain);
+    }
+  },
+);

@@ -69,7 +69,7 @@ export function payloadJson({ action, parameters, step, state, derived }: EventP
   };
 }
 
-function parametersJson(parameters: EventParameters): Json {
+export function parametersJson(parameters: EventParameters): Json {
   if (parameters instanceof RawParameters) return parameters.json as Json;
   return parameters.by === 'name'
     ? observationJson(parameters.values)

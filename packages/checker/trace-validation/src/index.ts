@@ -20,7 +20,7 @@ export * from './core-internal.js';
 export { divergenceOf } from './divergence.js';
 export { doubtsOf } from './doubts.js';
 export { droppedChecks } from './dropped-values.js';
-export { payloadJson } from './events.js';
+export { parametersJson, payloadJson } from './events.js';
 export { explainViolation } from './explain/violation.js';
 export {
   checkSafety,

@@ -107,7 +107,7 @@ function checkLines(
     const history = new History(lines, merged);
     const luck =
       lucky &&
-      `${placeText(lucky.line)}: ${explain(lucky, new History(lines, strict)).message}. It could no longer be chosen, which is luck unless a leader adopts whole logs`;
+      `${placeText(lucky.line)}: ${explain(lucky, new History(lines, strict)).message}. It could no longer be chosen, which is luck unless a leader adopts whole logs; --deny safe-by-luck forbids it`;
     const unchecked = [...(report.unchecked ?? []), ...uncheckedProperties(merged, history, luck)];
     report = { ...report, unchecked, situations: countSituations(history) };
   }

@@ -46,9 +46,11 @@ const otherChoice: FindConflict = (line, before, slotKey) => {
 
 const missingPromises: FindConflict = (line, before) => {
   const promises = before.promisesFor(line);
+  const remedy =
+    before.changeFor(line) === undefined ? '' : '. After a change, phase 1 must cover the new acceptors';
   if (promises.length > 0)
     return [
-      `only ${nodesOf(promises).join(', ')} promised it, which is no quorum${ofAcceptors(line, before)}`,
+      `only ${nodesOf(promises).join(', ')} promised it, which is no quorum${ofAcceptors(line, before)}${remedy}`,
       withChanges(promises, before.changeFor(line)),
     ];
   let mayBeFirst = before.constants.firstBallot === undefined;
@@ -67,7 +69,7 @@ function withChanges(lines: readonly Line[], ...changes: readonly (Change | unde
 }
 
 function acceptorsText(change: Change | undefined, { constants }: History): string {
-  return `{${acceptorNames(change, constants).join(', ')}}`;
+  return JSON.stringify(acceptorNames(change, constants));
 }
 
 function ofAcceptors(line: Line, before: History): string {
@@ -94,7 +96,7 @@ const otherConfiguration: FindConflict = (line, before, slotKey) => {
   const slot = Number(line.slot) - Number(isChange);
   const rival = all.after(slot);
   if (isChange && rival?.start === slot + 1 && rival.line.value !== line.value)
-    return [sentence(rival.line), [rival.line]];
+    return [`in an earlier line, ${sentence(rival.line)}`, [rival.line]];
   const decisions = before.lines('Decide', slotKey).filter(({ node }) => node === line.node);
   const conflict = `it uses ${acceptorsText(own.at(slot), before)} for slot ${slot}, where ${all.at(slot)?.line.node} uses ${acceptorsText(all.at(slot), before)}`;
   return [conflict, withChanges(decisions, all.at(slot), own.at(slot), own.after(slot))];
@@ -107,10 +109,13 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
     const votes = before.lines('Accept', line.key).filter(({ value }) => value === line.value);
     if (votes.length === 0) return ['no acceptor has voted for it', []];
     const last = highest(votes) as Line;
+    const voters = nodesOf(votes).map((node) =>
+      before.acceptorsOf(last).includes(node) ? node : `${node} (no member)`,
+    );
     return before.isQuorum('phase2', votes, last)
       ? ['no single ballot has a quorum of votes for it', votes]
       : [
-          `only ${nodesOf(votes).join(', ')} voted for it, which is no quorum${ofAcceptors(last, before)}`,
+          `only ${voters.join(', ')} voted for it, which is no quorum${ofAcceptors(last, before)}`,
           withChanges(votes, before.changeFor(last)),
         ];
   },
@@ -139,7 +144,7 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
   },
   NoOutdatedQuorum(line, before, slotKey) {
     const current = before.configurations.of(line).at(Number(line.slot)) as Change;
-    const conflict = `that completes a quorum${ofAcceptors(line, before)}, the acceptors that the proposer uses, and ${sentence(current.line)}`;
+    const conflict = `that completes a quorum${ofAcceptors(line, before)}, the acceptors that the proposer uses, while ${sentence(current.line)}. One of the two has the wrong configuration`;
     const [, proposals] = otherProposal(line, before, slotKey);
     return [
       conflict,
@@ -160,13 +165,13 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
  * @param mergeWithout merges them again, and passes over one line
  */
 export function rootCause(
-  violations: readonly Violation[],
+  { violations, stepOf }: Merge,
   run: History,
   mergeWithout: (line: Line) => Merge,
 ): Violation {
   const rank = (violation: Violation): number => {
     if (rules[violation.rule].dependsOn !== 'other nodes') return 0;
-    if (!isSuppliedLater(violation, run)) return 1;
+    if (!isSuppliedLater(violation, run, stepOf)) return 1;
     // The nodes wait for each other. An acceptor rarely invents a proposal, but a node may well act too early.
     return violation.rule === 'WasProposed' ? 3 : 2;
   };
@@ -184,12 +189,14 @@ export function rootCause(
   return decision ?? likeliest;
 }
 
-function isSuppliedLater({ line, rule }: Violation, run: History): boolean {
+function isSuppliedLater({ line, rule }: Violation, run: History, stepOf: Merge['stepOf']): boolean {
   const hasValue = ({ value }: Line): boolean => value === line.value;
   if (rule === 'WasRequested') return run.lines('Request', line.valueId).length > 0;
   if (rule === 'ChosenByQuorum') return run.chosen(line.key).some(hasValue);
   if (rule === 'WasProposed')
-    return run.lines('Propose', line.key).some((other) => isSameBallot(other, line) && hasValue(other));
+    return run
+      .lines('Propose', line.key)
+      .some((other) => isSameBallot(other, line) && stepOf(other.index) === 0);
   if (rule === 'PromisedByQuorum') return run.isQuorum('phase1', run.promisesFor(line), line);
   const promises = run.promises(line).filter((promise) => !isBelow(promise, line));
   return run.isQuorum('blocking', promises, line) && run.openVotes(line).length === 0;

@@ -23,6 +23,7 @@ export function canonicalText(json: Json): string {
 }
 
 function numberText(number: number): string {
+  if (Number.isSafeInteger(number)) return String(number);
   // All numbers beyond the range of a double are parsed to the same value.
   if (!Number.isFinite(number))
     throw new InputError('trace-value', 'params: a number is too large to compare; log it as a string.');

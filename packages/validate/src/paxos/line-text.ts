@@ -24,12 +24,12 @@ export function callText(line: Line): string {
   const texts = {
     node,
     slot,
-    group,
+    group: `group = ${group}`,
     ballot: ballot.text,
     value: valueText(line),
     acceptors: valueText(line),
   };
-  const names = [...signatures[line.action], 'group'] as const;
+  const names = [...signatures[line.action], ...(group === undefined ? [] : (['group'] as const))];
   return `${line.action}(${names.flatMap((name) => texts[name] ?? []).join(', ')})`;
 }
 

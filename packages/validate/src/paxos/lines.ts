@@ -2,7 +2,7 @@
 
 import { didYouMean } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
-import { payloadJson, type TraceEvent } from '@synod/trace-validation/internal';
+import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import { type Ballot, ballotAdvice, readBallot } from './ballots.js';
 import type { PaxosConstants } from './constants.js';
 import { canonicalText, elementsOf, nameText } from './json-values.js';
@@ -150,7 +150,9 @@ type Parameters = { readonly [name: string]: Json | undefined };
 
 function parametersOf(event: TraceEvent, action: Action): Parameters {
   const all: readonly string[] = signatures[action];
-  const logged = (payloadJson(event).params ?? []) as Parameters | readonly Json[];
+  const logged = (event.parameters === undefined ? [] : parametersJson(event.parameters)) as
+    | Parameters
+    | readonly Json[];
   const named = Array.isArray(logged) ? byName(logged, all) : (logged as Parameters);
   const isComplete = all.every((name) => name === 'slot' || named[name] !== undefined);
   if (!isComplete || !Object.keys(named).every((name) => name === 'group' || all.includes(name))) {

@@ -27,7 +27,7 @@ interface Rejection {
 export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | undefined): Rejection {
   const { trace, lines } = run;
   const history = new History(lines);
-  const cause = rootCause(merged.violations, history, (line) => run.match(merged.lanes, line));
+  const cause = rootCause(merged, history, (line) => run.match(merged.lanes, line));
   const { message, evidence } = explain(cause, new History(lines, merged));
   const doubt =
     tornLine(run, merged, cause) ??

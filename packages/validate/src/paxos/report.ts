@@ -107,7 +107,9 @@ export function disagreement(run: History): string | undefined {
     if (other === undefined) continue;
     const text = `${outcomeText(outcomes[0] as Line)}, and ${outcomeText(other)}`;
     if (other.action === 'Decide') return text;
-    choice ??= text;
+    choice ??= run.run.actions.has('Configure')
+      ? `${text}, counted among the acceptors that its proposer uses`
+      : text;
   }
   return choice;
 }

@@ -33,7 +33,8 @@ export class RunLines extends LineStore {
   readonly #header: TraceHeader;
   readonly #read: (event: TraceEvent) => LineFields;
   readonly #logNames: ReadonlyMap<string, string | undefined>;
-  readonly #unlisted = new Map<string, TraceEvent>();
+  /** The first promise or vote of each node that no configuration lists. */
+  readonly unlisted: Map<string, TraceEvent> = new Map();
   #nonIntegerSlot: TraceEvent | undefined;
 
   /** @throws InputError for an invalid header */
@@ -79,11 +80,11 @@ export class RunLines extends LineStore {
   #noteAcceptors({ action, node, slot, value }: LineFields, event: TraceEvent): void {
     if (isAcceptorLine({ action }) && !this.acceptors.has(node)) {
       this.acceptors.add(node);
-      this.#unlisted.set(node, event);
+      this.unlisted.set(node, event);
     }
     for (const acceptor of action === 'Configure' ? (JSON.parse(value) as string[]) : []) {
       this.acceptors.add(acceptor);
-      this.#unlisted.delete(acceptor);
+      this.unlisted.delete(acceptor);
     }
     const needsSlot = action !== 'Request' && action !== 'PromiseAll';
     if (needsSlot && !/^(?:0|-?[1-9]\d{0,14})$/.test(slot ?? '')) this.#nonIntegerSlot ??= event;
@@ -94,9 +95,10 @@ export class RunLines extends LineStore {
       );
   }
 
-  /** Call after the last line. */
+  /** Call after the last line. Where members change, a candidate may vote and never join. */
   assertAcceptorsListed(): void {
-    for (const [node, event] of this.#unlisted)
+    if (this.actions.has('Configure')) return;
+    for (const [node, event] of this.unlisted)
       fail(
         event,
         `${node} logs ${event.action}, but is not listed in the constant Acceptor or in a Configure line${didYouMean(node, this.constants.acceptors)}`,

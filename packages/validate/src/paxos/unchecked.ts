@@ -14,7 +14,7 @@ export function uncheckedProperties(
   history: History,
   luck: string | undefined,
 ): readonly Unchecked[] {
-  const { constants, actions, silentAcceptors } = history.run;
+  const { constants, actions, silentAcceptors, unlisted } = history.run;
   const { lanes } = merged;
   const checklist = new Checklist();
   const list = (name: string, waiver: Waiver, reason?: string): void => {
@@ -28,6 +28,12 @@ export function uncheckedProperties(
   for (const rule of constants.waived) list(`the rule ${rule}`, 'waived-rule');
   for (const acceptor of silentAcceptors)
     list(`the acceptor ${acceptor}`, 'not-recorded', 'it logged no promise or vote');
+  for (const node of unlisted.keys())
+    list(
+      `the votes of ${node}`,
+      'not-recorded',
+      'no configuration lists that node, so they count for no quorum',
+    );
   if (lanes.length > 1 && lanes.every(({ needs }) => needs === undefined))
     list('the order across nodes', 'unordered-nodes');
   const doubt = stepBelowVote(merged, history);

@@ -56,7 +56,7 @@ const run = fc
     return lines;
   });
 
-const runs = fc.sample(run, { seed: 1, numRuns: Number(process.env['N'] ?? 200), unbiased: true });
+const runs = fc.sample(run, { seed: 1, numRuns: 200, unbiased: true });
 
 function withTuple([action, node, ...rest]: Line): Line {
   const position = action === 'PromiseAll' ? 0 : 1;

@@ -67,6 +67,15 @@ describe('the order of a Paxos run', () => {
     expect(outcomeOf(await check(split(parse(text))))).toBe(rule);
   });
 
+  it('rejects nodes that wait for each other in different slots', async () => {
+    const start =
+      'PromiseAll a 1; PromiseAll b 1; Propose p 7 1 x; Propose p 8 1 y; Accept a 7 1 x; Accept b 8 1 y; Decide a 7 x; Accept a 8 1 y';
+    expect(outcomeOf(await check(split(parse(`${start}; Decide b 8 y; Accept b 7 1 x`))))).toBe(
+      'ChosenByQuorum',
+    );
+    expect(outcomeOf(await check(split(parse(`${start}; Accept b 7 1 x; Decide b 8 y`))))).toBe('conforms');
+  });
+
   it('needs the file of an acceptor only if its lines could matter', async () => {
     const without = (text: string) =>
       Object.fromEntries(Object.entries(split(parse(text))).filter(([name]) => name !== 'c.ndjson'));

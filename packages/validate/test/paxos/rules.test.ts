@@ -196,6 +196,7 @@ describe('the rules of ObservedPaxos', () => {
       'a change under a vote that is never chosen',
       `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 y`,
     ],
+    ['a vote of a node that never joins', `${inNew}; Accept z 7 1 x`],
     ['cached replies', `${chosen}; Promise a 2; Promise a 1; Accept a 1 x`],
     ['a value learned from a rejection', `${twoVotes}; Promise a 3; Promise c 3; Propose p 3 y`],
   ])('allow %s', async (_, text) => {

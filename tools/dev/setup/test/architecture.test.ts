@@ -37,7 +37,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/multipaxos': 'tla spec voting',
   'packages/models': 'tla spec compiler liveness conformance consensus voting paxos multipaxos',
   'packages/monitors': 'checklist tla state-space trace-validation multipaxos models',
-  'packages/validate': 'checklist tla tlc state-space trace-validation models monitors',
+  'packages/validate': 'checklist tla tlc compiler state-space trace-validation models monitors',
   'packages/schedules':
     'checklist tla spec state-space trace-validation model-testing models monitors validate',
   'packages/course': 'tla compiler explorer prover conformance',

@@ -1,5 +1,5 @@
 import type { Json } from '@synod/tla';
-import { payloadJson, type TraceEvent } from '@synod/trace-validation/internal';
+import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import type { Ballot } from '../ballots.js';
 import { type Action, type Line, type LineFields, type Logged, signatures } from '../lines.js';
 import { cached } from './cached.js';
@@ -59,11 +59,11 @@ export class LineStore {
     const key = this.#keyOf(fields, groupId);
     const row = [actions.indexOf(action), idOf(node), groupId, key, this.ballotId(ballot), idOf(value)];
     for (let i = 0; i < row.length; i++) this.#rows.set(this.length * column.count + i, row[i] as number);
-    const { place, process = null, seq = null } = event;
+    const { place, parameters, process = null, seq = null } = event;
     this.length = this.#logged.push([
       idOf(place.file ?? ''),
       place.line ?? 0,
-      payloadJson(event).params ?? null,
+      parameters === undefined ? null : parametersJson(parameters),
       process,
       seq,
     ]);

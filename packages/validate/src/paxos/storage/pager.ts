@@ -29,13 +29,22 @@ export class PagedArray {
     this.#page(4 * index, true).writeInt32LE(value, (4 * index) & (pageBytes - 1));
   }
 
-  /** Copies bytes to or from the array. */
-  transfer(bytes: Buffer, offset: number, isWrite: boolean): void {
-    for (let done = 0; done < bytes.length; ) {
-      const page = this.#page(offset + done, isWrite);
-      const start = (offset + done) % pageBytes;
-      done += isWrite ? bytes.copy(page, start, done) : page.copy(bytes, done, start);
-    }
+  /** Returns the offset after the text. */
+  write(text: string, offset: number): number {
+    const start = offset % pageBytes;
+    // A UTF-16 code unit takes at most three bytes.
+    if (start + 3 * text.length <= pageBytes) return offset + this.#page(offset, true).write(text, start);
+    const bytes = Buffer.from(text);
+    for (let done = 0; done < bytes.length; )
+      done += bytes.copy(this.#page(offset + done, true), (offset + done) % pageBytes, done);
+    return offset + bytes.length;
+  }
+
+  read(offset: number, end: number): string {
+    const bytes = Buffer.allocUnsafe(end - offset);
+    for (let done = 0; done < bytes.length; )
+      done += this.#page(offset + done, false).copy(bytes, done, (offset + done) % pageBytes);
+    return bytes.toString();
   }
 
   #page(offset: number, isWrite: boolean): Buffer {

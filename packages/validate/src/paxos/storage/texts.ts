@@ -15,20 +15,15 @@ export class JsonList<Value> {
   }
 
   push(value: Value): number {
-    const bytes = Buffer.from(JSON.stringify(value));
-    const start = this.#end(this.length);
-    this.#bytes.transfer(bytes, start, true);
+    const end = this.#bytes.write(JSON.stringify(value), this.#end(this.length));
     this.length += 1;
-    this.#ends.set(2 * this.length, Math.floor((start + bytes.length) / 2 ** 30));
-    this.#ends.set(2 * this.length + 1, (start + bytes.length) % 2 ** 30);
+    this.#ends.set(2 * this.length, Math.floor(end / 2 ** 30));
+    this.#ends.set(2 * this.length + 1, end % 2 ** 30);
     return this.length;
   }
 
   at(id: number): Value {
-    const start = this.#end(id - 1);
-    const bytes = Buffer.allocUnsafe(this.#end(id) - start);
-    this.#bytes.transfer(bytes, start, false);
-    return JSON.parse(bytes.toString()) as Value;
+    return JSON.parse(this.#bytes.read(this.#end(id - 1), this.#end(id))) as Value;
   }
 
   #end(id: number): number {

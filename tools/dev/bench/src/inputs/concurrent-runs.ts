@@ -72,12 +72,12 @@ export const pipe: Workload = {
   },
 };
 
-/** Replaces a directory by one with a file for each process of a trace. */
+/** Replaces a directory by one with a file for each process or node of a trace. */
 export function splitByProcess(trace: string, directory: string): void {
   const [header = '', ...lines] = readFileSync(trace, 'utf8').trimEnd().split('\n');
   const logs = new Map<unknown, string>();
   for (const line of lines) {
-    const { process } = JSON.parse(line) as Event;
+    const { params, process = params.node } = JSON.parse(line) as Event & { params: { node?: string } };
     logs.set(process, `${logs.get(process) ?? header}\n${line}`);
   }
   rmSync(directory, { recursive: true, force: true });

@@ -84,7 +84,7 @@ export const workloads: Readonly<Record<Name, Workload>> = {
     events: gossip,
   },
   slots: {
-    description: 'ObservedPaxos, five events per slot',
+    description: 'ObservedPaxos, five events per slot, an election per 100 slots',
     header: { spec: 'ObservedPaxos', constants: { Acceptor: acceptors } },
     events: multiPaxos,
   },

@@ -1,11 +1,13 @@
 import { join } from 'node:path';
 import { thousands } from '@synod/tla';
+import { splitByProcess } from '../inputs/concurrent-runs.js';
 import { overdrawnBank, type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark, Goal } from './row.js';
 import { scriptVariant, synodCommand } from './variants.js';
 
 const maxPeakBytes = 250e6;
 const nearParsing: Goal = { type: 'cpu', max: 6, maxPeakBytes };
+const slotsGoal: Goal = { type: 'cpu', max: 15, of: 'slots-short', maxPeakBytes: 300e6 };
 
 /** Benchmarks each workload at two lengths, which shows how time and memory grow. */
 export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
@@ -31,8 +33,9 @@ export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
       pair(name, 300_000),
     ),
     ...pair('paxos', 100_000),
-    // 100,000 slots, and the promises of 100 ballots.
-    ...pair('slots', 500_300),
+    // A million slots, and their elections.
+    ...pair('slots', 5_040_000, slotsGoal),
+    { ...row(bench, 'slots-nodes', workloads.slots, 5_040_000, true), goal: slotsGoal },
   ];
 }
 
@@ -41,23 +44,35 @@ function row(
   id: string,
   workload: Workload,
   length: number,
+  hasFilePerNode = false,
 ): Benchmark {
   const events = Math.ceil(length * scale);
   // The rows share one file, because a trace can take more than a gigabyte.
   const file = join(scratch, 'long.ndjson');
+  const parts = join(scratch, 'parts');
   const model = writeModel(join(scratch, `${id}.cfg`), workload, events);
   const conforms = workload.lastParams === undefined;
   const command = synodCommand(
     root,
-    ['validate', file, ...model, '--strict', '--invariants', '--json'],
+    [
+      'validate',
+      ...(hasFilePerNode ? ['--together', parts] : [file]),
+      ...model,
+      '--strict',
+      '--invariants',
+      '--json',
+    ],
     [`"matched": ?${conforms ? events : events - 1}\\b`],
   );
   return {
     id,
     group: 'validate',
     task: `${id}: ${thousands(events)} events`,
-    work: workload.description,
-    prepare: () => writeTrace(file, workload, events),
+    work: `${workload.description}${hasFilePerNode ? '; a file per node' : ''}`,
+    prepare() {
+      writeTrace(file, workload, events);
+      if (hasFilePerNode) splitByProcess(file, parts);
+    },
     subject: { name: 'synod', command: { ...command, exitCode: conforms ? 0 : 1 } },
     baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [file], /^\d+ lines/m),
     amount: { unit: 'events', count: events },
