@@ -65,9 +65,12 @@ View(n, s) ==
    IN  IF own = {} THEN {Initial}
        ELSE {c[3] : c \in {d \in own : Covers(d[2], s, own)}}
 
-\* An acceptor that joins later need not know the earlier configurations.
-IsBehind(n, s) ==
-   \E M \in View(n, s) : M # members[s] /\ (n \in Acceptor => IsMember(n, M))
+\* Node n has another configuration for slot s, and N for the next slot.
+\* One that was no member need not know the earlier configurations, so it is
+\* wrong only if it starts the right one late, and does not join with it.
+Disagrees(n, s, N) ==
+   \E M \in View(n, s) : /\ M # members[s]
+                         /\ IsMember(n, M) \/ (N = members[s] /\ ~IsMember(n, N))
 
 MaxBal(a, s) == Higher(floor[a], At(s).maxBal[a])
 
@@ -157,14 +160,23 @@ NoOutdatedQuorum(a, s, b, v) ==
    configured # {} => \A p \in At(s).proposed :
       p[1] = b /\ p[3] # members[s] => ~Completes(a, s, b, v, p[3])
 
+\* Nor may it replace the chosen value on a quorum of the slot's acceptors.
+NoOverwrite(a, s, b) ==
+   LET IsAccepted(p) ==
+          CanChoose({c \in Acceptor : (c = a /\ p[1] = b) \/ HasVoted(c, s, p[1], p[2])},
+                    members[s])
+   IN  configured # {} => \A p \in At(s).proposed :
+          p[3] # members[s] /\ IsAccepted(p) => \A q \in At(s).proposed :
+             q[3] = members[s] /\ Below(q[1], p[1]) /\ q[2] # p[2] => ~IsAccepted(q)
+
 \* A learner may be behind too, but not in the last slot before a change
 \* that it knows. These two check that, whichever line comes second.
 AgreesOnStart(n, start, M) ==
    /\ \A c \in configured : c[2] = start => c[3] = M
-   /\ \A s \in Slot : s + 1 = start /\ n \in At(s).behind => ~IsBehind(n, s)
+   /\ \A s \in Slot : s + 1 = start /\ n \in At(s).behind => ~Disagrees(n, s, M)
 
 AgreesOnEnd(n, s) ==
-   \A c \in configured : c[1] = n /\ c[2] = s + 1 => ~IsBehind(n, s)
+   \A c \in configured : c[1] = n /\ c[2] = s + 1 => ~Disagrees(n, s, c[3])
 
 VotesIncrease(a, s, b, v) ==
    HasVoted(a, s, b, v) \/ ~Below(b, At(s).maxVBal[a])
@@ -213,6 +225,7 @@ Accept(node, slot, ballot, value) ==
    /\ Rule("VotesIncrease", VotesIncrease(node, slot, ballot, value))
    /\ Rule("WasProposed", WasProposed(slot, ballot, value))
    /\ Rule("NoOutdatedQuorum", NoOutdatedQuorum(node, slot, ballot, value))
+   /\ Rule("Agreement", NoOverwrite(node, slot, ballot))
    /\ Rule("Agreement",
            Chooses(node, slot, ballot, value) => Agreement(slot, value))
    /\ slots' = With(slot, [At(slot) EXCEPT
@@ -228,7 +241,7 @@ Decide(node, slot, value) ==
    /\ Rule("WasRequested", WasRequested(value))
    /\ Rule("ConfigurationAgreement", AgreesOnEnd(node, slot))
    /\ slots' = With(slot, [At(slot) EXCEPT
-                             !.behind = IF IsBehind(node, slot)
+                             !.behind = IF members[slot] \notin View(node, slot)
                                         THEN @ \cup {node} ELSE @])
    /\ UNCHANGED <<floor, promisedAll, requested, configured, members>>
 

@@ -10,7 +10,7 @@ import { asInputError, type RunStream } from '../run-stream.js';
 import { separateNonTraces } from '../trace-files.js';
 import { unreadableReport } from '../validate-executions.js';
 import { checkRun, type PaxosOptions } from './check-run.js';
-import { LineMatcher } from './matcher.js';
+import { acceptorCapacity, LineMatcher } from './matcher.js';
 import { RunLines } from './run-lines.js';
 import { loadObservedPaxos, type ModelLoader } from './slot-model.js';
 import { paxosView } from './view.js';
@@ -117,7 +117,7 @@ function createFollower(lines: RunLines, settings: PaxosOptions): () => boolean 
     const needed = [
       lines.actions.has('Request'),
       lines.actions.has('Configure'),
-      lines.acceptors.size,
+      acceptorCapacity(lines),
     ].join();
     if (matcher === undefined || model !== needed) {
       matcher = new LineMatcher(lines, { ...settings, allowsLuck: true, isGrowing: true });

@@ -38,7 +38,11 @@ const otherProposal: FindConflict = (line, before) => {
 };
 
 const otherChoice: FindConflict = (line, before, slotKey) => {
-  const chosen = before.chosen(slotKey)[0] as Line;
+  const [chosen] = before.chosen(slotKey);
+  if (chosen === undefined) {
+    const rivals = before.lines('Accept', slotKey).filter(({ valueId }) => valueId !== line.valueId);
+    return ["a quorum of the slot's acceptors has voted for another value", rivals];
+  }
   const votes = votesWith(chosen, before);
   const conflict = `${valueText(chosen)} was chosen in ballot ${chosen.ballot.text}`;
   return [conflict, [...votes, ...before.lines('Decide', line.key).slice(0, 1)]];
@@ -110,7 +114,7 @@ const conflicts: Readonly<Record<RuleName, FindConflict>> = {
     if (votes.length === 0) return ['no acceptor has voted for it', []];
     const last = highest(votes) as Line;
     const voters = nodesOf(votes).map((node) =>
-      before.acceptorsOf(last).includes(node) ? node : `${node} (no member)`,
+      before.acceptorsOf(last).includes(node) ? node : `${node} (no member, to the proposer)`,
     );
     return before.isQuorum('phase2', votes, last)
       ? ['no single ballot has a quorum of votes for it', votes]

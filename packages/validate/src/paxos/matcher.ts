@@ -46,7 +46,7 @@ export class LineMatcher {
   readonly #lines: RunLines;
   readonly #settings: MatcherSettings;
   readonly #model: SlotModel;
-  readonly #acceptors: ReadonlyMap<string, number>;
+  #acceptors: ReadonlyMap<string, number> = new Map();
   /** By key: the text of a slot's state, the ballot of a floor, or 1 for any other line that was taken. */
   readonly #stored: PagedArray;
   readonly #active = new Map<number, Slot>();
@@ -59,7 +59,6 @@ export class LineMatcher {
     this.#lines = lines;
     this.#settings = settings;
     this.#model = settings.loadModel(moduleConstants(lines, settings));
-    this.#acceptors = new Map(Array.from(lines.acceptors, (name, index) => [name, index + 1]));
     this.#stored = lines.createArray();
     for (const value of lines.constants.noOps) this.#stored.set(lines.texts.idOf(value), 1);
   }
@@ -159,6 +158,8 @@ export class LineMatcher {
   #stepOf(line: Line, { number, encode, values }: Slot): Step {
     const { action, node, groupId, ballot, valueId } = line;
     const lines = this.#lines;
+    if (this.#acceptors.size < lines.acceptors.size)
+      this.#acceptors = new Map(Array.from(lines.acceptors, (name, index) => [name, index + 1]));
     // 0 is any other node.
     const numberOf = (name: string): number =>
       this.#acceptors.get(name) ?? (Number.isNaN(number) ? -1 : -lines.texts.idOf(name));
@@ -217,6 +218,11 @@ export class LineMatcher {
   }
 }
 
+/** A growing run needs a new model only when its acceptors have doubled. */
+export function acceptorCapacity({ acceptors }: RunLines): number {
+  return 2 ** Math.ceil(Math.log2(acceptors.size));
+}
+
 function moduleConstants(
   lines: RunLines,
   { allowsLuck, isGrowing }: MatcherSettings,
@@ -229,7 +235,7 @@ function moduleConstants(
   if (allowsLuck === true) skipped.push('AdoptsHighestVote');
   if (!lines.actions.has('Request')) skipped.push('WasRequested');
   return {
-    Acceptor: interval(1, lines.acceptors.size),
+    Acceptor: interval(1, isGrowing === true ? acceptorCapacity(lines) : lines.acceptors.size),
     InitialAcceptor: interval(1, acceptors.length),
     Quorum1: listed(phase1),
     Quorum2: listed(phase2),

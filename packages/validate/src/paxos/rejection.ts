@@ -102,8 +102,11 @@ function untriedOrder(
     return 'With KeepsPromise waived, that depends on the order across nodes. Write all lines to one file, or waive KeepsEarlierValue too';
   if (lanes.length === 1 || !history.run.actions.has('Configure')) return undefined;
   const isRestored =
-    rule === 'KeepsAcceptors' && history.chosen(slotKey).every((vote) => hasFinalAcceptors(vote, history));
-  const isAffected = rules[rule].dependsOn === 'other nodes' || rules[rule].dependsOn === 'configurations';
+    (rule === 'KeepsAcceptors' &&
+      history.chosen(slotKey).every((vote) => hasFinalAcceptors(vote, history))) ||
+    (rule === 'NoOutdatedQuorum' && hasFinalAcceptors(line, history));
+  const isAffected =
+    rule === 'Agreement' || ['other nodes', 'configurations'].includes(rules[rule].dependsOn);
   if (isRestored || (isAffected && hasUnorderedViews(history)))
     return 'That depends on the order of the Configure lines, which the trace does not give. Write all lines to one file';
   return undefined;

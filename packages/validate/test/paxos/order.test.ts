@@ -76,6 +76,20 @@ describe('the order of a Paxos run', () => {
     expect(outcomeOf(await check(split(parse(`${start}; Accept b 7 1 x; Decide b 8 y`))))).toBe('conforms');
   });
 
+  it.each([
+    [
+      'Configure d 1 a,b,c,d,e; Accept a 1 1 x; Accept b 1 1 x; Accept c 1 2 y; Accept a 1 2 y',
+      { Waived: ['WasProposed'] },
+    ],
+    [
+      'Propose a 2 1 x; Accept a 2 1 x; Accept b 2 1 x; Decide d 2 x; Configure d 2 a,b,c; Configure A 1 a,b,d',
+      { FirstBallot: 1 },
+    ],
+  ])('is inconclusive if that of the changes matters: %s', async (text, constants) => {
+    expect(outcomeOf(await check(trace(parse(text), constants)))).toBe('conforms');
+    expect(outcomeOf(await check(split(parse(text), constants)))).toMatch(/order of the Configure lines/);
+  });
+
   it('needs the file of an acceptor only if its lines could matter', async () => {
     const without = (text: string) =>
       Object.fromEntries(Object.entries(split(parse(text))).filter(([name]) => name !== 'c.ndjson'));

@@ -126,6 +126,14 @@ const faults: readonly [string, string, string, string, readonly number[], objec
     'Propose p 8 1 x',
     [4, 5],
   ],
+  [
+    'Agreement',
+    'Configure p 7 a,b,c; Propose p 7 1 x; Accept a 7 1 x; Accept b 7 1 x; PromiseAll c 2; PromiseAll d 2; PromiseAll e 2; Propose q 7 2 y; Accept b 7 2 y',
+    'Accept c 7 2 y',
+    'Accept d 7 2 y',
+    [4, 5],
+    { Acceptor: ['a', 'b', 'c', 'd', 'e'], FirstBallot: 1 },
+  ],
   // Groups share nothing but requests.
   ['PromisesIncrease', 'PromiseAll a 5 g', 'PromiseAll a 2 g', 'PromiseAll a 2 h', [2]],
   [
@@ -197,6 +205,7 @@ describe('the rules of ObservedPaxos', () => {
       `${leader}; Accept a 7 1 x; Configure q 7 a,d,e; PromiseAll a 2; PromiseAll d 2; Propose q 7 2 y`,
     ],
     ['a vote of a node that never joins', `${inNew}; Accept z 7 1 x`],
+    ['a learner that has skipped a configuration', `${inNew}; Decide z 7 x; Configure z 8 a,b`],
     ['cached replies', `${chosen}; Promise a 2; Promise a 1; Accept a 1 x`],
     ['a value learned from a rejection', `${twoVotes}; Promise a 3; Promise c 3; Propose p 3 y`],
   ])('allow %s', async (_, text) => {
