@@ -75,7 +75,8 @@ function instantiate(program: Program, shared?: SharedEncoding, previous?: Inter
   const layout = unpackedLayout(data.engine.variables.length);
   const plainMemoizer = lazily(() => new Memoizer(layout));
   const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
-  attachHeap(engine, table, () => instantiate(program, undefined, table));
+  // Likewise, a saved state would keep the engine's views alive.
+  attachHeap(engine, table, instantiate.bind(undefined, program, undefined, table));
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));

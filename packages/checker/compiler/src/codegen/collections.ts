@@ -1,3 +1,4 @@
+import { selectedExtreme } from '../incremental/extremes.js';
 import { isNondeterministic } from '../ir/analysis.js';
 import {
   builtin,
@@ -118,14 +119,24 @@ export function writeQuantifier(
 /** `CHOOSE x \in S : P` */
 export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choose'>): string {
   const result = w.fresh('chosen');
+  const scan = (): void =>
+    writeLoops(
+      w,
+      [bound],
+      (element, label) =>
+        w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
+      () => ({ test: body, stopsAtFirst: true, span }),
+    );
+  const isPure = (part: Formula): boolean => !w.analysis.hasEffects(part) && !isNondeterministic(part);
+  const maySkip = w.isIncremental && isPure(bound.set) && isPure(body);
+  const extreme = maySkip ? selectedExtreme(bound, body, w.lowering) : undefined;
   w.push(`let ${result};`);
-  writeLoops(
-    w,
-    [bound],
-    (element, label) =>
-      w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
-    () => ({ test: body, stopsAtFirst: true, span }),
-  );
+  if (extreme === undefined) scan();
+  else {
+    const operands = [w.value(bound.set), w.thunk(extreme.set), String(extreme.isLargest)];
+    w.push(`${result} = ${w.call('extremeOf', ...operands)};`);
+    w.block(`if (${result} === undefined)`, scan);
+  }
   const failure = w.call(
     'fail',
     span,

@@ -41,7 +41,7 @@ export function declareLoop(
     isNondeterministic(body)
   )
     return undefined;
-  const instrumented = instrument(kind, bound.locals, body, w.lowering);
+  const instrumented = instrument(kind, bound.locals, body, w.lowering, (set) => mayBeLarge(w, set));
   if (instrumented === undefined) return undefined;
   // A constant loop runs only once.
   if (instrumented.inputs.length === 0 && w.analysis.isConstant(unrestricted(bound.set))) return undefined;
@@ -101,5 +101,9 @@ export function mayBeLarge(w: CodeWriter, formula: Formula): boolean {
   if (set.op !== 'builtin') return true;
   if (set.name === '\\') return mayBeLarge(w, set.arguments[0] as Formula);
   // Infinite sets such as Nat are never enumerated, and an instrumented body has no views of its own.
-  return set.arguments.length > 0 && set.name !== readOperatorName('nested');
+  return (
+    set.arguments.length > 0 &&
+    set.name !== readOperatorName('nested') &&
+    set.name !== readOperatorName('candidates')
+  );
 }

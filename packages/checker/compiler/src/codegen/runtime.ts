@@ -22,6 +22,7 @@ import {
 import { operations, requireBoolean } from '../builtins/table.js';
 import { lazily } from '../cache.js';
 import { IncrementalLoop, isLargeSet } from '../incremental/loop.js';
+import { extremeOf } from '../incremental/reads.js';
 import { incrementalSetOperation } from '../incremental/set-operations.js';
 import type { Span } from '../parse/syntax.js';
 import { patchedFunction } from '../trees/updates.js';
@@ -135,6 +136,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   IncrementalLoop,
   incrementalSetOperation,
   isLargeSet,
+  extremeOf,
   requireIterable,
   keyOf,
   ResultCache,

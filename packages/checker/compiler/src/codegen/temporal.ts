@@ -4,6 +4,7 @@ import type { Lowered, Property } from '../ir/model.js';
 import { inlineCall } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { enabledDisjunctsCode, predicateDisjunctsCode, subscriptVariables } from './atoms.js';
+import { changedKeysCode } from './changed-keys.js';
 import { writeElementArray } from './collections.js';
 import type { Constants } from './plan.js';
 import { arrayCode, type CodeWriter, objectCode } from './writer.js';
@@ -48,7 +49,7 @@ function temporalCode(w: CodeWriter, formula: Formula, scope: Scope): string {
   const { span } = formula;
   const { wrap, constants, isMemoized } = scope;
   const inner = (part: Formula): string => temporalCode(w, part, scope);
-  const node = (type: Temporal['type'], fields: Readonly<Record<string, string>>): string =>
+  const node = (type: Temporal['type'], fields: Readonly<Record<string, string | undefined>>): string =>
     objectCode({ type: JSON.stringify(type), ...fields, span: w.span(span) });
   const not = (of: string): string => node('not', { of });
   const junction = (type: 'and' | 'or', items: readonly string[]): string =>
@@ -88,7 +89,7 @@ function temporalCode(w: CodeWriter, formula: Formula, scope: Scope): string {
     }
     case 'forall':
     case 'exists':
-      return junction(formula.op === 'forall' ? 'and' : 'or', [`...${expandQuantifier(w, formula, scope)}`]);
+      return node(formula.op === 'forall' ? 'and' : 'or', expandQuantifier(w, formula, scope));
     case 'let': {
       const { definitions, body } = formula;
       const wrapInLet: Scope['wrap'] = (part) =>
@@ -121,9 +122,9 @@ function fairAtomCode(
 /** Expands a quantifier over constant sets to an array with one temporal formula for each element. */
 function expandQuantifier(
   w: CodeWriter,
-  { bounds, body, span }: Formula<'forall' | 'exists'>,
+  { op, bounds, body, span }: Formula<'forall' | 'exists'>,
   { wrap, constants, isMemoized }: Scope,
-): string {
+): { readonly items: string; readonly changed: string | undefined } {
   const sets = bounds.map((bound) => {
     const set = wrap(bound.set);
     const { now, next } = w.analysis.reads(set);
@@ -137,9 +138,11 @@ function expandQuantifier(
     constants: new Set([...constants, ...bounds.flatMap(({ locals }) => locals)]),
   };
   // The bounds are reversed so that the last bound variable varies fastest, instead of the first.
-  return writeElementArray(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
-    temporalCode(inner, part, scope),
-  );
+  const instances = { op: 'map', bounds: sets.toReversed(), body, span } as const;
+  return {
+    items: writeElementArray(w, instances, (inner, part) => temporalCode(inner, part, scope)),
+    changed: op === 'forall' && isMemoized ? changedKeysCode(w, instances, wrap) : undefined,
+  };
 }
 
 /** Whether a conjunction has the form of `<<A>>_v`. */

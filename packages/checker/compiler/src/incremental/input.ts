@@ -10,6 +10,7 @@ import {
   type Value,
 } from '../values/types.js';
 import { CommonType } from './common-type.js';
+import type { JoinIndex } from './join-index.js';
 import type { Affected, KeyWatchers, ThresholdWatchers } from './watch-lists.js';
 
 /** Computes a property of a value, such as its length. Undefined if the value has none. */
@@ -30,6 +31,8 @@ export class Input {
   equals: KeyWatchers | undefined;
   /** `key <= value` and its relatives. The thresholds of `falling` are negated. */
   order: { readonly rising: ThresholdWatchers; readonly falling: ThresholdWatchers } | undefined;
+  /** Set if the value is the index of a nested loop. */
+  join: JoinIndex | undefined;
   /** The entries and properties that are inputs in their own right. */
   readonly parts: Map<ConcreteValue, Input> = new Map();
   readonly projections: Map<Projection, Input> = new Map();
@@ -49,6 +52,8 @@ export class Input {
       !this.#changeMembers(next, affected) ||
       !this.#changeEntries(next, affected)
     )
+      return false;
+    if (this.join?.change(this.value as InternedValue, next as InternedValue, affected) === false)
       return false;
     for (const project of this.projections.keys())
       if (!changePart(this.projections, project, project(next), affected)) return false;

@@ -7,10 +7,12 @@ import {
   type Local,
   localUse,
   newLocal,
+  splitBounds,
 } from '../ir/formula.js';
 import { mapChildren } from '../ir/traverse.js';
 import type { Lowering } from '../lower/environment.js';
 import { inlineBody } from './inline.js';
+import { operandsOf, planLookups } from './join-plan.js';
 import { type ReadOperator, readOperatorName } from './reads.js';
 import type { Loop } from './view.js';
 
@@ -28,6 +30,7 @@ interface Context {
   readonly run: Local;
   readonly isInvariant: (formula: Formula) => boolean;
   readonly lowering: Lowering;
+  readonly mayBeLarge: (set: Formula) => boolean;
 }
 
 /**
@@ -46,6 +49,7 @@ export function instrument(
   locals: readonly Local[],
   formula: Formula,
   lowering: Lowering,
+  mayBeLarge: Context['mayBeLarge'],
 ): Instrumented | undefined {
   const inlined = inlineBody(formula, locals, lowering);
   if (inlined === undefined) return undefined;
@@ -54,6 +58,7 @@ export function instrument(
     run: newLocal(lowering, 'run'),
     isInvariant: inlined.isInvariant,
     lowering,
+    mayBeLarge,
   };
   const body = rewrite(
     context,
@@ -98,12 +103,57 @@ function rewrite(context: Context, formula: Formula, guard?: Guard): Formula {
   const test = formula.op === 'builtin' ? rewriteTest(context, formula, guard) : undefined;
   if (test !== undefined) return test;
   const copy = mapChildren(formula, (child) => ('op' in child ? rewrite(context, child) : child));
+  const joined = rewriteJoin(context, formula, copy);
+  return joined ?? withNestedSets(context, copy);
+}
+
+function withNestedSets(context: Context, copy: Formula): Formula {
   const nested = (bound: FormulaBound): FormulaBound => ({
     ...bound,
     set: read(context, 'nested', bound.set),
   });
   if ('bounds' in copy) return { ...copy, bounds: copy.bounds.map(nested) };
   return 'bound' in copy ? { ...copy, bound: nested(copy.bound) } : copy;
+}
+
+/** @param copy the formula with its children rewritten */
+function rewriteJoin(context: Context, formula: Formula, copy: Formula): Formula | undefined {
+  const { op, span } = formula;
+  if (op !== 'exists' && op !== 'forall' && op !== 'filter' && op !== 'choose') return undefined;
+  const [bound, second] = 'bounds' in formula ? splitBounds(formula.bounds) : [formula.bound];
+  if (bound === undefined || second !== undefined) return undefined;
+  if (!context.isInvariant(bound.set) || !context.mayBeLarge(bound.set)) return undefined;
+  const loop = { ...context, bound, needsOneWitness: 'bounds' in formula };
+  const lookups = planLookups(loop, operandsOf('and', [formula.body, op !== 'forall']));
+  if (lookups === undefined) return undefined;
+  const lazy = (body: Formula): Formula => ({ op: 'lambda', parameters: [], body, span });
+  const elements = lookups.map(({ index, kind, keys, probe, guard }) =>
+    read(
+      context,
+      'lookUp',
+      constant(context.inputs.push(index) - 1, span),
+      constant(kind, span),
+      constant(keys, span),
+      lazy({
+        op: 'if',
+        condition: rewrite(context, guard),
+        consequent: read(context, 'probe', ...(probe.map((term) => rewrite(context, term)) as [Formula])),
+        alternative: constant(false, span),
+        span,
+      }),
+    ),
+  );
+  if (lookups[0]?.kind !== 'equal') {
+    const signed = (of: Formula): Formula => (op === 'forall' ? builtin('~', [of], span) : of);
+    return signed(
+      read(context, 'hasWitness', elements[0] as Formula, lazy(signed(withNestedSets(context, copy)))),
+    );
+  }
+  const set = read(context, 'candidates', lazy(rewrite(context, bound.set)), ...elements);
+  return {
+    ...copy,
+    ...('bounds' in copy ? { bounds: [{ ...bound, set }] } : { bound: { ...bound, set } }),
+  } as Formula;
 }
 
 function rewriteJunction(

@@ -2,6 +2,8 @@ import { itemOf } from '../builtins/functions.js';
 import { filterOf } from '../builtins/sets.js';
 import { isStressTest } from '../platform.js';
 import { maxFlatSize } from '../trees/store.js';
+import { searchTree } from '../trees/tree.js';
+import { totalOrder } from '../values/compare.js';
 import { internTable } from '../values/intern-table.js';
 import {
   elementsOf,
@@ -17,6 +19,7 @@ import {
   type InternedValue,
   isEnumerated,
   LazySet,
+  type Tree,
   type Value,
 } from '../values/types.js';
 import { type InputValues, type Loop, maxSpeculation, View } from './view.js';
@@ -35,7 +38,12 @@ const updateWeight = 4;
 const overhead = isStressTest ? 0 : 6;
 /** Views may cost this many scans more than they have saved. Then the loop pauses them. */
 const maxCredit = 256;
+/** A pause doubles each time that the views lose again, up to this factor. */
 const usesPerPause = isStressTest ? 1 : 1024;
+const maxBackoff = isStressTest ? 1 : 64;
+/** What it costs to find a view, and to change its result if that is a tree, in elements of a plain scan. */
+const useCost = isStressTest ? 0 : 16;
+const treeCost = isStressTest ? 0 : 512;
 
 /** One step can make a shielded input exponentially costlier, so its evaluation is abandoned after this many elements. */
 const maxInputScans = 5_000_000;
@@ -56,7 +64,10 @@ export class IncrementalLoop {
   #views: View[] = [];
   #uses = 0;
   #pausedUntil = 0;
+  #lastResult: InternedValue | undefined;
   #credit = maxCredit;
+  #backoff = 1;
+  #lastSet: InternedValue | undefined;
   /** The cost of the large updates since the last view was created. */
   #debt = 0;
   /** The elements that the inputs have scanned since the views were last discarded. */
@@ -111,7 +122,8 @@ export class IncrementalLoop {
         this.#update(views, set, values) ??
         this.#create(views, set, values);
       view.lastUse = this.#uses;
-      this.#credit = Math.min(maxCredit, this.#credit + 1);
+      this.#credit = Math.min(maxCredit, this.#credit + this.#saving(view, set));
+      if (this.#credit === maxCredit) this.#backoff = 1;
       if (this.#credit < 0) this.#pause();
       else this.#views = views;
       return view;
@@ -120,6 +132,17 @@ export class IncrementalLoop {
       this.#pause();
       return undefined;
     }
+  }
+
+  /** What a use has saved, in scans. A loop that is repeated over one set may end early, and need not flatten it again. */
+  #saving({ result }: View, set: InternedValue): number {
+    const isRepeated = this.#lastSet === set;
+    this.#lastSet = set;
+    if (!isRepeated || !this.#loop.stopsAtFirst || countOf(result) === 0) return 1;
+    const visited = searchTree(set.tree as Tree, itemOf(result, 0), totalOrder, undefined) + 1;
+    const hasUpdatedTree = result.tree !== undefined && result !== this.#lastResult;
+    this.#lastResult = result;
+    return (visited - (hasUpdatedTree ? treeCost : useCost)) / countOf(set);
   }
 
   /**
@@ -183,7 +206,8 @@ export class IncrementalLoop {
   }
 
   #pause(): void {
-    this.#pausedUntil = this.#uses + usesPerPause;
+    this.#pausedUntil = this.#uses + this.#backoff * usesPerPause;
+    this.#backoff = Math.min(maxBackoff, 2 * this.#backoff);
     this.#credit = maxCredit / 2;
   }
 }

@@ -1,14 +1,16 @@
+import { EvaluationError } from '@synod/tla';
 import { apply, functionOperations, itemOf } from '../builtins/functions.js';
 import { interval } from '../builtins/sets.js';
 import { getOrCompute } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
 import { maxFlatSize } from '../trees/store.js';
 import { requireInteger } from '../values/errors.js';
-import { domainOf, positionIn } from '../values/intern-table.js';
-import { concrete, equal, isIn } from '../values/primitives.js';
+import { domainOf, positionIn, textOf } from '../values/intern-table.js';
+import { concrete, equal, isIn, setOf } from '../values/primitives.js';
 import {
   type ConcreteValue,
   countOf,
+  type InternedValue,
   isEnumerated,
   isFunction,
   isTuple,
@@ -16,6 +18,7 @@ import {
   type Value,
 } from '../values/types.js';
 import { Input, type Projection } from './input.js';
+import { JoinIndex } from './join-index.js';
 import { KeyWatchers, ThresholdWatchers } from './watch-lists.js';
 
 // The operators through which an instrumented loop body reads its inputs. Each records what would change its result.
@@ -157,6 +160,67 @@ function nested(run: Evaluation, set: Value): Value {
   return set;
 }
 
+/** Undefined unless the set has only integers. Its elements are sorted by kind first, so the two ends speak for all. */
+export function extremeOf(set: Value, compared: () => Value, isLargest: boolean): number | undefined {
+  if (!isEnumerated(set) || countOf(set) === 0 || compared() !== set) return undefined;
+  const first = itemOf(set, 0);
+  const last = itemOf(set, countOf(set) - 1);
+  if (typeof first !== 'number' || typeof last !== 'number') return undefined;
+  return isLargest ? last : first;
+}
+
+const smallestKey: Projection = (keys) => extremeOf(keys, () => keys, false);
+const largestKey: Projection = (keys) => extremeOf(keys, () => keys, true);
+
+/** The elements that a nested loop must visit, or undefined if it must visit all. */
+type Found = readonly ConcreteValue[] | undefined;
+
+/** Like a tuple, but not interned. */
+function probe(_run: Evaluation, ...operands: readonly unknown[]): readonly ConcreteValue[] {
+  return operands.slice(0, -1).map((term) => concrete(term as Value, operands.at(-1) as Span));
+}
+
+/** Performs a `Lookup` of `join-plan.ts`. */
+function lookUp(
+  run: Evaluation,
+  index: number,
+  kind: InternedValue,
+  keys: number,
+  getProbe: () => readonly ConcreteValue[] | false,
+  span: Span,
+): Found {
+  try {
+    const input = run.input(index);
+    const terms = getProbe();
+    if (terms === false) return [];
+    if (keys === 0) {
+      const isAbove = textOf(kind) === 'above';
+      const key = project(run, input, isAbove ? largestKey : smallestKey);
+      if (key === undefined) return (whole(run, input) as InternedValue).items;
+      // Only whether there is a witness counts, not which.
+      return below(run, terms[0] as Value, key, 0, span) === isAbove ? terms : [];
+    }
+    input.join ??= new JoinIndex(input.value as InternedValue, keys, textOf(kind) === 'any');
+    run.watches++;
+    return input.join.find(terms, run.element);
+  } catch (error) {
+    if (error === undecided || error instanceof EvaluationError) return undefined;
+    throw error;
+  }
+}
+
+/** The set of a nested loop: what its lookups have found, unless one of them has failed. */
+function candidates(run: Evaluation, all: () => Value, ...found: unknown[]): Value {
+  const span = found.pop() as Span;
+  const elements = (found as Found[]).reduce((union, more) => union && more && union.concat(more));
+  return nested(run, elements === undefined ? all() : setOf(elements, span));
+}
+
+/** Whether a lookup that covers a nested loop's whole test has found a witness. */
+function hasWitness(_run: Evaluation, found: Found, scan: () => Value): Value {
+  return found === undefined ? scan() : found.length > 0;
+}
+
 export type ReadOperator =
   | 'input'
   | 'whole'
@@ -169,7 +233,11 @@ export type ReadOperator =
   | 'atMost'
   | 'below'
   | 'between'
-  | 'nested';
+  | 'nested'
+  | 'probe'
+  | 'lookUp'
+  | 'candidates'
+  | 'hasWitness';
 
 function projecting(
   name: string,
@@ -181,7 +249,7 @@ function projecting(
 
 const domain = projecting('DOMAIN', keysOf);
 
-const operators: Readonly<Record<ReadOperator, (run: Evaluation, ...operands: never[]) => Operand>> = {
+const operators: Readonly<Record<ReadOperator, (run: Evaluation, ...operands: never[]) => unknown>> = {
   input: (run, index: number) => run.input(index),
   Len: projecting('Len', lengthOf),
   DOMAIN: domain,
@@ -194,6 +262,10 @@ const operators: Readonly<Record<ReadOperator, (run: Evaluation, ...operands: ne
   below,
   between,
   nested,
+  probe,
+  lookUp,
+  candidates,
+  hasWitness,
 };
 
 /** The name of an operator in the IR. It cannot clash with a TLA+ name. */

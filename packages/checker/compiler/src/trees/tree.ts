@@ -193,6 +193,15 @@ export function commonLength(a: Tree, aStart: number, b: Tree, bStart: number, l
   for (let i = 0, j = 0, aOffset = aStart, bOffset = bStart; length < max; ) {
     const left = a.height === height ? subtree(a, i) : a;
     const right = b.height === height ? subtree(b, j) : b;
+    // Two versions of a tree share most children.
+    if (left === right && aOffset === bOffset) {
+      length = Math.min(max, Math.max(length, left.size - aOffset));
+      aOffset -= left.size;
+      bOffset = aOffset;
+      i++;
+      j++;
+      continue;
+    }
     const leftRest = left.size - aOffset - length;
     const rightRest = right.size - bOffset - length;
     if (leftRest > 0 && rightRest > 0) {

@@ -45,6 +45,11 @@ export function fromTla(value: TlaValue, span: Span = unknownSpan): ConcreteValu
     const integer = Number(value);
     return integer >= -0x80000000 && integer <= 0x7fffffff ? integer : overflow(String(value), span);
   }
+  return fromCompound(value, span);
+}
+
+/** A function of its own, because its closures would cost every scalar an allocation. */
+function fromCompound(value: TlaValue & object, span: Span): ConcreteValue {
   // A buggy caller may pass undefined.
   if ((value as unknown) === undefined) return fail(span, 'a value is missing');
   const convert = (element: TlaValue): ConcreteValue => fromTla(element, span);

@@ -7,6 +7,7 @@ const steps = 1000;
 async function run(init: string, action: string, invariant: string): Promise<Follower> {
   const units = String.raw`VARIABLES x, n
 Range(f) == {f[k] : k \in DOMAIN f}
+Max(S) == CHOOSE a \in S : \A b \in S : b <= a
 IsSorted(s) == \A k \in 1..(Len(s) - 1) : s[k] <= s[k + 1]
 Init == n = 0 /\ x = ${init}
 Step(i) == n' = i /\ ${action}
@@ -36,6 +37,12 @@ const cases = String.raw`{} ; i \notin x /\ x' = (x \cup {i, -i}) \ {1 - i} ; x 
 [k \in 1..2000 |-> 0] ; x' = [x EXCEPT ![i] = 1] /\ \A k \in 1..2000 : x'[k] >= x[k] ; Cardinality({k \in 1..2000 : x[k] = 1}) = n
 {} ; ${send} /\ ~\E m \in x : m.acc = i % 3 /\ m.bal = i ; x \subseteq [acc : 0..2, bal : 1..n]
 {} ; ${send} /\ \A m \in x : m.acc = 7 \/ m.bal # i ; (CHOOSE m \in x : m.bal = n).acc = n % 3
+{0} ; i > Max(x) /\ x' = x \cup {i} ; Max(x) = n
+{} ; ${send} ; \A a, b \in x : a.bal = b.bal => a = b
+{} ; ${send} ; \A a, b \in x : a # b => a.bal # b.bal
+{} ; ${send} ; \A a \in x : \E b \in x : b.bal = (a.bal + 1) \div 2
+{} ; ${send} ; (CHOOSE a \in x : \A b \in x : b.bal <= a.bal).bal = n
+<<>> ; x' = x @@ (ToString(i) :> i) ; \A a, b \in DOMAIN x : x[a] = x[b] => a = b
 {[acc |-> 0, bal |-> 0]} ; \E m \in x : m.bal >= n /\ ${send} ; \A a \in 0..2 : Cardinality({m \in x : m.acc = a}) <= n`;
 
 it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) => {

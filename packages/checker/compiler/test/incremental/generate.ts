@@ -86,7 +86,47 @@ function loop(random: Random): readonly [bound: string, test: string, term: stri
   return ['x \\in msgs', `x.type = "b" /\\ ${predicate(random, ['x.n', 'x.v'], 2)}`, 'x.n'];
 }
 
+/** A set, and terms of its element. */
+function table(random: Random, x: string): readonly [bound: string, term: () => string] {
+  if (random.below(3) > 0) return [`${x} \\in ${random.pick(sets)}`, () => integer(random, [x])];
+  return [
+    `${x} \\in msgs`,
+    () => random.pick([`${x}.n`, `${x}.n`, `${x}.v`, `At(f, ${x}.n)`, `(${x}.n % 4)`]),
+  ];
+}
+
+/** Nested loops of the forms that have an index, and near misses. */
+function join(random: Random): string {
+  const [outer, x] = table(random, 'x');
+  const [inner, y] = table(random, 'y');
+  const order = () => random.pick(['#', '<', '<=', '>', '>=']);
+  const atom = () =>
+    random.pick([
+      `${x()} = ${y()}`,
+      `${y()} = ${x()}`,
+      `${x()} ${order()} ${y()}`,
+      `${y()} ${order()} ${x()}`,
+      `${random.pick([x, y])()} ${order()} ${random.pick(['3', 'c', 'd'])}`,
+    ]);
+  const test = random.pick([
+    atom(),
+    `${atom()} /\\ ${atom()}`,
+    `${atom()} /\\ ${atom()} /\\ ~(${atom()})`,
+    `${atom()} /\\ (${atom()} \\/ ${atom()})`,
+  ]);
+  const set = random.pick([...sets, '{f[k] : k \\in DOMAIN f}']);
+  return random.pick([
+    `{${outer} : \\E ${inner} : ${test}}`,
+    `{${outer} : \\A ${inner} : ~(${test})}`,
+    `{${outer} : \\A ${inner} : ${test} => ${atom()}}`,
+    `{<<x, {${inner} : ${test}}>> : ${outer}}`,
+    `\\A ${outer}, ${inner} : ${test} => ${atom()}`,
+    `CHOOSE x \\in ${set} : \\A y \\in ${random.pick([set, set, 't'])} : ${random.pick(['', 'x # y => '])}x ${order()} y`,
+  ]);
+}
+
 function expression(random: Random): string {
+  if (random.below(3) === 0) return join(random);
   const [bound, test, term] = loop(random);
   const [left, right] = [random.pick(sets), random.pick(sets)];
   return random.pick([

@@ -11,13 +11,14 @@ import { limitOf, withLimit } from '@synod/tla/internal';
 import type { Span } from '../../parse/syntax.js';
 import { fromTla, toTla } from '../../values/convert.js';
 import { show } from '../../values/format.js';
-import { sortedSet, textOf } from '../../values/intern-table.js';
+import { noShape, sortedSet, textOf } from '../../values/intern-table.js';
 import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
 import {
   type ConcreteValue,
-  type InternedValue,
+  InternedValue,
   isEnumerated,
   LazySet,
+  SET,
   type Value,
 } from '../../values/types.js';
 
@@ -252,9 +253,15 @@ function withinBudget(set: Value, size: number): Value {
 
 /** Returns the subset of `values` that are members of `set`. */
 function filterMembers(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
-  const members: ConcreteValue[] = [];
-  for (const candidate of values) if (isMember(candidate, set, span)) members.push(fromTla(candidate, span));
-  const [value] = values;
+  let members: ConcreteValue[] = [];
+  for (const candidate of values) {
+    const member = memberOf(candidate, set, span);
+    if (member === undefined) continue;
+    // The first push would reserve room for many.
+    if (members.length === 0) members = [member];
+    else members.push(member);
+  }
+  const value = values[0];
   if (value !== undefined && activeQuery.notes !== undefined) {
     const { taken: locations } = activeQuery.notes;
     const text = textOf(name as InternedValue);
@@ -262,20 +269,26 @@ function filterMembers(values: readonly TlaValue[], name: Value, set: Value, spa
     if (members.length > 0) locations.set(location, undefined);
     else if (!locations.has(location)) locations.set(location, { name: text, value, span });
   }
-  return setOf(members, span);
+  // Only a loop reads the set, so it needs no identity, and the intern table need not keep one for each event.
+  return members.length === 1 ? new InternedValue(SET, -1, 0, members, noShape) : setOf(members, span);
+}
+
+function isMember(value: TlaValue, set: Value, span: Span): boolean {
+  return memberOf(value, set, span) !== undefined;
 }
 
 /**
- * Whether a value is in a set. False if the value cannot be compared with the set's elements.
+ * Interns a value if it is in a set. It is not if it cannot be compared with the set's elements.
  *
  * @throws InputError `limit` if the value has an integer beyond 32 bits, which neither TLC nor this checker supports
  */
-function isMember(value: TlaValue, set: Value, span: Span): boolean {
+function memberOf(value: TlaValue, set: Value, span: Span): ConcreteValue | undefined {
   try {
-    return isIn(fromTla(value, span), set, span);
+    const interned = fromTla(value, span);
+    return isIn(interned, set, span) ? interned : undefined;
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    if (sizeOf(set) !== Infinity || limitOf(error)?.kind !== 'integer') return false;
+    if (sizeOf(set) !== Infinity || limitOf(error)?.kind !== 'integer') return undefined;
     const message = `${error.message}: record a smaller value, such as seconds instead of milliseconds.`;
     throw new InputError('limit', message, {}, { cause: error });
   }
