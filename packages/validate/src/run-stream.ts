@@ -58,10 +58,13 @@ export async function openRun(
     const stream = await openTraceStream(options.mapping, {
       ...source,
       rawParameters: options.rawParameters,
+      isLazy: true,
     });
     return { files: paths, log: stream, batches: stream.batches };
   }
-  const open = partOpener(withSmallChunks(inputs), options, { patternReader: createPatternReader(options) });
+  const open = partOpener(withSmallChunks(inputs), options, {
+    patternReader: createPatternReader({ ...options, isLazy: true }),
+  });
   const { active, traces, files, withWarnings } = await readParts(paths, open, options, skipped);
   assertJoinable(traces, options.unordered === true);
   const { order } = joinLogs(traces).header;

@@ -107,7 +107,6 @@ export type {
   ExtendedSpace,
   LabelledStates,
   NextLabels,
-  Obligation,
   PropertyMonitor,
   SpaceProperty,
   SpaceStep,

@@ -1,6 +1,6 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
-import { RawParameters } from './pattern/read.js';
+import { LazyParameters } from './pattern/plain-values.js';
 import type { EventList, EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
@@ -70,7 +70,7 @@ export function payloadJson({ action, parameters, step, state, derived }: EventP
 }
 
 export function parametersJson(parameters: EventParameters): Json {
-  if (parameters instanceof RawParameters) return parameters.json as Json;
+  if (parameters instanceof LazyParameters) return parameters.patterns.json;
   return parameters.by === 'name'
     ? observationJson(parameters.values)
     : parameters.values.map(({ json }) => json);

@@ -1,10 +1,12 @@
 import {
+  directStepOf,
   type ExtendedSpace,
   getOrCreate,
-  type Obligation,
+  Obligations,
   renewalOf,
   type SavedState,
   type SpaceProperty,
+  setDirectStep,
   setVariableMatcher,
   variableMatcherOf,
   withRenewal,
@@ -18,8 +20,8 @@ export interface MonitoredSpace extends ExtendedSpace {
   readonly originalOf?: (state: number) => number;
 }
 
-/** For each property, its obligation, or the error that ended its evaluation. */
-type Memory = readonly (Obligation | Error)[];
+/** For each property, its obligations, or the error that ended its evaluation. */
+type Memory = readonly (Obligations | Error)[];
 
 /**
  * The product of a state space with the monitors of its properties. A property such as `[](P => []Q)` depends on the path
@@ -27,14 +29,13 @@ type Memory = readonly (Obligation | Error)[];
  */
 export function withMonitors(space: ExtendedSpace, properties: readonly SpaceProperty[]): MonitoredSpace {
   const states: { readonly original: number; readonly memory: Memory }[] = [];
-  const byMemory = new Map<string, { readonly memory: Memory; readonly ids: Map<number, number> }>();
-  const idOf = (original: number, found: Memory): number => {
-    const key = JSON.stringify(found.map((entry) => (entry instanceof Error ? entry.message : entry)));
-    const { memory, ids } = getOrCreate(byMemory, key, () => ({
-      memory: found,
-      ids: new Map<number, number>(),
-    }));
-    return getOrCreate(ids, original, () => states.push({ original, memory }) - 1);
+  const idsByHash = new Map<string, number[]>();
+  const idOf = (original: number, memory: Memory): number => {
+    const hash = `${original} ${memory.map((entry) => (entry instanceof Error ? 0 : entry.hash)).join()}`;
+    const ids = getOrCreate(idsByHash, hash, (): number[] => []);
+    const known = ids.find((id) => at(id).memory.every((entry, index) => isSame(entry, memory[index])));
+    if (known === undefined) ids.push(states.push({ original, memory }) - 1);
+    return known ?? states.length - 1;
   };
   const at = (state: number): (typeof states)[number] => states[state] as (typeof states)[number];
   const originalOf = (state: number): number => at(state).original;
@@ -76,6 +77,12 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
     properties: () => lifted,
   };
   setVariableMatcher(product, lift(variableMatcherOf(space)));
+  const direct = directStepOf(space);
+  if (direct !== undefined)
+    setDirectStep(product, (state, event) => {
+      const to = direct(originalOf(state), event);
+      return to === undefined ? undefined : successor(state, to);
+    });
   return withRenewal(product, {
     ...renewal,
     load,
@@ -85,6 +92,12 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
       return withMonitors(next, next.properties?.() ?? []);
     },
   });
+}
+
+function isSame(a: Memory[number], b: Memory[number] | undefined): boolean {
+  return a instanceof Error
+    ? b instanceof Error && a.message === b.message
+    : b instanceof Obligations && a.equals(b);
 }
 
 function liftProperty(
@@ -97,7 +110,7 @@ function liftProperty(
     if (always?.(originalOf(state)) === false) return false;
     const entry = memoryOf(state);
     if (entry instanceof Error) throw entry;
-    return entry.every((clause) => clause.length > 0);
+    return entry !== Obligations.violated;
   };
   return {
     ...property,
@@ -111,9 +124,9 @@ function liftProperty(
 }
 
 /** The trace may never take the step whose evaluation fails. */
-function orError(progress: () => Obligation | undefined): Memory[number] {
+function orError(progress: () => Obligations | undefined): Memory[number] {
   try {
-    return progress() ?? [];
+    return progress() ?? Obligations.none;
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return error;
     throw error;

@@ -5,11 +5,17 @@ import { InputError } from '@synod/tla';
 /** A formula is slow if it visits this many elements in all, and for each event. Unlike time, counts are reproducible. */
 const [minElements, minElementsPerEvent] = [5_000_000, 100];
 
+/** Recursion and loops over small sets are not counted, so a formula is also slow by the time that it takes. */
+const minMilliseconds = 10_000;
+const minMillisecondsPerEvent = 0.5;
+const minMillisecondsAtLimit = 100;
+
 const maxTextLength = 80;
 
 /** Finds the formula whose cost grows with the size of the state. */
 export class ScanTally {
   readonly #byPlace = new Map<string, Scan>();
+  readonly #times = new Map<string, number>();
 
   /** Adds what a space has evaluated since the last call. */
   add(space: StateSpace): this {
@@ -17,11 +23,24 @@ export class ScanTally {
       const place = `${span.file}:${span.line}:${span.text}`;
       this.#byPlace.set(place, { span, elements: elements + (this.#byPlace.get(place)?.elements ?? 0) });
     }
+    for (const [formula, time] of renewalOf(space).takeTimes?.() ?? [])
+      this.#times.set(formula, time + (this.#times.get(formula) ?? 0));
     return this;
   }
 
   /** A warning if a formula has made these events slow. */
-  warnings(events: number): readonly string[] {
+  warnings(events: number, isAtLimit = false): readonly string[] {
+    const [[formula, time] = ['', 0]] = [...this.#times].toSorted((a, b) => b[1] - a[1]);
+    const isSlow =
+      time >=
+      Math.max(isAtLimit ? minMillisecondsAtLimit : minMilliseconds, minMillisecondsPerEvent * events);
+    const [scan] = this.#scanWarnings(events);
+    if (!isSlow) return scan === undefined ? [] : [scan];
+    const costliest = `${formula} takes the most time to evaluate`;
+    return [scan === undefined ? `validation is slow: ${costliest}` : `${scan}; ${costliest}`];
+  }
+
+  #scanWarnings(events: number): readonly string[] {
     const [slowest] = [...this.#byPlace.values()].toSorted((a, b) => b.elements - a.elements);
     if (slowest === undefined || slowest.elements < Math.max(minElements, minElementsPerEvent * events))
       return [];
@@ -42,7 +61,7 @@ export function namingSlowFormula<T>(space: StateSpace, search: () => T): T {
     return search();
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
-    const [slow] = new ScanTally().add(space).warnings(0);
+    const [slow] = new ScanTally().add(space).warnings(0, true);
     if (slow === undefined) throw error;
     throw new InputError(error.code, `${error.message} (${slow})`, error.place, { cause: error });
   }

@@ -70,6 +70,40 @@ it.each([
   expect(validate(heapMb, ['-', ...model], readFileSync(trace))).toMatchObject(conforming(events));
 });
 
+// A scan for each event would take minutes, and be named in a warning.
+it.each([
+  ['forum', 30_000, {}, 'conforms'],
+  ['forum', 30_000, { u: 1e6 }, 'diverges'],
+  ['versions', 30_000, {}, 'conforms'],
+  ['ids', 30_000, {}, 'conforms'],
+  ['ids', 30_000, { i: 30_000 }, 'diverges'],
+] as const)('%s needs no scans for %d events that end with %o', (name, events, lastParams, verdict) => {
+  const report = validate(200, [trace, ...generate({ ...workloads[name], lastParams }, events)]);
+  expect(report).toMatchObject({ verdict, warnings: [] });
+  expect(report?.matched).toBeGreaterThanOrEqual(events - 1);
+  for (const { message } of report?.invariants ?? []) expect(message).toContain(`:${events + 1}:`);
+});
+
+it.each([
+  [100, 'INVARIANT Endless', 'the invariant Endless'],
+  [12_000, 'PROPERTY Stays', 'the property Stays'],
+])('names the formula that %d events time out in: %s', (events, check, name) => {
+  generate(workloads.bank, events);
+  const spec = write('Endless.tla', [
+    '---- MODULE Endless ----',
+    'EXTENDS Bank',
+    'Endless == transfers > 5 => \\A a, b, c, d, e, f, g, h \\in 1..50 : a + b + c + d + e + f + g + h + transfers > 0',
+    'Stays == [](transfers > 0 => []Endless)',
+    '====',
+  ]);
+  write('Endless.cfg', [readFileSync(cfg, 'utf8'), check]);
+  const options = ['--spec', spec, '--library', join(bench, 'specs'), '--invariants', '--timeout', '5'];
+  const { stdout, stderr } = spawnSync(process.execPath, [main, 'validate', trace, ...options], {
+    encoding: 'utf8',
+  });
+  expect(stdout + stderr).toContain(name);
+});
+
 describe('a divergence with vector clocks', () => {
   it('is explained at the end of a long trace', () => {
     const model = generate({ ...workloads.clocks, lastParams: { total: 1e6 } }, 60_000);

@@ -9,8 +9,10 @@ import { type EngineStates, engineStates, forEachSuccessor, heapOf } from '@syno
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
-import { getOrCreate } from '../memoize.js';
+import { getOrCreate, memoize } from '../memoize.js';
 import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
+import { compiledStep } from './compiled-step.js';
+import { setDirectStep } from './direct-step.js';
 import { engineRenewal } from './engine-renewal.js';
 import { footprintsOf } from './footprints.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
@@ -27,6 +29,7 @@ import type {
   StateSpace,
   StepQuery,
 } from './state-space.js';
+import { Stopwatch } from './stopwatch.js';
 import { setVariableMatcher } from './variable-matcher.js';
 
 /** The memory limit: this many transitions take about a gigabyte. */
@@ -62,7 +65,7 @@ interface CompiledSpaceOptions extends EngineSpaceOptions {
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): StateSpace {
-  return createSpace(engine, options, options.labels ?? [], false);
+  return createSpace(engine, { ...options, stopwatch: new Stopwatch() }, options.labels ?? [], false);
 }
 
 /**
@@ -71,28 +74,23 @@ export function compiledSpace(engine: Engine, options: CompiledSpaceOptions): St
  */
 function createSpace(
   engine: Engine,
-  options: CompiledSpaceOptions,
+  options: CompiledSpaceOptions & { readonly stopwatch: Stopwatch },
   inherited: Label[],
   isRenewed: boolean,
 ): StateSpace {
-  const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded } = options;
+  const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded, stopwatch } = options;
   const states = engineStates(engine);
   const { initial = [], hasExcluded = false } = isRenewed ? {} : initialStates(engine, states, onExcluded);
-  const actionIndices = new Map(engine.actions.map(({ name }, index) => [name, index]));
   const stepsOf = createStepFinder(
     engine,
     states,
     { keepsExcluded: onExcluded !== undefined, isRenewed, inherited },
-    (query) => {
-      const action = query.action === undefined ? undefined : actionIndices.get(query.action);
-      return translateQuery(query, action, modelValue);
-    },
+    queryTranslator(engine, modelValue),
   );
+  const finderOf = timedByAction(stopwatch, isGoalDirected ? directedSteps : filteredSteps);
   const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
   const matchingSteps = (state: number, query: StepQuery): readonly SpaceStep[] => {
-    const steps = isGoalDirected
-      ? directedSteps(stepsOf, state, query)
-      : stepsOf(state, undefined).filter(({ label }) => matchesQuery(label, query));
+    const steps = finderOf(query.action)(stepsOf, state, query);
     for (const { label, excludedBy } of steps) {
       if (excludedBy !== undefined) onExcluded?.(excludedBy);
       if (isRenewed) remember(inherited, label);
@@ -121,8 +119,8 @@ function createSpace(
         withEvaluationContext(`derived.${name}`, () => operator.value(states.words(state), 0, []));
     },
     operators,
-    invariants: engineInvariants(engine, states),
-    properties: lowered && (() => engineProperties(engine, lowered(), states.words)),
+    invariants: engineInvariants(engine, states, stopwatch),
+    properties: lowered && (() => engineProperties(engine, lowered(), states.words, stopwatch)),
   };
   const heap = heapOf(engine);
   if (heap === undefined) return space;
@@ -131,12 +129,38 @@ function createSpace(
     return heap.enter(() => matchesInterned(pattern, value, modelValue));
   });
   if (options.hasRegisters !== false) return space;
+  if (isGoalDirected && isRenewed) {
+    const stepOf = timedByAction(stopwatch, compiledStep(engine, heap, states, modelValue));
+    setDirectStep(space, (state, event) => stepOf(event.action)(state, event));
+  }
   return withRenewal(space, {
     ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
     footprints: isGoalDirected && lowered ? () => footprintsOf(lowered(), modelValue) : undefined,
     size: stepsOf.size,
+    takeTimes: () => stopwatch.take(),
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
   });
+}
+
+function queryTranslator(
+  { actions }: Engine,
+  modelValue: ModelValueLookup,
+): Parameters<typeof createStepFinder>[3] {
+  const indices = new Map<string | undefined, number>(actions.map(({ name }, index) => [name, index]));
+  return (query) => translateQuery(query, indices.get(query.action), modelValue);
+}
+
+function timedByAction<Operands extends unknown[], Result>(
+  stopwatch: Stopwatch,
+  step: (...operands: Operands) => Result,
+): (action: string | undefined) => typeof step {
+  return memoize((action: string | undefined) =>
+    stopwatch.timed(action === undefined ? 'the next-state relation' : `the action ${action}`, step),
+  );
+}
+
+function filteredSteps(stepsOf: StepFinder, state: number, query: StepQuery): readonly FoundStep[] {
+  return stepsOf(state, undefined).filter(({ label }) => matchesQuery(label, query));
 }
 
 const sequenceQueries = new WeakMap<StepQuery, StepQuery>();
@@ -182,10 +206,14 @@ function likelyParameters(
 }
 
 /** The invariants of a compiled specification, evaluated by state ID. */
-export function engineInvariants(engine: Engine, states: EngineStates): readonly StateInvariant[] {
+export function engineInvariants(
+  engine: Engine,
+  states: EngineStates,
+  stopwatch: Stopwatch = new Stopwatch(),
+): readonly StateInvariant[] {
   return engine.invariants.map(({ name, holds }) => ({
     name,
-    holds: (state) => holds(states.words(state), 0),
+    holds: stopwatch.timed(`the invariant ${name}`, (state: number) => holds(states.words(state), 0)),
   }));
 }
 

@@ -1,7 +1,9 @@
 // Monitors a temporal formula along a behaviour by formula progression (Bacchus and Kabanza 2000).
 import type { Behaviour, Temporal } from '@synod/compiler';
 import { InputError } from '@synod/tla';
-import type { Obligation, PropertyMonitor } from './state-space.js';
+import { getOrCreate } from '../memoize.js';
+import { type Obligation, Obligations } from './obligations.js';
+import type { PropertyMonitor } from './state-space.js';
 
 /** A step, or the first state of a behaviour. */
 interface Position {
@@ -28,7 +30,74 @@ export function monitorOf(
   atoms: Behaviour['atoms'],
   words: (state: number) => Int32Array,
 ): PropertyMonitor | undefined {
+  const { conjuncts, boxes, select, isComplete } = getOrCreate(automata, root, () =>
+    automatonOf(root, atoms),
+  );
+  if (select === undefined) return undefined;
+  return {
+    isComplete,
+    start(state) {
+      const position = { from: undefined, to: words(state).slice() };
+      return advance(Obligations.none, conjuncts.keys(), (conjunct) =>
+        (conjuncts[conjunct] as Progress)(position),
+      );
+    },
+    next(obligations, from, to) {
+      if (obligations === Obligations.violated) return obligations;
+      const position = { from: words(from).slice(), to: words(to).slice() };
+      return advance(obligations, select(position.from, position.to), (conjunct) =>
+        all(obligations.at(conjunct), (clause) => some(clause, (box) => (boxes[box] as Progress)(position))),
+      );
+    },
+  };
+}
+
+function advance(
+  before: Obligations,
+  conjuncts: Iterable<number>,
+  progress: (conjunct: number) => Obligation,
+): Obligations {
+  let after = before;
+  for (const conjunct of conjuncts) {
+    const obligation = normalize(progress(conjunct));
+    if (obligation === violated) return Obligations.violated;
+    after = after.with(conjunct, obligation);
+  }
+  return after;
+}
+
+/** Returns the conjuncts that a step may affect. */
+type Select = (from: Int32Array, to: Int32Array) => readonly number[];
+
+/** An engine for traces adds this to the expansion of `\A`. It returns positions among the items. */
+interface Quantified {
+  readonly changed?: (from: Int32Array, at: number, to: Int32Array, toAt: number) => readonly number[];
+}
+
+interface Automaton {
+  readonly conjuncts: readonly Progress[];
   /** The subformulas `[]F`, to which obligations refer by index. */
+  readonly boxes: readonly Progress[];
+  readonly select: Select | undefined;
+  readonly isComplete: boolean;
+}
+
+/** By formula, because a long run replaces its space far more often than its engine. */
+const automata = new WeakMap<Temporal, Automaton>();
+
+/** Splits a formula at its outer conjunctions, also under `[]`. */
+function split(formula: Temporal, add: (conjunct: Temporal) => Select | undefined): Select | undefined {
+  const junction: Temporal & Quantified = formula.type === 'always' ? formula.of : formula;
+  if (junction.type !== 'and' || (junction !== formula && junction.changed === undefined))
+    return add(formula);
+  const parts = junction.items.map((of) => split(formula.type === 'always' ? { ...formula, of } : of, add));
+  const every = [...parts.keys()];
+  return (from, to) =>
+    (junction.changed?.(from, 0, to, 0) ?? every).flatMap((item) => parts[item]?.(from, to) ?? []);
+}
+
+function automatonOf(root: Temporal, atoms: Behaviour['atoms']): Automaton {
+  const conjuncts: Progress[] = [];
   const boxes: Progress[] = [];
   let isComplete = true;
   const compileBox = (operand: Temporal, isPositive: boolean): Progress | undefined => {
@@ -62,18 +131,13 @@ export function monitorOf(
       ? undefined
       : (position) => some(parts, (part) => part(position));
   };
-  const start = compile(root, true);
-  if (start === undefined) return undefined;
-  return {
-    isComplete,
-    start: (state) => normalize(start({ from: undefined, to: words(state).slice() })),
-    next(obligation, from, to) {
-      const position = { from: words(from).slice(), to: words(to).slice() };
-      return normalize(
-        all(obligation, (clause) => some(clause, (box) => (boxes[box] as Progress)(position))),
-      );
-    },
-  };
+  const select = split(root, (formula) => {
+    const start = compile(formula, true);
+    if (start === undefined) return undefined;
+    const own = [conjuncts.push(start) - 1];
+    return () => own;
+  });
+  return { conjuncts, boxes, select, isComplete };
 }
 
 /** Like `some`, it stops early: an operand may be defined only where the earlier ones leave the result open. */
@@ -102,6 +166,7 @@ function some<T>(items: readonly T[], progress: (item: T) => Obligation): Obliga
 
 /** Sorts and deduplicates, so that a formula has finitely many obligations. */
 function normalize(obligation: Obligation): Obligation {
+  if (obligation.length === 0 || (obligation.length === 1 && obligation[0]?.length === 1)) return obligation;
   const clauses = obligation.map((clause) => [...new Set(clause)].toSorted((a, b) => a - b));
   const byKey = new Map(clauses.map((clause) => [clause.join(), clause]));
   return byKey.has('') ? violated : [...byKey.keys()].toSorted().map((key) => byKey.get(key) as number[]);

@@ -3,6 +3,7 @@ import { isPureLiveness, isSkipWarning, readsTlcGet, withContext } from '@synod/
 import { EvaluationError, InputError } from '@synod/tla';
 import { monitorOf } from './progression.js';
 import type { SpaceProperty } from './state-space.js';
+import { Stopwatch } from './stopwatch.js';
 
 /** By property, because a long trace replaces its engine. */
 const evaluationWarnings = new WeakMap<object, Map<string, string>>();
@@ -16,6 +17,7 @@ export function engineProperties(
   engine: Engine,
   lowered: Lowered,
   words: (state: number) => Int32Array,
+  stopwatch: Stopwatch = new Stopwatch(),
 ): readonly SpaceProperty[] {
   const before = new Int32Array(engine.width);
   return engine.properties.map(({ name, initial, always, step }, index): SpaceProperty => {
@@ -23,19 +25,24 @@ export function engineProperties(
     const warnings = evaluationWarnings.get(parts) ?? new Map<string, string>();
     evaluationWarnings.set(parts, warnings);
     const { monitor, remainder } = temporalParts(parts, engine, lowered, words);
+    const formula = `the property ${name}`;
     return {
       name,
       initial: parts.initial.length === 0 ? undefined : (state) => initial(words(state), 0),
-      always: always && ((state) => always(words(state), 0)),
+      always: always && stopwatch.timed(formula, (state: number) => always(words(state), 0)),
       step:
         step &&
-        ((from, to) => {
+        stopwatch.timed(formula, (from: number, to: number) => {
           // Every behaviour may stutter, and TLC does not evaluate the action on a stuttering step either.
           if (from === to) return true;
           before.set(words(from));
           return withContext({ warnings }, () => step(before, 0, words(to), 0));
         }),
-      monitor,
+      monitor: monitor && {
+        ...monitor,
+        start: stopwatch.timed(formula, monitor.start),
+        next: stopwatch.timed(formula, monitor.next),
+      },
       get remainder(): SpaceProperty['remainder'] {
         const skipped = [...warnings.values()].find(isSkipWarning);
         if (skipped === undefined) return remainder;

@@ -29,6 +29,8 @@ export interface Renewal {
   readonly hasExcluded: () => boolean;
   /** The scans since the last call. */
   readonly takeScans: () => readonly Scan[];
+  /** The milliseconds of each action, invariant and property since the last call. Absent without a compiled module. */
+  readonly takeTimes?: () => ReadonlyMap<string, number>;
   /** Returns a space with the same transitions, which knows no states. Its `initial` is meaningless. */
   readonly renew: () => ExtendedSpace;
   readonly save: (state: number) => SavedState;

@@ -4,6 +4,7 @@ import type { Label, StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import type { EventFacts } from '../model/event-facts.js';
+import type { Obligations } from './obligations.js';
 import type { Pattern } from './pattern.js';
 
 /** Explains why a query found no matching transition, or may have missed some. */
@@ -170,15 +171,12 @@ export interface SpaceProperty {
   readonly remainder?: { readonly waiver: Waiver; readonly reason?: string } | undefined;
 }
 
-/** What the rest of a behaviour must satisfy, in conjunctive normal form. An empty clause is a violation. */
-export type Obligation = readonly (readonly number[])[];
-
 /** A deterministic automaton that reads the states of a behaviour. */
 export interface PropertyMonitor {
   /** Whether it covers all temporal parts of its property. */
   readonly isComplete: boolean;
-  readonly start: (state: number) => Obligation;
-  readonly next: (obligation: Obligation, from: number, to: number) => Obligation;
+  readonly start: (state: number) => Obligations;
+  readonly next: (obligations: Obligations, from: number, to: number) => Obligations;
 }
 
 /** An invariant, evaluated in the states of a space. */

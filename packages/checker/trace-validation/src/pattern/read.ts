@@ -12,6 +12,7 @@ import { isReadableAsRecord, JsonValueError } from '@synod/tla/internal';
 import { BoundedCache, type CacheLimits, entryOverhead } from '../read/bounded-cache.js';
 import { abbreviate, appendToPath, printable } from '../read/field-errors.js';
 import type { EventParameters } from '../trace.js';
+import { arePlain, LazyParameters, LazyPatterns } from './plain-values.js';
 
 /** The same nesting limit as in every other reader of values. */
 const maxDepth = 500;
@@ -52,6 +53,8 @@ function readPlain(json: Json, levels = 8): Pattern | undefined {
   }
   return { type: 'at', json, entries };
 }
+
+const readScalars = (json: Json): Pattern => readPlain(json) as Pattern;
 
 const digitGroups: readonly string[] = Array.from({ length: 1000 }, (_, n) => `${1000 + n}`.slice(1));
 
@@ -203,6 +206,8 @@ const noObservation: Observation = new Map();
 export interface ParameterOptions {
   /** Lets parameters be any JSON, such as `null`. The caller must convert them before they are matched. */
   readonly rawParameters?: boolean | undefined;
+  /** Puts off building the patterns of plain values. The events must not reach users, who may expect a `Map`. */
+  readonly isLazy?: boolean | undefined;
   /** Lets files that are read at the same time share their caches. */
   readonly patternReader?: PatternReader | undefined;
 }
@@ -212,25 +217,9 @@ export function rawPattern(json: Json): Pattern {
   return { type: 'resembles', json };
 }
 
-/** The readers of raw parameters need only the JSON, so the patterns are built on demand. */
-export class RawParameters {
-  readonly by: EventParameters['by'];
-  readonly json: object;
-
-  constructor(json: object) {
-    this.by = Array.isArray(json) ? 'position' : 'name';
-    this.json = json;
-  }
-
-  get values(): EventParameters['values'] {
-    if (Array.isArray(this.json)) return this.json.map(rawPattern);
-    return new Map(Object.entries(this.json).map(([name, json]) => [name, rawPattern(json as Json)]));
-  }
-}
-
 /** Many traces repeat the same values, parameters and observations. Each is then parsed once and shared. */
 export function createPatternReader(source: object = {}): PatternReader {
-  const { rawParameters = false, patternReader }: ParameterOptions = source;
+  const { rawParameters = false, isLazy = false, patternReader }: ParameterOptions = source;
   if (patternReader !== undefined) return patternReader;
   const valueCache = new BoundedCache(() => new Map<string, Pattern>(), valueLimits);
   // The fields share their limits, because it is of little use if only one of them repeats.
@@ -244,13 +233,16 @@ export function createPatternReader(source: object = {}): PatternReader {
     return readPlain(json) ?? compound(json, appendToPath(field, step), place);
   };
   const readObservation: Read<Values, Observation> = (values, field, place) => {
+    if (isLazy && field === 'state' && arePlain(values)) return new LazyPatterns(values, readScalars);
     const patterns = new Map<string, Pattern>();
     for (const name in values) patterns.set(name, member(values[name] as Json, field, name, place));
     return patterns;
   };
   const readParameters: Read<Values | readonly unknown[], EventParameters> = (params, field, place) => {
     if (rawParameters && !nestsDeeper(params as Json, maxDepth))
-      return new RawParameters(params) as EventParameters;
+      return new LazyParameters(new LazyPatterns(params, rawPattern)) as EventParameters;
+    if (isLazy && arePlain(params))
+      return new LazyParameters(new LazyPatterns(params, readScalars)) as EventParameters;
     return Array.isArray(params)
       ? { by: 'position', values: params.map((json: Json, index) => member(json, field, index, place)) }
       : { by: 'name', values: readObservation(params as Values, field, place) };

@@ -153,7 +153,7 @@ export class RunValidator {
 
   /** Names the formula that makes the run slow, if there is one. */
   get slowFormula(): string | undefined {
-    return this.#matcher?.scans.warnings(this.#position)[0];
+    return this.#matcher?.scans.warnings(this.#position, this.#request.options.expired?.())[0];
   }
 
   /** Whether the specification has made a process wait, so that other logs should be read first. */

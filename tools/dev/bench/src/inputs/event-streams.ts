@@ -155,3 +155,18 @@ export function* multiPaxos(below: Random): Generator<Event> {
     yield event('Decide', { node: leader, slot, value });
   }
 }
+
+export function* forum(below: Random): Generator<Event> {
+  for (let u = 0; ; u++) {
+    yield event('Join', { u, mail: nameOf(u, below) });
+    for (let i = 0; i < 3; i++) yield event('Post', { p: 3 * u + i, u: below(u + 1) });
+  }
+}
+
+export function* versions(below: Random): Generator<Event> {
+  for (;;) yield event('Bump', { k: 1 + below(1000) });
+}
+
+export function* ids(below: Random): Generator<Event> {
+  for (let i = 1; ; i += 1 + below(3)) yield event('New', { i });
+}

@@ -7,7 +7,9 @@ import {
   buffer,
   type Event,
   files,
+  forum,
   gossip,
+  ids,
   leases,
   multiPaxos,
   oplog,
@@ -15,6 +17,7 @@ import {
   queue,
   type Random,
   store,
+  versions,
 } from './event-streams.js';
 import { openBufferedFile } from './large-inputs.js';
 
@@ -24,6 +27,7 @@ export interface Workload {
   /** A module in ../../specs. Without one, the header selects a kit. */
   readonly module?: string;
   readonly constants?: (events: number) => string;
+  readonly property?: string;
   readonly header?: object;
   readonly events: (below: Random) => Iterable<Event>;
   /** If given, these replace the parameters of the last event. */
@@ -48,6 +52,9 @@ type Name =
   | 'paxos'
   | 'hidden'
   | 'clocks'
+  | 'forum'
+  | 'versions'
+  | 'ids'
   | 'slots';
 
 export const workloads: Readonly<Record<Name, Workload>> = {
@@ -83,6 +90,14 @@ export const workloads: Readonly<Record<Name, Workload>> = {
     header: { order: 'clock' },
     events: gossip,
   },
+  forum: { description: 'a unique column and a foreign key', module: 'Forum', events: forum },
+  versions: {
+    description: 'a property for each of 1,000 keys',
+    module: 'Versions',
+    property: 'StaysWritten',
+    events: versions,
+  },
+  ids: { description: 'the largest element of a growing set', module: 'Ids', events: ids },
   slots: {
     description: 'ObservedPaxos, five events per slot, an election per 100 slots',
     header: { spec: 'ObservedPaxos', constants: { Acceptor: acceptors } },
@@ -104,10 +119,17 @@ export function moduleOptions(module: string): readonly string[] {
 }
 
 /** Writes the cfg file for a trace of this length, and returns the options that select the model. */
-export function writeModel(cfg: string, { module, constants }: Workload, events: number): readonly string[] {
+export function writeModel(
+  cfg: string,
+  { module, constants, property }: Workload,
+  events: number,
+): readonly string[] {
   if (module === undefined) return [];
   const assignments = constants === undefined ? '' : `CONSTANTS ${constants(events)}\n`;
-  writeFileSync(cfg, `${assignments}INIT Init NEXT Next INVARIANT TypeOK\n`);
+  writeFileSync(
+    cfg,
+    `${assignments}INIT Init NEXT Next INVARIANT TypeOK\n${property === undefined ? '' : `PROPERTY ${property}\n`}`,
+  );
   return [...moduleOptions(module), '--cfg', cfg];
 }
 

@@ -6,7 +6,7 @@ import type { BenchContext, Benchmark, Goal } from './row.js';
 import { scriptVariant, synodCommand } from './variants.js';
 
 const maxPeakBytes = 250e6;
-const nearParsing: Goal = { type: 'cpu', max: 6, maxPeakBytes };
+const nearParsing: Goal = { type: 'cpu', max: 5, maxPeakBytes };
 const slotsGoal: Goal = { type: 'cpu', max: 15, of: 'slots-short', maxPeakBytes: 300e6 };
 
 /** Benchmarks each workload at two lengths, which shows how time and memory grow. */
@@ -32,6 +32,7 @@ export function longTraceBenchmarks(bench: BenchContext): readonly Benchmark[] {
     ...(['store100', 'leases', 'queue', 'oplog', 'files', 'hidden', 'clocks'] as const).flatMap((name) =>
       pair(name, 300_000),
     ),
+    ...(['forum', 'versions', 'ids'] as const).flatMap((name) => pair(name, 300_000)),
     ...pair('paxos', 100_000),
     // A million slots, and their elections.
     ...pair('slots', 5_040_000, slotsGoal),
