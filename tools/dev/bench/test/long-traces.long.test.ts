@@ -81,7 +81,10 @@ it.each([
   const report = validate(200, [trace, ...generate({ ...workloads[name], lastParams }, events)]);
   expect(report).toMatchObject({ verdict, warnings: [] });
   expect(report?.matched).toBeGreaterThanOrEqual(events - 1);
-  for (const { message } of report?.invariants ?? []) expect(message).toContain(`:${events + 1}:`);
+  for (const { message, explanation } of report?.invariants ?? []) {
+    expect(message).toContain(`:${events + 1}:`);
+    expect(JSON.stringify(explanation)).toContain('u.id = p.by');
+  }
 });
 
 it.each([

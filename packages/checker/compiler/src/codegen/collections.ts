@@ -128,13 +128,16 @@ export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choos
       () => ({ test: body, stopsAtFirst: true, span }),
     );
   const isPure = (part: Formula): boolean => !w.analysis.hasEffects(part) && !isNondeterministic(part);
-  const maySkip = w.isIncremental && isPure(bound.set) && isPure(body);
+  const maySkip = w.memo && body.op === 'forall' && isPure(bound.set) && isPure(body);
   const extreme = maySkip ? selectedExtreme(bound, body, w.lowering) : undefined;
   w.push(`let ${result};`);
   if (extreme === undefined) scan();
   else {
-    const operands = [w.value(bound.set), w.thunk(extreme.set), String(extreme.isLargest)];
-    w.push(`${result} = ${w.call('extremeOf', ...operands)};`);
+    const set = w.temporary(w.value(bound.set), 's');
+    w.push(`${result} = ${w.call('extremeOf', set, String(extreme.isLargest))};`);
+    w.block(`if (${result} !== undefined)`, () =>
+      w.push(`if (${set} !== ${w.temporary(w.value(extreme.set), 's')}) ${result} = undefined;`),
+    );
     w.block(`if (${result} === undefined)`, scan);
   }
   const failure = w.call(

@@ -1,4 +1,5 @@
 import { hashOfKey } from '@synod/tla';
+import { withoutOperatorArguments } from '../incremental/inline.js';
 import {
   call,
   type Definition,
@@ -38,7 +39,10 @@ export function writeOperatorUse(w: CodeWriter, { local, arguments: operands }: 
   return `${localCode(w, local).name}(${operands.map((operand) => lazyArgumentCode(w, operand)).join(', ')})`;
 }
 
-export function writeCall(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>): string {
+export function writeCall(w: CodeWriter, formula: Formula<'call'>): string {
+  const specialized = w.isIncremental ? withoutOperatorArguments(formula, w.lowering) : undefined;
+  if (specialized !== undefined) return w.value(specialized);
+  const { definition, arguments: operands } = formula;
   const { body, parameters, inner } = definition;
   if (inner) {
     const text = letDefinitionCode(w, definition);

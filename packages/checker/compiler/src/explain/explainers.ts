@@ -233,6 +233,7 @@ function closerVerdict(a: Verdict, b: Verdict): Verdict {
  * counterexample.
  *
  * @param sets the elements for each bound name or tuple pattern
+ * @param suspects those of the first set that may decide the formula
  * @public
  */
 export function explainQuantifier(
@@ -241,11 +242,12 @@ export function explainQuantifier(
   sets: readonly (readonly ConcreteValue[])[],
   holds: (...elements: readonly ConcreteValue[]) => boolean,
   explainerFor: (...elements: readonly ConcreteValue[]) => Explainer,
+  suspects: readonly ConcreteValue[] = sets[0] ?? [],
 ): Verdict {
   const isForAll = formula.op === 'forall';
   let best: Verdict | undefined;
   let elementCount = 0;
-  for (const elements of product(sets.map(inPrintOrder))) {
+  for (const elements of product(sets.with(0, suspects).map(inPrintOrder))) {
     elementCount += 1;
     if ((isForAll || elementCount > maxWitnesses) && holds(...elements) === isForAll) continue;
     const result = explainerFor(...elements)(context);
@@ -254,7 +256,17 @@ export function explainQuantifier(
     if (result.holds) return result;
     best = best === undefined ? result : closerVerdict(best, result);
   }
-  return best ?? verdict(isForAll, quantifierHead(formula, context, elementCount === 0));
+  return (
+    best ??
+    verdict(
+      isForAll,
+      quantifierHead(
+        formula,
+        context,
+        sets.some(({ length }) => length === 0),
+      ),
+    )
+  );
 }
 
 const printOrderCache = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();

@@ -1,6 +1,7 @@
 import { boundSetsCode, elementFunction, elementsCode } from '../codegen/collections.js';
 import { argumentsCode, bindParameters, callWithArrayArguments, writeLet } from '../codegen/definitions.js';
 import { createWriter, writeCase, writeIf } from '../codegen/formula.js';
+import { candidatesCode } from '../codegen/incremental.js';
 import { runCode } from '../codegen/run.js';
 import { runtime } from '../codegen/runtime.js';
 import {
@@ -11,7 +12,15 @@ import {
   type CodeWriter,
   declarationCode,
 } from '../codegen/writer.js';
-import { type Definition, type Formula, type Local, localUse, newDefinition } from '../ir/formula.js';
+import {
+  builtin,
+  type Definition,
+  type Formula,
+  type Local,
+  localUse,
+  newDefinition,
+  splitBounds,
+} from '../ir/formula.js';
 import { componentsOf } from '../ir/substitute.js';
 import type { Span } from '../parse/syntax.js';
 import type { ConcreteValue, Value } from '../values/types.js';
@@ -120,6 +129,7 @@ function explainerCode(w: CodeWriter, formula: Formula): string {
         arrayCode(boundSetsCode(inner, bounds, elementsCode)),
         elementFunction(inner, bounds, (out) => out.boolean(body)),
         elementFunction(inner, bounds, (out) => boundExplainerCode(out, bindingsOf(locals, body), body)),
+        ...(inner.isIncremental && formula.op === 'forall' ? [suspectsCode(inner, formula)] : []),
       ]);
     }
     case 'if':
@@ -152,6 +162,12 @@ function explainerCode(w: CodeWriter, formula: Formula): string {
     inner.boolean(formula),
     ...detailsOf(inner, formula).map((detail) => arrayCode([formulaRef(detail), inner.thunk(detail)])),
   ]);
+}
+
+function suspectsCode(w: CodeWriter, { bounds, body, span }: Formula<'forall' | 'exists'>): string {
+  const [set] = boundSetsCode(w, bounds.slice(0, 1), asValue);
+  const selection = { test: builtin('~', [body], span), stopsAtFirst: false, span };
+  return candidatesCode(w, splitBounds(bounds).toReversed(), set as string, selection);
 }
 
 /**

@@ -1,11 +1,14 @@
 // Finds the conjuncts of an invariant or a safety property that are false at the end of a behaviour.
 import { type Config, key, product, type TlaSet, type TlaValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
+import { bindInternTable } from '../codegen/run.js';
 import { builtin, constant, type Formula } from '../ir/formula.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
 import { splitProperty } from '../lower/specification.js';
 import type { Modules } from '../resolve/load-modules.js';
+import { TreeStore } from '../trees/store.js';
 import { toTla } from '../values/convert.js';
+import { InternTable } from '../values/intern-table.js';
 import { definitionNamed, prepareEvaluation, type State, stateReader } from './evaluator.js';
 import { type Conjunct, explain } from './explainers.js';
 import { withBindings } from './nearest-step.js';
@@ -37,7 +40,10 @@ export class ViolationExplainer {
 
   constructor(modules: Modules, root: string, config: Config) {
     this.#config = config;
-    this.#evaluation = prepareEvaluation(modules, root, config.constants, config);
+    const { context, ...evaluation } = prepareEvaluation(modules, root, config.constants, config);
+    // The states of a trace may be so large that a join needs its index.
+    const withTable = bindInternTable(new InternTable(context.texts, false, new TreeStore()));
+    this.#evaluation = { ...evaluation, context: { ...context, isIncremental: true }, withTable };
     this.#read = stateReader(this.variables);
   }
 

@@ -1,4 +1,13 @@
-import { builtin, type Formula, type Local } from '../ir/formula.js';
+import {
+  builtin,
+  call,
+  type Formula,
+  isLibrary,
+  type Local,
+  localUse,
+  newDefinition,
+  newLocal,
+} from '../ir/formula.js';
 import { expandUnchanged, inlineCall } from '../ir/substitute.js';
 import { boundBy, mapChildren, type Name } from '../ir/traverse.js';
 import type { Lowering } from '../lower/environment.js';
@@ -60,4 +69,22 @@ function asValue(formula: Formula): Formula {
   return formula.op === 'set'
     ? builtin('\\cup', [formula, { ...formula, elements: [] }], formula.span)
     : formula;
+}
+
+/** Specializes a call such as `Unique(users, LAMBDA u : u.mail)`, so that a view can see what the LAMBDA reads. */
+export function withoutOperatorArguments(
+  { definition, arguments: operands, span }: Formula<'call'>,
+  { facts, nextId }: Lowering,
+): Formula | undefined {
+  const values = operands.filter(({ op }) => op !== 'lambda');
+  if (values.length === operands.length || isLibrary(definition) || facts.isRecursive(definition))
+    return undefined;
+  const parameters = values.map(() => newLocal({ nextId }, 'argument', 0));
+  const uses = parameters.map((local) => localUse(local, span));
+  const actuals = operands.map((operand) => uses[values.indexOf(operand)] ?? operand);
+  const body = inlineCall(definition, actuals, { nextId, count: () => undefined });
+  const copy = { ...newDefinition({ nextId }, definition.name, body), parameters };
+  const specialized: Formula = { op: 'let', definitions: [copy], body: call(copy, span, values), span };
+  // An inlined LAMBDA evaluates its argument once for each use.
+  return facts.hasEffects(specialized) ? undefined : specialized;
 }

@@ -122,8 +122,14 @@ function rewriteJoin(context: Context, formula: Formula, copy: Formula): Formula
   if (op !== 'exists' && op !== 'forall' && op !== 'filter' && op !== 'choose') return undefined;
   const [bound, second] = 'bounds' in formula ? splitBounds(formula.bounds) : [formula.bound];
   if (bound === undefined || second !== undefined) return undefined;
-  if (!context.isInvariant(bound.set) || !context.mayBeLarge(bound.set)) return undefined;
-  const loop = { ...context, bound, needsOneWitness: 'bounds' in formula };
+  const [table, others] = withoutExceptions(context, bound.set);
+  if (!context.isInvariant(table) || !context.mayBeLarge(table)) return undefined;
+  const needsOneWitness = 'bounds' in formula && others === undefined;
+  const loop = { ...context, bound: { ...bound, set: table }, needsOneWitness };
+  // The difference fails if an exception cannot be compared with the table's elements.
+  const areComparable = (others?.elements ?? []).map(
+    (other): Formula => builtin('=>', [builtin('\\in', [other, table], span), constant(true, span)], span),
+  );
   const lookups = planLookups(loop, operandsOf('and', [formula.body, op !== 'forall']));
   if (lookups === undefined) return undefined;
   const lazy = (body: Formula): Formula => ({ op: 'lambda', parameters: [], body, span });
@@ -136,7 +142,7 @@ function rewriteJoin(context: Context, formula: Formula, copy: Formula): Formula
       constant(keys, span),
       lazy({
         op: 'if',
-        condition: rewrite(context, guard),
+        condition: rewrite(context, { op: 'and', items: [...areComparable, guard], span }),
         consequent: read(context, 'probe', ...(probe.map((term) => rewrite(context, term)) as [Formula])),
         alternative: constant(false, span),
         span,
@@ -149,11 +155,21 @@ function rewriteJoin(context: Context, formula: Formula, copy: Formula): Formula
       read(context, 'hasWitness', elements[0] as Formula, lazy(signed(withNestedSets(context, copy)))),
     );
   }
-  const set = read(context, 'candidates', lazy(rewrite(context, bound.set)), ...elements);
+  const found = read(context, 'candidates', lazy(rewrite(context, table)), ...elements);
+  const set = others === undefined ? found : builtin('\\', [found, rewrite(context, others)], span);
   return {
     ...copy,
     ...('bounds' in copy ? { bounds: [{ ...bound, set }] } : { bound: { ...bound, set } }),
   } as Formula;
+}
+
+/** Splits `S \ {x}`, where x is the element of an outer loop. */
+function withoutExceptions(
+  { isInvariant }: Context,
+  set: Formula,
+): readonly [Formula, Formula<'set' | 'tuple' | 'product'>?] {
+  const [left, right] = set.op === 'builtin' && set.name === '\\' ? set.arguments : [];
+  return right?.op === 'set' && !isInvariant(right) ? [left as Formula, right] : [set];
 }
 
 function rewriteJunction(

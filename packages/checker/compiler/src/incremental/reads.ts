@@ -161,16 +161,16 @@ function nested(run: Evaluation, set: Value): Value {
 }
 
 /** Undefined unless the set has only integers. Its elements are sorted by kind first, so the two ends speak for all. */
-export function extremeOf(set: Value, compared: () => Value, isLargest: boolean): number | undefined {
-  if (!isEnumerated(set) || countOf(set) === 0 || compared() !== set) return undefined;
+export function extremeOf(set: Value, isLargest: boolean): number | undefined {
+  if (!isEnumerated(set) || countOf(set) === 0) return undefined;
   const first = itemOf(set, 0);
   const last = itemOf(set, countOf(set) - 1);
   if (typeof first !== 'number' || typeof last !== 'number') return undefined;
   return isLargest ? last : first;
 }
 
-const smallestKey: Projection = (keys) => extremeOf(keys, () => keys, false);
-const largestKey: Projection = (keys) => extremeOf(keys, () => keys, true);
+const smallestKey: Projection = (keys) => extremeOf(keys, false);
+const largestKey: Projection = (keys) => extremeOf(keys, true);
 
 /** The elements that a nested loop must visit, or undefined if it must visit all. */
 type Found = readonly ConcreteValue[] | undefined;

@@ -43,6 +43,9 @@ const cases = String.raw`{} ; i \notin x /\ x' = (x \cup {i, -i}) \ {1 - i} ; x 
 {} ; ${send} ; \A a \in x : \E b \in x : b.bal = (a.bal + 1) \div 2
 {} ; ${send} ; (CHOOSE a \in x : \A b \in x : b.bal <= a.bal).bal = n
 <<>> ; x' = x @@ (ToString(i) :> i) ; \A a, b \in DOMAIN x : x[a] = x[b] => a = b
+{} ; ${send} ; \A a \in x : \A b \in x \ {a} : a.bal # b.bal
+{} ; ${send} ; LET Unique(S, K(_)) == \A a, b \in S : K(a) = K(b) => a = b IN Unique(x, LAMBDA m : m.bal)
+{} ; ${send} ; LET Unique(S, f) == \A a, b \in S : a[f] = b[f] => a = b IN Unique(x, "bal")
 {[acc |-> 0, bal |-> 0]} ; \E m \in x : m.bal >= n /\ ${send} ; \A a \in 0..2 : Cardinality({m \in x : m.acc = a}) <= n`;
 
 it.each(cases.split('\n'))('scans no collection in each step: %s', async (line) => {

@@ -119,6 +119,8 @@ function join(random: Random): string {
     `{${outer} : \\E ${inner} : ${test}}`,
     `{${outer} : \\A ${inner} : ~(${test})}`,
     `{${outer} : \\A ${inner} : ${test} => ${atom()}}`,
+    `{${outer} : \\E ${inner.replace(/in (.*)/, 'in ($1)')} \\ {x} : ${test}}`,
+    `Unique(${set}, LAMBDA x : ${integer(random, ['x'])})`,
     `{<<x, {${inner} : ${test}}>> : ${outer}}`,
     `\\A ${outer}, ${inner} : ${test} => ${atom()}`,
     `CHOOSE x \\in ${set} : \\A y \\in ${random.pick([set, set, 't'])} : ${random.pick(['', 'x # y => '])}x ${order()} y`,
@@ -176,6 +178,7 @@ VARIABLES ${variables.join(', ')}
 N == ${size}
 Upto == 1..d
 Odd(a) == IF a % 7 = 3 THEN "odd" ELSE IF a % 7 = 4 THEN None ELSE a
+Unique(S, K(_)) == \A u, w \in S : K(u) = K(w) => u = w
 At(g, k) == IF k \in DOMAIN g THEN g[k] ELSE 0
 Init == /\ s = 1..N /\ t = 2..N /\ c = 1 /\ d = N
         /\ f = [i \in 1..N |-> i] /\ q = [i \in 1..N |-> i % 5] /\ logs = <<q, q>>

@@ -216,6 +216,7 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
 
   /** `value \in this` */
   has(value: TlaValue): boolean {
+    if (this.elements.length > maxLinearSearch) return binarySearch(this, value, key(value)) >= 0;
     if (typeof value !== 'object') return this.elements.includes(value as T);
     const isMember = isTuple(value)
       ? hasTuple(this.elements, value)
@@ -248,6 +249,8 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
     return new TlaSet(selected, keys);
   }
 }
+
+const maxLinearSearch = 1000;
 
 /**
  * Tests membership of a flat tuple, such as a vote, by linear search, which is faster than building its key.
