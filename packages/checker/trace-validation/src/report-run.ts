@@ -138,7 +138,8 @@ export function reportRun(
     // slow to evaluate with many ballots.
     const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
     const safety = skipsSafety ? undefined : checkSafety(validation, options);
-    warnings.push(...new ScanTally().add(space).warnings(outcome.matched, options.expired?.()));
+    const hasTimedOut = options.expired?.() === true;
+    warnings.push(...new ScanTally().add(space).warnings(hasTimedOut ? 0 : outcome.matched, hasTimedOut));
     const uncompared = [...strictReasons(trace), ...skipped];
     const bounds = ballots === undefined ? {} : { ballots };
     const matched = (checkpointOf(space)?.position ?? 0) + outcome.matched;

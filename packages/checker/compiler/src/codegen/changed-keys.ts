@@ -1,3 +1,4 @@
+import { contains } from '../ir/analysis.js';
 import { builtin, constant, type Formula, localUse } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
 import { subformulas } from '../ir/traverse.js';
@@ -15,6 +16,8 @@ export function changedKeysCode(
   wrap: (inner: Formula) => Formula,
 ): string | undefined {
   if (!w.isIncremental || !bounds.some(({ set }) => mayBeLarge(w, set))) return undefined;
+  // The test evaluates predicates that the monitor may never reach.
+  if (contains(wrap(body), (part) => mayExplode(w, part))) return undefined;
   const elements = bounds.flatMap(({ locals }) => locals.map((local) => localUse(local, span)));
   const key: Formula = { op: 'tuple', elements, span };
   const keys = writeElementArray(w, { op: 'map', bounds, body: key, span });
@@ -30,6 +33,11 @@ export function changedKeysCode(
     return list;
   });
   return w.call('withTable', select);
+}
+
+function mayExplode({ analysis }: CodeWriter, formula: Formula): boolean {
+  if (formula.op === 'call') return analysis.isRecursive(formula.definition);
+  return formula.op === 'functionSet' || (formula.op === 'builtin' && formula.name === 'SUBSET');
 }
 
 /**

@@ -3,7 +3,7 @@ import { instrument } from '../incremental/instrument.js';
 import { unrestricted } from '../incremental/plan-tests.js';
 import { readOperatorName } from '../incremental/reads.js';
 import type { Loop } from '../incremental/view.js';
-import { isNondeterministic } from '../ir/analysis.js';
+import { contains, isNondeterministic } from '../ir/analysis.js';
 import type { Formula, FormulaBound } from '../ir/formula.js';
 import type { Span } from '../parse/syntax.js';
 import { maxFlatSize } from '../trees/store.js';
@@ -41,7 +41,11 @@ export function declareLoop(
     isNondeterministic(body)
   )
     return undefined;
-  const instrumented = instrument(kind, bound.locals, body, w.lowering, (set) => mayBeLarge(w, set));
+  const isExpensive = (formula: Formula): boolean => contains(formula, (part) => isLoop(w, part));
+  const instrumented = instrument(kind, bound.locals, body, w.lowering, {
+    mayBeLarge: (set) => mayBeLarge(w, set),
+    isExpensive,
+  });
   if (instrumented === undefined) return undefined;
   // A constant loop runs only once.
   if (instrumented.inputs.length === 0 && w.analysis.isConstant(unrestricted(bound.set))) return undefined;
@@ -52,11 +56,16 @@ export function declareLoop(
     return kind === 'filter' ? inner.boolean(instrumented.body) : inner.concrete(instrumented.body);
   });
   w.topLevel.push(
-    `const ${name} = new ${w.call('IncrementalLoop', `'${kind}'`, code, span, String(stopsAtFirst))};`,
+    `const ${name} = new ${w.call('IncrementalLoop', `'${kind}'`, code, span, String(stopsAtFirst), String(isExpensive(body)))};`,
   );
   const inputs = arrayCode(instrumented.inputs.map((input) => w.thunk(input)));
   return (method, set, ...operands) =>
     `(${w.call('isLargeSet', set)} ? ${name}.${method}(${[set, inputs, ...operands].join(', ')}) : undefined)`;
+}
+
+function isLoop({ analysis }: CodeWriter, formula: Formula): boolean {
+  if (formula.op === 'call') return analysis.isRecursive(formula.definition);
+  return ('bound' in formula || 'bounds' in formula) && !analysis.isConstant(formula);
 }
 
 /**

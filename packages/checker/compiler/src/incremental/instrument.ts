@@ -30,6 +30,7 @@ interface Context {
   readonly run: Local;
   readonly isInvariant: (formula: Formula) => boolean;
   readonly lowering: Lowering;
+  readonly isExpensive: (formula: Formula) => boolean;
   readonly mayBeLarge: (set: Formula) => boolean;
 }
 
@@ -49,7 +50,7 @@ export function instrument(
   locals: readonly Local[],
   formula: Formula,
   lowering: Lowering,
-  mayBeLarge: Context['mayBeLarge'],
+  estimates: Pick<Context, 'mayBeLarge' | 'isExpensive'>,
 ): Instrumented | undefined {
   const inlined = inlineBody(formula, locals, lowering);
   if (inlined === undefined) return undefined;
@@ -58,7 +59,7 @@ export function instrument(
     run: newLocal(lowering, 'run'),
     isInvariant: inlined.isInvariant,
     lowering,
-    mayBeLarge,
+    ...estimates,
   };
   const body = rewrite(
     context,

@@ -25,6 +25,7 @@ export interface NestedLoop {
   readonly bound: FormulaBound;
   readonly needsOneWitness: boolean;
   readonly isInvariant: (formula: Formula) => boolean;
+  readonly isExpensive?: (formula: Formula) => boolean;
   readonly lowering: Lowering;
 }
 
@@ -70,7 +71,8 @@ export function planLookups(loop: NestedLoop, conjuncts: readonly Literal[]): re
   const known: Comparison[] = [];
   for (const conjunct of conjuncts) {
     const comparison = comparisonOf(loop, conjunct);
-    if (comparison === undefined) break;
+    // An index evaluates its terms for elements that the loop may never reach.
+    if (comparison === undefined || loop.isExpensive?.(comparison.inner) === true) break;
     known.push(comparison);
   }
   const first = known.findIndex(({ only }) => only === undefined);

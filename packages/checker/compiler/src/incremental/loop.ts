@@ -61,6 +61,8 @@ export function isLargeSet(set: Value): boolean {
 /** One loop of a specification, with its views. The methods require {@link isLargeSet}. */
 export class IncrementalLoop {
   readonly #loop: Loop;
+  /** Whether the original loop may cost less than finding a view. */
+  readonly #scansCheaply: boolean;
   #views: View[] = [];
   #uses = 0;
   #pausedUntil = 0;
@@ -73,7 +75,14 @@ export class IncrementalLoop {
   /** The elements that the inputs have scanned since the views were last discarded. */
   #inputCost = 0;
 
-  constructor(kind: Loop['kind'], body: Loop['body'], span: Loop['span'], stopsAtFirst: boolean = false) {
+  constructor(
+    kind: Loop['kind'],
+    body: Loop['body'],
+    span: Loop['span'],
+    stopsAtFirst: boolean = false,
+    isExpensive: boolean = false,
+  ) {
+    this.#scansCheaply = stopsAtFirst && !isExpensive;
     this.#loop = { kind, body, span, stopsAtFirst };
   }
 
@@ -138,7 +147,7 @@ export class IncrementalLoop {
   #saving({ result }: View, set: InternedValue): number {
     const isRepeated = this.#lastSet === set;
     this.#lastSet = set;
-    if (!isRepeated || !this.#loop.stopsAtFirst || countOf(result) === 0) return 1;
+    if (!isRepeated || !this.#scansCheaply || countOf(result) === 0) return 1;
     const visited = searchTree(set.tree as Tree, itemOf(result, 0), totalOrder, undefined) + 1;
     const hasUpdatedTree = result.tree !== undefined && result !== this.#lastResult;
     this.#lastResult = result;

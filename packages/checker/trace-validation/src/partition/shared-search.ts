@@ -16,6 +16,7 @@ import { Binder, type EventKind } from '../search/bind.js';
 import { Frontiers, initialFrontier, noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import { defaultStrategyThreshold } from '../search/search.js';
+import { ScanTally } from '../slow-formula.js';
 import type { TraceEvent } from '../trace.js';
 import { bindHeader } from '../validate.js';
 
@@ -114,6 +115,10 @@ export class SharedSearch {
   /** A message for each part of the events that could not be compared since the last renewal. */
   get warnings(): readonly string[] {
     return this.#tables.binder.warnings;
+  }
+
+  get scans(): ScanTally {
+    return new ScanTally().add(this.#original);
   }
 
   /** Whether it has gathered enough garbage to pay for a renewal. */

@@ -190,6 +190,7 @@ export class InstanceValidator {
    */
   finish(error?: InputError, expired: ReportOptions['expired'] = this.#options.expired): ReportedRun {
     const { log, model, files, options, needsGraph } = this.#request;
+    const slow = this.#search?.scans.warnings(this.events, error?.code === 'limit') ?? [];
     if (expired !== undefined) this.#options = { ...this.#options, expired };
     const open = [...this.#open.values()];
     // In a partial order, any event that was not read may be the one that enables a step.
@@ -214,7 +215,7 @@ export class InstanceValidator {
     const concluded = this.#summary.conclude(
       {
         fields,
-        warnings: log.warnings,
+        warnings: [...log.warnings, ...slow],
         leftOut: log.leftOut,
         activity: this.#activity,
         header: log.header,
