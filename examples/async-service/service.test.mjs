@@ -10,8 +10,10 @@ await pglite.exec('CREATE TABLE account AS SELECT 0 AS balance');
 after(() => pglite.close());
 
 function deposits(url) {
-  return async ({ spawn, perform }) => {
-    const db = { query: (sql, params) => perform(sql, () => pglite.query(sql, params)) };
+  return async ({ spawn, perform, pause }) => {
+    const db = {
+      query: (sql, params) => perform(sql, () => pglite.query(sql, params)).finally(() => pause('reply')),
+    };
     await db.query('UPDATE account SET balance = 0');
     const app = await createService(db).ready();
 

@@ -8,6 +8,7 @@ import { InputError, thousands } from '@synod/tla';
 import { checklistOf, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
+import { captureStack, framesOf, originOf } from './run/location.js';
 import { Sandbox } from './run/sandbox.js';
 import type { ScheduleScenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
@@ -71,11 +72,14 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const { module, scenario, options } = readArguments(args);
   if (Sandbox.active !== undefined)
     throw new InputError('options', 'a scenario cannot call assertSchedules.');
+  const callers = framesOf(captureStack());
+  const isInTest = (stack: Error | undefined): boolean =>
+    callers.some(({ file }) => file === originOf(stack)?.file);
   const { replay, saveTrace } = options;
   const settings = modelSettings(options);
   const validator = await openValidator(module, options, settings);
   const { name } = validator;
-  const result = await withGlobals(() => runSearch(scenario, validator, options, settings));
+  const result = await withGlobals(() => runSearch({ scenario, isInTest }, validator, options, settings));
   const { search, sample } = result;
   const { schedules, setup } = search;
 

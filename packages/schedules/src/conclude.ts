@@ -2,12 +2,15 @@ import { type Check, type Checklist, type Waiver, waivers } from '@synod/checkli
 import { thousands } from '@synod/tla';
 import type { ScheduleOptions } from './options.js';
 import { locationText } from './run/location.js';
+import { stoppedTimers } from './search/lazy-start.js';
 import type { ScheduleSample } from './search/random.js';
 import type { SearchResult } from './search/run-search.js';
 import type { Search } from './search/search.js';
 import { waive } from './validator.js';
 
 export const schedulesCheck: Check = { kind: 'search', name: 'the schedules' };
+
+const maxPlaces = 8;
 
 /** Decides the checks of a finished search. */
 export function checklistOf(result: SearchResult, options: ScheduleOptions): Checklist {
@@ -25,6 +28,7 @@ export function checklistOf(result: SearchResult, options: ScheduleOptions): Che
   else {
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
     waiveUnexplored(checklist, result, options);
+    waiveUnshown(checklist, search);
     validator.conclude(checklist);
     for (const path of validator.table.droppedPaths)
       waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');
@@ -53,7 +57,7 @@ function waiveUnexplored(
   else if (!search.hasDecided && !validator.needsEvents) skip('the races', 'no-concurrency');
   if (search.endsEarly && !validator.needsEvents) skip('the final state', 'unawaited-tasks');
   for (const failure of caughtFailures?.values() ?? []) skip(`the failure of ${failure}`, 'caught-failure');
-  if (clockRead !== undefined)
+  if (clockRead !== undefined && !search.review.ignoresClock)
     skip(`the other times that the clock could show${locationText(clockRead)}`, 'virtual-time');
   for (const draw of [randomDraw, cryptoDraw])
     if (draw !== undefined) skip(`the other random values${locationText(draw)}`, 'random-values');
@@ -80,6 +84,29 @@ function waiveUnexplored(
   if (retainsState === true) skip('the schedules from a fresh state', 'retained-state');
   for (const work of initializations)
     skip(`the races during ${work}`, 'retained-state', 'it happens only once, so the search began after it');
+}
+
+/** What the scenario itself has kept the search from finding. */
+function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
+  const skip = (name: string, waiver: Waiver, reason?: string): void =>
+    waive(checklist, { kind: 'search', name }, waiver, reason);
+  const { atomicAwaits, joins } = review.observer;
+  if (atomicAwaits.length > 0) {
+    const places = atomicAwaits.map((stack) => locationText(stack).replace(' at ', ''));
+    const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
+    skip(`the races across the awaits at ${places.slice(0, maxPlaces).join(', ')}${rest}`, 'not-interleaved');
+  }
+  for (const [place, { text, isExplicit }] of joins.found)
+    skip(`the races after spawn()${place}`, isExplicit ? 'not-interleaved' : 'no-concurrency', text);
+  for (const [place, { text, token }] of review.caughtAssertions)
+    skip(
+      `the failed assertion${place} (${text})`,
+      'caught-assertion',
+      `${waivers['caught-assertion']}; { replay: '${token}' } shows it`,
+    );
+  if (setup.doubts.promptReply !== undefined)
+    skip(`the late replies to "${setup.doubts.promptReply}"`, 'ordered-replies');
+  for (const timer of stoppedTimers) skip(`the ticks of ${timer}`, 'stopped-timer');
 }
 
 function sampleText(

@@ -6,5 +6,6 @@
 
 export { assertSchedules, type ScheduleReport } from './assert-schedules.js';
 export type { ScheduleBounds, ScheduleOptions } from './options.js';
+export { failSchedule } from './run/assertions.js';
 export type { Scenario, ScenarioContext, ScheduleContext, ScheduleScenario } from './scenario.js';
 export type { ScheduleSample } from './search/random.js';

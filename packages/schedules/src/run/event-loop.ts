@@ -13,7 +13,11 @@ export class Job extends AsyncResource {
   queuedIn = 0;
   /** Whether a timer queued it. */
   isRepeat = false;
+  /** Whether a timer led to it, perhaps by way of I/O, as in a polling loop. */
+  followsTimer = false;
   isCancelled = false;
+  /** A digest of how much its turn did, which tells most paths through the code apart. */
+  path = 0;
   /** The first job that a turn queues continues the thread of that turn's job. */
   thread: Job = this;
   /** Real work that must finish before the callback runs. */
@@ -58,6 +62,13 @@ export class EventLoop {
     return this.#immediates.length > 0;
   }
 
+  /** Whether this turn has called `pause`. */
+  get hasPaused(): boolean {
+    return this.io.some(
+      ({ kind, work, queuedIn }) => kind === 'pause' && work === undefined && queuedIn === this.turn,
+    );
+  }
+
   /** Whether the program is waiting, and has not merely deferred work with an immediate or a zero timeout. */
   get isIdle(): boolean {
     return (
@@ -73,6 +84,7 @@ export class EventLoop {
     job.queuedIn = this.turn;
     if (this.#queued++ === 0) job.thread = this.current?.thread ?? job;
     job.isRepeat = job.isTimer && this.#phase === 'timers';
+    job.followsTimer = this.#phase === 'timers' || this.current?.followsTimer === true;
     this.#queueOf(job).push(job);
     if (job.isTimer) this.zone.add(job.delay);
     else if (job.kind !== 'immediate') this.hasEffect = true;

@@ -11,6 +11,7 @@ import { BroadcastChannel, MessagePort, Worker } from 'node:worker_threads';
 import zlib from 'node:zlib';
 import { type Clock, createClock } from '@sinonjs/fake-timers';
 import { InputError } from '@synod/tla';
+import { watchAssertions } from './assertions.js';
 import { captureStack } from './location.js';
 import { replaceOutput } from './output.js';
 import { replaceRandomness } from './randomness.js';
@@ -69,6 +70,7 @@ function install(): void {
   replaceRandomness();
   watchUntrackedWork();
   interceptErrors();
+  watchAssertions();
   replaceOutput();
   installedTimers = currentTimers();
   syncBuiltinESMExports();

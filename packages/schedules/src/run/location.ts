@@ -18,15 +18,53 @@ export function captureStack(): Error {
 export function framesOf(error: unknown): readonly { readonly file: string; readonly line: string }[] {
   const stack = String((error as Partial<Error> | undefined)?.stack);
   return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)]
-    .map(([, source = '', line = '']) => ({
-      file: source.startsWith('file:') ? fileURLToPath(source) : source,
-      line,
-    }))
-    .filter(({ file }) => !ownDirectories.some((directory) => file.startsWith(directory)));
+    .map(([, source = '', line = '']) => ({ file: pathOf(source), line }))
+    .filter(({ file }) => !isOwn(file));
 }
 
-/** ` at FILE:LINE` for the innermost frame of the program under test; empty if the stack has none. */
+/** The innermost frame of the program under test. */
+export function originOf(error: unknown): ReturnType<typeof framesOf>[number] | undefined {
+  return framesOf(error).find(({ file }) => isAbsolute(file));
+}
+
+/** ` at FILE:LINE` for that frame; empty if the stack has none. */
 export function locationText(error: unknown): string {
-  const frame = framesOf(error).find(({ file }) => isAbsolute(file));
+  const frame = originOf(error);
   return frame === undefined ? '' : ` at ${relative('.', frame.file)}:${frame.line}`;
+}
+
+/** The innermost callers of a function. This is quick, because it formats nothing and applies no source maps. */
+export function callersOf(callee: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
+  const saved = {
+    stackTraceLimit: Error.stackTraceLimit,
+    prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'),
+  };
+  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
+  Error.stackTraceLimit = 6;
+  Error.prepareStackTrace = (_, sites) => sites;
+  Error.captureStackTrace(holder, callee);
+  const { stack = [] } = holder;
+  Object.assign(Error, saved);
+  return stack.filter((site) => site.getFileName() !== 'node:internal/promise_hooks');
+}
+
+/** Whose code a call site is. Undefined for Node and for this package. */
+export function ownerOf(site: NodeJS.CallSite | undefined): 'user' | 'mock' | 'dependency' | undefined {
+  const file = pathOf(site?.getFileName() ?? '');
+  if (!isAbsolute(file) || isOwn(file)) return undefined;
+  if (/node_modules.(?:@vitest.spy|jest-mock|sinon)\b/.test(file)) return 'mock';
+  return file.includes('node_modules') ? 'dependency' : 'user';
+}
+
+function pathOf(source: string): string {
+  return source.startsWith('file:') ? fileURLToPath(source) : source;
+}
+
+function isOwn(file: string): boolean {
+  return ownDirectories.some((directory) => file.startsWith(directory));
+}
+
+/** Built-in functions such as `then` have none. */
+export function hasFile(site: NodeJS.CallSite): boolean {
+  return typeof site.getFileName() === 'string' && !site.isAsync();
 }

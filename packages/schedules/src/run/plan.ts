@@ -28,6 +28,8 @@ export interface Rules {
   readonly isRandom?: boolean;
   /** Whether `maxRepeats` has the default of an exhaustive search, although this one is random. */
   readonly hasFewRepeats?: boolean;
+  /** Whether a timer is also a repeat if I/O lies between it and the timer before. */
+  readonly boundsPolls?: boolean;
   /** Selects the `StallScheduler`, and names the tickers whose ticks are still decisions. */
   readonly foreground?: readonly string[];
   /** Whether that scheduler also stalls the I/O of ticks, and can stall without a deadline, until a tick has an effect. */

@@ -1,9 +1,9 @@
 import { AsyncResource, executionAsyncId } from 'node:async_hooks';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { Job } from './event-loop.js';
-import { locationText } from './location.js';
+import { captureStack, locationText } from './location.js';
 import { isImport, isReal, type Suspect, wasSynchronous } from './resources.js';
-import type { Sandbox } from './sandbox.js';
+import { Sandbox } from './sandbox.js';
 
 type Resource = Omit<Suspect, 'stack'>;
 
@@ -24,10 +24,10 @@ export class RealWork {
   readonly resources: Map<number, Resource> = new Map();
   /** Whether code of the scenario has run outside its sandbox. */
   hasResumedScenario = false;
-  readonly #sandbox: Sandbox;
+  readonly sandbox: Sandbox;
 
   constructor(sandbox: Sandbox) {
-    this.#sandbox = sandbox;
+    this.sandbox = sandbox;
     RealWork.running.add(this);
   }
 
@@ -38,11 +38,12 @@ export class RealWork {
   onInit(id: number, type: string, resource: object): void {
     if (!this.ids.has(executionAsyncId())) return;
     this.ids.add(id);
+    if (type === 'Timeout' && isAlarm()) return;
     if (type !== 'PROMISE' && isReal(type, resource)) this.resources.set(id, { type, resource });
   }
 
   onCallback(id: number): void {
-    if (this.#sandbox.resources.owns(id)) {
+    if (this.sandbox.resources.owns(id)) {
       this.hasResumedScenario = true;
       this.ids.add(id);
     }
@@ -53,8 +54,8 @@ export class RealWork {
   /** Fails the run if this work caused the error that Node is reporting. */
   claims(title: string, cause: unknown): boolean {
     const id = executionAsyncId();
-    const isOwn = this.ids.has(id) || this.#sandbox.resources.owns(id);
-    if (isOwn) this.#sandbox.tasks.fail(title, cause);
+    const isOwn = this.ids.has(id) || this.sandbox.resources.owns(id);
+    if (isOwn) this.sandbox.tasks.fail(title, cause);
     return isOwn;
   }
 
@@ -64,6 +65,16 @@ export class RealWork {
     for (const { type, resource } of this.pending)
       if (type === 'Timeout') (resource as NodeJS.Timeout).unref();
   }
+}
+
+/** The run whose code is executing, in its sandbox or as real work. */
+export function currentSandbox(): Sandbox | undefined {
+  return Sandbox.active ?? [...RealWork.running].find(({ ids }) => ids.has(executionAsyncId()))?.sandbox;
+}
+
+/** Emscripten's SIGALRM, with which PGlite flushes its statistics when idle. No user can await it. */
+function isAlarm(): boolean {
+  return /setitimer_js.*\n.*wasm:/.test(String(captureStack().stack));
 }
 
 /** A request has one callback. Timers and handles can have any number. */

@@ -20,9 +20,13 @@ export function activeSandbox(): Sandbox | undefined {
 }
 
 export function define(owner: object, name: string, value: unknown): void {
+  redefine(owner, name, { value, writable: true });
+}
+
+export function redefine(owner: object, name: string, descriptor: PropertyDescriptor): void {
   const original = Object.getOwnPropertyDescriptor(owner, name);
   const enumerable = original?.enumerable ?? false;
-  if (!Reflect.defineProperty(owner, name, { value, enumerable, configurable: true, writable: true })) return;
+  if (!Reflect.defineProperty(owner, name, { ...descriptor, enumerable, configurable: true })) return;
   restorers.push(() =>
     original ? Reflect.defineProperty(owner, name, original) : Reflect.deleteProperty(owner, name),
   );

@@ -2,9 +2,10 @@ import { types } from 'node:util';
 import type { EventTable, LoggedEvent } from '../events.js';
 import type { ScheduleBounds } from '../options.js';
 import type { ScheduleContext, ScheduleScenario } from '../scenario.js';
+import type { AwaitObserver } from './awaits.js';
 import { Job } from './event-loop.js';
 import { areTimersReplaced } from './globals.js';
-import { captureStack, locationText } from './location.js';
+import { callersOf, captureStack, locationText } from './location.js';
 import type { Branch, Decision, Plan } from './plan.js';
 import { runToCompletion } from './real-work.js';
 import { Sandbox, type SandboxOptions } from './sandbox.js';
@@ -24,6 +25,9 @@ export interface Setup extends SandboxOptions {
   readonly table: EventTable;
   readonly idle: LoggedEvent | undefined;
   readonly turns: Turns;
+  /** Whether a stack ends in one of the files that called `assertSchedules`. */
+  readonly isInTest: (stack: Error | undefined) => boolean;
+  readonly observer?: AwaitObserver;
 }
 
 /** An uncaught exception interrupts Node's draining of its queues, so each takes another turn. */
@@ -39,6 +43,8 @@ export class Run {
   readonly plan: Plan;
   /** Whether a task started in the turn of a timer or an immediate. */
   hasTimerOverlap = false;
+  /** Whether the run ended in a chain of timers, with a task or a pause held back. */
+  endsInStall = false;
   readonly #setup: Setup;
   /** How many choices the steps with each label have made. */
   readonly #choices = new Map<string | undefined, number>();
@@ -61,10 +67,17 @@ export class Run {
     return setup.turns.drive(setup.bounds.maxTurns + maxDrainTurns + 4, new Run(setup, plan).#turns());
   }
 
+  static async executeAndRelease(setup: Setup, plan: Plan): Promise<Run> {
+    const run = await Run.execute(setup, plan);
+    if (run.isCutShort) await run.release();
+    return run;
+  }
+
   *#turns(): Steps<Run> {
     const { sandbox } = this;
     const { tasks } = sandbox;
-    const { scenario, doubts, turns } = this.#setup;
+    const { scenario, doubts, turns, observer } = this.#setup;
+    const stopObserving = observer?.observe(sandbox);
     Sandbox.active = sandbox;
     try {
       tasks.startScenario(() => scenario(this.#context()));
@@ -84,17 +97,58 @@ export class Run {
       sandbox.record(tasks.errors[0]?.title ?? `the end, with ${tasks.unfinished.length} tasks unfinished`);
     } finally {
       Sandbox.active = undefined;
+      stopObserving?.();
     }
+    this.endsInStall = sandbox.loop.current?.isRepeat === true && sandbox.loop.io.length > 0;
     sandbox.finish();
     return this;
   }
 
+  /** Lets a run that was cut short continue unobserved, so that no library is left waiting for a timer or holding a lock. */
+  async release(): Promise<void> {
+    const { doubts, turns, bounds } = this.#setup;
+    // After real work has escaped, the I/O has run already, or may never end.
+    const completesIo = doubts.escape === undefined || doubts.isNondeterministic === true;
+    await turns.drive(bounds.maxTurns + maxDrainTurns + 4, this.#remainingTurns(completesIo));
+  }
+
+  get isCutShort(): boolean {
+    return this.sandbox.tasks.errors.length > 0 || this.#setup.doubts.escape !== undefined;
+  }
+
+  *#remainingTurns(completesIo: boolean): Steps<void> {
+    const { sandbox } = this;
+    const { loop, tasks } = sandbox;
+    const isDue = ({ kind }: Job): boolean =>
+      kind === 'timeout' || kind === 'immediate' || (completesIo && kind === 'pause');
+    sandbox.isAbandoned = true;
+    Sandbox.active = sandbox;
+    for (let turn = 0; turn < this.#setup.bounds.maxTurns; turn++) {
+      const job = [...loop.ready([]), ...loop.timers].find(isDue);
+      if (job === undefined) break;
+      if (job.work !== undefined) yield* this.#suspend(job);
+      this.#start(job);
+      yield;
+    }
+    for (let turn = 0; turn < Math.min(tasks.errors.length, maxDrainTurns); turn++) yield;
+    Sandbox.active = undefined;
+    sandbox.finish();
+  }
+
   *#takeTurn(job: Job): Steps<void> {
-    const { resources } = this.sandbox;
+    const { resources, history, loop, doubts } = this.sandbox;
     const depth = this.decisions.length;
+    const { length } = history;
+    const overlaps = this.#overlaps;
+    const isContendedWork = job.work !== undefined && this.sandbox.isContended;
     this.#start(job);
     const { callbacks } = resources;
     yield;
+    if (this.#overlaps === overlaps) {
+      const effects = history.length - length - (this.decisions.length - depth);
+      job.path = resources.callbacks - callbacks + 1000 * effects + 100_000 * this.sandbox.clockReads;
+    }
+    if (isContendedWork && !loop.hasPaused) doubts.promptReply ??= job.label;
     // The next turn is one callback. With no microtask to interrupt, a task may as well start there.
     if (!job.isTimer || resources.callbacks > callbacks + 1) return;
     const overlap = this.decisions.slice(depth).find(({ branch }) => branch.kind === 'overlap');
@@ -153,7 +207,7 @@ export class Run {
   }
 
   #decide(branch: Branch): number {
-    if (branch.count <= 1) return 0;
+    if (branch.count <= 1 || this.sandbox.isAbandoned) return 0;
     this.sandbox.record(`${branch.count} options`);
     const picked = this.plan.pick(branch, this.decisions.length, this.scheduler.turns);
     // A plan that does not fit is detected from the history, or from the replay token's checksum.
@@ -179,7 +233,7 @@ export class Run {
   }
 
   #addEvent(event: LoggedEvent): void {
-    if (!this.sandbox.record(event.line)) return;
+    if (!this.sandbox.record(event.line) || this.sandbox.isAbandoned) return;
     this.events.push(event);
     this.story.push(event);
   }
@@ -191,18 +245,23 @@ export class Run {
       sandbox.escape(`invalid call${locationText(captureStack())}: ${message}`);
     const rejectCall = (name: string): Promise<never> =>
       new Promise(() => reject(`${name} takes a label and a plain or async function`));
+    const spawn: ScheduleContext['spawn'] = (label, task) => {
+      if (!isCallable(task)) return rejectCall('spawn');
+      const { observer } = this.#setup;
+      const { start, result } = sandbox.tasks.create(`task "${label}"`, task);
+      if (observer?.task.getStore() !== undefined) observer.joins.noteSpawn(result, label, callersOf(spawn));
+      sandbox.queue(
+        new Job('task', `start ${label}`, observer ? () => observer.task.run(label, start) : start),
+      );
+      return this.plan.rules.isLegacy === true ? (undefined as never) : result;
+    };
     return {
-      spawn: <Result>(label: string, task: () => Result) => {
-        if (!isCallable(task)) return rejectCall('spawn');
-        const { start, result } = sandbox.tasks.create(`task "${label}"`, task);
-        sandbox.queue(new Job('task', `start ${label}`, start));
-        return this.plan.rules.isLegacy === true ? (undefined as never) : result;
-      },
+      spawn,
       perform: (label, work) => (isCallable(work) ? sandbox.perform(label, work) : rejectCall('perform')),
       pause: (label) => new Promise((resolve) => sandbox.pause(label, resolve)),
       choose: <Value>(values: readonly Value[]) => {
         if (!Array.isArray(values) || values.length === 0) reject('choose takes a non-empty array');
-        if (!sandbox.record('choose()')) return values[0] as Value;
+        if (!sandbox.record('choose()') || sandbox.isAbandoned) return values[0] as Value;
         return this.#choose(values);
       },
       log: (action, params, state) => {

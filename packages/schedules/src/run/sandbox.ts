@@ -26,6 +26,8 @@ export interface Doubts {
   retainsState?: boolean;
   /** Whether a rerun had another history. */
   isNondeterministic?: boolean;
+  /** The first `perform` whose caller got its result at once, while other work was waiting. */
+  promptReply?: string;
   /** Set once the search has passed, when it is too late to record a doubt. */
   hasPassed?: boolean;
 }
@@ -35,11 +37,16 @@ export interface SandboxOptions {
   readonly maxLatenessMs: number;
   /** Whether the random functions of `crypto` give the same values in every run. */
   readonly seedsCrypto: boolean;
+  /** Whether to note where the program sets timers and reads the clock, which is slow. */
+  readonly notesOrigins?: boolean;
+  /** How far the clock runs ahead of the timers with each turn. */
+  readonly driftMs?: number;
 }
 
 /** A busy wait would never end, because time passes only between turns. */
 const maxClockReads = 100_000;
-const maxCaughtFailures = 20;
+const maxClockOrigins = 100;
+export const maxCaughtFailures: number = 20;
 
 /** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */
 export function withoutUuids(text: string): string {
@@ -65,22 +72,27 @@ export class Sandbox {
   readonly adoptedTimers: NodeJS.Timeout[] = [];
   /** Everything that the scheduler has seen the program do. */
   readonly history: string[] = [];
+  /** Those that may be failed assertions. */
+  readonly createdErrors: Set<object> = new Set();
+  readonly timerOrigins: Map<Job, Error> = new Map();
+  readonly clockOrigins: Error[] = [];
   readonly doubts: Doubts;
+  readonly #options: SandboxOptions;
   readonly #expected: readonly string[];
   readonly #decide: (branch: Branch) => number;
   /** Set while the work of `perform` runs. The sandbox is not active then. */
   isPerforming = false;
   /** Set while an escaped run finishes on the real event loop, so that it releases the locks that it holds. */
   isWindingDown = false;
+  /** Set once the run has its verdict, so that nothing more is recorded. */
+  isAbandoned = false;
   /** In this turn. */
-  #clockReads = 0;
+  clockReads = 0;
 
   /** @param expected how the history must start, because an earlier run made the same choices */
-  constructor(
-    { doubts, maxLatenessMs, seedsCrypto }: SandboxOptions,
-    expected: readonly string[],
-    decide: (branch: Branch) => number,
-  ) {
+  constructor(options: SandboxOptions, expected: readonly string[], decide: (branch: Branch) => number) {
+    const { doubts, maxLatenessMs, seedsCrypto } = options;
+    this.#options = options;
     this.loop = new EventLoop(maxLatenessMs);
     this.cryptoRandom = seedsCrypto ? randomNumbers(2) : undefined;
     this.#decide = decide;
@@ -88,8 +100,14 @@ export class Sandbox {
     this.#expected = expected;
   }
 
+  /** Whether other work is waiting for the current turn to end. */
+  get isContended(): boolean {
+    const { io, current, turn } = this.loop;
+    return this.tasks.liveCount > 1 || io.some((job) => job !== current && job.queuedIn < turn);
+  }
+
   escape(reason: string | undefined): void {
-    this.doubts.escape ??= reason;
+    if (!this.isAbandoned) this.doubts.escape ??= reason;
   }
 
   /** Call it when the run has ended. */
@@ -110,11 +128,12 @@ export class Sandbox {
     if (Sandbox.active !== this && !this.isPerforming) {
       const reason = `${entry}${locationText(captureStack())} came after its schedule had ended. Create all objects in the scenario, and mock their I/O`;
       if (this.doubts.hasPassed === true) throw new Error(`assertSchedules passed too early: ${reason}`);
-      this.escape(reason);
+      this.doubts.escape ??= reason;
       // The active run may belong to another search.
       Sandbox.active?.escape(reason);
       return false;
     }
+    if (this.isAbandoned) return true;
     const expected = this.#expected[this.history.length] ?? entry;
     this.history.push(entry);
     if (entry !== expected && withoutUuids(entry) !== withoutUuids(expected)) {
@@ -125,6 +144,7 @@ export class Sandbox {
   }
 
   queue(job: Job): void {
+    if (this.#options.notesOrigins === true && job.isTimer) this.timerOrigins.set(job, captureStack());
     if (this.isWindingDown && !job.isTimer) setImmediate(runUnscheduled, job);
     else if (this.isPerforming && !job.isTimer) {
       const place = locationText(captureStack());
@@ -161,16 +181,22 @@ export class Sandbox {
   beginTurn(job: Job): void {
     const older = this.doubts.lateTimers === undefined ? this.loop.overtakenBy(job) : undefined;
     if (older !== undefined) this.doubts.lateTimers = `the ${older.label} could fire before the ${job.label}`;
-    this.#clockReads = 0;
+    this.clockReads = 0;
     this.loop.beginTurn(job);
   }
 
   /** The milliseconds since the run began. */
   readClock(): number {
+    const { notesOrigins = false, driftMs = 0 } = this.#options;
+    if (notesOrigins && this.clockOrigins.length < maxClockOrigins) this.clockOrigins.push(captureStack());
+    return this.#timerTime() + driftMs * this.loop.turn;
+  }
+
+  #timerTime(): number {
     const { zone, turn, timers } = this.loop;
-    if (++this.#clockReads > maxClockReads) {
-      this.doubts.escape ??= `the code${locationText(captureStack())} keeps reading the clock. Wait with a timer`;
-      return zone.earliest + this.#clockReads - maxClockReads;
+    if (++this.clockReads > maxClockReads) {
+      this.escape(`the code${locationText(captureStack())} keeps reading the clock. Wait with a timer`);
+      return zone.earliest + this.clockReads - maxClockReads;
     }
     // I/O takes any time, and a real timer can be late.
     if (turn > 0) this.doubts.clockRead ??= captureStack();

@@ -25,6 +25,8 @@ export class Scheduler {
   isTruncated = false;
   /** Whether the current turn only lets time pass. */
   isTick = false;
+  /** The turns in which a polling loop ran ahead of other work. */
+  readonly polls: number[] = [];
   protected readonly context: SchedulerContext;
   #maxTurns: number;
   #maxRepeats: number;
@@ -34,6 +36,11 @@ export class Scheduler {
     this.context = context;
     this.#maxTurns = context.bounds.maxTurns;
     this.#maxRepeats = context.bounds.maxRepeats;
+  }
+
+  /** Whether it ran out of turns because a polling loop kept other work waiting. */
+  get isStarved(): boolean {
+    return this.isTruncated && 2 * (this.polls.at(-1) ?? 0) > this.turns;
   }
 
   /** Begins the next turn, and returns its job. Returns undefined at the end of the run. */
@@ -96,7 +103,13 @@ export class Scheduler {
   #decide(ready: readonly Job[]): Job | undefined {
     if (ready.length === 0 || !this.takeTurn(ready)) return undefined;
     const isFree = this.mustWait(ready);
-    return this.pick(ready, (job) => (job.isRepeat && !isFree ? 'all' : undefined));
+    const isPoll = (job: Job | undefined): boolean => !isFree && job?.isTimer === true && job.followsTimer;
+    const { boundsPolls = false } = this.context.plan.rules;
+    const picked = this.pick(ready, (job) =>
+      isPoll(job) && (job.isRepeat || boundsPolls) ? 'all' : undefined,
+    );
+    if (isPoll(picked)) this.polls.push(this.turns);
+    return picked;
   }
 
   /** Whether a task is waiting for a timeout beside a heartbeat, which must not use up its turns. */

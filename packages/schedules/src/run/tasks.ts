@@ -30,6 +30,10 @@ export class Tasks {
     return this.unfinished.filter((label, _, all) => all.length === 1 || label !== scenarioLabel).join(', ');
   }
 
+  get liveCount(): number {
+    return this.#live.size;
+  }
+
   /** Whether there were several tasks, but each was spawned only after the one before had finished. */
   get wereSerial(): boolean {
     return this.#count > 1 && this.#mostLive === 1;

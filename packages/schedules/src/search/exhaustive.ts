@@ -1,18 +1,25 @@
 import { thousands } from '@synod/tla';
 import type { Plan, Rules } from '../run/plan.js';
 import type { Run } from '../run/run.js';
-import { allSchedules, executeInTime } from './plans.js';
+import { allSchedules, executeInTime, pollingPlan } from './plans.js';
 import type { Search } from './search.js';
 
 const defaultMaxSchedules = 100_000;
+/** After this many, one run finds out whether a polling loop ever gives up. */
+const manyPolls = 10;
 /** The search of stalls may cost this many times as much as the main search, and at least that much. */
 const [stallFactor, minStallCost] = [3, 10_000];
 
 /** Runs every schedule within the bounds, and then those that tickers or clock readings may have hidden. */
-export async function searchExhaustively(search: Search, maxSchedules: number | undefined): Promise<void> {
+export async function searchExhaustively(
+  search: Search,
+  maxSchedules: number | undefined,
+  rules: Rules,
+): Promise<void> {
   const limit = maxSchedules ?? defaultMaxSchedules;
   let counted = 0;
-  for await (const run of allSchedules({}, search.execute, () => search.isStopped)) {
+  let mayPollForever = rules.boundsPolls !== true;
+  for await (const run of allSchedules(rules, search.execute, () => search.isStopped)) {
     // A scenario that fitted the limit in 1.1.0, which had no such overlaps, must still fit.
     if (!run.hasTimerOverlap && ++counted > limit) {
       search.undecided ??= {
@@ -22,6 +29,12 @@ export async function searchExhaustively(search: Search, maxSchedules: number | 
     }
     await search.visit(run);
     if (search.isStopped) break;
+    if (!mayPollForever || run.scheduler.polls.length < manyPolls) continue;
+    mayPollForever = false;
+    const longest = await search.execute(pollingPlan(run));
+    if (!longest.scheduler.isStarved) continue;
+    await search.visit(longest);
+    if (search.isStarved === true) return;
   }
   await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0));
 }

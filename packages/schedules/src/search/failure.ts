@@ -8,6 +8,7 @@ import {
   type TraceReport,
   violationText,
 } from '@synod/trace-validation/internal';
+import type { AwaitObserver } from '../run/awaits.js';
 import { locationText } from '../run/location.js';
 import type { Run, StoryEntry } from '../run/run.js';
 import { errorText } from '../run/tasks.js';
@@ -23,6 +24,16 @@ export interface Failure {
   readonly cause?: unknown;
 }
 
+const pollingRemedy =
+  'A task or a pause was still stalled. If a polling loop of the scenario gave up on it, await the promises of spawn() instead.';
+
+export function withJoins(hang: Failure, { joins }: AwaitObserver): Failure {
+  return {
+    ...hang,
+    details: [...hang.details, ...Array.from(joins.found, ([place, { text }]) => `The ${text}${place}.`)],
+  };
+}
+
 /** @param report the validator's, if the events do not conform */
 export function failureOf(run: Run, report: TraceReport | undefined): Failure | undefined {
   if (report?.verdict === 'diverges') return violationOf(run, report) ?? divergenceOf(run, report);
@@ -31,12 +42,13 @@ export function failureOf(run: Run, report: TraceReport | undefined): Failure | 
   const [error] = errors;
   if (error !== undefined) {
     const { title, cause } = error;
+    const hasGivenUp = run.endsInStall && !sandbox.tasks.throwers.has(cause);
     return {
       run,
       story,
       kind: title,
       title: title + locationText(cause),
-      details: [errorText(cause)],
+      details: [errorText(cause), ...(hasGivenUp ? [pollingRemedy] : [])],
       cause,
     };
   }

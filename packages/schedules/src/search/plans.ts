@@ -67,6 +67,20 @@ export function rerunPlan({ decisions, sandbox, plan }: Run): Plan {
   return { ...fixedPlan(plan.rules, optionsOf(decisions), sandbox.history), times: plan.times };
 }
 
+/** Repeats a run up to its last poll, and then lets nothing else run for as long as the loop continues. */
+export function pollingPlan({ decisions, scheduler, plan }: Run): Plan {
+  const pick: Plan['pick'] = (branch, depth, turn) => {
+    if (turn <= (scheduler.polls.at(-1) ?? 0)) return decisions[depth]?.option ?? 0;
+    return branch.kind === 'job'
+      ? Math.max(
+          0,
+          branch.jobs.findLastIndex((job) => job.followsTimer),
+        )
+      : 0;
+  };
+  return { rules: plan.rules, pick };
+}
+
 function conflictOf({ scheduler }: Run): StallScheduler['conflict'] {
   return scheduler instanceof StallScheduler ? scheduler.conflict : undefined;
 }

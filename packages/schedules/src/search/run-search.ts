@@ -2,12 +2,13 @@ import type { ModelSettings } from '@synod/state-space/node/internal';
 import { boundsOf, type ScheduleOptions } from '../options.js';
 import { locationText } from '../run/location.js';
 import { firstImport } from '../run/real-work.js';
+import type { Setup } from '../run/run.js';
 import { Turns } from '../run/turns.js';
-import type { ScheduleScenario } from '../scenario.js';
 import type { Validator } from '../validator.js';
 import { ModelValidator } from '../validators/model.js';
 import { searchExhaustively } from './exhaustive.js';
 import type { Failure } from './failure.js';
+import { isLazyStart } from './lazy-start.js';
 import { type ScheduleSample, searchAtRandom } from './random.js';
 import { Search } from './search.js';
 import { replayPlan } from './token.js';
@@ -26,7 +27,7 @@ export interface SearchResult {
  * on new IDs to isolate its runs, and repeated ones could hide a race. It seeds them if reruns differ, or to reproduce a failure.
  */
 export async function runSearch(
-  scenario: ScheduleScenario,
+  test: Pick<Setup, 'scenario' | 'isInTest'>,
   validator: Validator,
   options: ScheduleOptions,
   settings: ModelSettings,
@@ -38,19 +39,22 @@ export async function runSearch(
   const rules = plan?.rules ?? { isRandom: seed !== undefined, hasFewRepeats };
   const bounds = boundsOf(options, rules);
   const { table, idle } = validator;
-  const setup = { scenario, bounds, maxLatenessMs, table, idle, turns: new Turns() };
+  const setup = { ...test, bounds, maxLatenessMs, table, idle, turns: new Turns() };
   const initializations: string[] = [];
 
   /** After one-time initialization it starts again, so no judged run has escaped. */
-  async function searchWith(seedsCrypto: boolean): Promise<SearchResult> {
+  async function searchWith(seedsCrypto: boolean, boundsPolls = false): Promise<SearchResult> {
     const search = new Search({ ...setup, seedsCrypto, doubts: {} }, validator, settings);
     let sample: ScheduleSample | undefined;
     if (replay !== undefined) await search.replay(replay);
     else {
-      if (seed === undefined) await searchExhaustively(search, options.maxSchedules);
+      if (seed === undefined) await searchExhaustively(search, options.maxSchedules, { boundsPolls });
       else sample = await searchAtRandom(search, seed, rules, options);
       await search.finish();
     }
+    // Bounding the polls from the start would hide a race that takes several retries.
+    const isStarved = search.isStarved === true && !search.isOver && seed === undefined && plan === undefined;
+    if (isStarved && !boundsPolls) return searchWith(seedsCrypto, true);
     const work = search.initialization;
     const isNew = work !== undefined && (work === firstImport || !initializations.includes(work));
     if (!isNew || initializations.length === maxInitializations) return { search, sample, initializations };
@@ -58,7 +62,19 @@ export async function runSearch(
     return searchWith(seedsCrypto);
   }
 
-  const real = await searchWith(plan?.seedsCrypto === true);
+  async function warmedUp(cold: SearchResult): Promise<SearchResult> {
+    const { first, schedules, failure } = cold.search;
+    const differsAtOnce = cold.search.setup.doubts.isNondeterministic === true && schedules === 1;
+    if (first === undefined || !differsAtOnce) return cold;
+    const warm = await searchWith(false);
+    const isLazy = warm.search.first !== undefined && isLazyStart(first, warm.search.first, test.isInTest);
+    const losesFailure = failure !== undefined && warm.search.failure === undefined;
+    if (!isLazy || losesFailure) return cold;
+    initializations.push('the start of a library');
+    return warm;
+  }
+
+  const real = await warmedUp(await searchWith(plan?.seedsCrypto === true));
   const { failure } = real.search;
   const { cryptoDraw, isNondeterministic } = real.search.setup.doubts;
   const needsSeed = cryptoDraw !== undefined && (failure !== undefined || isNondeterministic === true);

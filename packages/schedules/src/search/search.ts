@@ -6,8 +6,9 @@ import { Run, type Setup } from '../run/run.js';
 import { maxTicks } from '../run/scheduler.js';
 import { StallScheduler } from '../run/stalls/scheduler.js';
 import type { Validator } from '../validator.js';
-import { type Failure, failureOf } from './failure.js';
+import { type Failure, failureOf, withJoins } from './failure.js';
 import { executeInTime, rerunPlan } from './plans.js';
+import { Review } from './review.js';
 import { shrink } from './shrink.js';
 import { replayPlan, tokenOf } from './token.js';
 
@@ -41,15 +42,19 @@ export class Search {
   /** Names the escaped work if that has finished, and so may not be needed again. */
   initialization: string | undefined;
   readonly tickers: Set<string> = new Set();
+  readonly review: Review;
   readonly setup: Setup;
   readonly validator: Validator;
   readonly #settings: ModelSettings;
-  #first: Run | undefined;
+  first: Run | undefined;
+  /** Whether every undecided schedule ran out of turns only because a polling loop kept other work waiting. */
+  isStarved: boolean | undefined;
   #undecidedCount = 0;
   #isOutOfResources = false;
 
   constructor(setup: Setup, validator: Validator, settings: ModelSettings) {
     this.setup = setup;
+    this.review = new Review(setup);
     this.validator = validator;
     this.#settings = settings;
   }
@@ -64,7 +69,7 @@ export class Search {
   }
 
   readonly execute = async (plan: Plan): Promise<Run> => {
-    const run = await Run.execute(this.setup, plan);
+    const run = await Run.execute(this.cost === 0 ? { ...this.setup, notesOrigins: true } : this.setup, plan);
     const { sandbox, scheduler } = run;
     this.cost += 1 + scheduler.turns / turnsPerRun + (sandbox.loop.turn - scheduler.turns) / ticksPerRun;
     this.fullCost += 1 + sandbox.loop.turn / turnsPerRun;
@@ -77,6 +82,7 @@ export class Search {
       const isClean = sandbox.tasks.errors.length === 0 && this.validator.check(run.events) === undefined;
       if (isClean && this.failure === undefined) this.initialization = work;
     }
+    if (run.isCutShort) await run.release();
     return run;
   };
 
@@ -92,7 +98,7 @@ export class Search {
     const { limit: maxStates = Infinity, expired } = this.#settings;
     if (expired?.() === true)
       return this.#giveUp(`timed out after ${thousands(this.schedules)} of them. Raise "timeoutMs"`);
-    this.#first ??= run;
+    this.first ??= run;
     this.#examine(run);
     if (this.failure !== undefined || this.schedules % rerunInterval === 1) await this.#rerun(run);
     if (this.validator.stateCount > maxStates)
@@ -106,8 +112,14 @@ export class Search {
 
   async finish(): Promise<void> {
     // State that has built up over the runs may have hidden a failure, or caused one.
-    if (this.#first !== undefined) await this.#rerun(this.#first);
+    if (this.first !== undefined) await this.#rerun(this.first);
     if (this.failure !== undefined && !this.#hasEscaped) this.failure = await this.#shrink(this.failure);
+    if (!this.isOver && this.undecided === undefined) await this.review.finish();
+    else if (this.failure?.kind === 'hang' && !this.#hasEscaped) {
+      const { observer } = this.review;
+      await this.review.rerun(this.failure.run, { observer });
+      this.failure = withJoins(this.failure, observer);
+    }
   }
 
   get #hasEscaped(): boolean {
@@ -127,6 +139,7 @@ export class Search {
     if (this.#hasEscaped) return;
     const { scheduler, sandbox, events, decisions } = run;
     this.schedules += 1;
+    this.review.add(run);
     this.hasDecided ||= decisions.length > 0;
     this.isSerial &&= sandbox.tasks.wereSerial;
     this.endsEarly &&= sandbox.tasks.hasEndedEarly;
@@ -143,6 +156,7 @@ export class Search {
     else {
       this.#undecidedCount += Math.max(1, (maxUndecided * sandbox.loop.turn) / maxTicks);
       this.undecided ??= { reason, run };
+      this.isStarved = this.isStarved !== false && report === undefined && scheduler.isStarved;
     }
   }
 
@@ -157,7 +171,7 @@ export class Search {
     // The failure is confirmed, so an escape in another schedule only ends the shrinking.
     const setup: Setup = { ...this.setup, doubts: {} };
     const isControlled = (): boolean => setup.doubts.escape === undefined;
-    const execute = (plan: Plan): Promise<Run> => Run.execute(setup, plan);
+    const execute = (plan: Plan): Promise<Run> => Run.executeAndRelease(setup, plan);
     return shrink(failure, async (plan) => {
       const run = isControlled() ? await executeInTime(plan, execute, () => !isControlled()) : undefined;
       return run && isControlled() ? this.#failureOf(run) : undefined;

@@ -6,12 +6,12 @@ import type { Run } from '../run/run.js';
 import { withoutUuids } from '../run/sandbox.js';
 
 const legacyFormat = /^[\da-f]{6}((?:-\d+)*)$/;
-const format = /^[\da-f]{6}\.([erf])(c?)(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
+const format = /^[\da-f]{6}\.([eprf])(c?)(?:([sw])((?:-[ijt]\d*n\d+)*))?(?:\.([\d-]*)(?:\.([\d-]+))?)?$/;
 
 /** The checksum covers the steps, so that a token is not mistaken for a schedule of other code. */
 export function tokenOf({ decisions, story, plan, sandbox }: Run): string {
   const labels = story.flatMap((entry) => ('job' in entry ? [entry.job.label, entry.microtasks] : []));
-  const { isLegacy, isRandom, hasFewRepeats, foreground, awaitsTicks } = plan.rules;
+  const { isLegacy, isRandom, hasFewRepeats, boundsPolls, foreground, awaitsTicks } = plan.rules;
   const steps = JSON.stringify(labels);
   const checksum = createHash('sha256')
     .update(isLegacy === true ? steps : withoutUuids(steps))
@@ -20,7 +20,8 @@ export function tokenOf({ decisions, story, plan, sandbox }: Run): string {
   const options = withoutLastZeros(decisions.map(({ option }) => option));
   if (isLegacy === true) return [checksum, ...options].join('-');
   const stalls = foreground === undefined ? '' : [awaitsTicks === true ? 'w' : 's', ...foreground].join('-');
-  const mode = isRandom !== true ? 'e' : hasFewRepeats === true ? 'f' : 'r';
+  const exhaustive = boundsPolls === true ? 'p' : 'e';
+  const mode = isRandom !== true ? exhaustive : hasFewRepeats === true ? 'f' : 'r';
   const rules = mode + (sandbox.cryptoRandom === undefined ? '' : 'c') + stalls;
   const times = withoutLastZeros(plan.times ?? []);
   return [checksum, rules, options.join('-'), times.join('-')].join('.').replace(/\.+$/, '');
@@ -35,7 +36,12 @@ export function replayPlan(token: string): Plan & { readonly seedsCrypto?: boole
   const stallRules =
     stalls === undefined ? {} : { foreground: listOf(foreground), awaitsTicks: stalls === 'w' };
   return {
-    rules: { isRandom: mode !== 'e', hasFewRepeats: mode === 'f', ...stallRules },
+    rules: {
+      isRandom: mode === 'r' || mode === 'f',
+      hasFewRepeats: mode === 'f',
+      boundsPolls: mode === 'p',
+      ...stallRules,
+    },
     seedsCrypto: crypto === 'c',
     pick: picking(options),
     times: listOf(times).map(Number),

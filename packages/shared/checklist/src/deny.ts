@@ -23,6 +23,10 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'unused-action',
   'unordered-processes',
   'skipped-evaluation',
+  'caught-assertion',
+  'not-interleaved',
+  'ordered-replies',
+  'stopped-timer',
   'overridden-option',
 ];
 

@@ -237,6 +237,17 @@ export const waivers = {
   'late-timers': 'every timer fired on time',
   /** `assertSchedules`: A task threw an error other than a failed assertion, and the scenario caught it. */
   'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
+  /** `assertSchedules`: An assertion failed, but the code under test or the scenario caught it. */
+  'caught-assertion': 'it was caught. In a mock, call failSchedule() instead',
+  /** `assertSchedules`: In the sampled schedules, these awaits always resumed in the same turn, or a task awaited another. */
+  'not-interleaved':
+    'no other task could take a turn there. If they stand for I/O, give each call its own pause() or perform()',
+  /** `assertSchedules`: The result of `perform` reached its caller before any other step could run. */
+  'ordered-replies':
+    'replies never overtake each other, as they can with a connection pool. Follow perform() with a pause()',
+  /** `assertSchedules`: A module started a repeating timer only once, in a schedule of this search or an earlier one. */
+  'stopped-timer':
+    'it ended with the schedule that started it. If the scenario needs it, start it in each schedule',
   /** `assertSchedules`: A scenario without a specification ends before its tasks, and so would an assertion at its end. */
   'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
   /** `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. */

@@ -1,0 +1,111 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import { Joins } from './joins.js';
+import { callersOf, captureStack, hasFile, ownerOf } from './location.js';
+import { currentSandbox } from './real-work.js';
+import type { Sandbox } from './sandbox.js';
+
+/** A line with an `await` or a `then`. */
+interface Site {
+  readonly stack: Error;
+  readonly isUsers: boolean;
+  /** Whether it has resumed in a later turn, so that other tasks could run meanwhile. */
+  hasYielded?: boolean;
+  /** Whether it has resumed in the same turn, while other work was waiting. */
+  hasExcluded?: boolean;
+  /** Whether it awaits a mock, or is followed by another call that takes no turn, as a read is by a write. */
+  mayBeIo?: boolean;
+}
+
+/** Observes where the code waits. That takes a stack trace for each promise, so only a few runs are observed. */
+export class AwaitObserver {
+  readonly joins: Joins = new Joins();
+  /** The label of the task whose code is running. */
+  readonly task: AsyncLocalStorage<string> = new AsyncLocalStorage();
+  /** The number of stack traces so far. */
+  cost = 0;
+  readonly #sites = new Map<string, Site>();
+  readonly #mocked = new WeakSet<object>();
+  readonly #onResume = new WeakMap<object, () => void>();
+  /** Has every pending promise. */
+  readonly #onSettle = new WeakMap<object, () => void>();
+  /** The await whose continuation is running, until that creates a promise. */
+  #resumed: Site | undefined;
+  #hasTaskYielded = false;
+
+  /** The awaits across which no other task could take a turn. Many calls of a library rightly take none, such as a lock's. */
+  get atomicAwaits(): readonly Error[] {
+    const all = [...this.#sites.values()].filter(
+      (site) => site.hasExcluded === true && site.hasYielded !== true,
+    );
+    const suspects = all.filter(
+      ({ isUsers, mayBeIo }) => isUsers && (mayBeIo === true || !this.#hasTaskYielded),
+    );
+    return (suspects.length > 0 || this.#hasTaskYielded ? suspects : all).map(({ stack }) => stack);
+  }
+
+  /** Returns the function that stops observing. */
+  observe(sandbox: Sandbox): () => void {
+    const { tasks, loop } = sandbox;
+    const init = (promise: object, parent: object | undefined): void => {
+      if (currentSandbox() !== sandbox || tasks.liveCount + loop.io.length === 0) return;
+      const callers = callersOf(init);
+      const owner = ownerOf(callers.find(hasFile));
+      // An await wraps a query builder in a promise of its own.
+      const mayWrapQuery = parent !== undefined && sandbox.isPerforming;
+      if ((owner === 'user' || owner === 'mock') && !mayWrapQuery) this.#mocked.add(promise);
+      this.cost += 1;
+      this.#noteNextCall(promise, sandbox);
+      if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
+    };
+    const stop = promiseHooks.createHook({
+      init,
+      before: (promise) => this.#onResume.get(promise)?.(),
+      after: () => void (this.#resumed = undefined),
+      settled: (promise) => {
+        this.#onSettle.get(promise)?.();
+        this.#onSettle.delete(promise);
+      },
+    });
+    return () => {
+      stop();
+      this.task.disable();
+    };
+  }
+
+  #noteNextCall(promise: object, { loop }: Sandbox): void {
+    const site = this.#resumed;
+    const { turn } = loop;
+    this.#resumed = undefined;
+    this.#onSettle.set(promise, () => {
+      if (site !== undefined) site.mayBeIo ||= loop.turn === turn;
+    });
+  }
+
+  #noteWait(promise: object, awaited: object, callers: readonly NodeJS.CallSite[], sandbox: Sandbox): void {
+    const { loop, isContended, tasks } = sandbox;
+    const { turn } = loop;
+    const task = this.task.getStore();
+    const isCaller = task !== undefined || tasks.liveCount === 0;
+    const site = this.#siteOf(callers.find(hasFile));
+    if (task !== undefined) this.joins.noteWait(task, awaited, callers);
+    this.#onResume.set(promise, () => {
+      // The hook also runs when a wrapper adopts a thenable. Its parent is the waiting function's own promise, still pending.
+      if (this.#onSettle.has(awaited)) return;
+      this.#hasTaskYielded ||= isCaller && loop.turn > turn;
+      if (site === undefined) return;
+      site.hasYielded ||= loop.turn > turn;
+      site.hasExcluded ||= isContended;
+      site.mayBeIo ||= this.#mocked.has(awaited);
+      this.#resumed = site;
+    });
+  }
+
+  #siteOf(caller: NodeJS.CallSite | undefined): Site | undefined {
+    const owner = ownerOf(caller);
+    const line = `${caller?.getFileName()}:${caller?.getLineNumber()}`;
+    if (owner !== undefined && !this.#sites.has(line))
+      this.#sites.set(line, { stack: captureStack(), isUsers: owner === 'user' });
+    return this.#sites.get(line);
+  }
+}

@@ -1,0 +1,85 @@
+import { getOrCreate } from '@synod/state-space/internal';
+import { AwaitObserver } from '../run/awaits.js';
+import { locationText } from '../run/location.js';
+import { Run, type Setup } from '../run/run.js';
+import { type Doubts, maxCaughtFailures, withoutUuids } from '../run/sandbox.js';
+import { errorText, isAssertionError } from '../run/tasks.js';
+import { rerunPlan } from './plans.js';
+import { tokenOf } from './token.js';
+
+const maxSamples = 32;
+/** In stack traces and turns. */
+const maxCost = 20_000;
+/** Over a month, and no multiple of any usual period. */
+const driftMs = 2_777_777_777;
+
+/** Finds what a passing search has not shown, mostly by running a few of its schedules again. */
+export class Review {
+  readonly observer: AwaitObserver = new AwaitObserver();
+  /** The failed assertions of passing runs, by their place. */
+  readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
+  /** Whether the program does the same, however much time passes. */
+  ignoresClock = false;
+  readonly #setup: Setup;
+  /** Each has a step that no earlier one has. */
+  readonly #samples: Run[] = [];
+  readonly #paths = new Map<string, Set<number>>();
+
+  constructor(setup: Setup) {
+    this.#setup = setup;
+  }
+
+  add(run: Run): void {
+    if (this.#samples.length < maxSamples && this.#isNovel(run)) this.#samples.push(run);
+    for (const error of run.sandbox.createdErrors) {
+      const isAssertion = isAssertionError(error) || Object(error.constructor).name === 'JestExtendError';
+      if (!isAssertion || this.caughtAssertions.size === maxCaughtFailures) continue;
+      getOrCreate(this.caughtAssertions, locationText(error), () => ({
+        text: errorText(error).split('\n', 1)[0] as string,
+        token: tokenOf(run),
+      }));
+    }
+  }
+
+  async finish(): Promise<void> {
+    const { doubts, isInTest } = this.#setup;
+    let ignoresClock = doubts.clockRead !== undefined && this.#samples.length < maxSamples;
+    let turns = 0;
+    for (const sample of this.#samples) {
+      if (this.observer.cost + turns > maxCost) return;
+      turns += sample.sandbox.loop.turn;
+      const { sandbox } = await this.rerun(sample, { observer: this.observer, notesOrigins: ignoresClock });
+      // A test may collect the times that it reads, so it must not see a drift.
+      ignoresClock &&= !sandbox.clockOrigins.some(isInTest);
+      ignoresClock &&= behaviourOf(await this.rerun(sample, { driftMs })) === behaviourOf(sample);
+    }
+    this.ignoresClock = ignoresClock;
+  }
+
+  /** It has no effect on the verdict. */
+  rerun(sample: Run, changes: Partial<Setup>): Promise<Run> {
+    const plan = { ...rerunPlan(sample), expected: undefined };
+    // It inherits `hasPassed`.
+    const doubts: Doubts = Object.create(this.#setup.doubts);
+    doubts.caughtFailures = new Map();
+    return Run.executeAndRelease({ ...this.#setup, ...changes, doubts }, plan);
+  }
+
+  #isNovel({ story }: Run): boolean {
+    let isNovel = this.#samples.length === 0;
+    for (const entry of story) {
+      if (!('job' in entry) || entry.job.path === 0) continue;
+      const paths = getOrCreate(this.#paths, entry.job.label, () => new Set<number>());
+      isNovel ||= !paths.has(entry.job.path);
+      paths.add(entry.job.path);
+    }
+    return isNovel;
+  }
+}
+
+function behaviourOf({ sandbox, story }: Run): string {
+  const paths = story.map((entry) => ('job' in entry ? entry.job.path : 0));
+  const { history, tasks, doubts, createdErrors } = sandbox;
+  const assertions = [...createdErrors].filter(isAssertionError).length;
+  return withoutUuids([...history, ...paths, tasks.throwers.size, assertions, doubts.escape].join());
+}

@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import { assertSchedules, failSchedule, type ScheduleScenario } from '../src/index.js';
+import { cache } from './lazy-library.js';
+import { expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+
+silenceWarnings();
+
+const listed = async (scenario: ScheduleScenario) =>
+  waiversOf(await assertSchedules(scenario, { maxOverlaps: 0 }));
+
+const increments =
+  (wraps: 'query' | 'handler' | 'nothing', isAtomic = false): ScheduleScenario =>
+  async ({ spawn, perform, pause }) => {
+    let n = 0;
+    const wrap = async <T>(level: string, work: () => T) =>
+      level === wraps ? perform(level, work).finally(() => pause('reply')) : work();
+    async function increment() {
+      const old = await wrap('query', () => n);
+      return wrap('query', () => (n = (isAtomic ? n : old) + 1));
+    }
+    await Promise.all(['a', 'b'].map((name) => spawn(name, () => wrap('handler', increment))));
+    assert.equal(n, 2);
+  };
+
+it.each(['handler', 'nothing'] as const)(
+  'lists the await that hides a race if perform wraps %s',
+  async (wraps) => {
+    const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
+    expect(unchecked).toMatchObject([
+      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:20$/) },
+    ]);
+  },
+);
+
+it('lists no await if each query is a step', async () => {
+  await expectReplayableFailure(increments('query'));
+  expect(await listed(increments('query', true))).toEqual([]);
+});
+
+it('lists a mock that resolves at once, beside one that pauses', async () => {
+  const scenario: ScheduleScenario = ({ spawn, pause }) => {
+    const charge = vi.fn<() => Promise<void>>().mockResolvedValue();
+    async function pay() {
+      await pause('log in');
+      await charge();
+    }
+    return Promise.all([spawn('a', pay), spawn('b', pay)]);
+  };
+  expect(await listed(scenario)).toEqual(['not-interleaved']);
+});
+
+const payments =
+  (check: (charges: number) => unknown, isFixed: boolean): ScheduleScenario =>
+  ({ spawn, pause }) => {
+    let charges = 0;
+    let isPaid = false;
+    async function pay() {
+      if (isPaid) return;
+      isPaid = isFixed;
+      await Promise.all([check(++charges), pause('charge')]);
+      isPaid = true;
+    }
+    return Promise.all(['a', 'b'].map((name) => spawn(name, () => pay().catch(() => 500))));
+  };
+
+expect.extend({ toBeFirst: (n) => ({ pass: n === 1, message: () => 'not first' }) });
+
+it.each<[string, (charges: number) => unknown]>([
+  ['node:assert', (n) => assert.equal(n, 1)],
+  ['vitest', (n) => expect(n).toBe(1)],
+  ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],
+  ['a custom matcher', (n) => Reflect.get(expect(n), 'toBeFirst').call(expect(n))],
+])('lists a failed assertion of %s that the code catches', async (_, check) => {
+  expect(await listed(payments(check, false))).toEqual(['caught-assertion']);
+  expect(await listed(payments(check, true))).toEqual([]);
+});
+
+const failsAfterFirst = (n: number) => n === 1 || failSchedule('charged twice');
+
+it('fails on failSchedule, whoever catches it', async () => {
+  expect(await expectReplayableFailure(payments(failsAfterFirst, false))).toContain('charged twice');
+  expect(await listed(payments(failsAfterFirst, true))).toEqual([]);
+  await expectReplayableFailure(({ perform }) =>
+    perform('work', () => sleep(1, 2).then(failsAfterFirst).catch(String)),
+  );
+});
+
+const prices =
+  (pauses: boolean): ScheduleScenario =>
+  async ({ spawn, perform, pause }) => {
+    let row = 10;
+    let cached: number | undefined;
+    const query = (work: () => number) => perform('query', work).finally(() => pauses && pause('reply'));
+    const read = async () => (cached ??= await query(() => row));
+    await Promise.all([
+      spawn('read', read),
+      spawn('write', () => query(() => (row = 20)).then(() => (cached = undefined))),
+    ]);
+    assert.equal(await read(), 20);
+  };
+
+it('lists that replies keep their order, unless a pause follows them', async () => {
+  expect(await listed(prices(false))).toEqual(['ordered-replies']);
+  await expectReplayableFailure(prices(true));
+});
+
+it.each([
+  [60_000, ['virtual-time']],
+  [Infinity, []],
+])('lists the clock only if the time matters: a TTL of %d', async (ttl, waivers) => {
+  const scenario: ScheduleScenario = ({ spawn, pause }) => {
+    const get = cache(() => pause('load'), ttl);
+    return Promise.all([spawn('a', get), spawn('b', get)]);
+  };
+  expect(await listed(scenario)).toEqual(waivers);
+});
+
+it('names the spawn that a hanging task waits for', async () => {
+  const scenario: ScheduleScenario = ({ spawn }) => {
+    const order: Promise<unknown> = spawn('order', () => spawn('ordered', () => order));
+  };
+  expect(await outcome(assertSchedules(scenario))).toMatch(
+    /hang.*"order" waits for .*"ordered".*void spawn/s,
+  );
+});
+
+it('does not list a task that awaits its tasks together', async () => {
+  const scenario: ScheduleScenario = ({ spawn, pause }) =>
+    spawn('parent', () => Promise.all(['a', 'b'].map((name) => spawn(name, () => pause(name)))));
+  expect(await listed(scenario)).toEqual([]);
+});

@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { assertSchedules, type ScheduleScenario } from '../src/index.js';
+import { expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
+
+silenceWarnings();
+
+const polling =
+  (last: string, maxPolls = Infinity): ScheduleScenario =>
+  ({ spawn, pause }) => {
+    const job = { status: 'running' };
+    async function wait() {
+      for (let polls = 1; job.status !== 'done'; polls++) {
+        assert.ok(polls < maxPolls, 'gave up');
+        await sleep(100);
+        await pause('select');
+      }
+    }
+    return Promise.all([
+      spawn('wait', wait),
+      spawn('finish', () => pause('update').then(() => (job.status = last))),
+    ]);
+  };
+
+it('bounds a polling loop with I/O', async () => {
+  expect(waiversOf(await assertSchedules(polling('done')))).toContain('timer-bound');
+});
+
+it('does not pass one that never ends, or that gives up', async () => {
+  expect(await outcome(assertSchedules(polling('lost'), { maxTurns: 30 }))).toMatch(
+    /^inconclusive.*may hang/s,
+  );
+  for (const maxPolls of [6, 30]) await expectReplayableFailure(polling('done', maxPolls));
+});
+
+it('names the remedy if the scenario polls for its own tasks', async () => {
+  const scenario: ScheduleScenario = async ({ spawn }) => {
+    const task = { isDone: false };
+    void spawn('a', () => (task.isDone = true));
+    for (let polls = 0; !task.isDone; await sleep(10)) assert.ok(polls++ < 100);
+  };
+  expect(await expectReplayableFailure(scenario)).toContain('await the promises of spawn()');
+});
