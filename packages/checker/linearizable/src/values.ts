@@ -80,7 +80,7 @@ const byClass: KeyRules = { ...byContents, byClass: true };
 const identities = new WeakMap<object, number>();
 let lastIdentity = 0;
 
-function identityOf(value: object): string {
+export function identityOf(value: object): string {
   if (!identities.has(value)) identities.set(value, ++lastIdentity);
   return `#${identities.get(value)}`;
 }
@@ -92,7 +92,7 @@ const decimalFields = /^(?:constructor,d|c|c,constructor),e,s$/;
  * The key of a decimal, which is known to hold nothing beyond its fields. Public fields and `toJSON` do not prove that
  * of any other object, because reflection cannot see a WeakMap.
  */
-function decimalKey(value: object): string | undefined {
+export function decimalKey(value: object): string | undefined {
   const prototype = Object.getPrototypeOf(value) as object;
   const tag: unknown = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
   const isDecimal =
@@ -116,13 +116,13 @@ function looksUpInstances(prototype: object | null): boolean {
   return looksUp;
 }
 
-const exactly: KeyRules = {
+export const exactly: KeyRules = {
   byClass: true,
   byOrder: true,
   isOpaque(value) {
     const prototype = Object.getPrototypeOf(value) as object;
-    // The entries of a Map or Set omit the private fields of a subclass.
-    return looksUpInstances(prototype) || (Symbol.iterator in value && hidesState(prototype));
+    // The contents of a Map or Date omit the private fields of a subclass. Those of a URL show in its text.
+    return looksUpInstances(prototype) || (hidesState(prototype) && className(value) !== 'URL');
   },
   opaque: (value) => className(value) + (decimalKey(value) ?? identityOf(value)),
 };

@@ -4,6 +4,8 @@ import { className, hasHiddenState, isPlainObject, tagOf } from './objects.js';
 export interface KeyRules {
   /** Whether instances of different classes differ, even if their contents are equal. */
   readonly byClass: boolean;
+  /** Identifies the class of an instance. By default, its name does. */
+  readonly className?: (value: object) => string;
   /** Whether the insertion order of a Map or Set matters. */
   readonly byOrder: boolean;
   /** Selects further instances for `opaque`, although their contents seem readable. */
@@ -25,7 +27,7 @@ export function contentKey(value: unknown, rules: KeyRules): string {
   if (isPlainObject(value)) return fieldsKey(value, rules);
   if (rules.isOpaque?.(value) === true) return rules.opaque(value);
   const tag = tagOf(value);
-  const name = rules.byClass ? className(value) : tag;
+  const name = rules.byClass ? (rules.className ?? className)(value) : tag;
   // A Buffer and a Uint8Array with the same bytes are equal.
   if (!hasHiddenState(value))
     return (rules.byClass && tag === 'Object' ? name : '') + fieldsKey(value, rules);

@@ -9,6 +9,7 @@ import {
   type OperationSpan,
   type PendingOperation,
 } from './schedule.js';
+import { StateKeys } from './state-keys.js';
 import { StateTable } from './state-table.js';
 
 /** The resource limits of a search. */
@@ -104,9 +105,23 @@ export function linearize(
   budget: Budget,
   initialStates: readonly unknown[] = [model.init],
 ): SearchResult {
-  const states = new StateTable(model);
-  const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
-  return { ...search(levels, budget, initialStates), steps: levels.steps };
+  const searchWith = (keys: StateKeys, maxSteps = budget.maxSteps): SearchResult => {
+    const states = new StateTable(model, keys);
+    const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
+    return { ...search(levels, { ...budget, maxSteps }, initialStates), steps: levels.steps };
+  };
+  const byFields = new StateKeys('by-fields');
+  try {
+    const merged = searchWith(byFields);
+    if (!byFields.hasPresumed) return merged;
+    // A use of identity such as `===` cannot be watched, so a short search that presumes nothing has the last word.
+    const exact = searchWith(new StateKeys('by-identity'), Math.min(budget.maxSteps, merged.steps + 5000));
+    return exact.type === 'unknown' ? merged : exact;
+  } catch (error) {
+    if (!byFields.hasPresumed) throw error;
+    // A cycle and frozen built-ins also end up here. An error of the model itself recurs.
+    return searchWith(new StateKeys('by-identity'));
+  }
 }
 
 function search(levels: Levels, budget: Budget, initialStates: readonly unknown[]): Outcome {

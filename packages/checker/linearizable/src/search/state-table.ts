@@ -1,6 +1,7 @@
 import { HistoryError } from '../history.js';
 import type { Model } from '../model.js';
 import { exactKey } from '../values.js';
+import type { StateKeys } from './state-keys.js';
 
 /** The name, arguments and result of an operation. Operations that are equal in all three share one id. */
 export interface OperationKind {
@@ -15,6 +16,7 @@ export interface OperationKind {
 /** Interns the states of a model, and memoizes the transitions between them. */
 export class StateTable {
   readonly #model: Model;
+  readonly #keys: StateKeys;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<string, number>();
   readonly #kinds: OperationKind[] = [];
@@ -23,8 +25,9 @@ export class StateTable {
   #characters = 0;
   readonly #outcomes = new Map<string, readonly number[]>();
 
-  constructor(model: Model) {
+  constructor(model: Model, keys: StateKeys) {
     this.#model = model;
+    this.#keys = keys;
   }
 
   /** All states reached so far, by id. */
@@ -53,7 +56,7 @@ export class StateTable {
     const known = steps.get(kind);
     if (known !== undefined) return known;
     const { f, args, result } = this.#kinds[kind] as OperationKind;
-    const next = this.#model.step(this.#states[state], f, args, result);
+    const next = this.#keys.watch(() => this.#model.step(this.#states[state], f, args, result));
     // A Promise is never undefined, so every result would be accepted.
     if (typeof (next as Partial<PromiseLike<unknown>> | null | undefined)?.then === 'function')
       throw new HistoryError(
@@ -71,7 +74,10 @@ export class StateTable {
     let successors = this.#outcomes.get(key);
     if (successors === undefined) {
       const { f, args, result } = this.#kinds[kind] as OperationKind;
-      const next = result === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
+      const next =
+        result === undefined
+          ? this.#keys.watch(() => this.#model.outcomes?.(this.#states[state], f, args))
+          : undefined;
       successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
@@ -90,7 +96,7 @@ export class StateTable {
 
   /** Interns a state, and returns its id. */
   intern(state: unknown): number {
-    const text = this.#model.key?.(state) ?? exactKey(state);
+    const text = this.#model.key?.(state) ?? this.#keys.of(state);
     const known = this.#ids.get(text);
     if (known !== undefined) return known;
     const id = this.#states.length;
