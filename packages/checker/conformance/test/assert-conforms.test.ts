@@ -93,7 +93,10 @@ Next == Toss \/ Pick
     },
     observe: () => ({ side }),
   });
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('not every transition was tested')]]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining('not every transition was tested')],
+    [expect.stringContaining('outcomes of Toss')],
+  ]);
 });
 
 it.each([

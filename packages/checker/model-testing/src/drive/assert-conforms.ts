@@ -16,7 +16,7 @@ import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
 import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
-import { partlyObserved } from './checklist.js';
+import { neverSeen, partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { type DriveResult, Driver, driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
@@ -92,7 +92,7 @@ function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boo
     conclusion.unchecked.filter(({ kind, waiver, reason }) =>
       kind === 'comparison'
         ? reason === partlyObserved || waiver === 'hidden-by-option'
-        : waiver !== 'nondeterminism' || isSearch,
+        : waiver !== 'nondeterminism' || isSearch || reason.includes(neverSeen),
     ),
     report.against,
   );

@@ -11,9 +11,9 @@ import {
 import { anyStep } from '@synod/trace-validation/internal';
 import { waiveExcludedSteps } from '../graph-policy.js';
 import type { Observer } from './observer.js';
-import type { DriveContext } from './run.js';
+import { type DriveContext, transitionKey } from './run.js';
 
-type Reason = readonly [waiver: Waiver, reason?: string];
+type Reason = readonly [waiver: Waiver, reason?: string | undefined];
 
 /** How the behaviours of a test were chosen. */
 export interface BehaviourChoice {
@@ -41,9 +41,7 @@ export const uncoveredTransitions: Check = {
   name: 'the transitions that were not covered',
 };
 
-export function transitionKey(from: number, { label, to }: SpaceStep): string {
-  return `${from} ${to} ${label.key}`;
-}
+export const neverSeen = 'were never seen';
 
 /** Lists the transitions, disabled steps and variables that the runs did not test. */
 export function waiveUntested(
@@ -55,8 +53,11 @@ export function waiveUntested(
   const { model, observer, constraints, hiddenVariables } = context;
   const { space } = model;
   waiveExcludedSteps(checklist, space);
-  const cause: Reason = limit ?? [abandoned > 0 ? 'nondeterminism' : 'unobserved'];
   const { unbounded }: ExtendedSpace = space;
+  const cause: Reason = limit ?? [
+    abandoned > 0 ? 'nondeterminism' : 'unobserved',
+    describeAvoided(context, taken),
+  ];
   if (
     unbounded !== undefined ||
     !everyTransition(space, (from, step) => taken.has(transitionKey(from, step)))
@@ -78,6 +79,17 @@ export function waiveUntested(
   waiveNeverEnabled(checklist, context);
   waiveDroppedGuards(checklist, space, 'innermost');
   waiveUnobserved(checklist, observer, hiddenVariables);
+}
+
+/** Names the actions with an outcome that was requested in vain, and not those that merely lie behind one. */
+function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<string>): string | undefined {
+  const unseen = [...avoided].filter(([key]) => !taken.has(key));
+  const { unbounded }: ExtendedSpace = model.space;
+  if (unseen.length === 0 || unbounded !== undefined) return undefined;
+  const actions = [...new Set(unseen.map(([, action]) => action))].join(', ');
+  const all = new Set<string>();
+  everyTransition(model.space, (from, step) => all.add(transitionKey(from, step)).size > 0);
+  return `some outcomes of ${actions} ${neverSeen}, and ${all.size - taken.size} of ${all.size} transitions are left out. The adapter can steer its mock by "expected", the third argument of step`;
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */

@@ -22,7 +22,6 @@ import { constraintsOf, drivePolicy } from '../graph-policy.js';
 import type { Awaitable, UntypedAdapter } from './adapter.js';
 import {
   type BehaviourChoice,
-  transitionKey,
   waiveNeverEnabled,
   waiveUnobserved,
   waiveUnrequested,
@@ -41,6 +40,7 @@ import {
   knowsDisabledSteps,
   type RunOutcome,
   runPlan,
+  transitionKey,
   UnreadableAfterStep,
 } from './run.js';
 import { type SearchOptions, SnapshotSearch } from './search.js';
@@ -299,6 +299,7 @@ function createContext(
     strict,
     hiddenVariables,
     unsupported: new Map(),
+    avoided: new Map(),
     stepsOf: stepLookup(space),
     observer: createObserver(space),
     constraints,

@@ -21,6 +21,8 @@ export interface DriveContext extends Requests, Strictness {
   readonly connection: Connection;
   /** The never-enabled steps that are no longer requested, each with the reason. */
   readonly unsupported: Map<Label, string>;
+  /** The action of each requested transition in whose place the implementation took another, by `transitionKey`. */
+  readonly avoided: Map<string, string>;
   readonly stepsOf: StepLookup;
   readonly observer: Observer;
   /** The constraints that bound the model, for messages. Empty if it has none. */
@@ -88,6 +90,10 @@ const maxStatesBeyond = 1000;
 /** Without the module, a graph cannot tell a disabled step from one that a constraint excludes. */
 export function knowsDisabledSteps({ constraints, unconstrained }: DriveContext): boolean {
   return constraints === '' || unconstrained !== undefined;
+}
+
+export function transitionKey(from: number, { label, to }: SpaceStep): string {
+  return `${from} ${to} ${label.key}`;
 }
 
 function isEnabled({ context }: RunState, state: number, label: Label): boolean {
@@ -397,6 +403,9 @@ export async function takeStep(run: RunState, planned: SpaceStep): Promise<StopR
     const message = `after ${label.key}, the implementation's state does not match the specification: ${describeMismatch(run, states)}`;
     return unlessExcluded(context, { kind: 'observation', ...failureFields, message });
   }
+  const { predecessor } = intended;
+  if (candidates.length === 1 && predecessor !== undefined && !run.candidates.includes(intended))
+    context.avoided.set(transitionKey(predecessor.candidate.state, predecessor.step), label.action);
   recordStep(run, candidates);
   return undefined;
 }
