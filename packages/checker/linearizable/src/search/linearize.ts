@@ -114,7 +114,8 @@ export function linearize(
   try {
     const merged = searchWith(byFields);
     if (!byFields.hasPresumed) return merged;
-    // A use of identity such as `===` cannot be watched, so a short search that presumes nothing has the last word.
+    // A use of identity such as `===` cannot be watched, so only a search that presumes nothing can pass.
+    if (merged.type !== 'stuck') return searchWith(new StateKeys('by-identity'));
     const exact = searchWith(new StateKeys('by-identity'), Math.min(budget.maxSteps, merged.steps + 5000));
     return exact.type === 'unknown' ? merged : exact;
   } catch (error) {
