@@ -92,12 +92,12 @@ function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
     waive(checklist, { kind: 'search', name }, waiver, reason);
   const { atomicAwaits, joins } = review.observer;
   if (atomicAwaits.length > 0) {
-    const places = atomicAwaits.map((stack) => locationText(stack).replace(' at ', ''));
+    const places = [...new Set(atomicAwaits.map((stack) => locationText(stack).replace(' at ', '')))];
     const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
     skip(`the races across the awaits at ${places.slice(0, maxPlaces).join(', ')}${rest}`, 'not-interleaved');
   }
-  for (const [place, { text, isExplicit }] of joins.found)
-    skip(`the races after spawn()${place}`, isExplicit ? 'not-interleaved' : 'no-concurrency', text);
+  for (const [place, { text, isSerial }] of joins.found)
+    skip(`the races after spawn()${place}`, isSerial ? 'no-concurrency' : 'not-interleaved', text);
   for (const [place, { text, token }] of review.caughtAssertions)
     skip(
       `the failed assertion${place} (${text})`,

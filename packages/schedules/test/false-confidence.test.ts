@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeFiles } from '@synod/testing';
 import { expect, it, vi } from 'vitest';
 import { assertSchedules, failSchedule, type ScheduleScenario } from '../src/index.js';
-import { cache } from './lazy-library.js';
 import { expectReplayableFailure, outcome, silenceWarnings, waiversOf } from './steps.js';
 
 silenceWarnings();
@@ -29,7 +30,7 @@ it.each(['handler', 'nothing'] as const)(
   async (wraps) => {
     const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
     expect(unchecked).toMatchObject([
-      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:20$/) },
+      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21$/) },
     ]);
   },
 );
@@ -70,6 +71,7 @@ expect.extend({ toBeFirst: (n) => ({ pass: n === 1, message: () => 'not first' }
 it.each<[string, (charges: number) => unknown]>([
   ['node:assert', (n) => assert.equal(n, 1)],
   ['vitest', (n) => expect(n).toBe(1)],
+  ['a matcher that gets undefined', (n) => expect([0, 1][n]).toBeGreaterThan(0)],
   ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],
   ['a custom matcher', (n) => Reflect.get(expect(n), 'toBeFirst').call(expect(n))],
 ])('lists a failed assertion of %s that the code catches', async (_, check) => {
@@ -106,15 +108,33 @@ it('lists that replies keep their order, unless a pause follows them', async () 
   await expectReplayableFailure(prices(true));
 });
 
+const pool = `module.exports = (open, maxIdle, usedAt) => async () => {
+  if (!(Date.now() - usedAt < maxIdle)) await open();
+  usedAt = Date.now();
+};`;
+
 it.each([
-  [60_000, ['virtual-time']],
-  [Infinity, []],
-])('lists the clock only if the time matters: a TTL of %d', async (ttl, waivers) => {
+  ['node_modules/a-pool/index.cjs', 60_000, ['virtual-time']],
+  ['node_modules/a-pool/index.cjs', Infinity, []],
+  ['application.cjs', Infinity, ['virtual-time']],
+])('lists the clock unless the time cannot matter: %s, idle for %d', async (file, maxIdle, waivers) => {
+  const createPool = createRequire(import.meta.url)(`${writeFiles({ [file]: pool })}/${file}`);
   const scenario: ScheduleScenario = ({ spawn, pause }) => {
-    const get = cache(() => pause('load'), ttl);
-    return Promise.all([spawn('a', get), spawn('b', get)]);
+    const use = createPool(() => pause('open'), maxIdle);
+    return Promise.all([spawn('a', use), spawn('b', use)]);
   };
   expect(await listed(scenario)).toEqual(waivers);
+});
+
+it('lists a task that awaits a promise which a mock has derived from spawn', async () => {
+  for (const derive of [
+    (task: Promise<void>) => task.catch(String),
+    (task: Promise<void>) => Promise.all([task]),
+  ]) {
+    const scenario: ScheduleScenario = ({ spawn, pause }) =>
+      spawn('request', async () => void (await derive(spawn('job', () => pause('io')))));
+    expect((await assertSchedules(scenario)).unchecked.at(-1)?.reason).toContain('void spawn');
+  }
 });
 
 it('names the spawn that a hanging task waits for', async () => {

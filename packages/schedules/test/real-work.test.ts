@@ -41,7 +41,7 @@ describe('perform', () => {
       expectReplayableFailure(counter(false)),
       check(counter(true), { maxOverlaps: 0 }),
     ]);
-    expect([report.schedules, waiversOf(report)]).toEqual([20, ['ordered-replies']]);
+    expect([report.schedules, waiversOf(report)]).toEqual([20, ['not-interleaved', 'ordered-replies']]);
   });
 
   it('reports an unhandled rejection in the work', async () => {

@@ -36,9 +36,9 @@ const callers: Record<string, Callers> = {
   'two tasks': (enter, { spawn }) => ['a', 'b'].map((job) => spawn(job, () => enter(job))),
   'a scenario that awaits spawn': (enter, { spawn }) => inTurn((job) => spawn(job, () => enter(job))),
   'a mock that returns spawn': (enter, { spawn }) =>
-    void spawn('request', () => inTurn((job) => spawn(job, () => enter(job)))),
+    spawn('request', () => inTurn((job) => spawn(job, () => enter(job)))),
   'an async mock that returns spawn': (enter, { spawn }) =>
-    void spawn('request', () => inTurn(async (job) => spawn(job, () => enter(job)))),
+    spawn('request', () => inTurn(async (job) => spawn(job, () => enter(job)))),
   'tasks beside a heartbeat'(enter, { spawn }) {
     setInterval(() => undefined, 3);
     for (const job of 'ab') spawn(job, () => enter(job));

@@ -5,7 +5,7 @@ import { callersOf, captureStack, hasFile, ownerOf } from './location.js';
 import { currentSandbox } from './real-work.js';
 import type { Sandbox } from './sandbox.js';
 
-/** A line with an `await` or a `then`. */
+/** An `await` or a `then`. */
 interface Site {
   readonly stack: Error;
   readonly isUsers: boolean;
@@ -16,6 +16,9 @@ interface Site {
   /** Whether it awaits a mock, or is followed by another call that takes no turn, as a read is by a write. */
   mayBeIo?: boolean;
 }
+
+/** In stack traces. */
+export const maxCost: number = 20_000;
 
 /** Observes where the code waits. That takes a stack trace for each promise, so only a few runs are observed. */
 export class AwaitObserver {
@@ -49,19 +52,24 @@ export class AwaitObserver {
     const { tasks, loop } = sandbox;
     const init = (promise: object, parent: object | undefined): void => {
       if (currentSandbox() !== sandbox || tasks.liveCount + loop.io.length === 0) return;
+      if (this.cost > maxCost) return;
       const callers = callersOf(init);
       const owner = ownerOf(callers.find(hasFile));
       // An await wraps a query builder in a promise of its own.
       const mayWrapQuery = parent !== undefined && sandbox.isPerforming;
       if ((owner === 'user' || owner === 'mock') && !mayWrapQuery) this.#mocked.add(promise);
       this.cost += 1;
-      this.#noteNextCall(promise, sandbox);
+      this.#noteNextCall(promise, owner !== undefined, sandbox);
+      if (parent === undefined) this.joins.lastCreated = promise;
       if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
     };
     const stop = promiseHooks.createHook({
       init,
       before: (promise) => this.#onResume.get(promise)?.(),
-      after: () => void (this.#resumed = undefined),
+      after: () => {
+        // A query that is returned starts only in a later microtask.
+        if (!sandbox.isPerforming) this.#resumed = undefined;
+      },
       settled: (promise) => {
         this.#onSettle.get(promise)?.();
         this.#onSettle.delete(promise);
@@ -73,10 +81,10 @@ export class AwaitObserver {
     };
   }
 
-  #noteNextCall(promise: object, { loop }: Sandbox): void {
-    const site = this.#resumed;
+  #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
+    const site = isProgram ? this.#resumed : undefined;
     const { turn } = loop;
-    this.#resumed = undefined;
+    if (isProgram || !isPerforming) this.#resumed = undefined;
     this.#onSettle.set(promise, () => {
       if (site !== undefined) site.mayBeIo ||= loop.turn === turn;
     });
@@ -88,7 +96,8 @@ export class AwaitObserver {
     const task = this.task.getStore();
     const isCaller = task !== undefined || tasks.liveCount === 0;
     const site = this.#siteOf(callers.find(hasFile));
-    if (task !== undefined) this.joins.noteWait(task, awaited, callers);
+    if (task !== undefined)
+      this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
       // The hook also runs when a wrapper adopts a thenable. Its parent is the waiting function's own promise, still pending.
       if (this.#onSettle.has(awaited)) return;
@@ -97,15 +106,15 @@ export class AwaitObserver {
       site.hasYielded ||= loop.turn > turn;
       site.hasExcluded ||= isContended;
       site.mayBeIo ||= this.#mocked.has(awaited);
-      this.#resumed = site;
+      if (site.isUsers) this.#resumed = site;
     });
   }
 
   #siteOf(caller: NodeJS.CallSite | undefined): Site | undefined {
     const owner = ownerOf(caller);
-    const line = `${caller?.getFileName()}:${caller?.getLineNumber()}`;
-    if (owner !== undefined && !this.#sites.has(line))
-      this.#sites.set(line, { stack: captureStack(), isUsers: owner === 'user' });
-    return this.#sites.get(line);
+    const place = `${caller?.getFileName()}:${caller?.getLineNumber()}:${caller?.getColumnNumber()}`;
+    if (owner !== undefined && !this.#sites.has(place))
+      this.#sites.set(place, { stack: captureStack(), isUsers: owner === 'user' });
+    return this.#sites.get(place);
   }
 }

@@ -62,11 +62,9 @@ export class EventLoop {
     return this.#immediates.length > 0;
   }
 
-  /** Whether this turn has called `pause`. */
-  get hasPaused(): boolean {
-    return this.io.some(
-      ({ kind, work, queuedIn }) => kind === 'pause' && work === undefined && queuedIn === this.turn,
-    );
+  /** Whether this turn has called `pause('reply')`. Any other pause may come after the result has been used. */
+  get delaysReply(): boolean {
+    return this.io.some(({ label, queuedIn }) => queuedIn === this.turn && /^complete .*reply/i.test(label));
   }
 
   /** Whether the program is waiting, and has not merely deferred work with an immediate or a zero timeout. */

@@ -29,7 +29,16 @@ export function originOf(error: unknown): ReturnType<typeof framesOf>[number] | 
 
 /** ` at FILE:LINE` for that frame; empty if the stack has none. */
 export function locationText(error: unknown): string {
-  const frame = originOf(error);
+  return frameText(originOf(error));
+}
+
+/** The same, but it prefers a frame outside the dependencies. */
+export function userLocationText(error: unknown): string {
+  const own = framesOf(error).find(({ file }) => isAbsolute(file) && !file.includes('node_modules'));
+  return frameText(own ?? originOf(error));
+}
+
+function frameText(frame: ReturnType<typeof originOf>): string {
   return frame === undefined ? '' : ` at ${relative('.', frame.file)}:${frame.line}`;
 }
 

@@ -148,7 +148,7 @@ export class Run {
       const effects = history.length - length - (this.decisions.length - depth);
       job.path = resources.callbacks - callbacks + 1000 * effects + 100_000 * this.sandbox.clockReads;
     }
-    if (isContendedWork && !loop.hasPaused) doubts.promptReply ??= job.label;
+    if (isContendedWork && !loop.delaysReply) doubts.promptReply ??= job.label;
     // The next turn is one callback. With no microtask to interrupt, a task may as well start there.
     if (!job.isTimer || resources.callbacks > callbacks + 1) return;
     const overlap = this.decisions.slice(depth).find(({ branch }) => branch.kind === 'overlap');

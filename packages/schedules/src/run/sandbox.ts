@@ -45,7 +45,7 @@ export interface SandboxOptions {
 
 /** A busy wait would never end, because time passes only between turns. */
 const maxClockReads = 100_000;
-const maxClockOrigins = 100;
+export const maxClockOrigins: number = 200;
 export const maxCaughtFailures: number = 20;
 
 /** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */

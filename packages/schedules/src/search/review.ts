@@ -1,15 +1,14 @@
 import { getOrCreate } from '@synod/state-space/internal';
-import { AwaitObserver } from '../run/awaits.js';
-import { locationText } from '../run/location.js';
+import { isFailedAssertion } from '../run/assertions.js';
+import { AwaitObserver, maxCost } from '../run/awaits.js';
+import { originOf, userLocationText } from '../run/location.js';
 import { Run, type Setup } from '../run/run.js';
-import { type Doubts, maxCaughtFailures, withoutUuids } from '../run/sandbox.js';
-import { errorText, isAssertionError } from '../run/tasks.js';
+import { type Doubts, maxCaughtFailures, maxClockOrigins, withoutUuids } from '../run/sandbox.js';
+import { errorText } from '../run/tasks.js';
 import { rerunPlan } from './plans.js';
 import { tokenOf } from './token.js';
 
 const maxSamples = 32;
-/** In stack traces and turns. */
-const maxCost = 20_000;
 /** Over a month, and no multiple of any usual period. */
 const driftMs = 2_777_777_777;
 
@@ -32,9 +31,8 @@ export class Review {
   add(run: Run): void {
     if (this.#samples.length < maxSamples && this.#isNovel(run)) this.#samples.push(run);
     for (const error of run.sandbox.createdErrors) {
-      const isAssertion = isAssertionError(error) || Object(error.constructor).name === 'JestExtendError';
-      if (!isAssertion || this.caughtAssertions.size === maxCaughtFailures) continue;
-      getOrCreate(this.caughtAssertions, locationText(error), () => ({
+      if (!isFailedAssertion(error) || this.caughtAssertions.size === maxCaughtFailures) continue;
+      getOrCreate(this.caughtAssertions, userLocationText(error), () => ({
         text: errorText(error).split('\n', 1)[0] as string,
         token: tokenOf(run),
       }));
@@ -42,15 +40,15 @@ export class Review {
   }
 
   async finish(): Promise<void> {
-    const { doubts, isInTest } = this.#setup;
+    const { doubts } = this.#setup;
     let ignoresClock = doubts.clockRead !== undefined && this.#samples.length < maxSamples;
     let turns = 0;
     for (const sample of this.#samples) {
       if (this.observer.cost + turns > maxCost) return;
       turns += sample.sandbox.loop.turn;
       const { sandbox } = await this.rerun(sample, { observer: this.observer, notesOrigins: ignoresClock });
-      // A test may collect the times that it reads, so it must not see a drift.
-      ignoresClock &&= !sandbox.clockOrigins.some(isInTest);
+      ignoresClock &&=
+        sandbox.clockOrigins.length < maxClockOrigins && sandbox.clockOrigins.every(keepsTimeToItself);
       ignoresClock &&= behaviourOf(await this.rerun(sample, { driftMs })) === behaviourOf(sample);
     }
     this.ignoresClock = ignoresClock;
@@ -77,9 +75,20 @@ export class Review {
   }
 }
 
+/**
+ * A queue, pool, retry policy or logger acts on the time only by steps that a rerun shows. Other code may store it or
+ * compute values from it: a drift could break that code, and a few equal reruns would prove nothing.
+ */
+function keepsTimeToItself(reading: Error): boolean {
+  const [, name = ''] = /.*node_modules.((?:@[^\\/]+.)?[^\\/]+)/.exec(originOf(reading)?.file ?? '') ?? [];
+  return /queue|pool|retry|mutex|sema|\block\b|^(?:bottleneck|cockatiel|fastify|opossum|pino|tarn)$/.test(
+    name,
+  );
+}
+
 function behaviourOf({ sandbox, story }: Run): string {
   const paths = story.map((entry) => ('job' in entry ? entry.job.path : 0));
   const { history, tasks, doubts, createdErrors } = sandbox;
-  const assertions = [...createdErrors].filter(isAssertionError).length;
+  const assertions = [...createdErrors].filter(isFailedAssertion).length;
   return withoutUuids([...history, ...paths, tasks.throwers.size, assertions, doubts.escape].join());
 }

@@ -244,7 +244,7 @@ export const waivers = {
     'no other task could take a turn there. If they stand for I/O, give each call its own pause() or perform()',
   /** `assertSchedules`: The result of `perform` reached its caller before any other step could run. */
   'ordered-replies':
-    'replies never overtake each other, as they can with a connection pool. Follow perform() with a pause()',
+    'replies never overtake each other, as they can with a connection pool. Follow perform() with pause("reply")',
   /** `assertSchedules`: A module started a repeating timer only once, in a schedule of this search or an earlier one. */
   'stopped-timer':
     'it ended with the schedule that started it. If the scenario needs it, start it in each schedule',

@@ -161,7 +161,7 @@ function rewriteJoin(context: Context, formula: Formula, copy: Formula): Formula
   return {
     ...copy,
     ...('bounds' in copy ? { bounds: [{ ...bound, set }] } : { bound: { ...bound, set } }),
-  } as Formula;
+  };
 }
 
 /** Splits `S \ {x}`, where x is the element of an outer loop. */

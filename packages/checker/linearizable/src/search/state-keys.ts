@@ -31,7 +31,7 @@ export class StateKeys {
   /** Calls the model, and throws if it looks up an object, whose identity the keys may have dropped. */
   watch<T>(step: () => T): T {
     if (!this.hasPresumed) return step();
-    let usesIdentity = false;
+    let usesIdentity = false as boolean;
     const restorers: (() => void)[] = [];
     try {
       for (const { prototype, name } of lookups) {
