@@ -1,3 +1,4 @@
+import { waivers } from '@synod/checklist/internal';
 import {
   type AnyVocabulary,
   divergenceError,
@@ -16,7 +17,7 @@ import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
 import type { Adapter, AnyAdapter, AnyState, NativeAdapter, UntypedAdapter } from './adapter.js';
-import { neverSeen, partlyObserved } from './checklist.js';
+import { partlyObserved } from './checklist.js';
 import { driveOptionKinds } from './drive.js';
 import { type DriveResult, Driver, driveAll } from './driver.js';
 import { formatDriveFailure } from './failure.js';
@@ -92,7 +93,7 @@ function assertPassed({ conclusion, report, events }: DriveResult, isSearch: boo
     conclusion.unchecked.filter(({ kind, waiver, reason }) =>
       kind === 'comparison'
         ? reason === partlyObserved || waiver === 'hidden-by-option'
-        : waiver !== 'nondeterminism' || isSearch || reason.includes(neverSeen),
+        : waiver !== 'nondeterminism' || isSearch || reason !== waivers.nondeterminism,
     ),
     report.against,
   );

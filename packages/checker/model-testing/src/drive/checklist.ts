@@ -41,8 +41,6 @@ export const uncoveredTransitions: Check = {
   name: 'the transitions that were not covered',
 };
 
-export const neverSeen = 'were never seen';
-
 /** Lists the transitions, disabled steps and variables that the runs did not test. */
 export function waiveUntested(
   checklist: Checklist,
@@ -89,7 +87,7 @@ function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<st
   const actions = [...new Set(unseen.map(([, action]) => action))].join(', ');
   const all = new Set<string>();
   everyTransition(model.space, (from, step) => all.add(transitionKey(from, step)).size > 0);
-  return `some outcomes of ${actions} ${neverSeen}, and ${all.size - taken.size} of ${all.size} transitions are left out. The adapter can steer its mock by "expected", the third argument of step`;
+  return `some outcomes of ${actions} were never seen, and ${all.size - taken.size} of ${all.size} transitions are left out. The adapter can steer its mock by "expected", the third argument of step`;
 }
 
 /** Lists the never-enabled steps that the implementation was not shown to reject. */
