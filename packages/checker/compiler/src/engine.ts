@@ -76,6 +76,8 @@ export interface Engine {
   readonly viewWord?: ((states: Int32Array, at: number) => number) | undefined;
   /** If the VIEW is a tuple of variables: the indices of their words in a state. */
   readonly viewIndices?: readonly number[] | undefined;
+  /** Like `representative`, for only those words, and the same in all threads. It may throw `RestartSearch`. */
+  readonly viewRepresentative?: Engine['representative'];
   /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)

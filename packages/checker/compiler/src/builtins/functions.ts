@@ -4,7 +4,7 @@ import { domainRemedy, fieldRemedy, typeRemedy, updateRemedy } from '../diagnose
 import type { Span } from '../parse/syntax.js';
 import { fromTree } from '../trees/store.js';
 import { spliceTree, treeItem } from '../trees/tree.js';
-import { treeAppend, treeConcat, treeMerge, treeSubsequence } from '../trees/updates.js';
+import { treeAppend, treeConcat, treeMerge, treeSubsequence, unlessFailing } from '../trees/updates.js';
 import { warn } from '../values/context.js';
 import { fail, rejectValues, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
@@ -14,10 +14,20 @@ import {
   internString,
   internUpdate,
   positionIn,
+  shapeOn,
   textOf,
   tupleOf,
 } from '../values/intern-table.js';
-import { applyLazy, concrete, equal, forceFunction, functionOf, isIn, sizeOf } from '../values/primitives.js';
+import {
+  applyLazy,
+  concrete,
+  equal,
+  forceFunction,
+  functionOf,
+  insert,
+  isIn,
+  sizeOf,
+} from '../values/primitives.js';
 import { recordScan, scanItems } from '../values/scans.js';
 import {
   type ConcreteValue,
@@ -202,7 +212,10 @@ export const functionOperations: Operations = {
   ),
   // The left operand wins where both are defined.
   '@@': pure.binary((left, right, span) => {
-    const updated = isFunction(left) && isFunction(right) ? treeMerge(left, right, span) : undefined;
+    const updated =
+      isFunction(left) && isFunction(right)
+        ? (treeMerge(left, right, span) ?? withNewEntry(left, right, span))
+        : undefined;
     if (updated !== undefined) return updated;
     const values = new Map<ConcreteValue, ConcreteValue>();
     for (const { shape, items } of [requireFunction('@@', right, span), requireFunction('@@', left, span)])
@@ -280,3 +293,16 @@ export const functionOperations: Operations = {
     takesPredicates: true,
   },
 };
+
+/** `f @@ (x :> v)` or the reverse, for a new x, as when a message enters a bag. Undefined in any other case. */
+function withNewEntry(left: InternedValue, right: InternedValue, span: Span): InternedValue | undefined {
+  const entry = right.shape.size === 1 ? right : left;
+  const f = entry === right ? left : right;
+  if (entry.shape.size !== 1 || f.tree !== undefined) return undefined;
+  const argument = entry.shape.domain[0] as ConcreteValue;
+  if (positionIn(f.shape, argument) >= 0) return undefined;
+  const domain = unlessFailing(() => insert(domainOf(f.shape), argument, span));
+  if (domain === undefined) return undefined;
+  const items = f.items.toSpliced(domain.items.indexOf(argument), 0, entry.items[0] as ConcreteValue);
+  return internFunction(shapeOn(domain), items);
+}

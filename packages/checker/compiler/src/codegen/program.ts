@@ -247,12 +247,17 @@ function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): s
   const { name, initial, always, steps, span } = property;
   const all = (items: readonly Formula[]): Formula => ({ op: 'and', items, span });
   const boxed = steps.map((step): Formula => ({ op: 'or', items: [step.action, step.unchanged], span }));
+  // A subscript with every variable excuses only stuttering, and would make each step a key of its own.
+  const coversState = ({ unchanged }: Property['steps'][number]): boolean =>
+    unchanged.op === 'unchanged' &&
+    new Set(tupleVariables(unchanged.of, w.analysis)).size === w.variables.length;
+  const unlessStuttering = steps.every(coversState) ? steps.map(({ action }) => action) : boxed;
   return objectCode({
     name: JSON.stringify(name),
     initial: w.predicate(all(initial)),
     always: always.length === 0 ? undefined : w.predicate(all(always)),
     step: steps.length === 0 ? undefined : w.predicate(all(boxed)),
-    ...(isMemoized ? { tests: checksCode(w, all(always)), terms: termsCode(w, all(boxed)) } : {}),
+    ...(isMemoized ? { tests: checksCode(w, all(always)), terms: termsCode(w, all(unlessStuttering)) } : {}),
   });
 }
 

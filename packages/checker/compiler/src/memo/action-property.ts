@@ -81,10 +81,14 @@ export function memoizeActionProperty(
   let hasLast = false;
   return (from, fromAt, to, toAt) => {
     if (table.isDisabled && holds === undefined) return step(from, fromAt, to, toAt);
+    let change = 0;
     for (let i = 0; i < last.length; i++) {
+      change |= (from[fromAt + i] as number) ^ (to[toAt + i] as number);
       if (from[fromAt + i] !== last[i]) hasLast = false;
       last[i] = from[fromAt + i] as number;
     }
+    // The terms may leave out the subscript.
+    if (change === 0) return step(from, fromAt, to, toAt);
     if (!hasLast) writeKey(now, 0, from, fromAt);
     hasLast = true;
     writeKey(next, now.length, to, toAt);

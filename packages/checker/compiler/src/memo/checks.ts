@@ -2,7 +2,7 @@ import { ensureCapacity } from '@synod/spec';
 import type { Engine, EngineProperty } from '../engine.js';
 import { isStressTest } from '../platform.js';
 import type { WithTable } from '../values/intern-table.js';
-import { type ConcreteValue, isFunction } from '../values/types.js';
+import { type ConcreteValue, isFunction, type Value } from '../values/types.js';
 import { type ActionOverTerms, memoizeActionProperty } from './action-property.js';
 import type { Group, Memoizer, ReadSet } from './memoizer.js';
 import { type PackedSet, type StateFunction, speculate } from './state-layout.js';
@@ -12,6 +12,7 @@ import type { MemoTable } from './table.js';
 /** The parts of a generated program that can be memoized. */
 export interface MemoizableProgram {
   readonly leaves: readonly Leaf[];
+  readonly symmetry?: (() => Value) | undefined;
   readonly invariants: readonly { readonly tests: SplitChecks }[];
   readonly constraints: readonly { readonly tests: SplitChecks }[];
   readonly properties: readonly { readonly tests: SplitChecks; readonly terms?: () => ActionOverTerms }[];

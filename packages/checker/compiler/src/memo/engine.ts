@@ -1,6 +1,7 @@
 import { bindInternTable } from '../codegen/run.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
+import { createCanonicalizer } from '../search/canonicalizer.js';
 import { copierFrom } from '../values/copy.js';
 import { type InternTable, sortedSet, type WithTable } from '../values/intern-table.js';
 import type { InternedValue } from '../values/types.js';
@@ -17,6 +18,8 @@ export interface LoadedProgram {
   /** The intern table of `plain`. */
   readonly table: InternTable;
   readonly packable: Packable;
+  /** Set once a variable that the VIEW hides has turned out to affect the representative under SYMMETRY. */
+  readonly hidesAsymmetry?: true;
   instantiate(
     memoizer: Memoizer,
     withTable: WithTable,
@@ -48,6 +51,7 @@ function engineFor(
   bitLayout: BitLayout,
   table: InternTable,
   shared?: SharedEncoding,
+  rarelyHit?: readonly boolean[],
 ): Engine {
   const withTable = bindInternTable(table);
   let functions: readonly PackedFunction[] = [];
@@ -67,24 +71,25 @@ function engineFor(
     const { memoizer, sharedValues } = createMemoizer(program, samples, bitLayout, shared);
     functions = memoizer.layout.functions;
     const instance = program.instantiate(memoizer, withTable);
-    const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
+    const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves, rarelyHit);
     if (shared === undefined && successors.prefersUnpacked)
       return engineFor(program, samples, new Map(), table);
-    const { representative } = instance.engine;
+    const restart = (): never => {
+      throw restartWith({ ...program, hidesAsymmetry: true }, samples, bitLayout);
+    };
+    const { symmetry } = instance.parts;
+    // The plain engine has one word for each variable.
+    const variables = program.hidesAsymmetry === true ? undefined : program.plain.viewIndices;
+    const viewRepresentative =
+      symmetry &&
+      variables &&
+      createCanonicalizer(symmetry, memoizer.layout, withTable, false, { variables, onAsymmetry: restart });
     const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
     const initialBytes = table.bytes;
     return {
       ...instance.engine,
-      // A permuted state may contain set elements that have not been seen before.
-      representative:
-        representative &&
-        ((states, at, target, targetAt) => {
-          try {
-            representative(states, at, target, targetAt);
-          } catch (error) {
-            throw asRestart(error);
-          }
-        }),
+      representative: rethrowing(instance.engine.representative, asRestart),
+      viewRepresentative: rethrowing(viewRepresentative, asRestart),
       ...memoizeChecks(instance.engine, instance.parts, memoizer, withTable),
       get multiplicity() {
         return successors.multiplicity;
@@ -97,10 +102,26 @@ function engineFor(
         valueBytes: () => table.bytes - initialBytes,
         memoBytes: () => memoizer.usage.bytes,
         sharedBytes: () => sharedValues.bytes,
-        withEmptyCaches: () => engineFor(program, samples, bitLayout, program.freshTable(table), share()),
+        withEmptyCaches: () =>
+          engineFor(program, samples, bitLayout, program.freshTable(table), share(), successors.rarelyHit),
       },
     };
   });
+}
+
+/** A permuted state may contain set elements that have not been seen before. */
+function rethrowing(
+  canonicalize: Engine['representative'],
+  asRestart: (error: unknown) => unknown,
+): Engine['representative'] {
+  if (canonicalize === undefined) return undefined;
+  return (states, at, target, targetAt) => {
+    try {
+      canonicalize(states, at, target, targetAt);
+    } catch (error) {
+      throw asRestart(error);
+    }
+  };
 }
 
 /** A closure that is created here does not keep the old engine alive. */

@@ -197,20 +197,33 @@ function cachedCodec(
   const readValues = new Array<ConcreteValue | undefined>(codecCacheSlots).fill(undefined);
   const writtenWords = new Int32Array(codecCacheSlots * count);
   const writtenIds = new Int32Array(codecCacheSlots).fill(-1);
+  const readOneWord: StateFunction<ConcreteValue> = (states, at) => {
+    const word = states[at + firstWord] as number;
+    const slot = Math.imul(word, 0x9e3779b1) >>> 22;
+    if (readWords[slot] !== word || readValues[slot] === undefined) {
+      readValues[slot] = decode(states, at);
+      readWords[slot] = word;
+    }
+    return readValues[slot];
+  };
   return {
-    read: (states, at) => {
-      let hash = 0;
-      for (let i = 0; i < count; i++)
-        hash = Math.imul(hash ^ (hash >>> 15) ^ (states[at + firstWord + i] as number), 0x9e3779b1);
-      const slot = (hash >>> 22) & (codecCacheSlots - 1);
-      let value = readValues[slot];
-      for (let i = 0; i < count; i++)
-        if (states[at + firstWord + i] !== readWords[slot * count + i]) value = undefined;
-      if (value !== undefined) return value;
-      value = decode(states, at);
-      for (let i = 0; i < count; i++) readWords[slot * count + i] = states[at + firstWord + i] as number;
-      return (readValues[slot] = value);
-    },
+    read:
+      count === 1
+        ? readOneWord
+        : (states, at) => {
+            let hash = 0;
+            for (let i = 0; i < count; i++)
+              hash = Math.imul(hash ^ (hash >>> 15) ^ (states[at + firstWord + i] as number), 0x9e3779b1);
+            const slot = (hash >>> 22) & (codecCacheSlots - 1);
+            let value = readValues[slot];
+            for (let i = 0; i < count; i++)
+              if (states[at + firstWord + i] !== readWords[slot * count + i]) value = undefined;
+            if (value !== undefined) return value;
+            value = decode(states, at);
+            for (let i = 0; i < count; i++)
+              readWords[slot * count + i] = states[at + firstWord + i] as number;
+            return (readValues[slot] = value);
+          },
     write: (value) => {
       // Only sets and functions can be encoded, so id 0 is never cached.
       const id = typeof value === 'object' ? value.id : 0;

@@ -62,7 +62,8 @@ export class MemoizedSuccessors {
   readonly #mask: Int32Array;
   #firstEntry = 0;
 
-  constructor(memoizer: Memoizer, leaves: readonly Leaf[]) {
+  /** @param rarelyHit that of the engine which this one replaces */
+  constructor(memoizer: Memoizer, leaves: readonly Leaf[], rarelyHit: readonly boolean[] = []) {
     this.#memoizer = memoizer;
     this.#replay = compileReplay(memoizer.layout.out, this);
     this.#entrySize = 2 + 2 * memoizer.layout.width;
@@ -72,13 +73,13 @@ export class MemoizedSuccessors {
       memoizer,
       leaves.map(({ guard }) => guard),
     );
-    this.#groups = memoizer.groupByReadSet(leaves).map(({ items, table }) => {
+    this.#groups = memoizer.groupByReadSet(leaves).map(({ items, table }, index) => {
       const filter = filterFor(
         items.map(({ guard }) => guard),
         table,
       );
       // Each state is expanded once, so such a table would never have a hit.
-      table.isDisabled = memoizer.isKeyedByState(table);
+      table.isDisabled = memoizer.isKeyedByState(table) || rarelyHit[index] === true;
       const group = { table, segments: [], filter, start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
@@ -93,6 +94,11 @@ export class MemoizedSuccessors {
       }
       this.#segments.at(-1)?.runs.push(leaf.run);
     }
+  }
+
+  /** For each table, whether it costs more than it saves. Large values empty the caches before a table can find that out. */
+  get rarelyHit(): readonly boolean[] {
+    return this.#groups.map(({ table }) => table.rarelyHits);
   }
 
   /** Whether the state is bit-packed although all tables are disabled. The unpacked layout is then faster. */

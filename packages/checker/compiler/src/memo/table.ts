@@ -4,6 +4,9 @@ import { compileFactory, type Factory, unroll, unrolledHash } from '../unroll.js
 /** A table is never disabled before it has this many entries. */
 const minEntriesToDisable = 20_000;
 
+/** At the end of its life, fewer are enough. */
+const minEntriesToJudge = 500;
+
 const initialSlots = 32;
 
 /** Wider keys use a loop. A mask grows one word at a time, and each width's unrolled code starts in V8's interpreter. */
@@ -77,7 +80,11 @@ export class MemoTable {
     }
     // Last, so that a time limit cannot leave a result under half a key.
     this.#slots[offset] = result;
-    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.#disable();
+    if (this.size > minEntriesToDisable && this.rarelyHits) this.#disable();
+  }
+
+  get rarelyHits(): boolean {
+    return this.isDisabled || (this.size > minEntriesToJudge && this.size * 4 > this.#lookups * 3);
   }
 
   #disable(): void {

@@ -13,6 +13,13 @@ type Canonicalize = NonNullable<Engine['representative']>;
 /** Canonicalizes one variable under a coset of permutations. @returns the permutations that yield its representative */
 type CanonicalizeVariable = (coset: Coset, ...states: Parameters<Canonicalize>) => Coset;
 
+/** A VIEW that is a tuple of variables. */
+interface Projection {
+  readonly variables: readonly number[];
+  /** Called if a hidden variable would take part in choosing the representative of the others. */
+  readonly onAsymmetry: () => never;
+}
+
 /**
  * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
  * representative of its orbit, and only the permutations that achieve this are applied to the next variable. The
@@ -21,20 +28,25 @@ type CanonicalizeVariable = (coset: Coset, ...states: Parameters<Canonicalize>) 
  * @param symmetry the set of permutations that the cfg file names; they stand for the group that they generate
  * @param hasView whether states are keyed by the VIEW of their representative. The state counts then depend on the
  * choice of representative, so that choice must not depend on the layout.
+ * @param projection restricts it to the variables of a VIEW
  */
 export function createCanonicalizer(
   symmetry: () => Value,
   layout: Layout,
   withTable: WithTable,
   hasView: boolean,
+  projection?: Projection,
 ): Canonicalize {
+  const variables = projection?.variables ?? [...layout.words.keys()];
   const prepare = (): Canonicalize => {
     const action = new GroupAction(symmetry(), hasView ? 'first' : 'least');
+    const canonicalize = canonicalizerFor(action);
+    return projection === undefined ? canonicalize : watchingHidden(canonicalize, action, layout, projection);
+  };
+  const canonicalizerFor = (action: GroupAction): Canonicalize => {
     // Packed variables have the largest number of distinct values, so they come last, when few permutations remain.
-    const packed = hasView ? [] : createPermuters(action, layout);
-    const unpacked = [...layout.words.keys()].filter(
-      (index) => !packed.some(({ variable }) => variable === index),
-    );
+    const packed = hasView || projection !== undefined ? [] : createPermuters(action, layout);
+    const unpacked = variables.filter((index) => !packed.some(({ variable }) => variable === index));
     const steps = [...unpacked.toReversed(), ...packed.map(({ variable }) => variable)].map((variable) =>
       createVariableCanonicalizer(action, layout, variable),
     );
@@ -70,6 +82,28 @@ export function createCanonicalizer(
       : enter(states, at, target, targetAt);
 }
 
+/**
+ * A whole state is canonicalized from its last variable to its first. If no hidden variable rules out a permutation before
+ * the last visible one has had its turn, two states get one key exactly if their views are symmetric, whichever
+ * representatives are chosen. So threads need not agree on which came first.
+ */
+function watchingHidden(
+  canonicalize: Canonicalize,
+  action: GroupAction,
+  layout: Layout,
+  { variables, onAsymmetry }: Projection,
+): Canonicalize {
+  const { wholeGroup } = action;
+  const hidden = [...layout.words.keys()]
+    .filter((variable) => variable > Math.min(...variables) && !variables.includes(variable))
+    .map((variable) => createVariableCanonicalizer(action, layout, variable));
+  return (states, at, target, targetAt) => {
+    for (const narrow of hidden)
+      if (narrow(wholeGroup, states, at, target, targetAt).size < wholeGroup.size) onAsymmetry();
+    canonicalize(states, at, target, targetAt);
+  };
+}
+
 /** Creates the `CanonicalizeVariable` function for one variable, memoized by the coset and the variable's encoded words. */
 function createVariableCanonicalizer(
   action: GroupAction,
@@ -96,12 +130,21 @@ function createVariableCanonicalizer(
     if (cache.rows === cache.capacity) cache.grow();
     return cache.add(entry, 0, hash);
   };
+  // The successors of a state share most of their variables.
+  let row = -1;
   return (coset, states, at, target, targetAt) => {
+    let difference = row < 0 ? 1 : (entry[0] as number) ^ coset.id;
     entry[0] = coset.id;
-    for (let i = 0; i < count; i++) entry[1 + i] = states[at + firstWord + i] as number;
-    const hash = hashOf(entry, 0, half);
-    let row = cache.find(entry, 0, hash);
-    if (row < 0) row = compute(coset, states, at, hash);
+    for (let i = 0; i < count; i++) {
+      const word = states[at + firstWord + i] as number;
+      difference |= (entry[1 + i] as number) ^ word;
+      entry[1 + i] = word;
+    }
+    if (difference !== 0) {
+      const hash = hashOf(entry, 0, half);
+      row = cache.find(entry, 0, hash);
+      if (row < 0) row = compute(coset, states, at, hash);
+    }
     const segment = cache.segment(row);
     const start = cache.start(row) + half;
     for (let i = 0; i < count; i++) target[targetAt + firstWord + i] = segment[start + 1 + i] as number;

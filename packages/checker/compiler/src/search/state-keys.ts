@@ -30,11 +30,12 @@ function withSeparateKey(keyWidth: number, width: number): RowLayout {
 }
 
 /**
- * Whether all threads compute the same key for a state. They do not with both a VIEW and a SYMMETRY, because the
+ * Whether all threads compute the same key for a state. With both a VIEW and a SYMMETRY they may not, because the
  * representative of an orbit is then the member that was found first.
  */
-export function hasSharedKeys({ view, viewWord, representative }: Engine): boolean {
-  return view === undefined || (viewWord !== undefined && representative === undefined);
+export function hasSharedKeys({ view, viewWord, representative, viewRepresentative }: Engine): boolean {
+  const dependsOnOrder = representative !== undefined && viewRepresentative === undefined;
+  return view === undefined || (viewWord !== undefined && !dependsOnOrder);
 }
 
 /** The key is the interned ID of the state's view or, with SYMMETRY, of its representative's view. */
@@ -47,7 +48,9 @@ function viewKey({ width, representative }: Engine, viewIdOf: NonNullable<Engine
 }
 
 /** The key consists of some words of the state or its representative, which saves interning a tuple for each state. */
-function projectionKey({ width, representative }: Engine, indices: readonly number[]): WriteKey {
+function projectionKey(engine: Engine, indices: readonly number[]): WriteKey {
+  const { width } = engine;
+  const representative = engine.representative && (engine.viewRepresentative ?? engine.representative);
   const project: WriteKey = (states, at, target, targetAt) => {
     for (let i = 0; i < indices.length; i++)
       target[targetAt + i] = states[at + (indices[i] as number)] as number;

@@ -14,7 +14,7 @@ import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
-import { benchLongModels, longestModel } from './long-models.js';
+import { benchLongModels, longestModel, selectConsensusModels } from './long-models.js';
 import {
   type CorpusModel,
   findModels,
@@ -31,6 +31,7 @@ interface CorpusOptions {
   readonly runs: number;
   readonly tlc?: string;
   readonly long?: boolean;
+  readonly consensus?: boolean;
   readonly write?: boolean;
 }
 
@@ -49,10 +50,11 @@ export function corpusCommand(root: string): Command {
     .option('--runs <n>', 'time each large model this often, and report the medians', parseCount, 1)
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
+    .option('--consensus', 'likewise for four models in clones of raft-tlaplus and specula-case-studies')
     .option('--write', 'update the table of large models in docs/reference/performance.md')
     .exitOverride()
     .action(async (dir: string, options: CorpusOptions) => {
-      if (options.long === true) await benchLong(root, resolve(dir), options);
+      if (options.long === true || options.consensus === true) await benchLong(root, resolve(dir), options);
       else process.exitCode = await benchCorpus(root, resolve(dir), options);
     });
 }
@@ -84,14 +86,16 @@ async function copyModels(
 
 async function benchLong(root: string, collection: string, options: CorpusOptions): Promise<void> {
   const tlc = await findTlc({ log: logProgress });
+  const kind = options.consensus === true ? 'consensus' : 'long';
   const table = await withTempDir(tmpdir(), async (scratch, signal) => {
     const context = { root, scratch, tlc, timeout: options.timeout, signal };
-    return benchLongModels(await copyModels(collection, scratch, options), context);
+    const models = await copyModels(collection, scratch, options);
+    return benchLongModels(kind === 'long' ? models : selectConsensusModels(models), context, kind);
   });
   const section = `${machineText(currentMachine())}\n\n${table}`;
   console.log(section);
   if (options.write === true)
-    await replaceTable(join(root, 'docs/reference/performance.md'), section, groupMarkers('corpus long'));
+    await replaceTable(join(root, 'docs/reference/performance.md'), section, groupMarkers(`corpus ${kind}`));
 }
 
 /** Returns exit code 1 if the checkers disagree on a model, and 2 if no model could be compared. */

@@ -1,4 +1,4 @@
-import { thousands } from '@synod/tla';
+import { InputError, thousands } from '@synod/tla';
 import { logProgress } from '../output/progress.js';
 import { type Cells, markdownTable } from '../output/tables.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
@@ -18,6 +18,23 @@ export const longestModel: ModelSelection = (entries) =>
     .toSorted((a, b) => `${a.runtime}`.localeCompare(`${b.runtime}`))
     .slice(-1);
 
+/** In clones of Vanlightly/raft-tlaplus and specula-org/specula-case-studies. */
+const consensusModels: readonly string[] = [
+  'standard-raft/Raft',
+  'pull-raft/KRaft',
+  'braft/spec/MC',
+  'n2paxos/spec/MC',
+];
+
+/** @throws InputError if one is missing, because the mean would then be that of other models */
+export function selectConsensusModels(models: readonly CorpusModel[]): readonly CorpusModel[] {
+  return consensusModels.map((name) => {
+    const model = models.find((candidate) => candidate.name.endsWith(`/${name}`));
+    if (model === undefined) throw new InputError('corpus', `no clone in that directory has ${name}.cfg`);
+    return { ...model, name, workers: 'auto' };
+  });
+}
+
 interface LongRun {
   readonly name: string;
   readonly states: number;
@@ -30,6 +47,7 @@ interface LongRun {
 export async function benchLongModels(
   models: readonly CorpusModel[],
   context: CheckerContext,
+  kind: 'long' | 'consensus' = 'long',
 ): Promise<string> {
   const runs: LongRun[] = [];
   const omitted: string[] = [];
@@ -56,7 +74,7 @@ export async function benchLongModels(
   const mean = geometricMean(runs.map(overTlc)).toFixed(1);
   const rows = [
     ...runs.toSorted((a, b) => overTlc(a) - overTlc(b)).map(cellsOf),
-    [`Geometric mean of ${runs.length} long models`, '', '', '', mean, '', '', '', ''],
+    [`Geometric mean of ${runs.length} ${kind} models`, '', '', '', mean, '', '', '', ''],
   ];
   return [markdownTable(headings, rows), ...omitted].join('\n\n');
 }
