@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { freeAddress } from '@synod/testing';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -373,6 +374,51 @@ Natural == n >= 0`;
         ],
       });
       expect((await second.exit)[0]).toBe(0);
+    }));
+
+  it.each([
+    ['exit', 'Typed', { exitCode: 0, distinct: 3125 }],
+    ['getCacheRateRatio', 'Typed', { exitCode: 0, distinct: 3125 }],
+    ['exit', 'NotTop', { exitCode: 1, name: 'NotTop' }],
+    ['getNextStates', 'Typed', { exitCode: 130, checked: { invariants: [] } }],
+  ])('keeps only a finished result if its worker dies in %s (%s)', (method, invariant, expected) =>
+    withFolder(async (cwd) => {
+      const dials = `Init == n = [i \\in 1..5 |-> 0]
+Next == \\E i \\in 1..5 : n' = [n EXCEPT ![i] = (@ + 1) % 5]
+Typed == n \\in [1..5 -> 0..4]
+NotTop == \\E i \\in 1..5 : n[i] # 4`;
+      write(cwd, dials, `INIT Init NEXT Next INVARIANT ${invariant}`);
+      const address = await freeAddress();
+      const server = start(cwd, [...onTlc, '--distributed', address, '--json']);
+      await server.until('stderr', /waiting for workers/);
+      const { java, jar } = await findTlc({ offline: true });
+      const opens = ['server', 'transport'].map((name) => `--add-opens=java.rmi/sun.rmi.${name}=ALL-UNNAMED`);
+      const source = fileURLToPath(new URL('DyingWorker.java', import.meta.url));
+      const args = [...opens, `-Djava.io.tmpdir=${cwd}`, '-cp', jar, source, address, method];
+      const worker = spawn(java, args, { stdio: ['ignore', 'ignore', 'inherit'] });
+      onTestFinished(() => void worker.kill('SIGKILL'));
+      expect((await once(worker, 'close'))[0]).toBe(9);
+      if (method === 'getNextStates') {
+        // States remain, so the server waits for another worker.
+        await server.until('stderr', /was lost/);
+        server.child.kill('SIGINT');
+      }
+      await server.exit;
+      expect(JSON.parse(server.output.stdout)).toMatchObject(expected);
+    }),
+  );
+
+  it('admits a worker that starts before the server, and ends one that starts after the run', () =>
+    withFolder(async (cwd) => {
+      write(cwd, ring, 'SPECIFICATION Spec');
+      const address = await freeAddress();
+      const worker = ['tlc-worker', address, '--bind', '127.0.0.1', '--workers', '1', '--wait'];
+      const early = start(cwd, [...worker, '9999']);
+      await early.until('stdout', /TLC Worker/);
+      const server = start(cwd, [...onTlc, '--distributed', address]);
+      expect([(await server.exit)[0], (await early.exit)[0]]).toEqual([0, 0]);
+      const late = start(cwd, [...worker, '0.1']);
+      expect([(await late.exit)[0], late.output.stderr]).toEqual([2, expect.stringContaining('--wait')]);
     }));
 
   it('reports the violation that a worker finds, with its whole path', () =>

@@ -8,7 +8,7 @@ import { type ProcessRequest, runProcess } from '../child-process.js';
 import type { Tlc } from '../find.js';
 import { type RunTlcRequest, runJava } from '../run.js';
 import { type Address, bracketed, requireBindable } from './address.js';
-import { launcherSource } from './launcher.js';
+import { launcherSource, noServerExitCode } from './launcher.js';
 
 /** How often the server reports its progress. */
 const reportIntervalMs = 5000;
@@ -35,10 +35,12 @@ export async function runServer(
  * Runs a worker until the server has finished, passing its output through. The server calls it back at `host`.
  *
  * @returns Java's exit code, which says nothing about the model
+ * @throws InputError `address` if the server is unreachable for `waitSeconds`
  */
 export async function runWorker(
   tlc: Pick<Tlc, 'jar' | 'java'>,
   { server, host, threads }: { readonly server: Address; readonly host: string; readonly threads: number },
+  waitSeconds: number,
 ): Promise<number> {
   await Promise.all([requireCompiler(tlc), requireBindable({ host, port: 0 })]);
   // A worker that survives a lack of memory has cached successors that it never delivered.
@@ -46,13 +48,17 @@ export async function runWorker(
     stackOption,
     '-XX:+ExitOnOutOfMemoryError',
     `-Dtlc2.tool.distributed.TLCWorker.threadCount=${threads}`,
+    `-Dsynod.waitSeconds=${waitSeconds}`,
   ];
   const args = ['worker', bracketed(server.host)];
-  return untilInterrupted((signal) =>
+  const exitCode = await untilInterrupted((signal) =>
     runJava({ tlc, java, arguments: args, cwd: process.cwd(), stdio: 'inherit', signal }, (scratch) =>
       launcher(scratch, { host, port: server.port }),
     ),
   );
+  if (exitCode !== noServerExitCode) return exitCode;
+  const message = `no server answered at ${bracketed(server.host)}:${server.port} for ${waitSeconds} s: its run may have ended; if it has yet to start, raise --wait`;
+  throw new InputError('address', message);
 }
 
 /** The options and the program for a process that listens on `host`. `port` is the server's. */

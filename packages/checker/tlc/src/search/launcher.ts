@@ -1,3 +1,6 @@
+/** The exit code of a worker that gave up waiting for its server. Java itself uses 1 and 3. */
+export const noServerExitCode = 4;
+
 /**
  * The Java program that starts a server or a worker of distributed TLC. It exists because Java RMI listens on every
  * interface unless code in the process installs a socket factory. Java compiles it at each start.
@@ -5,16 +8,20 @@
 export const launcherSource: string = String.raw`
 import java.io.*;
 import java.lang.reflect.*;
+import java.lang.reflect.Proxy;
 import java.net.*;
 import java.rmi.Remote;
 import java.rmi.server.*;
 import java.util.Arrays;
+import java.util.concurrent.ConcurrentHashMap;
 import tlc2.TLCGlobals;
 import tlc2.tool.TLCState;
 import tlc2.tool.distributed.*;
 import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
 
 public class Launcher {
+  static volatile boolean hasWorkerStarted;
+
   public static void main(String[] args) {
     // An unauthenticated listener must not outlive the command that started it.
     ProcessHandle.current().parent().ifPresent(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1)));
@@ -27,7 +34,8 @@ public class Launcher {
         }
 
         public Socket createSocket(String host, int port) throws IOException {
-          return isServer ? new WorkerSocket(host, port) : new Socket(host, port);
+          if (isServer) return new WorkerSocket(host, port);
+          return hasWorkerStarted || port != TLCServer.Port ? new Socket(host, port) : awaitServer(host, port);
         }
       });
       if (isServer) serve(args[1], Arrays.copyOfRange(args, 2, args.length));
@@ -40,8 +48,26 @@ public class Launcher {
 
   static void work(String server) throws Exception {
     TLCWorker.main(new String[] {server});
+    hasWorkerStarted = true;
     // TLC would exit with 0 even though it could not start.
     if (Array.getLength(field(TLCWorker.class, "runnables").get(null)) == 0) System.exit(255);
+  }
+
+  /** TLC would retry forever, but a server that has finished looks the same as one that has yet to start. */
+  static Socket awaitServer(String host, int port) throws IOException {
+    long start = System.nanoTime();
+    while (true) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(new InetSocketAddress(host, port), 10_000);
+        return socket;
+      } catch (ConnectException | SocketTimeoutException error) {
+        socket.close();
+        double seconds = (System.nanoTime() - start) / 1e9;
+        if (seconds > Double.parseDouble(System.getProperty("synod.waitSeconds"))) System.exit(${noServerExitCode});
+        java.util.concurrent.locks.LockSupport.parkNanos(500_000_000);
+      }
+    }
   }
 
   /** TLCServer.main, except that Print writes to a file, and the counterexample is complete. */
@@ -56,6 +82,7 @@ public class Launcher {
   static class Server extends TLCServer {
     Server(TLCApp app) throws Exception {
       super(app);
+      field(TLCServer.class, "threadsToWorkers").set(this, new Workers());
       // Workers call the set of fingerprints, which TLC's development builds no longer export.
       Remote fingerprints = (Remote) field(NonDistributedFPSetManager.class, "fpSet").get(getFPSetManager());
       if (!(fingerprints instanceof UnicastRemoteObject)) UnicastRemoteObject.exportObject(fingerprints, 0);
@@ -78,6 +105,25 @@ public class Launcher {
         System.out.println("Error: " + error);
       }
       return super.getStatesGenerated();
+    }
+  }
+
+  /**
+   * TLC tells these workers to exit before it prints its result, which a broken connection would prevent. The search
+   * has its own references to them, so it still notices every failure.
+   */
+  static class Workers extends ConcurrentHashMap<TLCServerThread, TLCWorkerRMI> {
+    public TLCWorkerRMI put(TLCServerThread thread, TLCWorkerRMI worker) {
+      InvocationHandler handler = (proxy, method, args) -> {
+        try {
+          return method.invoke(worker, args);
+        } catch (InvocationTargetException error) {
+          if (method.getName().equals("exit")) return null;
+          throw error.getCause();
+        }
+      };
+      Class<?>[] types = {TLCWorkerRMI.class};
+      return super.put(thread, (TLCWorkerRMI) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler));
     }
   }
 
