@@ -161,13 +161,19 @@ async function reportDeath(
   if (signal === 'SIGKILL')
     console.error('synod: the search was killed with SIGKILL, as the system does when it runs out of memory');
   const isOutOfMemory = signal === 'SIGKILL' || outOfMemoryPattern.test(crashLog);
-  if (isOutOfMemory && usable !== undefined) return print(usable.memory);
+  if (isOutOfMemory && usable !== undefined) return print(usable.memory[limitOf(signal)]);
   return reportFailure(
     isOutOfMemory
       ? { code: 'ERR_WORKER_OUT_OF_MEMORY' }
       : new Error(`the command ended without a result${signal === null ? '' : ` (${signal})`}\n${crashLog}`),
     isPrinting,
   );
+}
+
+/** V8 traps if an object exceeds its maximum size. A full heap aborts the process, or ends the command's thread. */
+function limitOf(signal: NodeJS.Signals | null): 'heap' | 'machine' | 'allocation' {
+  if (signal === 'SIGKILL') return 'machine';
+  return signal === 'SIGTRAP' || signal === 'SIGILL' ? 'allocation' : 'heap';
 }
 
 async function print({ stdout, stderr, exitCode }: FinalOutput): Promise<number> {

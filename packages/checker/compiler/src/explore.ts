@@ -17,6 +17,7 @@ export { loadModules, type Modules, type ModuleText, type ReadModule } from './r
 export type { CheckOptions, CheckViolation, GoalReached } from './search/checks.js';
 export { type TimeLimit, type TimeLimitedRunner, withTimeLimit } from './search/deadline.js';
 export { exploreEngine } from './search/explore.js';
+export type { MemoryLimit } from './search/memory.js';
 export { type Simulation, type SimulationOptions, simulateEngine } from './search/simulate.js';
 export type { ExploredGraph } from './search/state-graph.js';
 export type * from './search/types.js';

@@ -38,6 +38,7 @@ export function withViolations(last: CheckResult, earlier: readonly FoundViolati
     symmetry,
     alwaysPossible,
     unfairLoops,
+    ...(last.memoryLimit && { memoryLimit: last.memoryLimit }),
     ...(coverage && { coverage }),
   };
 }

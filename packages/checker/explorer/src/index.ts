@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export type { MemoryLimit } from '@synod/compiler/explore';
 export { checkModel } from './check-model.js';
 export type { CheckModelOptions, Progress } from './options.js';
 export type * from './result.js';

@@ -8,6 +8,7 @@ export { type CheckRun, runCheck } from './check-model.js';
 export { toFalseConditions } from './counterexample.js';
 export { findAction } from './find-action.js';
 export type { Job } from './job.js';
+export { describeMemoryLimit } from './memory-limit.js';
 export type { Host, OptionName } from './options.js';
 export { type PhaseResults, type Phases, runPhases } from './phases.js';
 export { explorePolicy } from './policy.js';

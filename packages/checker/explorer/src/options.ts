@@ -22,6 +22,8 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   readonly checkDeadlock?: boolean | undefined;
   /** Stops the search when the number of distinct states exceeds this limit. Default: no limit. */
   readonly maxStates?: number | undefined;
+  /** The percentage of the machine's memory that the states and their values may fill. Node's heap is a separate limit. Default: 50. */
+  readonly memoryPercent?: number | undefined;
   /**
    * Stops the check after this time, even in the middle of an evaluation. Looking for a liveness violation in the states found
    * so far may take a tenth longer (at least a second), and explaining a violation one more second. Default: no limit.
@@ -112,6 +114,7 @@ export type OptionName =
   | 'depthFirst'
   | 'invariants'
   | 'maxStates'
+  | 'memoryPercent'
   | 'simulate'
   | 'simulate.depth'
   | 'simulate.walks'
@@ -138,6 +141,10 @@ const kinds: OptionKinds<CheckModelOptions> = {
   invariants: 'strings',
   checkDeadlock: boolean,
   maxStates: 'count',
+  memoryPercent: [
+    'a number from 0 to 100',
+    (value) => typeof value === 'number' && value >= 0 && value <= 100,
+  ],
   timeoutMs: timeoutKind,
   signal: 'signal',
   workers: 'count',
@@ -181,6 +188,8 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
       rejectOptions(
         `${optionName('maxStates')} applies only to an exhaustive search: use ${walks} and ${depth} to limit ${simulation}`,
       );
+    if (options.memoryPercent !== undefined)
+      rejectOptions(`${simulation} stores no states: remove ${optionName('memoryPercent')}`);
     if (workers !== undefined)
       rejectOptions(`${simulation} is single-threaded: remove ${optionName('workers')}`);
     if (simulate.walks === 0 || simulate.depth === 0)
@@ -197,5 +206,6 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
     const other = optionName(until === undefined ? 'check' : 'until');
     rejectOptions(`${other} would skip ${optionName('invariants')}: remove one of them`);
   }
+  if (options.memoryPercent === 0) rejectOptions(`${optionName('memoryPercent')} must be above 0`);
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
 }

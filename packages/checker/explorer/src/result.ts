@@ -1,3 +1,4 @@
+import type { MemoryLimit } from '@synod/compiler/explore';
 import type { EvaluationError } from '@synod/tla';
 import type { Trace } from './trace.js';
 
@@ -96,6 +97,8 @@ export type Violation =
 export interface ResultDetails {
   /** The name of the root module. */
   readonly model: string;
+  /** The limit that the search reached, if it ran out of memory. */
+  readonly memoryLimit?: MemoryLimit;
   /** A one-line summary, suitable for a log or a failed assertion. Its wording may change. */
   readonly message: string;
   readonly stats: Stats;

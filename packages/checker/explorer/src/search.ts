@@ -7,7 +7,7 @@ import {
   exploreEngine,
   simulateEngine,
 } from '@synod/compiler/explore';
-import { evaluatedFormulas, isRecordSource } from '@synod/compiler/internal';
+import { evaluatedFormulas, isRecordSource, machineMemory } from '@synod/compiler/internal';
 import { rejectOptions } from '@synod/tla/internal';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
@@ -56,6 +56,7 @@ export function searchStates(job: Job, onProgress: (search: Search) => void): Pr
 async function explore(job: Job, stop: StopConditions, onSearch: (search: Search) => void): Promise<Search> {
   const { model, options } = job;
   const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
+  const memory = Math.floor((machineMemory() * (options.memoryPercent ?? 50)) / 100);
   const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
   // The `alwaysPossible` check (AG EF) needs all states, so an early liveness violation must not end the search.
   const partialChecker =
@@ -66,6 +67,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     ...stop,
     ...(onPrint === undefined ? {} : { onPrint }),
     limit,
+    memory,
     check: engineChecks(job),
     depthFirst,
     steps: recordsGraph,
@@ -83,11 +85,12 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
   if (!needsGraph || recordsGraph || search.ending.type !== 'complete' || search.left !== undefined)
     return { ...search, liveness: partialChecker?.violation(), atomCache: partialChecker?.atomCache };
   // Limit the second search, because the unreduced graph may be infinite.
-  const graph = await unreducedGraph(model, {
+  const unreduced = await unreducedGraph(model, {
     ...stop,
+    memory,
     limit: Math.min(limit, 20_000 + 50 * search.distinct),
   });
-  return graph === undefined ? search : { ...search, graph };
+  return { ...search, ...unreduced };
 }
 
 /**
@@ -97,13 +100,14 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
 async function unreducedGraph(
   { engine }: CompiledModel,
   limits: EngineExploreOptions,
-): Promise<Search['graph']> {
-  const { graph, left: unexplored } = await exploreEngine(
+): Promise<Pick<Search, 'graph' | 'memoryLimit'>> {
+  const { graph, left, memoryLimit } = await exploreEngine(
     { ...engine, view: undefined, representative: undefined },
     { ...limits, check: { invariants: false, properties: false, deadlock: false }, steps: true },
   );
+  if (memoryLimit !== undefined) return { memoryLimit };
   // TLCSet("exit", TRUE) leaves the graph incomplete.
-  return unexplored === undefined ? graph : undefined;
+  return graph !== undefined && left === undefined ? { graph } : {};
 }
 
 async function runSimulation(

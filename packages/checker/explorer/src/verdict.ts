@@ -13,6 +13,7 @@ import { bestEffort } from './best-effort.js';
 import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
 import { type Job, type Request, searchRestrictions, symmetryName } from './job.js';
 import { deadActions } from './left-out.js';
+import { describeMemoryLimit } from './memory-limit.js';
 import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
 import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
@@ -73,7 +74,9 @@ async function resultOf(
   const message = withModelName(
     inconclusiveMessage(reason, decision.conclusion, noStatesReason(job, results)),
   );
-  return { verdict: 'inconclusive', reason, message, ...details };
+  // An evaluation outside the search, as of an ASSUME, is not monitored, so only an allocation can have failed.
+  const memoryLimit = search.memoryLimit ?? (reason === 'memory' ? { kind: 'allocation' } : undefined);
+  return { verdict: 'inconclusive', reason, message, ...details, ...(memoryLimit && { memoryLimit }) };
 }
 
 /** With these waivers the checks hold as the model states them, although that may not be what its author meant. */
@@ -118,7 +121,8 @@ export function otherWarnings({ result, conclusion }: Concluded): readonly strin
 /** Reports the caveats, for most of which `unchecked` has no kind, in `warnings` and `message`. */
 export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
   const lines = uncheckedLines(conclusion.unchecked.filter(isCaveat));
-  const message = [result.message, ...(result.verdict === 'holds' ? lines : [])].join('; ');
+  const limit = result.memoryLimit ? [`the limit is ${describeMemoryLimit(result.memoryLimit)}`] : [];
+  const message = [result.message, ...(result.verdict === 'holds' ? lines : limit)].join('; ');
   return { ...result, message, warnings: [...otherWarnings({ result, conclusion }), ...lines] };
 }
 

@@ -257,6 +257,12 @@ describe('inconclusive', () => {
     expect(values(result.errorTrace)).toEqual([0, 1, 2]);
   });
 
+  it('names the memory limit', async () => {
+    const result = await check(infinite, { memoryPercent: 1e-5 });
+    expect(result).toMatchObject({ reason: 'memory', memoryLimit: { kind: 'states' } });
+    expect(result.message).toContain('1 MiB');
+  });
+
   it('applies maxStates to the dead-end search that follows a violation', async () => {
     const result = await check(`${infinite} Small`, { alwaysPossible: { name: 'AtTop' }, maxStates: 100 });
     expect(result).toMatchObject({ verdict: 'violated', alwaysPossible: { verdict: 'inconclusive' } });
@@ -313,6 +319,9 @@ describe('invalid input', () => {
     [{ simulate: { steps: 1 } }, 'unknown-option', '"steps"'],
     [{ timeoutMs: Number.NaN }, 'options', 'timeoutMs'],
     [{ maxStates: '10' }, 'options', 'maxStates'],
+    [{ memoryPercent: 0 }, 'options', 'memoryPercent'],
+    [{ memoryPercent: 101 }, 'options', 'memoryPercent'],
+    [{ simulate: {}, memoryPercent: 80 }, 'options', 'memoryPercent'],
     [{ workers: 0 }, 'options', 'workers'],
     [{ simulate: true }, 'options', 'simulate'],
     [{ simulate: {}, maxStates: 5 }, 'options', 'maxStates'],

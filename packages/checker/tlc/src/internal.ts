@@ -5,6 +5,7 @@
  */
 
 export { checkWithTlc } from './check-model.js';
+export { javaHeapBytes } from './run.js';
 export { tlcRunner } from './runner.js';
 export { withScratch, writeFiles } from './scratch.js';
 export { type Address, formatAddress, parseAddress } from './search/address.js';

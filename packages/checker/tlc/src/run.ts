@@ -98,6 +98,15 @@ export async function runJava(
   }
 }
 
+/** The size of the heap that Java gives TLC. Undefined if this Java does not report it. */
+export async function javaHeapBytes(tlc: RunTlcRequest['tlc']): Promise<number | undefined> {
+  const lines: string[] = [];
+  const request = { tlc, arguments: ['-version'], cwd: process.cwd(), stdio: 'pipe' } as const;
+  await runJava({ ...request, onLine: (line) => lines.push(line) }, async () => ['-XX:+PrintFlagsFinal']);
+  const bytes = /\bMaxHeapSize\s+:?= (\d+)/.exec(lines.join('\n'))?.[1];
+  return bytes === undefined ? undefined : Number(bytes);
+}
+
 /** @throws InputError `library` if Java would silently ignore the entry */
 function classPathEntry(library: string): string {
   const path = resolve(library);

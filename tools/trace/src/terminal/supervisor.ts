@@ -29,7 +29,11 @@ export interface FinalOutput {
 export type SupervisorMessage =
   | { readonly type: 'progress'; readonly status: string }
   /** What to print if the process dies before the next snapshot. */
-  | { readonly type: 'snapshot'; readonly memory: FinalOutput; readonly interrupt: FinalOutput }
+  | {
+      readonly type: 'snapshot';
+      readonly memory: Readonly<Record<'heap' | 'machine' | 'allocation', FinalOutput>>;
+      readonly interrupt: FinalOutput;
+    }
   /** The TLC that the command is running, with its directory of states. Both would outlive the command's death. */
   | { readonly type: 'tlc'; readonly running: { readonly pid: number; readonly scratch: string } | undefined }
   /** The command has received a signal, and is working on its result. */

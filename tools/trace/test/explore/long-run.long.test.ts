@@ -43,7 +43,30 @@ describe('running out of memory', () => {
     expect(result.distinct).toBeGreaterThan(10_000);
     expect(result.depth).toBeGreaterThan(6);
     expect(result.unchecked).toContainEqual(expect.objectContaining({ name: 'Inv' }));
+    expect(result.memoryLimit).toEqual({ kind: 'heap', bytes: 64 * 2 ** 20 });
     expect(result.instead[0].command).toMatch(/^NODE_OPTIONS=--max-old-space-size=\d+ synod explore /);
+  });
+
+  it('names the share that the states have filled, and offers only what gets further', () => {
+    const dials =
+      "Init == x = [i \\in 1..12 |-> 0]\nNext == \\E i \\in 1..12 : x' = [x EXCEPT ![i] = (@ + 1) % 8]";
+    const file = model(dials, '');
+    const dir = write({ 'small.cjs': "require('node:os').totalmem = () => 16 * 2 ** 20;" });
+    const env = { NODE_OPTIONS: `--require "${join(dir, 'small.cjs')}"` };
+    const run = (...flags: string[]) =>
+      spawnSynod(['explore', file, '--workers', '1', ...flags], { env }).stdout;
+    const half = JSON.parse(run('--json'));
+    expect(half).toMatchObject({
+      exitCode: 2,
+      memoryLimit: { kind: 'states', bytes: 8 * 2 ** 20 },
+      instead: [/ --workers 1 --memory 80$/, / --engine tlc$/].map((end) => ({
+        command: expect.stringMatching(end),
+      })),
+    });
+    expect(JSON.parse(run('--json', '--memory', '80')).distinct).toBeGreaterThan(half.distinct);
+    const all = run('--memory', '100');
+    expect(all).toMatch(/limit .* 16 MiB/);
+    expect(all).not.toContain('--memory');
   });
 
   it('reports the counts when one value makes V8 abort', () => {
@@ -143,7 +166,12 @@ Post == LET least == TLCGet("distinct") IN ${forever}`;
   it('that kills the search still leaves a result', async () => {
     const { pids, end } = await start(model(endless, ''));
     process.kill(pids.search, 'SIGKILL');
-    expect(await end()).toMatchObject({ status: 2, outcome: 'memory' });
+    expect(await end()).toMatchObject({
+      status: 2,
+      outcome: 'memory',
+      memoryLimit: { kind: 'machine' },
+      instead: [{ command: expect.stringMatching(/--engine tlc$/) }],
+    });
   });
 
   it('that crashes the search is an internal error, never a verdict', async () => {

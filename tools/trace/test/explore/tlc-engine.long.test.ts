@@ -66,6 +66,7 @@ function start(dir: string, args: readonly string[]): Started {
 
 it.each([
   [['--limit', '9'], /does not support --limit/],
+  [['--memory', '80'], /does not support --memory/],
   [['--no-memo'], /does not support --no-memo/],
   [['--recover'], /requires --checkpoint/],
   [['--distributed', '0.0.0.0'], /every interface/],
@@ -237,7 +238,12 @@ describe.skipIf(!hasTlc)('with TLC', () => {
     withFolder(async (cwd) => {
       write(cwd, "Init == n = <<0>>\nNext == n' = n \\o n \\o n", 'INIT Init NEXT Next', ', Sequences');
       const { stdout } = await synod([...onTlc, '--json'], { cwd, env: { JDK_JAVA_OPTIONS: '-Xmx32m' } });
-      expect(JSON.parse(stdout)).toMatchObject({ exitCode: 2, outcome: 'memory' });
+      expect(JSON.parse(stdout)).toMatchObject({
+        exitCode: 2,
+        outcome: 'memory',
+        memoryLimit: { kind: 'java-heap', bytes: 32 * 2 ** 20 },
+        instead: [{ command: 'JDK_JAVA_OPTIONS=-Xmx64m synod explore M.tla --engine tlc' }],
+      });
     }));
 
   it.runIf(process.platform === 'linux')('gives TLC a cfg file that comes from a pipe', () =>

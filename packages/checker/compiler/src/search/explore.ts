@@ -5,6 +5,7 @@ import { BreadthFirstSearch } from './breadth-first.js';
 import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
+import { heapLimit } from './memory.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
 import { outOfMemory, type SearchEnd, type StateSearch } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
@@ -143,8 +144,11 @@ async function runSearch(
       end === 'complete' && (isDrained === false || witnessed === 'cancelled') ? 'cancelled' : end,
     );
   } catch (error) {
-    if (isOutOfMemory(error)) return run.result(outOfMemory);
-    throw error;
+    if (!isOutOfMemory(error)) throw error;
+    const isHeapFull = (error as { code?: unknown }).code === 'ERR_WORKER_OUT_OF_MEMORY';
+    return run.result(
+      outOfMemory(isHeapFull ? { kind: 'heap', bytes: heapLimit() } : { kind: 'allocation' }),
+    );
   } finally {
     await parallel?.pool?.terminate();
   }

@@ -2,6 +2,7 @@ import { EvaluationError, isOutOfMemory } from '@synod/tla';
 import { FailedAssertion } from '../builtins/tlc.js';
 import type { Engine } from '../engine.js';
 import type { CheckViolation, GoalReached } from './checks.js';
+import type { MemoryLimit } from './memory.js';
 import type { Ending, PathState } from './types.js';
 
 /** A reason to stop a search before it is complete. */
@@ -13,7 +14,7 @@ export interface SearchFailure {
     | { readonly type: 'error'; readonly error: EvaluationError }
     /** The state limit or the memory limit was reached. */
     | { readonly type: 'limit' }
-    | { readonly type: 'memory' };
+    | { readonly type: 'memory'; readonly limit: MemoryLimit };
   /** The seen-set index of the counterexample's last stored state, or -1 if there is none. */
   readonly row: number;
   /** The encoded successor of the state at `row` that ends the counterexample, if any. It is not in the seen set if CONSTRAINT excludes it. */
@@ -30,7 +31,8 @@ export interface SearchFailure {
  * @throws the exception itself, unless it is an evaluation error, a stack overflow or an allocation failure
  */
 export function failureFromError(thrown: unknown, position: Omit<SearchFailure, 'reason'>): SearchFailure {
-  if (isOutOfMemory(thrown)) return { ...position, reason: { type: 'memory' } };
+  if (isOutOfMemory(thrown))
+    return { ...position, reason: { type: 'memory', limit: { kind: 'allocation' } } };
   if (thrown instanceof EvaluationError) return { ...position, reason: { type: 'error', error: thrown } };
   if (!(thrown instanceof RangeError)) throw thrown;
   const error = new EvaluationError('the recursion is too deep to evaluate', {}, { cause: thrown });

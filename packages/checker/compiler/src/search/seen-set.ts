@@ -35,6 +35,11 @@ export class SeenSet {
     return (rows * this.layout.stride + this.#slots.length) * 4;
   }
 
+  /** The bytes of the smallest hash table that holds this many states. */
+  tableBytesFor(rows: number): number {
+    return 4 * 2 ** Math.ceil(Math.log2(rows / maxLoadFactor));
+  }
+
   /** The bytes that the set would use if it grew once more and then filled up. */
   get bytesAfterGrowing(): number {
     return (this.capacity * 2 * this.layout.stride + this.#slots.length * 2) * 4;
@@ -99,9 +104,9 @@ export class SeenSet {
     return row;
   }
 
-  /** Doubles the capacity. Other threads keep reading the old slots until they reattach. */
-  grow(): void {
-    this.#reserve(this.#slots.length * 2);
+  /** Doubles the capacity, up to `maxRows`. Other threads keep reading the old slots until they reattach. */
+  grow(maxRows?: number): void {
+    this.#reserve(this.#slots.length * 2, maxRows);
     const { keyWidth } = this.layout;
     const slots = this.#slots;
     const mask = this.#mask;
@@ -121,10 +126,11 @@ export class SeenSet {
     }
   }
 
-  #reserve(slots: number): void {
+  #reserve(slots: number, maxRows = Number.POSITIVE_INFINITY): void {
     // Release the old slots first. The new ones are rebuilt from the rows.
     this.#slots = new Int32Array(0);
     this.#setSlots(new Int32Array(new SharedMemory(slots * 4)));
+    this.capacity = Math.min(this.capacity, maxRows);
     while (this.#segments.length << segmentBits < this.capacity) {
       this.#segments.push(new Int32Array(new SharedMemory((this.layout.stride << segmentBits) * 4)));
     }

@@ -4,7 +4,7 @@ import { type CheckOptions, type Checks, selectChecks } from './checks.js';
 import { createExpander, type Expander } from './expand.js';
 import { outcomeOf, type SearchFailure } from './failure.js';
 import type { StateSink } from './insert.js';
-import { heapMonitor, machineMemory } from './memory.js';
+import { heapLimit, heapMonitor, type MemoryLimit, machineMemory } from './memory.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
 import type { TlcRuntime } from './tlc-runtime.js';
@@ -13,7 +13,9 @@ import { WitnessSearch } from './witnesses.js';
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
 
-export const outOfMemory: SearchFailure = { reason: { type: 'memory' }, row: -1, generated: 0 };
+export function outOfMemory(limit: MemoryLimit): SearchFailure {
+  return { reason: { type: 'memory', limit }, row: -1, generated: 0 };
+}
 
 /** Finds up to `count` of the states with the highest score. */
 type HighestScoring = NonNullable<EngineExploration['highest']>;
@@ -85,11 +87,23 @@ export abstract class StateSearch implements StateSink {
 
   reserve(count: number): SearchFailure | undefined {
     const { seen } = this;
-    if (this.#isHeapFull()) return outOfMemory;
+    if (this.#isHeapFull()) return outOfMemory({ kind: 'heap', bytes: heapLimit() });
     while (seen.rows + count > seen.capacity) {
-      if (seen.bytesAfterGrowing > this.maxBytes) return outOfMemory;
+      if (seen.bytesAfterGrowing > this.maxBytes) return this.#growToLimit(seen.rows + count);
       seen.grow();
     }
+    return undefined;
+  }
+
+  /** If the set could only double, a higher limit would often end the search at the same state. */
+  #growToLimit(rows: number): SearchFailure | undefined {
+    const { seen, maxBytes } = this;
+    const rowBytes = 4 * seen.layout.stride + this.pathBytesPerState;
+    const tableBytes = seen.tableBytesFor(rows);
+    const neededBytes = tableBytes + rows * rowBytes;
+    if (neededBytes > maxBytes) return outOfMemory({ kind: 'states', bytes: maxBytes, neededBytes });
+    const maxRows = Math.floor((maxBytes - tableBytes) / rowBytes);
+    while (rows > seen.capacity) seen.grow(maxRows);
     return undefined;
   }
 
@@ -97,8 +111,9 @@ export abstract class StateSearch implements StateSink {
   limitMemory(): SearchFailure | undefined {
     const { seen } = this;
     const sharedBytes = this.engine.memory?.sharedBytes() ?? 0;
-    if (sharedBytes > 0 && sharedBytes + 4 * seen.rows * seen.layout.stride > this.maxBytes)
-      return outOfMemory;
+    const neededBytes = sharedBytes + 4 * seen.rows * seen.layout.stride;
+    if (sharedBytes > 0 && neededBytes > this.maxBytes)
+      return outOfMemory({ kind: 'states', bytes: this.maxBytes, neededBytes });
     const engine = this.#cacheBudget.replacementFor(this.engine, seen.rows);
     if (engine === undefined) return undefined;
     const checks = selectChecks(engine, this.#checkOptions);
@@ -140,6 +155,7 @@ export abstract class StateSearch implements StateSink {
       depth,
       threads: 1,
       bytes: this.bytesFor(distinct),
+      ...(typeof end !== 'string' && end.reason.type === 'memory' && { memoryLimit: end.reason.limit }),
       ...(engine.actionPaths && { actionSteps: Array.from(this.#expander.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
       ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.#sample() }),

@@ -2,6 +2,7 @@ import type { EvaluationError, TlaValue } from '@synod/tla';
 import type { Engine } from '../engine.js';
 import type { CheckOptions, CheckViolation, GoalReached } from './checks.js';
 import type { TimeLimit } from './deadline.js';
+import type { MemoryLimit } from './memory.js';
 import type { ExploredGraph } from './state-graph.js';
 
 /** The result of exploring a compiled model. */
@@ -31,6 +32,8 @@ export interface EngineExploration {
   readonly threads: number;
   /** The memory that the seen set occupies, in bytes. */
   readonly bytes: number;
+  /** The limit that the search reached, if it ran out of memory. */
+  readonly memoryLimit?: MemoryLimit;
   /** The size of the queue (unexpanded states) when `TLCSet("exit", TRUE)` stopped the search. */
   readonly left?: number;
   /** The names of the temporal properties that the search has already decided: those that read `TLCGet("queue")`. */

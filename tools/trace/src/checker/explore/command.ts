@@ -24,6 +24,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --coverage                print the number of steps that each action took
 --until <formula>         instead of checking, find the shortest path to a state in which this definition or expression is TRUE; exit with 0 if there is one, 1 if not
 --limit <n>               stop after this many distinct states
+--memory <percent>        percentage of the machine's memory that the states may fill (default: 50)
 --timeout <seconds>       stop after this many seconds
 --engine <name>           synod (the default), or tlc, which keeps its states on disk and so can check a model that exceeds memory; requires Java
 --checkpoint <dir>        with --engine tlc: keep the states in this directory, and write checkpoints there

@@ -18,6 +18,8 @@ export interface ExploreFlags extends DenyOption, OverriddenOption {
   readonly memo?: boolean;
   readonly symmetry?: boolean;
   readonly limit?: number;
+  /** In percent. */
+  readonly memory?: number;
   /** In seconds. */
   readonly timeout?: number;
   /** A state predicate that must be reachable from every state. */
@@ -59,6 +61,7 @@ export const flagNames: Readonly<Record<OptionName, string>> = {
   depthFirst: '--depth-first',
   invariants: '--invariant',
   maxStates: '--limit',
+  memoryPercent: '--memory',
   simulate: '--simulate',
   'simulate.depth': '--depth',
   'simulate.walks': '--walks',
@@ -83,6 +86,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     invariants: flags.invariant,
     checkDeadlock: flags.deadlock === false ? false : undefined,
     maxStates: flags.limit,
+    memoryPercent: flags.memory,
     timeoutMs: timeout === undefined ? undefined : timeout * 1000,
     workers: flags.workers,
     depthFirst: flags.depthFirst,

@@ -45,6 +45,7 @@ export function reportJson(report: Report): string {
     threads: stats.workers,
     seconds: stats.durationMs / 1000,
     memory: { states: stats.stateBytes, process: peakBytes },
+    memoryLimit: result.memoryLimit,
     instead: alternatives(report),
     ...traceJson(mainTrace(result)),
     violations: flags.continue === true ? violationsJson(report) : undefined,

@@ -1,3 +1,5 @@
+import { heapLimit, machineMemory } from '@synod/compiler/internal';
+import type { MemoryLimit } from '@synod/explorer';
 import type { CheckRun, runCheck } from '@synod/explorer/internal';
 import type { FinalOutput, SupervisorMessage } from '../../terminal/supervisor.js';
 import type { ExploreFlags } from './flags.js';
@@ -24,7 +26,14 @@ export function snapshotSender(flags: ExploreFlags, send: (message: SupervisorMe
   return async (snapshot, canSkip) => {
     const now = performance.now();
     if (canSkip && now < nextAt) return;
-    const memory = await format(await snapshot('memory'));
+    const run = await snapshot('memory');
+    const atLimit = (memoryLimit: MemoryLimit): Promise<FinalOutput> =>
+      format({ ...run, result: { ...run.result, memoryLimit } });
+    const memory = {
+      heap: await atLimit({ kind: 'heap', bytes: heapLimit() }),
+      machine: await atLimit({ kind: 'machine', bytes: machineMemory() }),
+      allocation: await atLimit({ kind: 'allocation' }),
+    };
     const interrupt = await format(await snapshot('interrupt'));
     send({ type: 'snapshot', memory, interrupt });
     if (canSkip) nextAt = performance.now() + Math.min((now - start) * intervalShare, maxIntervalMs);

@@ -1,5 +1,5 @@
 import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/internal';
-import { otherWarnings } from '@synod/explorer/internal';
+import { describeMemoryLimit, otherWarnings } from '@synod/explorer/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
 import { countMismatch, mainTrace, namesBySection, type Report } from './report.js';
@@ -43,6 +43,7 @@ export function summaryText(report: Report): string {
     ...(search.externalEngine === undefined
       ? [['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`] as const]
       : []),
+    ...(result.memoryLimit ? [['limit', describeMemoryLimit(result.memoryLimit)] as const] : []),
     ...result.ignored.map((text) => ['ignored', text] as const),
     ...otherWarnings(report).map((text) => ['warning', text] as const),
   ];

@@ -4,7 +4,7 @@ import type { Job, PhaseResults, Phases } from '@synod/explorer/internal';
 import { type Config, InputError } from '@synod/tla';
 import { configText } from '@synod/tla/internal';
 import { findTlc, type Tlc } from '@synod/tlc';
-import { type Address, formatAddress, parseAddress, searchWithTlc } from '@synod/tlc/internal';
+import { type Address, formatAddress, javaHeapBytes, parseAddress, searchWithTlc } from '@synod/tlc/internal';
 import { terminalProgress } from '../../../terminal/progress.js';
 import { shellQuote } from '../../../terminal/shell-quote.js';
 import { notifySupervisor } from '../../../terminal/supervisor.js';
@@ -54,6 +54,9 @@ export function tlcPhases(flags: ExploreFlags): Phases {
         bytes: 0,
         warnings,
         externalEngine,
+        ...(ending.type === 'memory' && {
+          memoryLimit: { kind: 'java-heap', bytes: await javaHeapBytes(await findTlc()) },
+        }),
         ...(isCounted
           ? {}
           : { uncounted: [`TLC does not count them all ${server ? 'on a server' : 'after a recovery'}`] }),
