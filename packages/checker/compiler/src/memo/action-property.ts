@@ -30,6 +30,9 @@ export interface ActionOverTerms {
 /** The number that encodes a term whose evaluation fails in a state. */
 const failedTerm = 1;
 
+/** A miss with a wider key costs as much as the property, so its table gets little time to prove itself. */
+const maxCheapKey = 32;
+
 /**
  * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
  * if a term fails to evaluate, the original formula (`step`) is evaluated instead.
@@ -74,6 +77,7 @@ export function memoizeActionProperty(
       holds && withTable(() => speculate(() => holds(from, fromAt, to, toAt, nowValues, nextValues)));
     const result = speculativeResult === true || step(from, fromAt, to, toAt);
     if (!table.isDisabled) table.set(key, 0, result ? 1 : 2);
+    table.isDisabled ||= key.length > maxCheapKey && table.rarelyHits;
     return result;
   };
   // The steps from one state arrive consecutively, so the current-state half of the key is reused.

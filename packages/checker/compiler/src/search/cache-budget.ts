@@ -6,6 +6,8 @@ import { hasSharedKeys, reductionsOf, withReductionsOf } from './state-keys.js';
 const maxInitialBytes = 24 * 2 ** 20;
 /** Memo tables get more, because they save more work per byte, and cost the garbage collector nothing. */
 const memoShare = 4;
+/** Under a VIEW, a SYMMETRY permutes no packed bits, but interns the image of every value. */
+const imageShare = 4;
 /** Caches that grow no faster than the seen set are hitting, and are kept. */
 const bytesPerState = 8;
 /** A liveness check decodes the recorded states again, so dropping their values would only postpone the cost. */
@@ -34,7 +36,8 @@ export class CacheBudget {
     const { memory } = engine;
     // A browser may have no shared memory.
     if (memory === undefined || nodeProcess === undefined) return undefined;
-    const bytes = Math.max(memory.valueBytes(), memory.memoBytes() / memoShare);
+    const valueShare = engine.viewRepresentative === undefined ? 1 : imageShare;
+    const bytes = Math.max(memory.valueBytes() / valueShare, memory.memoBytes() / memoShare);
     const batchBytes = bytes - this.#lastBytes;
     this.#lastBytes = bytes;
     if (bytes <= this.#limit + states * this.#bytesPerState || !hasSharedKeys(engine)) return undefined;
