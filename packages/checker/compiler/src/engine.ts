@@ -66,6 +66,8 @@ export interface Engine {
   readonly constraints: readonly StatePredicate[];
   readonly actionConstraints: readonly StepPredicate[];
   readonly properties: readonly EngineProperty[];
+  /** The conditions of `_POSSIBLE` that have no side effects. A state predicate reads the first state. */
+  readonly possibilities?: readonly (StepPredicate & { readonly isAction: boolean })[] | undefined;
   /** Those of `Lowered.probes` that are about states or steps. */
   readonly probes?: (() => readonly EngineProperty[]) | undefined;
   /** The fairness conditions of the specification, and the liveness parts of the properties. */

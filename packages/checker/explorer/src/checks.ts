@@ -12,6 +12,7 @@ import { doubtsAbout } from './doubts.js';
 import { enabledConfig, isAlreadyViolated, type Job, type Request } from './job.js';
 import { type Doubt, noStatesReason, type PhaseResults } from './phases.js';
 import { explorePolicy } from './policy.js';
+import { isPossible, possibilityOf } from './possibilities.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
 
 /** The conclusion of a run, and its checks in the form that `checkModel` returns. */
@@ -172,15 +173,22 @@ function record(
 }
 
 /** The waiver of a check that an option disables. */
-function skipped({ kind }: ListedCheck, request: Request): Incomplete | undefined {
-  const { invariants, properties, postconditions = [], checkDeadlock } = enabledConfig(request);
+function skipped(check: ListedCheck, request: Request): Incomplete | undefined {
+  const {
+    invariants,
+    properties,
+    postconditions = [],
+    possible = [],
+    checkDeadlock,
+  } = enabledConfig(request);
   const isEnabled: Partial<Record<ListedCheck['kind'], boolean>> = {
     invariant: invariants.length > 0,
     property: properties.length > 0,
     postcondition: postconditions.length > 0,
     deadlock: checkDeadlock,
+    cfg: possibilityOf(check) === undefined || possible.length > 0,
   };
-  if (isEnabled[kind] !== false) return undefined;
+  if (isEnabled[check.kind] !== false) return undefined;
   const option = request.host.optionName(request.options.until === undefined ? 'check' : 'until');
   return { status: 'skipped', waiver: 'option', reason: `disabled by the ${option} option` };
 }
@@ -211,6 +219,8 @@ function outcomeOf({ kind, name }: ListedCheck, job: Job, results: PhaseResults)
         results.alwaysPossible,
         ending.type === 'assumption' ? inAllStates(job, results) : { status: 'passed', examined: 1 },
       );
+    case 'cfg':
+      return possibilityOutcome({ kind, name }, job, results);
     case 'reachability':
       return goalOutcome(job, results);
     default:
@@ -288,6 +298,14 @@ function phaseOutcome(
   if (result?.verdict === 'holds') return ifHolds;
   if (result?.verdict === 'violated') return violated;
   return result?.reason === undefined ? notRun : undecided(result.reason);
+}
+
+function possibilityOutcome(check: ListedCheck, job: Job, { search }: PhaseResults): Outcome {
+  const name = possibilityOf(check);
+  if (name === undefined) return notRun;
+  const found = isPossible(name, job, search);
+  if (typeof found === 'string') return undecided(found);
+  return found ? { status: 'passed', examined: 1 } : violated;
 }
 
 /** No waiver applies to the goal of `until`: a search that misses it has refuted it, or has not decided it. */

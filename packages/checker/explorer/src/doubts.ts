@@ -12,6 +12,7 @@ import { bestEffort } from './best-effort.js';
 import { constantConditions, hasOwnWaiver, remedyFor, trueByForm } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
+import { neverFalseInvariants } from './never-false.js';
 import type { Doubt, PhaseResults } from './phases.js';
 
 /** Empty for a run that failed or was stopped, which claims nothing. */
@@ -20,7 +21,7 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
   if ((outcome.type !== 'complete' && outcome.type !== 'walked') || search.distinct === 0) return [];
   // What random walks do not reach may still be reachable, and they apply no reduction.
   const isExhaustive = outcome.type === 'complete' && (search.left ?? 0) === 0;
-  return [
+  const doubts = [
     ...statePredicates(job),
     ...trueByForm(job),
     ...job.probes.filter((probe) => isConstantMapping(probe, job)).map((probe) => withoutWitness(probe, '')),
@@ -31,6 +32,9 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
     ...(results.doubts ?? []),
   ];
+  // The states of one recorded trace say little about an invariant.
+  if (!isExhaustive || results.logs !== undefined) return doubts;
+  return [...doubts, ...neverFalseInvariants(job, search, doubts)];
 }
 
 function skippedEvaluation(reason: string): Doubt {

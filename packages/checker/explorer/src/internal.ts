@@ -12,6 +12,7 @@ export { describeMemoryLimit } from './memory-limit.js';
 export type { Host, OptionName } from './options.js';
 export { type PhaseResults, type Phases, runPhases } from './phases.js';
 export { explorePolicy } from './policy.js';
+export { possibilityOf } from './possibilities.js';
 export { checkLoadedModel, type LoadedRun, strictVerdict } from './run.js';
 export { analyzeValence, type ValenceOutcome, type ValenceReport } from './valence/analyze.js';
 export type { BallotBound } from './valence/ballot-bound.js';

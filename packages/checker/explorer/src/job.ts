@@ -10,6 +10,7 @@ import {
   compileLowered,
   lower,
   type Probe,
+  relationalInvariants,
   vacuityProbes,
 } from '@synod/compiler/internal';
 import { type Config, InputError } from '@synod/tla';
@@ -46,6 +47,8 @@ export interface Job extends Request {
   readonly probes: readonly Probe[];
   /** The invariants that theorems claim, but that the cfg file omits. */
   readonly claims: readonly Formula[];
+  /** The invariants to evaluate in mixtures of reachable states. */
+  readonly relationalInvariants: ReturnType<typeof relationalInvariants>;
 }
 
 /** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
@@ -57,6 +60,7 @@ export function enabledConfig({ source: { config }, options: { check = {}, until
     invariants: invariants ? config.invariants : [],
     properties: properties ? config.properties : [],
     postconditions: invariants || properties ? (config.postconditions ?? []) : [],
+    ...(!invariants && !properties && { possible: [] }),
     checkDeadlock: (invariants || properties) && config.checkDeadlock,
   };
 }
@@ -153,5 +157,12 @@ function compileJob(request: Request): Job {
   const compiled = { ...request, source: { ...source, config: { ...source.config, checkDeadlock } } };
   const specification = specificationOfTheorems(request);
   const claims = specification === undefined ? [] : claimedInvariants(lowered, specification);
-  return { ...compiled, config: remainingConfig(compiled), model, probes, claims };
+  return {
+    ...compiled,
+    config: remainingConfig(compiled),
+    model,
+    probes,
+    claims,
+    relationalInvariants: relationalInvariants(lowered),
+  };
 }

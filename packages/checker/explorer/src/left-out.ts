@@ -26,7 +26,13 @@ export function deadActions(job: Job, search: Search): readonly Doubt[] {
 
 export function actionsOutsideNext({ model, source: { config } }: Job): readonly Doubt[] {
   const replacements = config.substitutions.map(({ operator }) => operator);
-  const named = [config.next ?? [], config.alias ?? [], config.actionConstraints, replacements].flat();
+  const named = [
+    config.next ?? [],
+    config.alias ?? [],
+    config.actionConstraints,
+    config.possible ?? [],
+    replacements,
+  ].flat();
   return unusedActions(model.lowered, named).map(({ name, body: { span } }) => ({
     kind: 'action',
     name,

@@ -9,6 +9,7 @@ export const explorePolicy: Policy = {
   invariants: 'check',
   properties: 'check',
   postconditions: 'check',
+  possible: 'check',
   checkDeadlock: 'check',
   constraints: 'apply',
   actionConstraints: 'apply',

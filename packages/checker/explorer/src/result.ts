@@ -88,7 +88,7 @@ export type Violation =
   /** With `alwaysPossible`: the goal is unreachable from the last state. */
   | { readonly kind: 'dead-end'; readonly name: string }
   /**
-   * With `until`: no explored state satisfies the definition. The counterexample is empty. If a constraint, a view or symmetry may
+   * With `until` or `_POSSIBLE`: no explored state or step satisfies the definition. The counterexample is empty. If a constraint, a view or symmetry may
    * have hidden such a state, `message` and `warnings` say so.
    */
   | { readonly kind: 'unreachable'; readonly name: string };

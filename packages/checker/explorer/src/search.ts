@@ -27,7 +27,7 @@ export interface Search extends EngineExploration {
 type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInterrupt'>;
 
 const maxWorkers = 64;
-const theoremSampleSize = 300;
+const sampleSize = 300;
 
 /** A search that is stopped before it has generated a state. */
 export const notStarted: Search = {
@@ -72,7 +72,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     depthFirst,
     steps: recordsGraph,
     keepStates: recordSources(job).length > 0,
-    sampleSize: job.claims.length > 0 ? theoremSampleSize : 0,
+    sampleSize: job.claims.length + job.relationalInvariants.length > 0 ? sampleSize : 0,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {
@@ -102,7 +102,7 @@ async function unreducedGraph(
   limits: EngineExploreOptions,
 ): Promise<Pick<Search, 'graph' | 'memoryLimit'>> {
   const { graph, left, memoryLimit } = await exploreEngine(
-    { ...engine, view: undefined, representative: undefined },
+    { ...engine, view: undefined, representative: undefined, possibilities: undefined },
     { ...limits, check: { invariants: false, properties: false, deadlock: false }, steps: true },
   );
   if (memoryLimit !== undefined) return { memoryLimit };

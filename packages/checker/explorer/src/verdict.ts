@@ -15,6 +15,7 @@ import { type Job, type Request, searchRestrictions, symmetryName } from './job.
 import { deadActions } from './left-out.js';
 import { describeMemoryLimit } from './memory-limit.js';
 import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
+import { isPossible, possibilityOf } from './possibilities.js';
 import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
 
@@ -86,6 +87,7 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
   'initial-states-only',
   'cannot-fail',
   'constant-condition',
+  'never-false',
   'never-enabled',
   'unused-action',
   'false-theorem',
@@ -169,6 +171,8 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
         const isDecided = (search.left ?? 0) === 0 && noStatesReason(job, results) === undefined;
         return isDecided ? { kind: 'unreachable', name: until } : undefined;
       }
+      const impossible = job.config.possible?.find((name) => isPossible(name, job, search) === false);
+      if (impossible !== undefined) return { kind: 'unreachable', name: impossible };
       const postcondition = violatedPostcondition(results);
       if (postcondition !== undefined) return { kind: 'postcondition', name: postcondition.name };
       return alwaysPossible?.verdict === 'violated'
@@ -197,8 +201,10 @@ function inconclusiveReason(
   if (outcome.type === 'limit') return 'max-states';
   if (outcome.type === 'memory') return 'memory';
   // These checks are open for a reason of their own, and not merely because the search was incomplete.
-  const translations = conclusion.unchecked.filter(({ kind }) => kind === 'translation');
-  if ([...translations, ...unchecked].some(({ status }) => status === 'undecided')) return 'undecided';
+  const unlisted = conclusion.unchecked.filter(
+    (check) => check.kind === 'translation' || possibilityOf(check) !== undefined,
+  );
+  if ([...unlisted, ...unchecked].some(({ status }) => status === 'undecided')) return 'undecided';
   if (noStatesReason(job, results) !== undefined) return 'no-initial-state';
   if (outcome.type === 'walked') return 'simulated';
   if ((search.left ?? 0) > 0) return 'exit';
@@ -228,7 +234,7 @@ async function detailsOf(
     passed,
     unchecked,
     warnings: warningsOf(job, results, violation),
-    ignored: model.ignored,
+    ignored: model.ignored.filter((name) => possibilityOf({ kind: 'cfg', name }) === undefined),
     symmetry: symmetryName(job),
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, results),

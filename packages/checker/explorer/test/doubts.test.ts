@@ -41,7 +41,10 @@ async function waiversOf(definition: string, cfg: string, options: CheckModelOpt
     aroundSearch: (search) => search(),
   });
   expect(conclusion.verdict, result.message).toBe('passed');
-  return conclusion.unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'simulation');
+  // Every combination of x and y is reachable, so no mixture violates an invariant that holds.
+  return conclusion.unchecked
+    .map(({ waiver }) => waiver)
+    .filter((waiver) => waiver !== 'simulation' && waiver !== 'never-false');
 }
 
 /** In each definition, `«fault¦twin»` marks where the faulty model differs from the correct one. */

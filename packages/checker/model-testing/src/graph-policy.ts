@@ -13,6 +13,7 @@ const graphPolicy: Policy = {
   invariants: { waive: 'needs-search' },
   properties: { waive: 'needs-search' },
   postconditions: { waive: 'needs-search' },
+  possible: { waive: 'needs-search' },
   checkDeadlock: { waive: 'needs-search' },
   symmetry: 'reject',
   view: 'reject',

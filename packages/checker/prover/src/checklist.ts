@@ -21,6 +21,7 @@ export const provePolicy: Policy = {
   invariants: leftToExplore,
   properties: leftToExplore,
   postconditions: leftToExplore,
+  possible: leftToExplore,
   checkDeadlock: leftToExplore,
   symmetry: { waive: 'not-applied' },
   view: { waive: 'not-applied' },

@@ -19,6 +19,7 @@ export const checkPolicy: Policy = {
   properties: 'check',
   checkDeadlock: 'check',
   postconditions: { waive: 'needs-search' },
+  possible: { waive: 'needs-search' },
   constraints: 'apply',
   actionConstraints: 'apply',
   symmetry: 'reject',

@@ -38,6 +38,7 @@ export const validatePolicy: Policy = {
   actionConstraints: 'apply',
   checkDeadlock: { waive: 'needs-search' },
   postconditions: { waive: 'needs-search' },
+  possible: { waive: 'needs-search' },
   symmetry: { waive: 'not-applied' },
   view: { waive: 'not-applied' },
   alias: { waive: 'not-applied' },

@@ -19,6 +19,7 @@ export const vacuousWaivers: readonly Waiver[] = [
 /** The waivers that correct work can also get. `all` leaves them out, so that an upgrade does not fail a correct job. */
 export const suspiciousWaivers: readonly Waiver[] = [
   'constant-condition',
+  'never-false',
   'never-enabled',
   'unused-action',
   'unordered-processes',

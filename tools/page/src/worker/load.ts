@@ -9,7 +9,13 @@ export interface LoadedModel {
   readonly config: Config;
 }
 
-const noChecks = { invariants: [], postcondition: undefined, postconditions: [], checkDeadlock: false };
+const noChecks = {
+  invariants: [],
+  postcondition: undefined,
+  postconditions: [],
+  possible: [],
+  checkDeadlock: false,
+};
 
 /** Parses a model and passes it to `compile`. If that fails and no cfg file was opened, the error asks for one. */
 export async function withModel<T>(

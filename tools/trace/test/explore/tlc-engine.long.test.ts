@@ -438,3 +438,21 @@ NotTop == \\E i \\in 1..5 : n[i] # 4`;
       expect([exitCode, name, path.length]).toEqual([1, 'Small', 4]);
     }));
 });
+
+it.skipIf(!hasTlc).each([
+  ['n = 7', 49, 0],
+  ['n = 50', 49, 1],
+  ['n = -1', 100_100, 2],
+])('decides _POSSIBLE %s only if the cross-check covers 0..%i', (goal, last, status) =>
+  withFolder(async (dir) => {
+    write(
+      dir,
+      `Init == n \\in 0..${last}\nNext == n' = n\nGoal == ${goal}`,
+      'INIT Init NEXT Next _POSSIBLE Goal',
+    );
+    expect(await synod(onTlc, { cwd: dir })).toMatchObject({
+      status,
+      stdout: expect.stringMatching(/possible Goal/i),
+    });
+  }),
+);

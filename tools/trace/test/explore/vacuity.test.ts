@@ -31,3 +31,16 @@ it.each([
   expect(unchecked.filter((check) => 'deniedWaiver' in check).map(({ name }) => name)).toEqual(denied);
   expect(status).toBe(denied.length === 0 ? 0 : 2);
 });
+
+it('lists four slips that hide the violation of an invariant', async () => {
+  expect(await explore('Mirror', '--invariant', 'Right')).toMatchObject({ status: 1 });
+  const names = ['SameIndex', 'SameName', 'Exists', 'Or'];
+  const options = names.flatMap((name) => ['--invariant', name]);
+  const unchecked = names.map((name, index) => ({
+    name: `the claim of ${name}`,
+    waiver: 'never-false',
+    reason: expect.stringContaining(`Mirror.tla, line ${14 + index}`),
+  }));
+  expect(await explore('Mirror', ...options, '--deny', 'all')).toMatchObject({ status: 0, unchecked });
+  expect(await explore('Mirror', ...options, '--deny', 'all,suspicious')).toMatchObject({ status: 2 });
+});

@@ -108,6 +108,7 @@ function whyUnused(path: string, root: Scope, config: Config): string | undefine
     properties,
     constraints,
     actionConstraints,
+    config.possible,
   ];
   const owner = all.find((scope) => {
     const entity = scope.names.get(name);

@@ -29,7 +29,7 @@ interface Waive {
  */
 export type Policy = {
   readonly [Section in ConfigSection]:
-    | (Section extends keyof typeof checkKinds ? 'check' : 'apply')
+    | (Section extends keyof typeof checkKinds | 'possible' ? 'check' : 'apply')
     | 'reject'
     | Waive;
 };

@@ -227,6 +227,7 @@ function engineCode(
     actionConstraints: all(lowered.actionConstraints),
     assumptions: all(lowered.assumptions),
     properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),
+    possibilities: possibilitiesCode(w, lowered),
     probes:
       probes &&
       w.function([], (inner) => arrayCode(probes.map((item) => propertyCode(inner, item, isMemoized)))),
@@ -235,6 +236,16 @@ function engineCode(
     behaviour: temporalFormulasCode(w, lowered),
     hasEffects,
   });
+}
+
+/** They are evaluated after the search, when a side effect would have the wrong value. */
+function possibilitiesCode(w: CodeWriter, { possibilities }: Lowered): string | undefined {
+  const items = possibilities
+    ?.filter(({ body }) => !w.analysis.hasEffects(body))
+    .map(({ name, body, isAction }) =>
+      objectCode({ name: JSON.stringify(name), holds: w.predicate(body), isAction }),
+    );
+  return items && arrayCode(items);
 }
 
 function checksCode(w: CodeWriter, formula: Formula): string {

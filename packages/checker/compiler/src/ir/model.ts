@@ -16,6 +16,8 @@ export interface Lowered
   readonly constraints: readonly Named[];
   readonly actionConstraints: readonly Named[];
   readonly properties: readonly Property[];
+  /** The conditions of `_POSSIBLE`. */
+  readonly possibilities?: readonly (Named & { readonly isAction: boolean })[];
   /** Properties that hold only if a check passes vacuously. Violating one is no failure. */
   readonly probes?: readonly Property[];
   /** The temporal conjuncts of the specification other than `[][Next]_vars`. */

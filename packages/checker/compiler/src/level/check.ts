@@ -195,6 +195,7 @@ function checkConfig(
   check('INVARIANT', config.invariants, 1);
   check('CONSTRAINT', config.constraints, 1);
   check('ACTION_CONSTRAINT', config.actionConstraints, 2);
+  check('_POSSIBLE', config.possible ?? [], 2);
   check('VIEW', [config.view], 1);
   check('SYMMETRY', [config.symmetry], 0);
   for (const { constant: name, operator: replacement, place } of config.substitutions) {

@@ -17,7 +17,7 @@ import { buildPlan } from '../plan/planner.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import type { Overrides } from '../resolve/override.js';
-import { arityError, callOf, type Scope } from '../resolve/scope.js';
+import { arityError, callOf, type DefinitionEntity, type Scope } from '../resolve/scope.js';
 import { createLowering, type Lowering, moduleEnvironment } from './environment.js';
 import { lowerDefinition, lowerExpression } from './expression.js';
 import { describeFormula, type Specification, splitProperty, splitSpecification } from './specification.js';
@@ -67,6 +67,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       constraints: config.constraints.map((name) => lowerNamed(name, 'CONSTRAINT')),
       actionConstraints: config.actionConstraints.map((name) => lowerNamed(name, 'ACTION_CONSTRAINT')),
       properties,
+      ...lowerPossibilities(config, scope, lowering, levelOf),
       fairness: behaviour.fairness,
       view: lowerOptional(config.view, 'VIEW'),
       symmetry: lowerOptional(config.symmetry, 'SYMMETRY'),
@@ -77,7 +78,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
         span,
       })),
       checkDeadlock: config.checkDeadlock && variables.length > 0,
-      ignored: config.periodic === undefined ? [] : [`_PERIODIC ${config.periodic}`],
+      ignored: ignoredEntries(config),
       warnings: [...specificationWarnings(modules, linked, next), ...behaviour.warnings],
       unchecked: properties
         .filter(({ temporal }) => temporal.length > 0)
@@ -118,6 +119,32 @@ function checkKind(keyword: string, named: Named, config: Config, lowering: Lowe
   if (isTemporal || lowering.facts.reads(body).next.size === 0) return;
   const message = `${name} is an action, but a temporal formula is required: name a definition such as \`Always == [][${name}]_vars\``;
   throw new InputError('tla-level', message, place);
+}
+
+/** @throws InputError `tla-level` for a constant, which TLC rejects too */
+function lowerPossibilities(
+  config: Config,
+  scope: Scope,
+  lowering: Lowering,
+  levelOf: Prepared['levelOf'],
+): Pick<Lowered, 'possibilities'> {
+  const lowerNamed = namedLowerer(scope, config, lowering);
+  const possibilities = (config.possible ?? []).map((name) => {
+    const named = lowerNamed(name, '_POSSIBLE');
+    const level = levelOf(scope.names.get(name) as DefinitionEntity);
+    if (level > 0) return { ...named, isAction: level === 2 };
+    const message = `_POSSIBLE ${name} must be a state predicate or an action, but it is a constant: check it with ASSUME`;
+    throw new InputError('tla-level', message, placeAfter(config, '_POSSIBLE', name));
+  });
+  return possibilities.length === 0 ? {} : { possibilities };
+}
+
+/** The engine alone gives no verdict on `_POSSIBLE`; `checkModel` does. */
+function ignoredEntries({ periodic, possible = [] }: Config): readonly string[] {
+  return [
+    ...(periodic === undefined ? [] : [`_PERIODIC ${periodic}`]),
+    ...possible.map((name) => `_POSSIBLE ${name}`),
+  ];
 }
 
 function markActions(property: Property): Property {

@@ -10,12 +10,11 @@ import { reductionsOf, withReductionsOf } from './state-keys.js';
 import { outOfMemory, type SearchEnd, type StateSearch } from './state-search.js';
 import { TlcRuntime } from './tlc-runtime.js';
 import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
-import type { WitnessSearch } from './witnesses.js';
 
 /**
  * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
  * properties, invariants in every new state (even outside CONSTRAINT), action properties over every step, and deadlock.
- * It stops at the first violation, with a shortest counterexample unless `depthFirst` is set. It does not check liveness or postconditions; `checkModel`
+ * It stops at the first violation, with a shortest counterexample unless `depthFirst` is set. It does not check liveness or postconditions, and `_POSSIBLE` does not affect `ending`; `checkModel`
  * in `@synod/explorer` does.
  *
  * The result is the same with any number of threads, because the main thread merges the workers' results in single-threaded
@@ -84,16 +83,22 @@ function isFailure(end: SearchEnd): boolean {
 }
 
 /** Runs outside the context of the search, so that a probe adds no warning. */
-function findWitnesses(
-  witnesses: WitnessSearch,
+async function findWitnesses(
+  run: StateSearch,
+  possible: Map<string, boolean | string>,
   options: EngineExploreOptions,
-): Promise<ReadonlySet<string> | 'cancelled'> {
-  return runTimeSliced(
-    options,
-    (work) => work(),
-    () => witnesses.step(),
-    () => undefined,
-  );
+): Promise<ReadonlySet<string> | 'cancelled' | undefined> {
+  const repeat = <Result>(step: () => Result | undefined): Promise<Result | 'cancelled'> =>
+    runTimeSliced(
+      options,
+      (work) => work(),
+      step,
+      () => undefined,
+    );
+  const { witnesses } = run;
+  const possibilities = run.seekPossibilities(possible);
+  if (possibilities && (await repeat(() => possibilities.next().value)) === 'cancelled') return 'cancelled';
+  return witnesses && repeat(() => witnesses.step());
 }
 
 function search(
@@ -128,11 +133,12 @@ async function runSearch(
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
     const end = await runTimeSliced(options, inContext, () => run.step() ?? run.limitMemory(), afterSlice);
-    const witnessed =
-      end === 'complete' && run.witnesses ? await findWitnesses(run.witnesses, options) : undefined;
+    const possible = new Map<string, boolean | string>();
+    const witnessed = end === 'complete' ? await findWitnesses(run, possible, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({
       ...run.result(last),
       ...(typeof witnessed === 'object' && { witnessed }),
+      ...(possible.size > 0 && { possible }),
     });
     if (options.steps !== true || isFailure(end)) return result(end);
     // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated

@@ -5,6 +5,7 @@ import { createExpander, type Expander } from './expand.js';
 import { outcomeOf, type SearchFailure } from './failure.js';
 import type { StateSink } from './insert.js';
 import { heapLimit, heapMonitor, type MemoryLimit, machineMemory } from './memory.js';
+import { seekPossibilities } from './possibilities.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
 import type { TlcRuntime } from './tlc-runtime.js';
@@ -124,6 +125,11 @@ export abstract class StateSearch implements StateSink {
     this.#expander = expander;
     this.witnesses &&= this.#witnessSearch(engine);
     return undefined;
+  }
+
+  /** Call it after a complete search. Undefined if the model has no `_POSSIBLE`. */
+  seekPossibilities(results: Map<string, boolean | string>): Iterator<undefined, 'complete'> | undefined {
+    return this.engine.possibilities && seekPossibilities(this.engine, this.seen, results);
   }
 
   /** The memory that this many states occupy. */

@@ -42,6 +42,8 @@ export interface EngineExploration {
   readonly sample?: readonly PathState[] | undefined;
   /** The names of the `Engine.probes` that a state or a step violates. Absent unless all of them were decided. */
   readonly witnessed?: ReadonlySet<string> | undefined;
+  /** After a complete search: whether each of `Engine.possibilities` has a witness, or the reason why that is unknown. */
+  readonly possible?: ReadonlyMap<string, boolean | string> | undefined;
   /** For trace validation: the number of states that were found but not expanded. */
   readonly queued?: number;
   /** For trace validation: the path to the last state found at the deepest level. */

@@ -238,7 +238,7 @@ describe('parseConfig', () => {
       '1:12: Expected an operator name, got !. Write only the names of definitions here, and put formulas and arguments in the module.',
     ],
     ['CHECK_DEADLOCK no', '1:16: Expected TRUE or FALSE, got no.'],
-    ['INVARIANT A _POSSIBLE B', '1:13: _POSSIBLE is not supported: remove it.'],
+    ['INVARIANT A _RL_REWARD B', '1:13: _RL_REWARD is not supported: remove it.'],
     ['INVARIANT A\n(* (* *)', '2:1: Unterminated comment: "*)" is missing.'],
     [
       'CONSTANT X = "a\\q"',

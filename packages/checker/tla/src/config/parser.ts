@@ -24,6 +24,8 @@ export interface Config {
   readonly postcondition: string | undefined;
   /** All postconditions. Later versions of TLC accept several. */
   readonly postconditions?: readonly string[];
+  /** `_POSSIBLE`: state predicates and actions, each of which some reachable state or step must satisfy. */
+  readonly possible?: readonly string[];
   /** Whether a state without successors is an error. Defaults to true. */
   readonly checkDeadlock: boolean;
   /**
@@ -52,7 +54,13 @@ export function assertExactExport({ symmetry, view, places }: Config): void {
   throw new InputError('inexact', message, places.get(name));
 }
 
-type ListField = 'invariants' | 'properties' | 'constraints' | 'actionConstraints' | 'postconditions';
+type ListField =
+  | 'invariants'
+  | 'properties'
+  | 'constraints'
+  | 'actionConstraints'
+  | 'postconditions'
+  | 'possible';
 type NameField = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'periodic';
 /** A section of a cfg file. */
 export type ConfigSection = 'constants' | 'checkDeadlock' | ListField | NameField;
@@ -70,6 +78,7 @@ const keywords: Readonly<Record<ConfigSection, string>> = {
   view: 'VIEW',
   alias: 'ALIAS',
   postconditions: 'POSTCONDITION POSTCONDITIONS',
+  possible: '_POSSIBLE',
   periodic: '_PERIODIC',
   checkDeadlock: 'CHECK_DEADLOCK',
 };
@@ -103,7 +112,7 @@ const sections: ReadonlyMap<string, ConfigSection> = new Map(
 );
 
 /** Keywords of later TLC versions that are not implemented. */
-const unsupported = new Set(['_POSSIBLE', '_RL_REWARD']);
+const unsupported = new Set(['_RL_REWARD']);
 
 const isKeyword = ({ type, text }: ConfigToken): boolean =>
   type === 'word' && (sections.has(text) || unsupported.has(text));
@@ -126,7 +135,14 @@ export function parseConfig(text: string, file?: string): Config {
   const draft: Draft = {
     entries: new Map(),
     warnings: [],
-    lists: { invariants: [], properties: [], constraints: [], actionConstraints: [], postconditions: [] },
+    lists: {
+      invariants: [],
+      properties: [],
+      constraints: [],
+      actionConstraints: [],
+      postconditions: [],
+      possible: [],
+    },
     names: new Map(),
     places: new Map(),
   };
@@ -137,7 +153,8 @@ export function parseConfig(text: string, file?: string): Config {
     const words = [...sections.keys()];
     throw missingValueError(cursor, words) ?? withRemedy(error, words);
   }
-  const { lists, names, warnings, places } = draft;
+  const { names, warnings, places } = draft;
+  const { possible, ...lists } = draft.lists;
   const entries = [...draft.entries.values()];
   const initOrNext = names.get('init') ?? names.get('next');
   if (names.has('specification') && initOrNext !== undefined) {
@@ -154,6 +171,7 @@ export function parseConfig(text: string, file?: string): Config {
     init: names.get('init'),
     next: names.get('next'),
     ...lists,
+    ...(possible.length > 0 && { possible }),
     symmetry: names.get('symmetry'),
     view: names.get('view'),
     alias: names.get('alias'),

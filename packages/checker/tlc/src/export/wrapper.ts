@@ -103,6 +103,11 @@ export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Conf
   const file = source?.name ?? `${plan.model}.cfg`;
   const cfg = parseConfig(source?.text ?? '', file);
   assertExactExport(cfg);
+  const [condition] = cfg.possible ?? [];
+  if (condition !== undefined) {
+    const message = `an export cannot check _POSSIBLE ${condition}: check it with "synod explore", and export a cfg file without it`;
+    throw new InputError('unsupported-cfg', message, { file, ...cfg.places.get(condition) });
+  }
   const [constraint] = [...cfg.constraints, ...cfg.actionConstraints];
   if (constraint !== undefined) {
     const message = `the constraint ${constraint} excludes states or transitions, but an export must be complete: remove it, and bound the model with its constants`;

@@ -7,7 +7,8 @@ export interface Checks {
 }
 
 const modelKeywords = /CONSTANTS?|SPECIFICATION|INIT|NEXT|(?:ACTION_)?CONSTRAINTS?|SYMMETRY|VIEW/;
-const otherKeywords = /INVARIANTS?|PROPERTY|PROPERTIES|CHECK_DEADLOCK|POSTCONDITIONS?|ALIAS|_PERIODIC/;
+const otherKeywords =
+  /INVARIANTS?|PROPERTY|PROPERTIES|CHECK_DEADLOCK|POSTCONDITIONS?|ALIAS|_PERIODIC|_POSSIBLE/;
 const keyword = new RegExp(String.raw`\b(?:(${modelKeywords.source})|${otherKeywords.source})\b`, 'g');
 
 /**

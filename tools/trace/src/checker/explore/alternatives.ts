@@ -99,7 +99,7 @@ function withHigherLimit(
 
 function distributedRun(explore: string, config: Config): readonly Alternative[] {
   if (undistributableSection(config) !== undefined) return [];
-  const unchecked = [...config.properties, ...(config.postconditions ?? [])];
+  const unchecked = [...config.properties, ...(config.postconditions ?? []), ...(config.possible ?? [])];
   const caveat = unchecked.length === 0 ? '' : `; cannot check ${unchecked.join(', ')}`;
   return [
     {

@@ -113,8 +113,9 @@ function causeJson({ result, flags }: Report): object {
       return { error: formatError(violation.error), assertion: violation.message };
     case 'deadlock':
     case 'dead-end':
-    case 'unreachable':
       return {};
+    case 'unreachable':
+      return flags.until === undefined ? { name } : {};
   }
 }
 

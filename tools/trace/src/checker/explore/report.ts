@@ -1,6 +1,7 @@
 import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { CheckResult, Trace } from '@synod/explorer';
 import type { CheckRun } from '@synod/explorer/internal';
+import { possibilityOf } from '@synod/explorer/internal';
 import type { ModelEntry } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { withOverridden } from '../../terminal/overridden.js';
@@ -90,14 +91,18 @@ export function decidedChecks({ passed, violated }: Conclusion): readonly Check[
 }
 
 /** The names of the checks, grouped by cfg section. */
-export function namesBySection(
-  checks: readonly Check[],
-): Readonly<Record<'invariants' | 'properties' | 'postconditions', readonly string[]>> {
+export function namesBySection(checks: readonly Check[]): Readonly<
+  Record<'invariants' | 'properties' | 'postconditions', readonly string[]>
+> & {
+  readonly possible?: readonly string[];
+} {
+  const possible = checks.flatMap((check) => possibilityOf(check) ?? []);
   const names = (kind: Check['kind']): string[] =>
     checks.filter((check) => check.kind === kind).map(({ name }) => name);
   return {
     invariants: names('invariant'),
     properties: names('property'),
     postconditions: names('postcondition'),
+    ...(possible.length > 0 && { possible }),
   };
 }

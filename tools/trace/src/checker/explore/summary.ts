@@ -109,6 +109,7 @@ function outcomeText(report: Report): string {
     const { length: count } = result.violations ?? [];
     if (count > 1) return `${count} violations found`;
     const { kind, name } = result.violation;
+    if (kind === 'unreachable') return `_POSSIBLE ${name} is TRUE in no state or step of the model`;
     return kind === 'dead-end' ? `${name} can become unreachable` : 'violation found';
   }
   if (result.witness !== undefined) return `found a state where ${until} is TRUE`;

@@ -17,6 +17,7 @@ export const graphOnlyPolicy: Policy = {
   properties: { waive: 'needs-search' },
   checkDeadlock: { waive: 'needs-search' },
   postconditions: { waive: 'needs-search' },
+  possible: { waive: 'needs-search' },
   constraints: 'reject',
   actionConstraints: 'reject',
   symmetry: 'reject',

@@ -60,7 +60,11 @@ function withEvidenceOf({ outcome, search, liveness }: PhaseResults, passed: Pha
     );
   const results = {
     ...passed,
-    search: { ...passed.search, witnessed: search.witnessed },
+    search: {
+      ...passed.search,
+      witnessed: search.witnessed,
+      possible: search.left === undefined ? search.possible : undefined,
+    },
     liveness: passed.liveness && { ...passed.liveness, fairBehaviours: liveness?.fairBehaviours },
   };
   const [open] = liveness?.undecided ?? [];

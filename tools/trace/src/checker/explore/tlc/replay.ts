@@ -46,7 +46,7 @@ function searchWith(job: Job, changes: Partial<Engine>): Promise<PhaseResults> {
   const { forSearch: _, ...plain } = job.model.engine;
   return runPhases({
     ...job,
-    model: { ...job.model, engine: { ...plain, ...changes } },
+    model: { ...job.model, engine: { ...plain, ...changes, possibilities: undefined } },
     config: { ...job.config, postconditions: [] },
     options: { signal: job.options.signal, workers: 1 },
   });

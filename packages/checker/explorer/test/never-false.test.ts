@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { checkModel } from '../src/index.js';
+import { writeModel } from './write-model.js';
+
+async function isListed(invariant: string): Promise<boolean> {
+  const M = String.raw`---- MODULE M ----
+EXTENDS Integers, TLC
+CONSTANTS Disk, Strict
+VARIABLES data, synced, last
+Init == data = [d \in Disk |-> 0] /\ synced = Disk /\ last = 0
+Write(d) == last' \in 0..2 /\ data' = [data EXCEPT ![d] = last'] /\ synced' = {d}
+Copy(d) == synced' = synced \cup {d} /\ data' = [data EXCEPT ![d] = last] /\ UNCHANGED last
+Next == \E d \in Disk : Write(d) \/ Copy(d)
+Inv == ${invariant}
+====`;
+  const cfg = 'CONSTANTS Disk = {d1, d2} Strict = FALSE INIT Init NEXT Next INVARIANT Inv';
+  const result = await checkModel(writeModel('M', { M }, cfg));
+  expect(result).toMatchObject({ verdict: 'holds', unchecked: [] });
+  return result.warnings.some((warning) => warning.includes('the claim of Inv'));
+}
+
+it.each([
+  ['\\A a, b \\in synced : data[a] = data[a]', '\\A a, b \\in synced : data[a] = data[b]'],
+  ['\\E a, b \\in Disk : data[a] = data[b]', '\\E a \\in Disk : data[a] = last'],
+  ['\\A a \\in synced : data[a] <= data[a] + last', '\\A a \\in synced : data[a] = last'],
+])('lists %s, but not %s', async (slip, correct) => {
+  expect(await isListed(slip)).toBe(true);
+  expect(await isListed(correct)).toBe(false);
+});
+
+it.each([
+  'data \\in [Disk -> 0..2] /\\ synced \\subseteq Disk',
+  '\\A d \\in Disk : data[d] >= 0 /\\ data[d] < 3',
+  '\\A d \\in synced : data[d] \\in 0..2',
+  'last = 0 \\/ last > 0',
+  'Strict => \\A d \\in Disk : data[d] = last',
+  '\\A d \\in synced : Assert(data[d] = last, "stale")',
+  '(CHOOSE d \\in synced : data[d] = last) \\in synced',
+])('does not list %s', async (invariant) => {
+  expect(await isListed(invariant)).toBe(false);
+});
