@@ -271,7 +271,14 @@ export function boundHint(
  * @returns the message
  */
 export function corruptLineReason(
-  { outcome: { first } }: { readonly outcome: { readonly first?: Pick<TraceEvent, 'place'> | undefined } },
+  {
+    outcome: { first },
+  }: {
+    readonly outcome:
+      | Validation['outcome']
+      | Pick<Validation['outcome'], 'first'>
+      | { readonly first?: Pick<TraceEvent, 'place'> | undefined };
+  },
   { leftOut: skippedLines = [], header }: Pick<Trace, 'leftOut'> & Partial<Pick<Trace, 'header'>>,
 ): string | undefined {
   if (first === undefined) return undefined;
