@@ -129,7 +129,7 @@ it.each([
 it('lists a task that awaits a promise which a mock has derived from spawn', async () => {
   for (const derive of [
     (task: Promise<void>) => task.catch(String),
-    (task: Promise<void>) => Promise.all([task]),
+    (task: Promise<void>) => Promise.all([task, task]),
   ]) {
     const scenario: ScheduleScenario = ({ spawn, pause }) =>
       spawn('request', async () => void (await derive(spawn('job', () => pause('io')))));
