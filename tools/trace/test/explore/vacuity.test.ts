@@ -44,3 +44,10 @@ it('lists four slips that hide the violation of an invariant', async () => {
   expect(await explore('Mirror', ...options, '--deny', 'all')).toMatchObject({ status: 0, unchecked });
   expect(await explore('Mirror', ...options, '--deny', 'all,suspicious')).toMatchObject({ status: 2 });
 });
+
+it.each([
+  String.raw`\A d \in DOMAIN data : data[d] # d`,
+  String.raw`\A d \in Disk : data[d] = (CHOOSE v \in Value : TRUE) \/ data[d] = (CHOOSE v \in Value : v # CHOOSE w \in Value : TRUE)`,
+])('does not list the type %s', async (invariant) => {
+  expect(await explore('Mirror', '--invariant', invariant)).toEqual({ status: 0, unchecked: [] });
+});

@@ -132,7 +132,7 @@ function lowerPossibilities(
   const possibilities = (config.possible ?? []).map((name) => {
     const named = lowerNamed(name, '_POSSIBLE');
     const level = levelOf(scope.names.get(name) as DefinitionEntity);
-    if (level > 0) return { ...named, isAction: level === 2 };
+    if (level > 0 || lowering.facts.hasEffects(named.body)) return { ...named, isAction: level === 2 };
     const message = `_POSSIBLE ${name} must be a state predicate or an action, but it is a constant: check it with ASSUME`;
     throw new InputError('tla-level', message, placeAfter(config, '_POSSIBLE', name));
   });

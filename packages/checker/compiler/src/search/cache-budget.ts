@@ -7,7 +7,7 @@ const maxInitialBytes = 24 * 2 ** 20;
 /** Memo tables get more, because they save more work per byte, and cost the garbage collector nothing. */
 const memoShare = 4;
 /** Under a VIEW, a SYMMETRY permutes no packed bits, but interns the image of every value. */
-const imageShare = 4;
+const imageShare = 2;
 /** Caches that grow no faster than the seen set are hitting, and are kept. */
 const bytesPerState = 8;
 /** A liveness check decodes the recorded states again, so dropping their values would only postpone the cost. */

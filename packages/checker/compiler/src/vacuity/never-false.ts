@@ -2,7 +2,7 @@
 import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
 import { lazily } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
-import type { Formula } from '../ir/formula.js';
+import { type Formula, isSamePath } from '../ir/formula.js';
 import type { Lowered, Named } from '../ir/model.js';
 import { subformulas } from '../ir/traverse.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
@@ -30,7 +30,28 @@ export function relationalInvariants({ invariants, lowering }: Lowered): readonl
       !/^\w*type\w*$/i.test(name) &&
       !lowering.facts.hasEffects(body) &&
       !reachableFormulas([body]).some((part) => isBuiltin(part, 'Assert')) &&
+      !mayFillHeap(body, lowering) &&
       isRelational(body, lowering),
+  );
+}
+
+/** In an unreachable state, a recursion can double a string faster than a time limit stops it. */
+function mayFillHeap(formula: Formula, { facts }: Lowering): boolean {
+  const parts = reachableFormulas([formula]);
+  const isRecursive = (part: Formula): boolean =>
+    part.op === 'call'
+      ? facts.isRecursive(part.definition)
+      : part.op === 'function' && part.self !== undefined;
+  return parts.some(isRecursive) && parts.some((part) => isBuiltin(part, '\\o'));
+}
+
+/** `x = a \/ x = b`, which is a type. */
+function isEnumeration(formula: Formula, { facts }: Lowering): boolean {
+  const sides = subformulas(formula).map((item) => (isBuiltin(item, '=') ? subformulas(item) : []));
+  const subject = sides[0]?.[0];
+  if (formula.op !== 'or' || subject === undefined) return false;
+  return sides.every(
+    ([left, right]) => left && right && isSamePath(left, subject) && facts.isConstant(right),
   );
 }
 
@@ -49,10 +70,13 @@ function isRelational(formula: Formula, lowering: Lowering, outerReads = 0): boo
     return inPart(formula.definition.body);
   if (formula.op === 'forall') {
     const names = formula.bounds.flatMap(({ set, locals }) => (readsState(set) ? locals : []));
-    return inPart(formula.body, names.length);
+    // An index belongs to the read of its entry.
+    const hasIndex = formula.bounds.some(({ set }) => readsState(set) && isBuiltin(set, 'DOMAIN', '..'));
+    return inPart(formula.body, names.length - Number(hasIndex));
   }
   const [, set] = isBuiltin(formula, '\\in', '\\subseteq') ? subformulas(formula) : [];
   if (set !== undefined && facts.isConstant(set)) return false;
+  if (isEnumeration(formula, lowering)) return false;
   // A constant may switch the check off.
   const isConditional = formula.op === 'or' || formula.op === 'if' || isBuiltin(formula, '=>');
   if (isConditional && subformulas(formula).some((part) => facts.isConstant(part))) return false;

@@ -294,14 +294,16 @@ export function shapeOn(domain: InternedValue): Shape {
   if (existing !== undefined) return existing;
   const low = items.length === 0 ? 1 : Number(items[0]);
   const isInterval = items.every((value, index) => value === low + index);
+  const isOneOfMany = internTable.shapes.size > maxIndexedId;
+  const isScanned = isOneOfMany && items.length <= maxScannedDomain;
   const shape: Shape = {
     id,
     kind: isInterval && low === 1 ? 'tuple' : items.every(isString) ? 'record' : 'general',
     size: items.length,
     domain: items,
     low: isInterval ? low : 0,
-    positions: isInterval ? undefined : positionTable(items),
-    positionsById: positionsById(items),
+    positions: isInterval ? undefined : isScanned ? noTable : positionTable(items),
+    positionsById: isOneOfMany ? noPositions : positionsById(items),
   };
   internTable.shapes.set(id, shape);
   internTable.bytes +=
@@ -316,9 +318,13 @@ export function domainOf({ id }: Shape): InternedValue {
 /** Field names and model values are interned first, so their ids are small. Few shapes can have such an id themselves. */
 const maxIndexedId = 2048;
 
+/** A bag of messages has a new domain in most states, and a hash table would be larger than the bag. */
+const maxScannedDomain = 48;
+const noTable: readonly number[] = [];
+
 function positionsById(domain: readonly ConcreteValue[]): Int16Array {
   const ids = domain.map((argument) => (typeof argument === 'object' ? argument.id : maxIndexedId));
-  if (internTable.shapes.size > maxIndexedId || ids.some((id) => id >= maxIndexedId)) return noPositions;
+  if (ids.some((id) => id >= maxIndexedId)) return noPositions;
   const positions = new Int16Array(Math.max(0, ...ids) + 1).fill(-1);
   for (const [position, id] of ids.entries()) positions[id] = position;
   return positions;
@@ -359,6 +365,7 @@ export function positionIn(shape: Shape, argument: ConcreteValue): number {
 function hashedPosition(shape: Shape, argument: ConcreteValue): number {
   const { positions } = shape;
   if (positions === undefined) return -1;
+  if (positions === noTable) return shape.domain.indexOf(argument);
   return shape.search?.(argument) ?? (positions[positionSlot(positions, wordOf(argument)) + 1] as number);
 }
 

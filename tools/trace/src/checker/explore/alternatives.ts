@@ -34,7 +34,9 @@ export function alternatives({ result, source, search, flags }: Report): readonl
     ...(flags.deadlock === false ? ['--no-deadlock'] : []),
   ].join(' ');
   const runsOnTlc = !search.needsNewerTlc && !search.builtins.some((name) => needsJavaOverride(name));
-  const does = 'runs the search on TLC, which keeps its states on disk; requires Java';
+  const { possible = [] } = source.config;
+  const caveat = possible.length === 0 ? '' : `; cannot check ${possible.join(', ')}`;
+  const does = `runs the search on TLC, which keeps its states on disk; requires Java${caveat}`;
   const onTlc = flags.engine === 'tlc' || !runsOnTlc ? [] : [{ command: `${explore} --engine tlc`, does }];
   if (memoryLimit !== undefined) {
     const sameSearch = [explore, ...searchFlags(flags)].join(' ');
