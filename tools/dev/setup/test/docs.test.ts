@@ -159,6 +159,7 @@ function measured(row: RegExp, column: string): string {
 it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
   const figures = [
     measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
+    measured(/^Geometric mean of \d+ consensus models$/, 'Speedup over TLC'),
     measured(/^\w+-long: /, 'Throughput per second'),
     measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
   ];

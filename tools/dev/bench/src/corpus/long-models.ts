@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { InputError, thousands } from '@synod/tla';
 import { logProgress } from '../output/progress.js';
 import { type Cells, markdownTable } from '../output/tables.js';
@@ -26,11 +28,19 @@ const consensusModels: readonly string[] = [
   'n2paxos/spec/MC',
 ];
 
-/** @throws InputError if one is missing, because the mean would then be that of other models */
+/**
+ * Edits their cfg files, so pass the models of a copy.
+ *
+ * @throws InputError if one is missing, because the mean would then be that of other models
+ */
 export function selectConsensusModels(models: readonly CorpusModel[]): readonly CorpusModel[] {
   return consensusModels.map((name) => {
     const model = models.find((candidate) => candidate.name.endsWith(`/${name}`));
     if (model === undefined) throw new InputError('corpus', `no clone in that directory has ${name}.cfg`);
+    // A deadlock, or the invariant that braft violates, would end the search early.
+    const cfg = join(model.dir, model.cfg);
+    const text = readFileSync(cfg, 'utf8').replaceAll(/CHECK_DEADLOCK\s+\w+|PendingPersistStateInv/g, '');
+    writeFileSync(cfg, `CHECK_DEADLOCK FALSE\n${text}`);
     return { ...model, name, workers: 'auto' };
   });
 }
