@@ -70,6 +70,7 @@ expect.extend({ toBeFirst: (n) => ({ pass: n === 1, message: () => 'not first' }
 
 it.each<[string, (charges: number) => unknown]>([
   ['node:assert', (n) => assert.equal(n, 1)],
+  ['node:assert with an error', (n) => assert.equal(n, 1, new Error('twice'))],
   ['vitest', (n) => expect(n).toBe(1)],
   ['a matcher that gets undefined', (n) => expect([0, 1][n]).toBeGreaterThan(0)],
   ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],

@@ -30,7 +30,8 @@ export class ScanTally {
 
   /** A warning if a formula has made these events slow. */
   warnings(events: number, isAtLimit = false): readonly string[] {
-    const [[formula, time] = ['', 0]] = [...this.#times].toSorted((a, b) => b[1] - a[1]);
+    const byTime = [...this.#times].toSorted((a, b) => b[1] - a[1]);
+    const [formula, time] = byTime[0] ?? ['', 0];
     const isSlow =
       time >=
       Math.max(isAtLimit ? minMillisecondsAtLimit : minMilliseconds, minMillisecondsPerEvent * events);

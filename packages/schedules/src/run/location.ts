@@ -48,12 +48,14 @@ export function callersOf(callee: (...args: never[]) => unknown): readonly NodeJ
     stackTraceLimit: Error.stackTraceLimit,
     prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'),
   };
-  const holder: { stack?: readonly NodeJS.CallSite[] } = {};
+  const holder: { stack?: readonly NodeJS.CallSite[] | string } = {};
   Error.stackTraceLimit = 6;
   Error.prepareStackTrace = (_, sites) => sites;
   Error.captureStackTrace(holder, callee);
   const { stack = [] } = holder;
   Object.assign(Error, saved);
+  // While a stack is being formatted, V8 gives only text.
+  if (typeof stack === 'string') return [];
   return stack.filter((site) => site.getFileName() !== 'node:internal/promise_hooks');
 }
 

@@ -23,7 +23,7 @@ export function define(owner: object, name: string, value: unknown): void {
   redefine(owner, name, { value, writable: true });
 }
 
-export function redefine(owner: object, name: string, descriptor: PropertyDescriptor): void {
+export function redefine(owner: object, name: PropertyKey, descriptor: PropertyDescriptor): void {
   const original = Object.getOwnPropertyDescriptor(owner, name);
   const enumerable = original?.enumerable ?? false;
   if (!Reflect.defineProperty(owner, name, { ...descriptor, enumerable, configurable: true })) return;
