@@ -53,17 +53,19 @@ export async function openRun(
   skipped: ReadFailure[],
 ): Promise<RunStream> {
   const paths = inputs.map(({ path }) => path);
+  // Instances take no direct steps, so their events would keep both the JSON and the patterns.
+  const isLazy = options.mapping?.header.partition === undefined;
   if (options.together !== true) {
     const source = sourceOf(withSmallChunks(inputs)[0] as Input);
     const stream = await openTraceStream(options.mapping, {
       ...source,
       rawParameters: options.rawParameters,
-      isLazy: true,
+      isLazy,
     });
     return { files: paths, log: stream, batches: stream.batches };
   }
   const open = partOpener(withSmallChunks(inputs), options, {
-    patternReader: createPatternReader({ ...options, isLazy: true }),
+    patternReader: createPatternReader({ ...options, isLazy }),
   });
   const { active, traces, files, withWarnings } = await readParts(paths, open, options, skipped);
   assertJoinable(traces, options.unordered === true);

@@ -69,7 +69,9 @@ it.each(['assertEquivalent', 'assertConforms', 'assertDriven', 'assertSchedules'
     const run = (timeoutMs: number) =>
       reducerRunners[name]({ module: plainModule(), ...program }, { timeoutMs });
     await run(600_000);
-    await expect(run(1e-6)).rejects.toMatchObject({ code: 'inconclusive' });
+    // The deadline may also interrupt the reading of the trace.
+    const codes = name === 'validateTraces' ? ['inconclusive', 'limit'] : ['inconclusive'];
+    await expect(run(1e-6)).rejects.toMatchObject({ code: expect.toBeOneOf(codes) });
   },
 );
 

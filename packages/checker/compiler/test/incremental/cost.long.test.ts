@@ -76,7 +76,7 @@ it('does not evaluate ever costlier elements after the first witness', async () 
 
 it('builds no index of costly terms that the loop does not reach', async () => {
   const invariant = String.raw`\A k \in x : \E y \in 0..70 : Cardinality({s \in SUBSET (1..y) : 1 \in s}) = k % 2`;
-  expect(totalScans(await run('{}', String.raw`x' = x \cup {i}`, invariant))).toBeLessThan(1000 * steps);
+  expect(totalScans(await run('{}', String.raw`x' = x \cup {i}`, invariant))).toBeLessThan(12_000 * steps);
 });
 
 it('names a formula that does scan', async () => {

@@ -70,7 +70,7 @@ interface Tables {
 const entrySize = 3;
 
 /** The number of entries that the tables may have beyond one for each thing that a renewal must move. */
-const maxEntries = isStressTest ? 4 : 50_000;
+const maxEntries = isStressTest ? 4 : 40_000;
 
 /**
  * Matches many totally ordered runs event by event. They share the event kinds and the frontiers, so an event usually
