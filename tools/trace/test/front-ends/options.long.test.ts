@@ -69,7 +69,7 @@ it.each(['assertEquivalent', 'assertConforms', 'assertDriven', 'assertSchedules'
     const run = (timeoutMs: number) =>
       reducerRunners[name]({ module: plainModule(), ...program }, { timeoutMs });
     await run(600_000);
-    // The deadline may also interrupt the reading of the trace.
+    // The deadline may also interrupt the loading of the model.
     const codes = name === 'validateTraces' ? ['inconclusive', 'limit'] : ['inconclusive'];
     await expect(run(1e-6)).rejects.toMatchObject({ code: expect.toBeOneOf(codes) });
   },
