@@ -9,11 +9,12 @@ import { checklistOf, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { captureStack, framesOf, originOf } from './run/location.js';
+import { watchOwnErrors } from './run/own-errors.js';
 import { Sandbox } from './run/sandbox.js';
 import type { ScheduleScenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
 import type { ScheduleSample } from './search/random.js';
-import { runSearch } from './search/run-search.js';
+import { runSearch, type SearchResult } from './search/run-search.js';
 import type { Search } from './search/search.js';
 import { openValidator } from './specifications.js';
 import { failureText, runText } from './story.js';
@@ -79,7 +80,9 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const settings = modelSettings(options);
   const validator = await openValidator(module, options, settings);
   const { name } = validator;
-  const result = await withGlobals(() => runSearch({ scenario, isInTest }, validator, options, settings));
+  const run = (): Promise<SearchResult> => runSearch({ scenario, isInTest }, validator, options, settings);
+  const stopWatching = await watchOwnErrors(callers.map(({ file }) => file));
+  const result = await withGlobals(run).finally(stopWatching);
   const { search, sample } = result;
   const { schedules, setup } = search;
 

@@ -90,12 +90,18 @@ function waiveUnexplored(
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
-  const { atomicAwaits, joins } = review.observer;
+  const { atomicAwaits, joins, earlyWrites } = review.observer;
   if (atomicAwaits.length > 0) {
-    const places = [...new Set(atomicAwaits.map((stack) => locationText(stack).replace(' at ', '')))];
+    const places = [...new Set(atomicAwaits.map((place) => place.replace(' at ', '')))];
     const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
     skip(`the races across the awaits at ${places.slice(0, maxPlaces).join(', ')}${rest}`, 'not-interleaved');
   }
+  for (const place of earlyWrites.places)
+    skip(
+      `the races before the pause${place}`,
+      'not-interleaved',
+      'this mock writes in the turn in which another has read. Pause before the write',
+    );
   for (const [place, { text, isSerial }] of joins.found)
     skip(`the races after spawn()${place}`, isSerial ? 'no-concurrency' : 'not-interleaved', text);
   for (const [place, { text, token }] of review.caughtAssertions)

@@ -30,7 +30,7 @@ it.each(['handler', 'nothing'] as const)(
   async (wraps) => {
     const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
     expect(unchecked).toMatchObject([
-      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21$/) },
+      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21\b/) },
     ]);
   },
 );
@@ -52,6 +52,51 @@ it('lists a mock that resolves at once, beside one that pauses', async () => {
   expect(await listed(scenario)).toEqual(['not-interleaved']);
 });
 
+const counter =
+  (write: 'late' | 'early' | 'instant', isLocked = false): ScheduleScenario =>
+  async ({ spawn, pause }) => {
+    let stored = 0;
+    const db = {
+      async read() {
+        await pause('read');
+        return stored;
+      },
+      async late(value: number) {
+        await pause('write');
+        stored = value;
+      },
+      async early(value: number) {
+        stored = value;
+        await pause('write');
+      },
+      instant: (value: number) => Promise.resolve(void (stored = value)),
+    };
+    const increment = async () => db[write]((await db.read()) + 1);
+    let lock: Promise<unknown> | undefined;
+    const locked = () => (lock = lock?.then(increment) ?? increment());
+    await Promise.all(['a', 'b'].map((name) => spawn(name, isLocked ? locked : increment)));
+    assert.equal(stored, 2);
+  };
+
+it('lists a mock that writes in the turn of the read', async () => {
+  expect(await listed(counter('early'))).toEqual(['not-interleaved']);
+  expect(await listed(counter('instant'))).toEqual(['not-interleaved']);
+  await expectReplayableFailure(counter('late'));
+  expect(await listed(counter('late', true))).toEqual([]);
+});
+
+it.each<[string, (done: (value?: unknown) => void) => unknown, string[]]>([
+  ['one call', (done) => setImmediate(() => done()), []],
+  ['a call from a callback', (done) => setImmediate(() => setImmediate(done)), ['not-interleaved']],
+])('treats callbacks in perform like awaits: %s', async (_, work, waivers) => {
+  const scenario: ScheduleScenario = ({ spawn, perform, pause }) => {
+    const task = () =>
+      perform('work', () => new Promise((done) => void work(done))).finally(() => pause('reply'));
+    return Promise.all([spawn('a', task), spawn('b', task)]);
+  };
+  expect(await listed(scenario)).toEqual(waivers);
+});
+
 const payments =
   (check: (charges: number) => unknown, isFixed: boolean): ScheduleScenario =>
   ({ spawn, pause }) => {
@@ -71,6 +116,7 @@ expect.extend({ toBeFirst: (n) => ({ pass: n === 1, message: () => 'not first' }
 it.each<[string, (charges: number) => unknown]>([
   ['node:assert', (n) => assert.equal(n, 1)],
   ['node:assert with an error', (n) => assert.equal(n, 1, new Error('twice'))],
+  ['assert() with an error', (n) => assert(n === 1, new Error('twice'))],
   ['vitest', (n) => expect(n).toBe(1)],
   ['a matcher that gets undefined', (n) => expect([0, 1][n]).toBeGreaterThan(0)],
   ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],

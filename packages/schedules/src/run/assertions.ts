@@ -19,6 +19,11 @@ export function failSchedule(cause: unknown): never {
 /** Those that look like any other error. */
 const plainFailures = new WeakSet<object>();
 
+export function noteFailure(error: object): void {
+  plainFailures.add(error);
+  currentSandbox()?.createdErrors.add(error);
+}
+
 /** A handler may have renamed the error. */
 export function isFailedAssertion(error: object): boolean {
   const isMatcherError =
@@ -58,10 +63,8 @@ function hasInstance(this: Callable, value: object): boolean {
   const sandbox = isInstance ? currentSandbox() : undefined;
   const caller = sandbox && callersOf(hasInstance)[0];
   const isNodes = caller?.getFileName()?.startsWith('node:') === true;
-  if (isNodes && ['innerFail', 'fail', 'internalMatch'].includes(caller.getFunctionName() ?? '')) {
-    plainFailures.add(value);
-    sandbox?.createdErrors.add(value);
-  }
+  if (isNodes && ['innerFail', 'fail', 'internalMatch'].includes(caller.getFunctionName() ?? ''))
+    noteFailure(value);
   return isInstance;
 }
 

@@ -1,11 +1,12 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { type AsyncHook, AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
+import { EarlyWrites } from './early-writes.js';
 import { Joins } from './joins.js';
-import { callersOf, captureStack, hasFile, ownerOf } from './location.js';
-import { currentSandbox } from './real-work.js';
-import type { Sandbox } from './sandbox.js';
+import { callersOf, captureStack, hasFile, locationText, ownerOf, userLocationText } from './location.js';
+import { currentSandbox, runToCompletion } from './real-work.js';
+import { Sandbox } from './sandbox.js';
 
-/** An `await` or a `then`. */
+/** An `await`, a `then`, a returned promise, or a call from a callback. */
 interface Site {
   readonly stack: Error;
   readonly isUsers: boolean;
@@ -23,28 +24,34 @@ export const maxCost: number = 20_000;
 /** Observes where the code waits. That takes a stack trace for each promise, so only a few runs are observed. */
 export class AwaitObserver {
   readonly joins: Joins = new Joins();
+  readonly earlyWrites: EarlyWrites = new EarlyWrites();
   /** The label of the task whose code is running. */
   readonly task: AsyncLocalStorage<string> = new AsyncLocalStorage();
   /** The number of stack traces so far. */
   cost = 0;
   readonly #sites = new Map<string, Site>();
   readonly #mocked = new WeakSet<object>();
+  /** The calls of mocks that follow an await. If such a promise is returned, no code of the user waits for it. */
+  readonly #calls = new WeakMap<object, Site | undefined>();
   readonly #onResume = new WeakMap<object, () => void>();
   /** Has every pending promise. */
   readonly #onSettle = new WeakMap<object, () => void>();
   /** The await whose continuation is running, until that creates a promise. */
   #resumed: Site | undefined;
+  #isInContinuation = false;
   #hasTaskYielded = false;
 
-  /** The awaits across which no other task could take a turn. Many calls of a library rightly take none, such as a lock's. */
-  get atomicAwaits(): readonly Error[] {
+  /** The places of the awaits across which no other task could take a turn. Many calls of a library rightly take none, such as a lock's. */
+  get atomicAwaits(): readonly string[] {
     const all = [...this.#sites.values()].filter(
       (site) => site.hasExcluded === true && site.hasYielded !== true,
     );
     const suspects = all.filter(
       ({ isUsers, mayBeIo }) => isUsers && (mayBeIo === true || !this.#hasTaskYielded),
     );
-    return (suspects.length > 0 || this.#hasTaskYielded ? suspects : all).map(({ stack }) => stack);
+    if (suspects.length > 0 || this.#hasTaskYielded)
+      return suspects.map(({ stack }) => userLocationText(stack));
+    return all.map(({ stack }) => locationText(stack));
   }
 
   /** Returns the function that stops observing. */
@@ -59,6 +66,8 @@ export class AwaitObserver {
       const mayWrapQuery = parent !== undefined && sandbox.isPerforming;
       if ((owner === 'user' || owner === 'mock') && !mayWrapQuery) this.#mocked.add(promise);
       this.cost += 1;
+      if (this.#resumed !== undefined && this.#mocked.has(promise))
+        this.#calls.set(promise, this.#siteOf(callers.filter(hasFile).slice(1).findLast(isUsersCode)));
       this.#noteNextCall(promise, owner !== undefined, sandbox);
       if (parent === undefined) this.joins.lastCreated = promise;
       if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
@@ -67,6 +76,7 @@ export class AwaitObserver {
       init,
       before: (promise) => this.#onResume.get(promise)?.(),
       after: () => {
+        this.#isInContinuation = false;
         // A query that is returned starts only in a later microtask.
         if (!sandbox.isPerforming) this.#resumed = undefined;
       },
@@ -75,10 +85,28 @@ export class AwaitObserver {
         this.#onSettle.delete(promise);
       },
     });
+    const callbacks = this.#observeCallbacks(sandbox);
     return () => {
       stop();
+      callbacks.disable();
       this.task.disable();
     };
+  }
+
+  /** Inside `perform`, a callback that starts more work stands for an await. */
+  #observeCallbacks(sandbox: Sandbox): AsyncHook {
+    const init = (): void => {
+      const isContendedWork = sandbox.isPerforming && Sandbox.active === undefined && sandbox.isContended;
+      if (!isContendedWork || this.#isInContinuation || this.cost > maxCost) return;
+      const callers = callersOf(init, 100).filter(hasFile);
+      const isFirstCall = callers.some((caller) => caller.getFunctionName() === runToCompletion.name);
+      const isInEngine = callers.some((caller) => caller.getFileName()?.startsWith('wasm:') === true);
+      const site = isFirstCall || isInEngine ? undefined : this.#siteOf(callers.find(isUsersCode));
+      if (site === undefined) return;
+      site.hasExcluded = true;
+      site.mayBeIo = true;
+    };
+    return createHook({ init }).enable();
   }
 
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
@@ -95,7 +123,7 @@ export class AwaitObserver {
     const { turn } = loop;
     const task = this.task.getStore();
     const isCaller = task !== undefined || tasks.liveCount === 0;
-    const site = this.#siteOf(callers.find(hasFile));
+    const site = this.#siteOf(callers.find(hasFile)) ?? this.#calls.get(awaited);
     if (task !== undefined)
       this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
@@ -106,6 +134,7 @@ export class AwaitObserver {
       site.hasYielded ||= loop.turn > turn;
       site.hasExcluded ||= isContended;
       site.mayBeIo ||= this.#mocked.has(awaited);
+      this.#isInContinuation = site.isUsers;
       if (site.isUsers) this.#resumed = site;
     });
   }
@@ -117,4 +146,8 @@ export class AwaitObserver {
       this.#sites.set(place, { stack: captureStack(), isUsers: owner === 'user' });
     return this.#sites.get(place);
   }
+}
+
+function isUsersCode(site: NodeJS.CallSite): boolean {
+  return hasFile(site) && ownerOf(site) === 'user';
 }

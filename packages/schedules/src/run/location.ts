@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { getOrCreate } from '@synod/state-space/internal';
 
 const ownDirectories = ['src', 'dist'].map((name) =>
   fileURLToPath(new URL(`../../${name}/`, import.meta.url)),
@@ -14,16 +16,22 @@ export function captureStack(): Error {
   return error;
 }
 
+interface Frame {
+  readonly file: string;
+  readonly line: string;
+  readonly column: string;
+}
+
 /** The frames outside this package, innermost first. */
-export function framesOf(error: unknown): readonly { readonly file: string; readonly line: string }[] {
+export function framesOf(error: unknown): readonly Frame[] {
   const stack = String((error as Partial<Error> | undefined)?.stack);
-  return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)]
-    .map(([, source = '', line = '']) => ({ file: pathOf(source), line }))
+  return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):(\d+)\)?$/gm)]
+    .map(([, source = '', line = '', column = '']) => ({ file: pathOf(source), line, column }))
     .filter(({ file }) => !isOwn(file));
 }
 
 /** The innermost frame of the program under test. */
-export function originOf(error: unknown): ReturnType<typeof framesOf>[number] | undefined {
+export function originOf(error: unknown): Frame | undefined {
   return framesOf(error).find(({ file }) => isAbsolute(file));
 }
 
@@ -43,13 +51,13 @@ function frameText(frame: ReturnType<typeof originOf>): string {
 }
 
 /** The innermost callers of a function. This is quick, because it formats nothing and applies no source maps. */
-export function callersOf(callee: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
+export function callersOf(callee: (...args: never[]) => unknown, depth = 6): readonly NodeJS.CallSite[] {
   const saved = {
     stackTraceLimit: Error.stackTraceLimit,
     prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'),
   };
   const holder: { stack?: readonly NodeJS.CallSite[] | string } = {};
-  Error.stackTraceLimit = 6;
+  Error.stackTraceLimit = depth;
   Error.prepareStackTrace = (_, sites) => sites;
   Error.captureStackTrace(holder, callee);
   const { stack = [] } = holder;
@@ -78,4 +86,17 @@ function isOwn(file: string): boolean {
 /** Built-in functions such as `then` have none. */
 export function hasFile(site: NodeJS.CallSite): boolean {
   return typeof site.getFileName() === 'string' && !site.isAsync();
+}
+
+const sources = new Map<string, string>();
+
+/** Empty for evaluated code, or any other that has no readable file. */
+export function sourceOf(file: string): string {
+  return getOrCreate(sources, file, () => {
+    try {
+      return readFileSync(file, 'utf8');
+    } catch {
+      return '';
+    }
+  });
 }

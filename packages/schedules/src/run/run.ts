@@ -258,7 +258,11 @@ export class Run {
     return {
       spawn,
       perform: (label, work) => (isCallable(work) ? sandbox.perform(label, work) : rejectCall('perform')),
-      pause: (label) => new Promise((resolve) => sandbox.pause(label, resolve)),
+      pause: (label) =>
+        new Promise((resolve) => {
+          const job = sandbox.pause(label, resolve);
+          this.#setup.observer?.earlyWrites.notePause(job, sandbox);
+        }),
       choose: <Value>(values: readonly Value[]) => {
         if (!Array.isArray(values) || values.length === 0) reject('choose takes a non-empty array');
         if (!sandbox.record('choose()') || sandbox.isAbandoned) return values[0] as Value;

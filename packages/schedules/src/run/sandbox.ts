@@ -156,8 +156,10 @@ export class Sandbox {
     } else if (this.record(`"${job.label}"`)) this.loop.add(job);
   }
 
-  pause(label: string, callback: () => void): void {
-    this.queue(new Job('pause', `complete ${label}`, callback));
+  pause(label: string, callback: () => void): Job {
+    const job = new Job('pause', `complete ${label}`, callback);
+    this.queue(job);
+    return job;
   }
 
   /** Queues real work, and settles as that does. */
