@@ -1,5 +1,8 @@
 import { EvaluationError, key, set, type TlaValue } from '@synod/tla';
 
+/** What to say if the result of an action is empty. */
+export const disabledTexts: WeakMap<object, () => string> = new WeakMap();
+
 /**
  * Returns the one state that `Init` or an action yields. Equal states count once.
  *
@@ -10,8 +13,15 @@ export function single<S extends TlaValue>(
   states: Iterable<S>,
   condition: (state: S) => boolean = () => true,
 ): S {
+  if (!(Symbol.iterator in Object(states)))
+    throw new TypeError(
+      'expected single(states), with the result of Init or an action, as in single(Init(k))',
+    );
   const all = set(states);
-  if (all.size === 0) throw new EvaluationError('expected one state, but the action is not enabled');
+  if (all.size === 0)
+    throw new EvaluationError(
+      `expected one state, but ${disabledTexts.get(states)?.() ?? 'the action is not enabled'}`,
+    );
   const [first, second] = all.filter(condition);
   if (first === undefined) throw new EvaluationError('expected one state, but none satisfies the condition');
   if (second === undefined) return first;

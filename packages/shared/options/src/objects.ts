@@ -66,7 +66,7 @@ export function gettersOf(value: object): readonly string[] {
   if (isPlainObject(value) || tagOf(value) !== 'Object') return [];
   const prototype = Object.getPrototypeOf(value) as object;
   const own = Object.entries(Object.getOwnPropertyDescriptors(prototype)).filter(
-    ([, property]) => 'get' in property,
+    ([name, property]) => 'get' in property && name !== 'toJSON',
   );
   return [...own.map(([name]) => name), ...gettersOf(prototype)];
 }

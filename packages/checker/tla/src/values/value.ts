@@ -44,13 +44,56 @@ export function nameOf(value: ModelValue): string {
 abstract class Keyed {
   abstract get key(): string;
 
+  /** The value as TLA+ text. */
+  toString(): string {
+    return key(restored(this as never));
+  }
+
   static {
     // Defined here, because a declaration file cannot name this symbol without Node's types.
     Object.defineProperty(Keyed.prototype, Symbol.for('nodejs.util.inspect.custom'), {
       value: inspectAsTla,
       writable: true,
     });
+    // Test runners diff clones of their values. Only those have `toJSON`, so JSON and snapshots keep their form.
+    Object.defineProperty(Keyed.prototype, 'toJSON', {
+      get(this: Keyed) {
+        return isClone(this) ? diffText : undefined;
+      },
+      set(this: Keyed, value: unknown) {
+        Object.defineProperty(this, 'toJSON', { value, writable: true, configurable: true });
+      },
+    });
   }
+}
+
+/** A generic clone has the prototype, but not the private fields. */
+function isClone(value: Keyed): boolean {
+  try {
+    return typeof value.key !== 'string';
+  } catch (error) {
+    return error instanceof TypeError;
+  }
+}
+
+function restored(value: TlaValue): TlaValue {
+  if (typeof value !== 'object' || value === null) return value;
+  if (value instanceof TlaSet) return new TlaSet(value.elements, value.keys);
+  if (value instanceof TlaFunction)
+    return new TlaFunction(value.domain.map(restored), value.values.map(restored));
+  if (isTuple(value)) return value.map(restored);
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, restored(field)]));
+}
+
+/** @param name passed by `JSON.stringify`, but not by a test runner */
+function diffText(this: TlaSet | TlaFunction, name?: string): unknown {
+  if (name !== undefined) return this;
+  const text = String(inspectAsTla.call(restored(this) as Keyed, 0, { breakLength: 0 }));
+  // pretty-format would quote and escape a string, but prints a matcher's text as it is.
+  return {
+    $$typeof: Symbol.for('jest.asymmetricMatcher'),
+    toAsymmetricMatcher: () => text.replaceAll('\n', '\n  '),
+  };
 }
 
 /** Makes `console.log` print TLA+ text. A long set of composite values, such as messages, gets a line for each. */
