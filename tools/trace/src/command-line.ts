@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option, type ParseOptionsResult } from 'commander';
 import { reportRequest } from './checker/reports/request.js';
-import { advancedCommands, summaries } from './command-table.js';
+import { commonCommands, summaries } from './command-table.js';
 import { scanArguments } from './terminal/arguments.js';
 import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
 import { findOverrides, type Override } from './terminal/overridden.js';
@@ -12,6 +12,17 @@ import { findOverrides, type Override } from './terminal/overridden.js';
 const description = `Check programs against TLA+ specifications, and run a replicated store built on Paxos.
 
 A specification (NAME.tla) defines the steps that a system may take. A cfg file (NAME.cfg) gives its constants small values, so that every state can be explored; together they form a model. A trace is a recorded execution of a program. TLC is the standard TLA+ model checker; it requires Java, and only a few commands use it.`;
+
+const invocationHint = `
+In a project, run "node_modules/.bin/synod".
+In a clone of synod, run "./synod".
+`;
+
+const examples = `
+Examples:
+  synod init
+  synod check synod/Tickets.tla
+  synod check synod/trace.ndjson --spec synod/Tickets.tla`;
 
 /** Looks at the whole command line before commander parses it, so that no option vanishes. */
 class RootCommand extends Command {
@@ -83,16 +94,7 @@ export function commandLine(
       synod.command(name, { hidden: summary === '' }).summary(summary);
   }
   if (withHelpCommands) synod.helpCommand('help [command]', 'show the help for a command');
-  synod.addHelpText(
-    'after',
-    () =>
-      `${listAll ? '' : '\nRun "synod help --all" to list all commands.\n'}
-In a project, run "node_modules/.bin/synod".
-In a clone of synod, run "./synod".
-
-Example:
-  synod check synod/trace.ndjson --spec synod/Tickets.tla${manualHint()}`,
-  );
+  synod.addHelpText('after', () => `${listAll ? invocationHint : ''}${examples}${manualHint()}`);
 
   const run: CommandRunner = async (work) => {
     const { color, project } = synod.opts<{ readonly project?: string; readonly color: boolean }>();
@@ -121,16 +123,19 @@ function addOptionOrderHint({ commands: subcommands }: Command): (error: Command
   };
 }
 
-/** Formats the help without the advanced commands. They are still suggested when a command is mistyped. */
+/** Lists only the common commands. The others are still suggested when a command is mistyped. */
 function shortHelp(command: Command, helper: Help): string {
-  const all = helper.visibleCommands(command);
-  const listed =
-    command.parent === null ? all.filter((subcommand) => !advancedCommands.has(subcommand.name())) : all;
-  return Help.prototype.formatHelp.call(
-    helper,
-    command,
-    Object.assign(helper, { visibleCommands: () => listed }),
-  );
+  if (command.parent !== null) return Help.prototype.formatHelp.call(helper, command, helper);
+  const rows = command.commands
+    .filter((subcommand) => commonCommands.has(subcommand.name()))
+    .map((subcommand) => helper.formatItem(subcommand.name(), 8, subcommand.summary(), helper));
+  return `Usage: ${helper.commandUsage(command)}
+Check that a program does what its TLA+ specification says.
+
+${rows.join('\n')}
+
+Run "synod help COMMAND" for options, or "synod help --all" for all commands.
+`;
 }
 
 function version(): string {

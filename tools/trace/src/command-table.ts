@@ -3,7 +3,7 @@ import type { CommandDefinition } from './terminal/define-command.js';
 /** The summary of each command, grouped as in the help. */
 export const summaries = {
   'Your specifications and programs:': {
-    check: 'check a specification, or traces against one; without files, the bundled Paxos code',
+    check: 'check a specification, traces, or the bundled Paxos code',
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
     eval: 'print the value of a TLA+ expression',
@@ -118,9 +118,9 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
 type Names = ReadonlySet<string | undefined>;
 const nameSet = (text: string): Names => new Set(text.split(' '));
 
-/** Rarely needed commands, which only `synod help --all` lists. */
-export const advancedCommands: Names = nameSet(
-  'translate export graph tlc-worker show live valence cluster node propose query ledger locks specrefs mutants certificate disagreement',
+/** The commands of the default help, which must fit one screen. */
+export const commonCommands: Names = nameSet(
+  'check init prove history drive coverage export learn page serve',
 );
 
 /** Commands whose memory use grows with their input. They run in a worker thread. */

@@ -39,8 +39,8 @@ describe('help', () => {
     expect(short).toContain('"synod help --all"');
     expect(short).not.toMatch(/^ {2}valence /m);
     expect(all).toMatch(/^ {2}valence /m);
-    expect(short.match(/^ {2}[a-z]+ {2,}/gm)?.length).toBeLessThan(29);
-    expect(short).toMatch(/^ {2}validate /m);
+    expect(short.split('\n').length).toBeLessThanOrEqual(24);
+    expect(/^ {2}(\w+)/m.exec(short)?.[1]).toBe('check');
   });
 
   it('suggests advanced commands for a typo too', async () => {
