@@ -17,13 +17,14 @@ import {
   divergencePlaceText,
   eventText,
   headline,
+  mismatchLabels,
   orderedPrefixes,
   placeText,
 } from './headline.js';
 import { listedRuns } from './instances.js';
 import { lanesText } from './lanes.js';
 import { escapeInvisible, formatList, shorten, truncateList } from './layout.js';
-import { mismatchText } from './mismatch.js';
+import { labelledMismatchText } from './mismatch.js';
 import { reportedStateText, stateDifferences } from './values.js';
 
 /** The number of longest matching prefixes shown in full, and the number summarized in one line each. */
@@ -151,7 +152,8 @@ export function ruleText(
       : [
           `  ${colours.bold(safety.lost ? `${property} was lost:` : `no loss of ${property} found:`)} ${safety.reason}`,
         ]),
-    ...(loggingHint === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')} ${loggingHint}`]),
+    ...(loggingHint === undefined ? [] : [`  ${colours.bold('usual logging mistakes:')}`]),
+    ...(loggingHint?.split('; ') ?? []).map((mistake) => `      ${mistake}`),
   ];
 }
 
@@ -228,7 +230,7 @@ function prefixText(
     ...(inHeadline
       ? []
       : [`  ${colours.red('x')} ${colours.bold(placeText(mismatch.event))}: ${eventText(mismatch.event)}`]),
-    ...mismatchText(mismatch, colours),
+    ...labelledMismatchText(divergence.rule ? 'reason' : mismatchLabels[mismatch.kind], mismatch, colours),
   ]);
   const isInit = contradictsInit(divergence);
   return [

@@ -9,9 +9,17 @@ import { setDifference, traceText } from './values.js';
 
 /** Formats a mismatch: its kind and message, the false conjuncts, the closest step, and the other enabled steps. */
 export function mismatchText(mismatch: MismatchReport, colours: Colours): readonly string[] {
-  const { kind, message, nearest, possible: enabledLabels, event } = mismatch;
+  return labelledMismatchText(mismatchLabels[mismatch.kind], mismatch, colours);
+}
+
+export function labelledMismatchText(
+  label: string,
+  mismatch: MismatchReport,
+  colours: Colours,
+): readonly string[] {
+  const { message, nearest, possible: enabledLabels, event } = mismatch;
   return [
-    `  ${colours.red(mismatchLabels[kind])}: ${shorten(message, 4 * maxTextLength)}`,
+    `  ${colours.red(label)}: ${shorten(message, 4 * maxTextLength)}`,
     ...conjunctsText(mismatch, colours),
     ...(nearest === undefined ? [] : nearestText(nearest)),
     ...(enabledLabels.length === 0
