@@ -471,6 +471,33 @@ importers:
         specifier: 3.35.1
         version: 3.35.1
 
+  packages/main:
+    dependencies:
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../checker/conformance
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../checker/explorer
+      '@synod/linearizable':
+        specifier: workspace:*
+        version: link:../checker/linearizable
+      '@synod/prover':
+        specifier: workspace:*
+        version: link:../checker/prover
+      '@synod/recorder':
+        specifier: workspace:*
+        version: link:../shared/recorder
+      '@synod/schedules':
+        specifier: workspace:*
+        version: link:../schedules
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/validate':
+        specifier: workspace:*
+        version: link:../validate
+
   packages/models:
     dependencies:
       '@synod/compiler':

@@ -27,7 +27,7 @@ const declaredName =
 export function writeApiPages(dir, entries) {
   mkdirSync(dir, { recursive: true });
   const rows = entries.map(({ name, file }) => {
-    const page = `${name.split('/').slice(1).join('-')}.md`;
+    const page = `${name.split('/').slice(1).join('-') || name}.md`;
     const summary = packageSummary(file);
     const sections = [...exportsOf(file)]
       .filter(([, { isDeprecated }]) => !isDeprecated)

@@ -82,7 +82,7 @@ function reports() {
     .map(({ name, dir, types }) => ({
       dir,
       declarations: join(root, dir, types),
-      report: name.split('/').slice(1).join('-'),
+      report: name.split('/').slice(1).join('-') || name,
     }));
 }
 

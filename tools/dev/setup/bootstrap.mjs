@@ -32,7 +32,7 @@ export function install(scope) {
   const options = ['--frozen-lockfile', '--prefer-offline', '--ignore-scripts'];
   // npm may have created node_modules first, as it does when it installs from a git URL.
   options.push('--config.confirmModulesPurge=false');
-  if (scope === 'cli') options.push('--filter', '@synod/trace...', '--filter', '@synod/schedules');
+  if (scope === 'cli') options.push('--filter', '@synod/trace...', '--filter', '@synod/main...');
   // Deleting this file makes pnpm restore the links that npm has removed.
   rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
   runQuietly('the installation', [...npm, ...pnpm, 'install', ...options]);
@@ -87,7 +87,7 @@ const compilations = {
   workspace: [['.']],
   // Only the TypeScript specifications are type-checked, because users edit them. No command imports `schedules`, but the
   // tarball needs it.
-  cli: [['packages/paxos'], ['--noCheck', 'tools/trace', 'packages/schedules']],
+  cli: [['packages/paxos'], ['--noCheck', 'tools/trace', 'packages/main']],
 };
 
 /** The scripts that the packages' `build` tasks run after the compiler, in dependency order. */

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 
 /** The entry points that the API reference covers. All others are low-level or internal, as docs/reference/api.md explains. */
 export const recommendedEntryPoints = [
+  'synod',
   'synod/explorer',
   'synod/prover',
   'synod/conformance',
@@ -56,7 +57,7 @@ export function entryPoints(root) {
     Object.entries(manifest.exports)
       .filter(([subpath]) => subpath !== './package.json')
       .map(([subpath, { types, default: module }]) => ({
-        name: `synod/${basename(dir)}${subpath.slice(1)}`,
+        name: manifest.name === '@synod/main' ? 'synod' : `synod/${basename(dir)}${subpath.slice(1)}`,
         dir,
         types,
         module,

@@ -40,6 +40,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/validate': 'checklist tla tlc compiler state-space trace-validation models monitors',
   'packages/schedules':
     'checklist tla spec state-space trace-validation model-testing models monitors validate',
+  'packages/main': 'conformance explorer linearizable prover recorder schedules spec validate',
   'packages/course': 'tla compiler explorer prover conformance',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',

@@ -26,7 +26,7 @@ it.each(['Recommended', 'Low-level'])('docs/reference/api.md lists exactly the %
   const sections = readFileSync(join(root, 'docs/reference/api.md'), 'utf8').split(/^## /m);
   const section = sections.find((text) => text.startsWith(tier)) ?? '';
   const firstCells = section.match(/^\|[^|]*/gm)?.join() ?? '';
-  const listed = Array.from(firstCells.matchAll(/`(synod\/[^`]+)`/g), ([, name]) => name);
+  const listed = Array.from(firstCells.matchAll(/`(synod[^`]*)`/g), ([, name]) => name);
   const expected = entries.map(({ name }) => name).filter((name) => tierOf(name) === tier);
   expect(listed.toSorted()).toEqual(expected.toSorted());
 });

@@ -26,9 +26,9 @@ describe('the root package', () => {
     expect(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')).toContain(`\n## ${manifest.version}\n`);
   });
 
-  it('contains only schedules and what the CLI depends on, because installation from a git URL builds no others', () => {
+  it('contains only what the CLI and the main entry point depend on, because installation from a git URL builds no others', () => {
     const packages = new Map(publishedPackages(root).map((pkg) => [pkg.manifest.name, pkg.manifest]));
-    const built = new Set(['@synod/trace', '@synod/schedules']);
+    const built = new Set(['@synod/trace', '@synod/main']);
     // Iterating a set also visits the elements added meanwhile.
     for (const name of built) {
       for (const dependency of Object.keys(packages.get(name)?.dependencies ?? {})) built.add(dependency);

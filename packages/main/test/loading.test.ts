@@ -1,0 +1,19 @@
+import { execFileSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+
+const program = `
+  import { Session } from 'node:inspector';
+  import ${JSON.stringify(new URL('../dist/index.js', import.meta.url))};
+  const session = new Session();
+  session.connect();
+  session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
+  session.post('Debugger.enable');
+`;
+
+it('loads no store, solver or optional dependency', { timeout: 60_000 }, () => {
+  const loaded = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+  expect(loaded).toContain('/explorer/dist/');
+  expect(
+    loaded.match(/packages\/cluster.*|node_modules\/(?:z3-solver|vitest|fast-check|pino)\b/g),
+  ).toBeNull();
+});
