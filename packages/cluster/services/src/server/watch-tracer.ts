@@ -1,4 +1,4 @@
-/** Records what sampled watches are sent (docs/reference/store-traces.md). Only the store has one, and only with tracing. */
+/** Records what sampled watches are sent (packages/monitors/README.md). Only the store has one, and only with tracing. */
 export interface WatchTracer {
   /** Call this before the watch first subscribes, because it may be sent its history at once. */
   trace(watch: WatchDescription): TracedWatch;

@@ -88,7 +88,7 @@ describe('a trial', () => {
       },
     ]);
     expect(tables).toContain('| 2 | 3,000 | 0 | All conform. | **Patched library.** No pre-vote. | reads |');
-    expect(tables).toContain('| 1 | 1 rejected (CommitRule). Loses writes. No upstream report is known');
+    expect(tables).toContain('| 1 | 1 rejected (CommitRule). Loses writes. | No pre-vote.');
     expect(tables).toContain('Loses writes. Upstream: [#7](https://example.com/7).');
     expect(tables).toMatch(/Of 2 seeded bugs, 1 .* and 0 /);
     expect(tables).toContain('| commits too early | 2 | 0 | 1 | 0 | CommitRule |');

@@ -9,7 +9,9 @@ import { problemsOf } from './problems.js';
 import { libraryTables } from './tables.js';
 import { runTrial, type Trial, type TrialOptions } from './trial.js';
 
-const page = fileURLToPath(new URL('../../../../../docs/reference/raft-results.md', import.meta.url));
+const page = fileURLToPath(
+  new URL('../../../../../examples/consensus-libraries/results.md', import.meta.url),
+);
 
 /** Automake's exit code for a skipped test. */
 const skippedExitCode = 77;
@@ -26,7 +28,7 @@ await new Command('libraries')
   .option('--keep <directory>', 'keep the traces in this directory', (path) => resolve(path))
   .option('--reuse', 'validate the runs that --keep already has, instead of repeating them')
   .addOption(
-    new Option('--write', 'update the tables in docs/reference/raft-results.md').conflicts([
+    new Option('--write', 'update the tables in examples/consensus-libraries/results.md').conflicts([
       'seeds',
       'firstSeed',
       'bugs',

@@ -1,4 +1,4 @@
-// The tables of docs/reference/raft-results.md.
+// The tables of examples/consensus-libraries/results.md.
 import { thousands } from '@synod/tla';
 import { type Cells, markdownTable } from '../output/tables.js';
 import type { KnownBug } from './manifest.js';
@@ -12,7 +12,7 @@ function librarySection({ library, scenarios }: Trial): string[] {
   const specs = new Set(scenarios.flatMap(({ runs }) => runs.map(({ spec }) => spec)));
   return [
     `## ${library.name} ${library.version}`,
-    `The [harness](../../examples/consensus-libraries/${library.id}/README.md) is in ${library.language}, and records traces of \`${[...specs].join(', ')}\`.`,
+    `The [harness](${library.id}/README.md) is in ${library.language}, and records traces of \`${[...specs].join(', ')}\`.`,
     markdownTable(
       ['Scenario', 'Runs', 'Events', 'Wrong states', 'Result', 'Conditions', 'Not checked'],
       scenarios.map(scenarioRow),
@@ -40,8 +40,7 @@ function resultText(runs: readonly SeedResult[]): string {
 }
 
 function bugText({ description, reports }: KnownBug): string {
-  if (reports.length === 0)
-    return `${description} No upstream report is known, and the maintainers have not been told.`;
+  if (reports.length === 0) return description;
   return `${description} Upstream: ${reports.map((url) => `[#${url.split('/').at(-1)}](${url})`).join(', ')}.`;
 }
 

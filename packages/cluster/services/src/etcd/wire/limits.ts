@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 
-/** The resource limits of the etcd port. docs/reference/limits.md lists them for operators. */
+/** The resource limits of the etcd port. The package's README lists them for operators. */
 export interface PortLimits {
   /** The size of one gRPC message. A JSON message may be twice as large, because of base64 and field names. */
   readonly maxMessageBytes: number;
