@@ -76,7 +76,7 @@ const program = new Command('bench')
   .addOption(new Option('--runs <n>', 'number of runs of each variant').argParser(parseRunCount).default(3))
   .option('--no-large', 'skip the 4-ballot model, which takes TLC minutes')
   .option('--json <file>', 'also write the results as JSON')
-  .option('--write', 'update the results in docs/reference/performance.md', false)
+  .option('--write', 'update the results in tools/dev/bench/results.md', false)
   .exitOverride()
   .action(async (options: Options) => {
     process.exitCode = await bench(options);
@@ -125,7 +125,7 @@ async function bench({ only, rows, scale, runs, large, json, write }: Options): 
     for (const group of [...measuredGroups].filter((name) => name !== 'growth')) {
       const table = resultMarkdown(results.filter(({ benchmark }) => benchmark.group === group));
       await replaceTable(
-        join(root, 'docs/reference/performance.md'),
+        join(root, 'tools/dev/bench/results.md'),
         `${machineText(machine)}\n\n${table}`,
         groupMarkers(group),
       );

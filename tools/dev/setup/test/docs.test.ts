@@ -141,9 +141,9 @@ it('the README has under 1,000 words', () => {
   expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
 });
 
-/** The median of a column of docs/reference/performance.md, over the rows whose first cell matches, to two digits. */
+/** The median of a column of tools/dev/bench/results.md, over the rows whose first cell matches, to two digits. */
 function measured(row: RegExp, column: string): string {
-  const tables = read('docs/reference/performance.md').match(/(?:^\|.*\n)+/gm) ?? [];
+  const tables = read('tools/dev/bench/results.md').match(/(?:^\|.*\n)+/gm) ?? [];
   const cells = tables.flatMap((table) => {
     const [header = [], ...rows] = table.split('\n').map((line) => line.split(/ *\| */).slice(1));
     return rows
@@ -156,16 +156,26 @@ function measured(row: RegExp, column: string): string {
   return median.toLocaleString('en', { maximumSignificantDigits: 2 });
 }
 
-it("the README's figures are those of docs/reference/performance.md (update them with vitest -u)", async () => {
-  const figures = [
-    measured(/^Geometric mean of \d+ models$/, 'Speedup over TLC'),
-    measured(/^Geometric mean of \d+ consensus models$/, 'Speedup over TLC'),
-    measured(/^\w+-long: /, 'Throughput per second'),
-    measured(/^\d+, put, etcd v3 API$/, 'Ratio'),
-  ];
-  const text = read('README.md').replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
+const speedup = (kind: string) =>
+  measured(new RegExp(`^Geometric mean of \\d+ ${kind}models$`), 'Speedup over TLC');
+const rate = (workload: string) => measured(new RegExp(`^${workload}-long: `), 'Throughput per second');
+const ratio = (operation: string) => measured(new RegExp(`^\\d+, ${operation}$`), 'Ratio');
+
+it.each([
+  ['README.md', () => [speedup(''), speedup('consensus '), rate('\\w+'), ratio('put, etcd v3 API')]],
+  [
+    'docs/reference/performance.md',
+    () => [
+      ...['', 'long ', 'consensus '].map(speedup),
+      ...['\\w+', 'bank', 'forum', 'paxos', 'slots'].map(rate),
+      ...['put', 'get', 'put, etcd v3 API', 'get, etcd v3 API'].map(ratio),
+    ],
+  ],
+])('the figures of %s are those of the benchmarks (update them with vitest -u)', async (page, figuresOf) => {
+  const figures = figuresOf();
+  const text = read(page).replaceAll(/\*\*[\d.,]+\*\*/g, () => `**${figures.shift()}**`);
   expect(figures).toEqual([]);
-  await expect(text).toMatchFileSnapshot(join(root, 'README.md'));
+  await expect(text).toMatchFileSnapshot(join(root, page));
 });
 
 describe('a count stands on one page, and elsewhere only in the output of a command', () => {
@@ -180,7 +190,7 @@ describe('a count stands on one page, and elsewhere only in the output of a comm
 
   it.each([
     ['states of MCPaxosTiny', states('MCPaxosTiny'), 'docs/reference/verification.md'],
-    ['states of MCPaxosSmall', states('MCPaxosSmall'), 'docs/reference/performance.md'],
+    ['states of MCPaxosSmall', states('MCPaxosSmall'), 'tools/dev/bench/results.md'],
     [
       'transitions of MCPaxosTiny',
       found('docs/reference/verification.md', /^MCPaxosTiny +\S+ +(\S+)/m),

@@ -56,7 +56,7 @@ export function serverCommand(name: string, description: string, warmUp: number)
     .option('--etcd', 'compare with etcd, if Go can build it', true)
     .option('--no-etcd', 'measure only Synod')
     .option('--json <file>', 'also write the results of every run as JSON')
-    .option('--write', 'update the results in docs/reference/performance.md', false)
+    .option('--write', 'update the results in tools/dev/bench/results.md', false)
     .exitOverride();
 }
 
@@ -71,7 +71,7 @@ interface ServerTable {
 /** The results of the measurements that have no etcd counterpart. */
 interface Extras {
   readonly goalResults: readonly GoalResult[];
-  /** Rows for the table of operational events, such as a leader crash, in docs/reference/performance.md. */
+  /** Rows for the table of operational events, such as a leader crash, in tools/dev/bench/results.md. */
   readonly events: readonly Cells[];
   /** The Markdown tables that follow that table of events. */
   readonly tables: readonly string[];

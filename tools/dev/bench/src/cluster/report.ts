@@ -11,7 +11,7 @@ export interface ClusterReport {
   readonly rows: readonly ResultRow[];
   /** The text below the table in the terminal. */
   readonly text: string;
-  /** The text below the table in docs/reference/performance.md. Unlike `text`, it omits the performance goals. */
+  /** The text below the table in tools/dev/bench/results.md. Unlike `text`, it omits the performance goals. */
   readonly markdown: string;
   readonly results: readonly TargetResults[];
   /** Extra fields for the JSON output. */
@@ -20,7 +20,7 @@ export interface ClusterReport {
 
 export interface Destination {
   readonly json: string | undefined;
-  /** Whether to write the table to docs/reference/performance.md, between the markers. */
+  /** Whether to write the table to tools/dev/bench/results.md, between the markers. */
   readonly write: boolean;
   readonly root: string;
   readonly markers: Markers;
@@ -45,6 +45,6 @@ export async function writeReport(
   if (write) {
     const cells = rows.map((row) => row.cells);
     const page = `${machineText(machine)}\n\n${markdownTable(headings, cells)}\n\n${markdown}`;
-    await replaceTable(join(root, 'docs/reference/performance.md'), page, markers);
+    await replaceTable(join(root, 'tools/dev/bench/results.md'), page, markers);
   }
 }

@@ -51,7 +51,7 @@ export function corpusCommand(root: string): Command {
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
     .option('--consensus', 'likewise for four models in clones of raft-tlaplus and specula-case-studies')
-    .option('--write', 'update the table of large models in docs/reference/performance.md')
+    .option('--write', 'update the table of large models in tools/dev/bench/results.md')
     .exitOverride()
     .action(async (dir: string, options: CorpusOptions) => {
       if (options.long === true || options.consensus === true) await benchLong(root, resolve(dir), options);
@@ -95,7 +95,7 @@ async function benchLong(root: string, collection: string, options: CorpusOption
   const section = `${machineText(currentMachine())}\n\n${table}`;
   console.log(section);
   if (options.write === true)
-    await replaceTable(join(root, 'docs/reference/performance.md'), section, groupMarkers(`corpus ${kind}`));
+    await replaceTable(join(root, 'tools/dev/bench/results.md'), section, groupMarkers(`corpus ${kind}`));
 }
 
 /** Returns exit code 1 if the checkers disagree on a model, and 2 if no model could be compared. */
@@ -142,7 +142,7 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     console.log(`\n${plainTable(largeModelHeadings, rows)}`);
     const section = `${machineText(currentMachine())}\n\n${markdownTable(largeModelHeadings, rows)}`;
     if (options.write === true)
-      await replaceTable(join(root, 'docs/reference/performance.md'), section, corpusMarkers);
+      await replaceTable(join(root, 'tools/dev/bench/results.md'), section, corpusMarkers);
   }
   if (all.some(({ category }) => category === 'disagrees')) return 1;
   return all.every(({ category }) => category === 'not comparable') ? 2 : 0;

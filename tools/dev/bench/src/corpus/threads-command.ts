@@ -21,13 +21,13 @@ export function threadsCommand(root: string): Command {
     .argument('<cfg>')
     .option('--limit <states>', 'stop after this many states', Number, 2_000_000)
     .option('--baseline <dir>', 'a built clone of another release to compare with')
-    .option('--write', 'update the table in docs/reference/performance.md')
+    .option('--write', 'update the table in tools/dev/bench/results.md')
     .exitOverride()
     .action(async (module: string, cfg: string, options: ThreadsOptions) => {
       const section = `${machineText(currentMachine())}\n\n${await measureThreads(root, [module, cfg], options)}`;
       console.log(section);
       if (options.write === true)
-        await replaceTable(join(root, 'docs/reference/performance.md'), section, groupMarkers('threads'));
+        await replaceTable(join(root, 'tools/dev/bench/results.md'), section, groupMarkers('threads'));
     });
 }
 

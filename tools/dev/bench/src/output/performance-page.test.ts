@@ -16,13 +16,13 @@ const layoutOf = (text: string): readonly string[] =>
     .split('\n');
 
 const page = layoutOf(
-  readFileSync(new URL('../../../../../docs/reference/performance.md', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../../../../tools/dev/bench/results.md', import.meta.url), 'utf8'),
 );
 
 const linesNotInPage = (markdown: string): readonly string[] =>
   layoutOf(markdown).filter((line) => !page.includes(line));
 
-test('writes the checker table in the layout of docs/reference/performance.md, and shows goals only in the terminal', () => {
+test('writes the checker table in the layout of tools/dev/bench/results.md, and shows goals only in the terminal', () => {
   const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
   const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
   const benchmark = {
@@ -40,7 +40,7 @@ test('writes the checker table in the layout of docs/reference/performance.md, a
   expect(resultTable(results)).toMatch(/1\.00 +15 times faster +NOT MET$/);
 });
 
-test('writes the cluster results in the layout of docs/reference/performance.md', () => {
+test('writes the cluster results in the layout of tools/dev/bench/results.md', () => {
   const workload = { name: '16, put', clients: 16 };
   const target = (name: TargetResults['name']): TargetResults => ({
     name,

@@ -40,7 +40,7 @@ function resultGrid(results: readonly BenchmarkResult[]): { head: Cells; rows: r
   };
 }
 
-/** Formats a table for the terminal, with extra columns for the goals, which docs/reference/performance.md omits. */
+/** Formats a table for the terminal, with extra columns for the goals, which tools/dev/bench/results.md omits. */
 export function tableWithGoals(head: Cells, rows: readonly ResultRow[]): string {
   return plainTable(
     [...head, 'Goal', ''],
@@ -68,7 +68,7 @@ export function plainTable(head: Cells, rows: readonly Cells[]): string {
 
 const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
-/** Formats the results for docs/reference/performance.md. */
+/** Formats the results for tools/dev/bench/results.md. */
 export function resultMarkdown(results: readonly BenchmarkResult[]): string {
   const { head, rows } = resultGrid(results);
   return markdownTable(

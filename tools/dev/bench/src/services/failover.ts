@@ -146,7 +146,7 @@ export function failoverText({ stopped, paused }: FailoverStats): GoalResult {
   };
 }
 
-/** Formats the failover latencies as rows of the event table in docs/reference/performance.md. */
+/** Formats the failover latencies as rows of the event table in tools/dev/bench/results.md. */
 export function failoverRows({ stopped, paused }: FailoverStats): readonly Cells[] {
   return [
     ['Leader shut down gracefully', 'Slowest write', latencyText(stopped)],

@@ -162,7 +162,7 @@ export function snapshotText(stats: SnapshotStats): GoalResult {
   return { met, text: `${plainTable(...snapshotCells(stats))}\n${goal}` };
 }
 
-/** Formats the snapshot latencies as a table for docs/reference/performance.md. */
+/** Formats the snapshot latencies as a table for tools/dev/bench/results.md. */
 export function snapshotTable(stats: SnapshotStats): string {
   return markdownTable(...snapshotCells(stats));
 }
