@@ -1,4 +1,4 @@
-// Follows one behaviour of ObservedPaxos. It keeps the state slot by slot, and the module judges every line.
+// Follows one behaviour of ObservedPaxos. It keeps the state slot by slot, and the module checks every line.
 
 import { type Conjunct, getOrCreate } from '@synod/state-space/internal';
 import { interval, set, type TlaValue } from '@synod/tla';
@@ -102,7 +102,7 @@ export class LineMatcher {
     return id === 0 ? undefined : this.#lines.ballotOf(id);
   }
 
-  /** The slots that a line reads. One that reads none is judged in an empty slot. */
+  /** The slots that a line reads. One that reads none is checked in an empty slot. */
   #slotsOf(line: Line): Iterable<Slot> {
     if (line.action === 'Configure') return this.#reconfigured(line);
     if (!isSlotLine(line)) return [this.#createSlot(line.key, Number.NaN, [line], '')];

@@ -50,6 +50,20 @@ function namedParameters(): string {
   ]);
 }
 
+/** The promise of one group does not bind the other. */
+function groups(): string {
+  const promise = (group: string, ballot: number): object => ({
+    action: 'PromiseAll',
+    params: { node: 'a', group, ballot },
+  });
+  return encode([header(), promise('users', 2), promise('orders', 1)]);
+}
+
+const newMembers = (voter: string): string =>
+  paxos(`Configure a 8 ["a","d","e"]; Propose a 8 1 x; Accept a 8 1 x; Accept ${voter} 8 1 x; Decide a 8 x`, {
+    FirstBallot: 1,
+  });
+
 /** A decision with `"step": false` cannot stand in for a missing vote. */
 function observation(votes: string): string {
   return encode([
@@ -72,6 +86,9 @@ export async function writePaxosSample(root: string): Promise<RaftSample> {
   const traces = {
     ...violations,
     'named-parameters': namedParameters(),
+    groups: groups(),
+    'new-members': newMembers('d'),
+    'old-members': newMembers('b'),
     'single-decree': paxos(`Request k x; ${chosen}; Decide p x`),
     slots: paxos(`Request k x; PromiseAll a 1; Promise b 7 1; Propose p 7 1 x; Accept a 7 1 x; Accept c 7 1 x;
       Decide p 7 x`),

@@ -71,6 +71,7 @@ export function writeRecoverySample(root: string): Promise<RecoverySample> {
     const second = await start(root, scratch, 'stopped', { rules: 'b' });
     await second.execute('deployed');
     await second.stop();
+    unpack(pack(join(scratch.dir, 'stopped')), join(scratch.dir, 'unconfirmed'));
 
     const third = await start(root, scratch, 'stopped', latest);
     // The second deployment has changed the rules without a version.
@@ -98,7 +99,16 @@ export async function readRecoverySample(root: string, files: Files): Promise<Re
       return member.read(null).catch(() => member.stopped.then(() => 'stopped'));
     }).catch((error: unknown) => (error as ServiceError).code);
   const withResult = (result: (count: number) => object): Variant => ({ ...latest, result });
+  const readDoubt = async (scratch: Scratch): Promise<string> => {
+    unpack(files, scratch.dir);
+    const member = await start(root, scratch, 'unconfirmed', { rules: 'b' });
+    await member.read(null);
+    return member.status().unconfirmed === undefined ? 'confirmed' : 'unconfirmed';
+  };
+  // Baselines before 1.3.0 lack this directory.
+  const hasDoubt = Object.keys(files).some((name) => name.startsWith('unconfirmed/'));
   return {
+    ...(hasDoubt && { 'after an undeclared change': await withScratch(readDoubt) }),
     'same code': await read('stopped', latest),
     'new rules': await read('stopped', { ...latest, rules: 'c' }),
     'misreading code': await read('stopped', { ...latest, isMisreading: true }),

@@ -16,6 +16,7 @@ it.each(recorded<RaftSample>(file))(
 it('the sample for the next baseline has the intended verdicts', async () => {
   const { results } = await writePaxosSample(thisClone);
   const divergences: Readonly<Record<string, object>> = {
+    'old-members': { exitCode: 1, rule: 'ChosenByQuorum' },
     'observation-is-early': { exitCode: 1, matched: 5 },
     'replaced-write-survives': { exitCode: 1, rule: 'CommitRule' },
   };

@@ -20,6 +20,7 @@ it('records a sample whose outcomes depend on its recovery point', async () => {
   const { files, outcomes } = await writeRecoverySample(thisClone);
   const state = 'compacted@a kept@a deployed@b migrate switched@b';
   expect(outcomes).toEqual({
+    'after an undeclared change': 'unconfirmed',
     'same code': state,
     'new rules': state,
     'misreading code': 'snapshot-misread',

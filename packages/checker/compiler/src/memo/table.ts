@@ -5,7 +5,7 @@ import { compileFactory, type Factory, unroll, unrolledHash } from '../unroll.js
 const minEntriesToDisable = 20_000;
 
 /** At the end of its life, fewer are enough. */
-const minEntriesToJudge = 500;
+const minSampleSize = 500;
 
 const initialSlots = 32;
 
@@ -84,7 +84,7 @@ export class MemoTable {
   }
 
   get rarelyHits(): boolean {
-    return this.isDisabled || (this.size > minEntriesToJudge && this.size * 4 > this.#lookups * 3);
+    return this.isDisabled || (this.size > minSampleSize && this.size * 4 > this.#lookups * 3);
   }
 
   #disable(): void {

@@ -79,7 +79,7 @@ export function waiveUntested(
   waiveUnobserved(checklist, observer, hiddenVariables);
 }
 
-/** Names the actions with an outcome that was requested in vain, and not those that merely lie behind one. */
+/** Names the actions with an outcome that was requested but never seen, and not those that merely lie behind one. */
 function describeAvoided({ model, avoided }: DriveContext, taken: ReadonlySet<string>): string | undefined {
   const unseen = [...avoided].filter(([key]) => !taken.has(key));
   const { unbounded }: ExtendedSpace = model.space;
