@@ -38,7 +38,7 @@ it('names the action that is not enabled', () => {
 });
 
 it('prints states as TLA+ in strings and counterexamples', () => {
-  expect(String(promised.maxBal)).toBe('[a |-> 0]');
+  expect([promised.maxBal].map(String)).toEqual(['[a |-> 0]']);
   const states = [promised, V(k, promised), ...Array.from(Next(k, start), ({ state }) => state)];
   expect(states.map(String)).toEqual(states.map(key));
   expect(() =>

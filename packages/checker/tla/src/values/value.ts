@@ -44,17 +44,13 @@ export function nameOf(value: ModelValue): string {
 abstract class Keyed {
   abstract get key(): string;
 
-  /** The value as TLA+ text. */
-  toString(): string {
-    return key(restored(this as never));
-  }
-
   static {
     // Defined here, because a declaration file cannot name this symbol without Node's types.
     Object.defineProperty(Keyed.prototype, Symbol.for('nodejs.util.inspect.custom'), {
       value: inspectAsTla,
       writable: true,
     });
+    Object.defineProperty(Keyed.prototype, 'toString', { value: asTla, writable: true });
     // Test runners diff clones of their values. Only those have `toJSON`, so JSON and snapshots keep their form.
     Object.defineProperty(Keyed.prototype, 'toJSON', {
       get(this: Keyed) {
@@ -65,6 +61,10 @@ abstract class Keyed {
       },
     });
   }
+}
+
+function asTla(this: TlaValue): string {
+  return key(restored(this));
 }
 
 /** A generic clone has the prototype, but not the private fields. */
