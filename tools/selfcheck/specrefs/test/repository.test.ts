@@ -24,9 +24,9 @@ describe('this repository', () => {
     });
   });
 
-  it('has an up-to-date docs/reference/spec-to-code.md (regenerate with synod specrefs --write)', async () => {
-    const page = markdownPage(await compareTree(root), root, join(root, 'docs/reference'));
-    expect(readFileSync(join(root, 'docs/reference/spec-to-code.md'), 'utf8')).toBe(page);
+  it('has an up-to-date specs/spec-to-code.md (regenerate with synod specrefs --write)', async () => {
+    const page = markdownPage(await compareTree(root), root, join(root, 'specs'));
+    expect(readFileSync(join(root, 'specs/spec-to-code.md'), 'utf8')).toBe(page);
     // The production functions that implement each action of Paxos.
     const implementations = Array.from(
       page.matchAll(/^\| `(Phase\w+)` .* \| (`.*) \|$/gm),

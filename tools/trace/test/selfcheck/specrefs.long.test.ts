@@ -40,14 +40,15 @@ describe('synod specrefs', () => {
   it('prints the committed table', slow, async () => {
     const { status, stdout } = await synod(['specrefs', '--table']);
     expect(status).toBe(0);
-    expect(stdout).toBe(readFileSync(join(root, 'docs/reference/spec-to-code.md'), 'utf8'));
+    expect(stdout).toBe(readFileSync(join(root, 'specs/spec-to-code.md'), 'utf8'));
   });
 
   it('writes the table only if there is no mismatch', slow, async () => {
     await withProject(async (project) => {
-      const page = join(project, 'docs/reference/spec-to-code.md');
+      const page = join(project, 'specs/spec-to-code.md');
+      rmSync(page, { force: true });
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(0);
-      expect(readFileSync(page, 'utf8')).toContain('[specs/Paxos.tla:114](../../specs/Paxos.tla#L114)');
+      expect(readFileSync(page, 'utf8')).toContain('[specs/Paxos.tla:114](Paxos.tla#L114)');
       rmSync(page);
       edit(project, ...guardEdit);
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(1);

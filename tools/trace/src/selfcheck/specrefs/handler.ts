@@ -30,7 +30,7 @@ export async function specrefsCommand(project: Project, options: SpecrefsOptions
   }
   for (const { file, line, message } of problems) console.log(`${file}:${line}: ${message}`);
   if (exitCode !== 0) return exitCode;
-  const file = join(project.root, 'docs/reference/spec-to-code.md');
+  const file = join(project.root, 'specs/spec-to-code.md');
   const page = (): string => markdownPage(comparison, project.root, dirname(file));
   if (options.write === true) await write(file, page());
   console.log(options.table === true ? page().trimEnd() : summary(comparison));
