@@ -1,6 +1,6 @@
 /**
  * Every reason for which a run may pass without a check, with its default explanation. The comments, in the form
- * "commands: meaning", become docs/reference/waivers.md.
+ * "commands: meaning", become docs/reference/waivers.md. That page omits the explanations, so repeat any remedy.
  */
 export const waivers = {
   /**
@@ -22,15 +22,21 @@ export const waivers = {
    * that lines are out of order or missing. `validate --strict` makes this inconclusive.
    */
   'not-strict': 'allowed without --strict',
-  /** `validate`: OpenTelemetry events whose times are truncated to a millisecond were taken in another order than the file's. */
+  /**
+   * `validate`: OpenTelemetry events whose times are truncated to a millisecond were taken in another order than the
+   * file's. Log a sequence number, and name it in `orderBy`.
+   */
   'coarse-times':
     'their timestamps do not order them, and the order in the file was not shown to conform. Log a sequence number, and name it in "orderBy"',
-  /** `validate --follow`: A file beside the log may continue it, or may be another process's log. */
+  /**
+   * `validate --follow`: A file beside the log may continue it, or may be another process's log. For numbered or dated
+   * files, set `rotation` in the mapping.
+   */
   'unread-files':
     'the followed log may continue there, but these files were not read. For numbered or dated files, set "rotation" in the mapping',
   /**
    * `validate`, `coverage`, `drive`: The model is a state graph or a TypeScript specification, without a TLA+ module and a
-   * cfg file.
+   * cfg file. Pass `--spec` and `--cfg`.
    */
   'no-module': 'requires the TLA+ module and its cfg file (--spec, --cfg)',
   /**
@@ -50,7 +56,10 @@ export const waivers = {
    * `--strict`, an unreported value is a violation.
    */
   unobserved: 'the implementation does not report enough of its state',
-  /** `assertEquivalent`: Some states were explored in only some of their variants, such as the orders of a Set. */
+  /**
+   * `assertEquivalent`: Some states were explored in only some of their variants, such as the orders of a Set. Set
+   * `variants` to `Infinity`, or to 1 if no step depends on them.
+   */
   'state-variants':
     'some states were also reached with another order of a Set, a Map or keys, or with other objects shared. Set "variants" to Infinity to explore them all, or to 1 if no step can depend on that',
   /** `drive`, `assertEquivalent`: The program was not shown to reject a step that no state enables. */
@@ -62,7 +71,10 @@ export const waivers = {
    * ignores the guard would pass.
    */
   'dropped-parameter': 'the event lacks a parameter that the guard reads',
-  /** `drive`, `assertEquivalent`, `generate`, `types`: The [range of a parameter](events-and-values.md#what-is-listed) looks like a guard, and only its own values are sent. */
+  /**
+   * `drive`, `assertEquivalent`, `generate`, `types`: The [range of a parameter](events-and-values.md#what-is-listed)
+   * looks like a guard, and only its own values are sent. Widen the range, and add a guard to the action.
+   */
   'outside-range': 'no event has them. To test them, widen the range and add a guard to the action',
   /** `drive`, `assertEquivalent`: No state enables the action, or it changes nothing that is compared. */
   'uncompared-action': 'no step of this action was compared',
@@ -108,7 +120,10 @@ export const waivers = {
    * result.
    */
   'null-state': 'that is taken as the next state; to reject a result, return undefined',
-  /** `history`: The `step` of a custom model changed its state in place. The search returns to earlier states, so the verdict may be wrong. */
+  /**
+   * `history`: The `step` of a custom model changed its state in place. The search returns to earlier states, so the
+   * verdict may be wrong. Return a copy.
+   */
   'mutated-state': '"step" changes its state in place, so the verdict may be wrong; return a copy',
   /** `validate`: A member of the store, or a Raft or Paxos library, does not write the records that this check needs. */
   'not-recorded': 'the traces have no records of this class',
@@ -126,7 +141,10 @@ export const waivers = {
   'after-prefix': 'these events follow the longest consistent prefix of the traces',
   /** `validate`: No trace of the store can show this property. */
   'out-of-reach': 'no trace can show this',
-  /** `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go unnoticed. */
+  /**
+   * `validate`: A Raft trace does not establish the real-time order of its servers' lines, so a stale read can go
+   * unnoticed. Use one file with `"order": "total"`, or fine timestamps with `"order": "interval"`.
+   */
   'unordered-reads': 'needs one file with "order": "total", or fine timestamps with "order": "interval"',
   /** `validate`, `assertSchedules`: A `Restart` of the Raft kit has no `lastTerm`, and several queued writes fit its index. */
   'ambiguous-restart': 'the trace does not tell which queued writes survived',
@@ -169,14 +187,20 @@ export const waivers = {
   'overridden-option': 'overridden by a later option',
   /** All: The PlusCal translator, which needs Java, was not available. */
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
-  /** All: The two differ only in fairness or termination, which the translator's options also change. */
+  /**
+   * All: The module's PlusCal translation differs from a fresh one only in fairness or termination, which the translator's
+   * options also change.
+   */
   'translation-differs':
     "the PlusCal translation differs from the translator's output only as its options can",
   /** All but `prove`: The PlusCal option `termination` asks for a check, but the cfg file lacks `PROPERTY Termination`. */
   'pluscal-option': 'the cfg file does not list the property that this option asks for',
   /** All but `prove`: The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */
   'unused-override': 'this entry of the cfg file has no effect',
-  /** All: An `ASSUME` of an instantiated module is false after substitution. TLC does not evaluate these. */
+  /**
+   * All: An `ASSUME` of an instantiated module is false after substitution. TLC does not evaluate these. Correct the
+   * substitution or the constants.
+   */
   'instance-assumption':
     'it is false, but as in TLC it is not enforced. Correct the substitution or the constants',
   /**
@@ -184,7 +208,7 @@ export const waivers = {
    * covers any `ASSUME` that needs to enumerate an infinite set.
    */
   'unevaluated-assumption': 'it cannot be evaluated',
-  /** `prove`: An extended or instantiated module has theorems. They are neither proved nor used. */
+  /** `prove`: An extended or instantiated module has theorems. They are neither proved nor used. Prove each module. */
   'other-module': 'only the theorems of the given module are proved; run "synod prove" on each module',
   /** `drive --replay`: The outcome rests on an action that the program was never seen to perform. */
   'unknown-action': 'the program was never seen to perform it, so its adapter may not know this name',
@@ -229,35 +253,68 @@ export const waivers = {
   'unordered-processes': 'the clocks do not order the events of different processes',
   /** `validate`, `history`: Files that hold different processes and overlap in time were checked as separate runs. */
   'separate-files': 'they overlap in time, but were checked as separate runs',
-  /** `assertSchedules`: The code read a clock after mocked I/O, which could have taken longer. */
+  /**
+   * `assertSchedules`: The code read a clock after mocked I/O, which could have taken longer. To reach an expiry, set a
+   * timer in the scenario.
+   */
   'virtual-time': 'it shows the earliest possible time. To reach an expiry, set a timer in the scenario',
-  /** `assertSchedules`: The code called `Math.random` or a random function of `crypto`. */
+  /**
+   * `assertSchedules`: The code called `Math.random` or a random function of `crypto`. If the value matters, mock it with
+   * `choose()`.
+   */
   'random-values': 'only one was drawn. If it affects the behaviour, mock it with choose()',
   /** `assertSchedules`: An interval or a chain of timers was cut off at `maxRepeats` or `maxTurns`. */
   'timer-bound': 'a repeating timer was cut off',
   /** `assertSchedules`: Two timers could fire in another order if timers were late, and `maxLatenessMs` is not set. */
   'late-timers': 'every timer fired on time',
-  /** `assertSchedules`: A task threw an error other than a failed assertion, and the scenario caught it. */
+  /**
+   * `assertSchedules`: A task threw an error other than a failed assertion, and the scenario caught it. If it is expected,
+   * catch it inside the task.
+   */
   'caught-failure': 'it was caught or dropped. If it is expected, catch it inside the task',
-  /** `assertSchedules`: An assertion failed, but the code under test or the scenario caught it. */
+  /**
+   * `assertSchedules`: An assertion failed, but the code under test or the scenario caught it. In a mock, call
+   * `failSchedule()` instead.
+   */
   'caught-assertion': 'it was caught. In a mock, call failSchedule() instead',
-  /** `assertSchedules`: In the sampled schedules, these awaits always resumed in the same turn, or a task awaited another. */
+  /**
+   * `assertSchedules`: In the sampled schedules, these awaits always resumed in the same turn, or a task awaited another.
+   * If they stand for I/O, give each its own `pause()` or `perform()`.
+   */
   'not-interleaved':
     'no other task could take a turn there. If they stand for I/O, give each call its own pause() or perform()',
-  /** `assertSchedules`: The result of `perform` reached its caller before any other step could run. */
+  /**
+   * `assertSchedules`: The result of `perform` reached its caller before any other step could run. To let replies overtake
+   * each other, follow it with `pause("reply")`.
+   */
   'ordered-replies':
     'replies never overtake each other, as they can with a connection pool. Follow perform() with pause("reply")',
-  /** `assertSchedules`: A module started a repeating timer only once, in a schedule of this search or an earlier one. */
+  /**
+   * `assertSchedules`: A module started a repeating timer only once, in a schedule of this search or an earlier one. If
+   * the scenario needs it, start it in each schedule.
+   */
   'stopped-timer':
     'it ended with the schedule that started it. If the scenario needs it, start it in each schedule',
-  /** `assertSchedules`: A scenario without a specification ends before its tasks, and so would an assertion at its end. */
+  /**
+   * `assertSchedules`: A scenario without a specification ends before its tasks, and so would an assertion at its end.
+   * Await them first.
+   */
   'unawaited-tasks': 'the scenario ends before its tasks. Await them before the last assertion',
-  /** `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. */
+  /**
+   * `assertSchedules`: The tasks ran one after another, or a scenario without a specification has only one schedule. Start
+   * callers with `spawn()`, and mock I/O with `pause()`.
+   */
   'no-concurrency':
     'the scenario has only one schedule. Start callers with spawn(), and mock I/O with pause()',
-  /** `assertSchedules`: One-time initialization ran before the search, `crypto` had to be seeded, or a rerun had the same steps but other microtasks. */
+  /**
+   * `assertSchedules`: One-time initialization ran before the search, `crypto` had to be seeded, or a rerun had the same
+   * steps but other microtasks. Create all state in the scenario.
+   */
   'retained-state': 'a rerun had other microtasks, so some state outlives a run. Create it in the scenario',
-  /** `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. */
+  /**
+   * `assertSchedules`: The scenario calls `log`, but there is no specification to compare the steps with. Pass one before
+   * the scenario.
+   */
   'no-specification': 'there is no specification; pass one before the scenario',
   /** `assertSchedules`: The option `constants` lists no `Acceptor` or `Voters`. If a member never logs, a quorum that is too small can pass. */
   'inferred-members': 'quorums are taken to be majorities of the logged members',

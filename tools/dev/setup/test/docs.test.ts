@@ -6,11 +6,11 @@ import { packageDirs } from '../packages.mjs';
 const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-/** The anchors that GitHub generates for a page's headings. */
+/** The anchors that GitHub generates for a page's headings, and the explicit ones. */
 function anchors(file: string): ReadonlySet<string> {
-  const headings = read(file).matchAll(/^#+ (.*)$/gm);
+  const headings = read(file).matchAll(/(?<=^#+ ).*|(?<=<a id=")[^"]+/gm);
   return new Set(
-    Array.from(headings, ([, text = '']) =>
+    Array.from(headings, ([text]) =>
       text
         .toLowerCase()
         .replaceAll(/[^\p{L}\p{N}_\- ]/gu, '')

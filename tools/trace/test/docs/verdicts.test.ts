@@ -4,6 +4,7 @@ import { suspiciousWaivers, vacuousWaivers, waivers } from '@synod/checklist/int
 import { checkPolicy, coveragePolicy, drivePolicy, validatePolicy } from '@synod/conformance/internal';
 import { explorePolicy } from '@synod/explorer/internal';
 import { provePolicy } from '@synod/prover/internal';
+import { markdownTable } from '@synod/testing';
 import { type ConfigSection, sectionKeyword } from '@synod/tla/internal';
 import { expect, it } from 'vitest';
 import { root } from '../synod.js';
@@ -19,15 +20,37 @@ it('generates the page of waivers from their comments (update it with vitest -u)
     ]),
   );
   expect([...comments.keys()]).toEqual(Object.keys(waivers));
-  const sections = [...comments.keys()].toSorted().map((name) => {
-    const [, commands = '', meaning] = /^(.*?): (.*)$/.exec(comments.get(name) ?? '') ?? [];
-    const usedBy = commands.replace(/^All/, 'all checking commands');
-    return `## ${name}\n\n${meaning}\n\nUsed by ${usedBy}. Default message: \`${waivers[name as keyof typeof waivers]}\`.`;
+  const entries = [...comments.keys()].toSorted().map((name) => {
+    const [, commands = '', meaning = ''] = /^(.*?): (.*)$/.exec(comments.get(name) ?? '') ?? [];
+    expect(meaning, name).not.toBe('');
+    return { label: `<a id="${name}"></a>\`${name}\``, commands, meaning };
   });
+  // A command with only one or two waivers of its own does not need a table.
+  const usedOnlyBy = (users: string): typeof entries => entries.filter(({ commands }) => commands === users);
+  const titles = [...new Set(entries.map(({ commands }) => commands))]
+    .filter((commands) => !commands.includes(',') && usedOnlyBy(commands).length > 2)
+    .toSorted();
+  const others = entries
+    .filter(({ commands }) => !titles.includes(commands))
+    .toSorted((a, b) => a.commands.localeCompare(b.commands, 'en'));
+  const sections = [
+    ...titles.flatMap((title) => [
+      `## ${title.replace(/^All/, 'All checking commands')}`,
+      markdownTable(
+        ['Waiver', 'Meaning'],
+        usedOnlyBy(title).map(({ label, meaning }) => [label, meaning]),
+      ),
+    ]),
+    '## Shared and other waivers',
+    markdownTable(
+      ['Waiver', 'Used by', 'Meaning'],
+      others.map(({ label, commands, meaning }) => [label, commands, meaning]),
+    ),
+  ];
   const text = [
     '# Waivers',
     '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
-    'A waiver is a named reason for which a run may pass without a check. There are no others. [`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
+    'A waiver is a named reason for which a run may pass without a check.\nThere are no others.\n[`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
     ...Object.entries({ vacuous: vacuousWaivers, suspicious: suspiciousWaivers }).map(
       ([group, names]) =>
         `The group \`${group}\` has ${names.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
