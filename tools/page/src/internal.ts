@@ -5,5 +5,7 @@
  */
 
 export { toBehaviour } from './describe/check-result.js';
+export { markPath } from './mark.js';
 export { isMapping } from './opened-files.js';
 export { storyModels } from './story-models.js';
+export { splitSyntax } from './syntax.js';

@@ -5,6 +5,7 @@ import { BundledContent, type BundledFiles } from './bundled-files.js';
 import { ErrorBoundary, ErrorMessage } from './components/common.js';
 import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
+import { markPath } from './mark.js';
 import { groupFiles } from './opened-files.js';
 import type { OpenedFile, PageContent, SpecificationViewState } from './types.js';
 import { ClusterView, initialPaxosScenario, type Scenario } from './views/cluster.js';
@@ -270,8 +271,7 @@ function NavigationBar({
     <nav class="frame bar" aria-label="Views">
       <a class="name" href="#">
         <svg viewBox="0 0 16 16" aria-hidden="true">
-          <path d="M1 0h3v16H1z" />
-          <circle cx="11" cy="8" r="4.5" />
+          <path d={markPath} />
         </svg>
         Synod
       </a>

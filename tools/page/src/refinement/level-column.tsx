@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { ConditionLine, ErrorMessage, Panel } from '../components/common.js';
-import { Highlighted, type Language } from '../components/highlight.js';
+import { Highlighted } from '../components/highlight.js';
 import { StateTables } from '../components/state-tables.js';
+import type { Language } from '../syntax.js';
 import { imageText } from './describe.js';
 import type { Level, StepImage } from './types.js';
 

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { ViewHeader } from '../components/common.js';
-import { Highlighted, type Language } from '../components/highlight.js';
+import { Highlighted } from '../components/highlight.js';
+import type { Language } from '../syntax.js';
 
 interface CodeLine {
   readonly line?: number;
