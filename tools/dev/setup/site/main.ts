@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import { pageText } from '@synod/page';
 import { Application } from 'typedoc';
 import { convertApi } from './api.js';
+import { addSharedStyles, addToolbar } from './appearance.js';
+import { generatedPages } from './generated.js';
 import { brokenLinks } from './links.js';
 import { configureParser, languages } from './markdown.js';
 import { findContents } from './pages.js';
@@ -49,9 +51,11 @@ const app = await Application.bootstrap(
 );
 
 const project = convertApi(app, root);
-const { pages, files } = findContents(root);
+const { pages, files } = findContents(root, generatedPages(root));
 defineTheme(app, pages);
+addToolbar(app);
 await app.generateDocs(project, output);
+addSharedStyles(root, output);
 for (const file of files) cpSync(join(root, file), join(output, file));
 writeFileSync(join(output, webUiUrl), pageText());
 

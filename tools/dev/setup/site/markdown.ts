@@ -1,4 +1,6 @@
 // Makes TypeDoc's Markdown parser read the pages as GitHub does.
+import { splitSyntax } from '@synod/page/internal';
+import { JSX } from 'typedoc';
 
 /** The languages that TypeDoc loads a grammar for. It has none for TLA+. */
 export const languages: readonly string[] = [
@@ -25,6 +27,7 @@ interface Token {
   info: string;
   readonly content: string;
   children: Pick<Token, 'type' | 'content'>[] | null;
+  attrSet?(name: string, value: string): void;
 }
 
 interface InlineState {
@@ -52,7 +55,8 @@ export function configureParser(parser: Parser): void {
     return true;
   });
   parser.core.ruler.push('synod', (state) => {
-    state.tokens = state.tokens.flatMap(withCaption);
+    state.tokens = state.tokens.flatMap(withCaption).map(highlightTla);
+    labelCells(state.tokens);
     for (const token of state.tokens) {
       // TypeDoc does not escape the code of a language that it does not know.
       if (token.type === 'fence') token.info = languageOf(token.info);
@@ -73,6 +77,31 @@ function withCaption(token: Token): readonly Token[] {
   return [{ type: 'html_block', info: '', content, children: null }, token];
 }
 
+/** Colours a TLA+ listing as the web UI does, in the markup of TypeDoc's listings. */
+function highlightTla(token: Token): Token {
+  if (token.type !== 'fence' || !/^tla\b/.test(token.info)) return token;
+  const parts = splitSyntax(token.content, 'tla').map(({ kind, text }) =>
+    kind === undefined ? text : JSX.createElement('span', { class: kind }, text),
+  );
+  const code = JSX.renderElement(JSX.createElement('code', { class: 'tla' }, parts));
+  const content = `<pre>${code}<button type="button">Copy</button></pre>`;
+  return { type: 'html_block', info: '', content, children: null };
+}
+
+/** Gives each cell the heading of its column, because a phone shows the cells of a row below one another. */
+function labelCells(tokens: readonly Token[]): void {
+  let headings: string[] = [];
+  let column = 0;
+  for (const [index, token] of tokens.entries()) {
+    if (token.type === 'table_open') headings = [];
+    if (token.type === 'tr_open') column = 0;
+    if (token.type === 'td_open') token.attrSet?.('data-label', headings[column++] ?? '');
+    if (token.type !== 'th_open') continue;
+    const parts = tokens[index + 1]?.children ?? [];
+    headings.push(parts.map(({ content }) => content).join(''));
+  }
+}
+
 function languageOf(info: string): string {
   const [name = ''] = info.trim().split(' ');
   const language = aliases[name] ?? name;
@@ -88,6 +117,14 @@ export const replaceLinks = (markdown: string, replace: (link: string) => string
   markdown.replaceAll(
     new RegExp(`${fencedCode}|${inlineCode}|${relativeLink}`, 'gms'),
     (match, _fence, _ticks, link?: string) => (link === undefined ? match : replace(link)),
+  );
+
+const helpCommand = /(?<!\[)`synod ([a-z-]+)[a-z ]* --help`/.source;
+
+/** Links each mention of `synod COMMAND --help` to that command's page in `dir`. */
+export const linkHelp = (markdown: string, dir: string): string =>
+  markdown.replaceAll(new RegExp(`${fencedCode}|${helpCommand}`, 'gms'), (match, _fence, name?: string) =>
+    name === undefined ? match : `[${match}](${dir || '.'}/${name}.md)`,
   );
 
 /** Returns a function that gives the successive headings of a page the anchors that GitHub gives them. */

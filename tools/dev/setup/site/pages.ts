@@ -1,7 +1,7 @@
 // Finds the site's pages by following links, so there is no list to maintain. The site has the layout of the repository.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
-import { replaceLinks, sectionsOf } from './markdown.js';
+import { linkHelp, replaceLinks, sectionsOf } from './markdown.js';
 
 export interface Page {
   /** The file or directory, relative to the repository. */
@@ -27,11 +27,12 @@ function urlOf(path: string): string {
 }
 
 /** The pages that can be reached from README.md. A link to a missing file is left as it is, for the link check to report. */
-export function findContents(root: string): Contents {
+export function findContents(root: string, generated: ReadonlyMap<string, string> = new Map()): Contents {
   const paths = new Set(['README.md']);
   const linkTo = (from: string, link: string): string => {
     const [name = '', anchor = ''] = link.split('#');
-    const path = resolveLink(root, from, decodeURI(name));
+    const target = posix.join(dirname(from), decodeURI(name));
+    const path = generated.has(target) ? target : resolveLink(root, target);
     if (path === undefined) return link;
     paths.add(path);
     const url = encodeURI(posix.relative(dirname(from), urlOf(path)));
@@ -43,9 +44,11 @@ export function findContents(root: string): Contents {
   for (const path of paths) {
     if (!path.endsWith('.md')) files.push(path);
     if (isBinary(path)) continue;
-    const text = readPage(root, path);
+    const text = generated.get(path) ?? readPage(root, path);
     const markdown = path.endsWith('.md')
-      ? replaceLinks(text, (link) => linkTo(path, link))
+      ? replaceLinks(linkHelp(text, posix.relative(dirname(path), 'docs/reference/commands')), (link) =>
+          linkTo(path, link),
+        )
       : sourcePage(path, text);
     pages.push({ path, url: urlOf(path), title: sectionsOf(markdown)[0]?.title ?? path, markdown });
   }
@@ -53,8 +56,7 @@ export function findContents(root: string): Contents {
 }
 
 /** The file that a link shows. For a directory that is its README.md, even if there is none. */
-function resolveLink(root: string, from: string, link: string): string | undefined {
-  const path = posix.join(dirname(from), link);
+function resolveLink(root: string, path: string): string | undefined {
   if (path.startsWith('../') || !existsSync(join(root, path))) return undefined;
   return statSync(join(root, path)).isDirectory() ? posix.join(path, 'README.md') : path;
 }
@@ -68,7 +70,7 @@ function readPage(root: string, path: string): string {
   return [`# ${dirname(path)}/\n`, ...names.map((name) => `- [\`${name}\`](${encodeURI(name)})`)].join('\n');
 }
 
-/** Shows a file with the line anchors that GitHub has, such as `#L17`. It is not highlighted, which is slow. */
+/** Shows a file with the line anchors that GitHub has, such as `#L17`. Only TLA+ is highlighted, because TypeDoc is slow at it. */
 function sourcePage(path: string, source: string): string {
   const text = source.trimEnd();
   const numbers = text
@@ -79,7 +81,7 @@ function sourcePage(path: string, source: string): string {
     `# ${path}`,
     `<a href="${encodeURI(basename(path))}" download>Download</a>`,
     `<div class="source"><div class="line-numbers">${numbers.join('')}</div>`,
-    `${fence}text\n${text}\n${fence}`,
+    `${fence}${path.endsWith('.tla') ? 'tla' : 'text'}\n${text}\n${fence}`,
     '</div>',
   ].join('\n\n');
 }

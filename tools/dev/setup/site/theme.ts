@@ -4,7 +4,6 @@ import {
   DefaultTheme,
   DocumentReflection,
   IndexEvent,
-  JSX,
   KindRouter,
   type NavigationElement,
   type PageDefinition,
@@ -41,8 +40,6 @@ export function defineTheme(app: Application, pages: readonly Page[]): void {
       }
     },
   );
-  // Without an icon, a browser requests /favicon.ico, which is outside the site.
-  app.renderer.hooks.on('head.end', () => JSX.createElement('link', { rel: 'icon', href: 'data:,' }));
   app.renderer.on(IndexEvent.PREPARE_INDEX, ({ searchResults, searchFields }) => {
     for (const [index, result] of searchResults.entries()) {
       if (result.isDocument()) searchFields[index] = { document: searchText(result) };

@@ -1,6 +1,5 @@
 // Generates the parts of docs/reference whose facts are in the sources. Update them with vitest -u.
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { markdownTable, withGeneratedText } from '@synod/testing';
 import ts from 'typescript6';
@@ -8,39 +7,11 @@ import { expect, it } from 'vitest';
 import { thisClone as root } from '../compatibility/clone.js';
 import { readErrorCodes } from '../compatibility/error-codes.js';
 import { publishedPackages } from '../packages.mjs';
+import { code, commentText, nameOf, nodesOf, read, sourceFiles } from '../site/declarations.js';
 
 const packages = publishedPackages(root).map(({ dir }) => dir);
 const isCluster = (dir: string): boolean => dir.startsWith('packages/cluster/');
 const clusterFiles = packages.filter(isCluster).flatMap(sourceFiles);
-const read = (file: string): string => readFileSync(join(root, file), 'utf8');
-const code = (text: string): string => `\`${text}\``;
-const nameOf = (node: ts.Node): string => (node as ts.NamedDeclaration).name?.getText() ?? '';
-
-function sourceFiles(dir: string): readonly string[] {
-  return readdirSync(join(root, dir, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /(?<!\.test)\.ts$/.test(name))
-    .map((name) => `${dir}/src/${name.replaceAll('\\', '/')}`);
-}
-
-/** All syntax nodes of the files that contain `text`. */
-function nodesOf(files: readonly string[], text: string): readonly ts.Node[] {
-  const nodes: ts.Node[] = [];
-  const visit = (node: ts.Node): void => {
-    nodes.push(node);
-    node.forEachChild(visit);
-  };
-  for (const file of files) {
-    const source = read(file);
-    if (source.includes(text)) visit(ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true));
-  }
-  return nodes;
-}
-
-function commentText(doc: ts.JSDoc | ts.JSDocTag | undefined): string {
-  return (ts.getTextOfJSDocComment(doc?.comment) ?? '')
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll('@synod/', 'synod/');
-}
 
 async function expectGenerated(page: string, blocks: readonly string[]): Promise<void> {
   const file = join(root, page);
@@ -112,31 +83,4 @@ it('the reference lists the error codes', async () => {
     '### The checker and the commands',
     ...lists(packages.filter((dir) => !isCluster(dir))),
   ]);
-});
-
-/** The name of each deprecated declaration in a package, with the advice of its tag. */
-function deprecations(dir: string): readonly (readonly string[])[] {
-  const advice = new Map<string, string>();
-  for (const node of nodesOf(sourceFiles(dir), '@deprecated')) {
-    const tag = ts.getJSDocDeprecatedTag(node);
-    if (tag === undefined || nameOf(node) === '') continue;
-    const owner = ts.findAncestor(node.parent, (ancestor) => nameOf(ancestor) !== '');
-    advice.set(code(owner ? `${nameOf(owner)}.${nameOf(node)}` : nameOf(node)), commentText(tag));
-  }
-  return [...advice].toSorted(([a], [b]) => a.localeCompare(b, 'en'));
-}
-
-/** Many names share their advice, which is given once. */
-function groupedByAdvice(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
-  const names = new Map<string, readonly string[]>();
-  for (const [name = '', advice = ''] of rows) names.set(advice, [...(names.get(advice) ?? []), name]);
-  return Array.from(names, ([advice, group]) => [group.join(', '), advice]);
-}
-
-it('the reference lists the deprecated names', async () => {
-  const sections = packages.flatMap((dir) => {
-    const rows = groupedByAdvice(deprecations(dir));
-    return rows.length === 0 ? [] : [`### ${basename(dir)}\n\n${markdownTable(['Name', 'Advice'], rows)}`];
-  });
-  await expectGenerated('docs/reference/deprecated-names.md', sections.toSorted());
 });

@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { program } from '@synod/trace';
 import type { Page } from 'puppeteer-core';
 import { Application, DocumentReflection, PageEvent } from 'typedoc';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -55,6 +56,21 @@ it('the site and the package document the same exports, and no deprecated ones',
   expect(documented, 'it has a deprecated alias').toContain('GeneratedSuite');
   expect(documented).not.toContain('CertifiedSource');
   expect(readFileSync(join(site, 'functions/synod_explorer.checkModel.html'), 'utf8')).toContain('liveness');
+});
+
+it('the site has the help of every command, and the deprecated exports', () => {
+  const reference = (name: string): string => readFileSync(join(site, `docs/reference/${name}.html`), 'utf8');
+  const synod = program(() => {}, true);
+  const names = synod
+    .createHelp()
+    .visibleCommands(synod)
+    .map((command) => command.name())
+    .filter((name) => name !== 'help');
+  expect(names.length).toBeGreaterThan(40);
+  for (const name of names) expect(reference(`commands/${name}`)).toContain(`Usage: synod ${name}`);
+  expect(reference('commands/kv')).toContain('Usage: synod kv put');
+  expect(reference('commands')).not.toContain('Manual: ');
+  expect(reference('deprecated-names')).toMatch(/AskedOperator.*\n.*OperatorRequest/);
 });
 
 it('a listing shows the name of its file', () => {
@@ -150,3 +166,49 @@ it.skipIf(chromium.path === undefined).each([
   // From disk, the browser refuses TypeDoc's file of icons, and a script supplies them instead.
   expect(errors.filter((error) => !/^Unsafe attempt to load URL file:\S*icons\.svg/.test(error))).toEqual([]);
 });
+
+it.skipIf(chromium.path === undefined)(
+  'the site looks like the web UI, and its tables fit a phone',
+  slow,
+  async () => {
+    const browser = await launch(chromium);
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    page.setDefaultTimeout(120_000);
+    const visit = (path: string): Promise<unknown> => page.goto(pathToFileURL(join(site, path)).href);
+    const styleOf = (selector: string): Promise<Record<string, string>> =>
+      page.$eval(selector, (element) => {
+        const { color, backgroundColor, font } = getComputedStyle(element);
+        return { color, backgroundColor, font };
+      });
+
+    await visit('ui.html');
+    await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'light' }]);
+    const light = await styleOf('body');
+    await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }]);
+    const dark = await styleOf('body');
+    expect(dark).not.toEqual(light);
+
+    await visit('specs/Consensus.tla.html');
+    expect(await styleOf('body')).toEqual(dark);
+    await page.select('header #tsd-theme', 'light');
+    expect(await styleOf('body')).toEqual(light);
+    expect(await page.$('header .title svg')).not.toBeNull();
+    expect(await page.$('.settings')).toBeNull();
+    const listing = await page.$eval('.tla', ({ textContent }) => textContent);
+    expect(listing.trim()).toBe(readFileSync(join(root, 'specs/Consensus.tla'), 'utf8').trim());
+    expect((await styleOf('.tla .keyword'))['color']).not.toBe(light['color']);
+
+    await page.setViewport({ width: 375, height: 800 });
+    for (const path of ['docs/reference/waivers.html', 'docs/reference/verdicts.html', 'docs/index.html']) {
+      await visit(path);
+      await page.waitForSelector('td', { visible: true });
+      const rightEdges = await page.$$eval('td, td code', (cells) =>
+        cells.map((cell) => cell.getBoundingClientRect().right),
+      );
+      expect(Math.max(...rightEdges), path).toBeLessThanOrEqual(375);
+    }
+    const label = await page.$eval('td:last-child', (cell) => getComputedStyle(cell, '::before').content);
+    expect(label).toBe('"A pass proves"');
+  },
+);

@@ -74,3 +74,15 @@ it('headings have the anchors that GitHub gives them', () => {
   const sections = sectionsOf('# TLA+\n## The `--json` flag\n```sh\n# a comment\n```\n## TLA+\n');
   expect(sections.map(({ anchor }) => anchor)).toEqual(['tla', 'the---json-flag', 'tla-1']);
 });
+
+it("a mention of a command's help leads to its generated page, except in a listing", () => {
+  const code = '```sh\n# `synod kv --help`\n```';
+  const { pages } = findContents(
+    directoryWith({ 'README.md': `\`synod kv put --help\`\n${code}` }),
+    new Map([['docs/reference/commands/kv.md', '# synod kv']]),
+  );
+  expect(pages.map(({ markdown }) => markdown)).toEqual([
+    `[\`synod kv put --help\`](docs/reference/commands/kv.html)\n${code}`,
+    '# synod kv',
+  ]);
+});
