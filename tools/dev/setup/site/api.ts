@@ -20,6 +20,8 @@ export function convertApi(app: Application, root: string): ProjectReflection {
     return { displayName: name, program, sourceFile };
   });
   hideDeprecatedExports(program.getTypeChecker());
+  // A function is documented in the first module that exports it, which should be the one that has its types.
+  entries.sort((a, b) => Number(a.displayName === 'synod') - Number(b.displayName === 'synod'));
   return app.converter.convert(entries);
 }
 

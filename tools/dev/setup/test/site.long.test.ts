@@ -46,7 +46,7 @@ it('the site and the package document the same exports, and no deprecated ones',
       html.matchAll(/class="tsd-member-summary-name">.*?<\/svg>(.*?)<\/(?:a|span)>/g),
       ([, name = '']) => name.replaceAll(/<.*?>/g, ''),
     );
-    const page = join(root, 'dist/api-docs', `${entry.split('/').slice(1).join('-')}.md`);
+    const page = join(root, 'dist/api-docs', `${entry.split('/').slice(1).join('-') || entry}.md`);
     const markdown = readFileSync(page, 'utf8');
     expect(markdown).not.toContain('@synod/');
     expect(new Set(markdown.match(/(?<=^## ).*/gm)), entry).toEqual(new Set(inSite));
