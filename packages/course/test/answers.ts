@@ -59,6 +59,16 @@ const phase2aCode = code(`if (s.msgs.some((m) => m.type === '2a' && m.bal === b)
     const [last] = replies.toSorted((x, y) => y.mbal - x.mbal);
     if (replies.length === Q.length && (last.mbal < 0 || last.mval === v)) yield { ...s, msgs: [...s.msgs, { type: '2a', bal: b, val: v }] };
   }`);
+/** A Phase2a in which a quorum's promises `ps` allow `v` on this condition. `top` is their highest mbal. */
+const proposesIf = (condition: string, top = 'Math.max(...ps.map((m) => m.mbal))'): Answer =>
+  code(`if (s.msgs.some((m) => m.type === '2a' && m.bal === b)) return;
+  for (const Q of k.Quorum) {
+    const ps = s.msgs.filter((m) => m.type === '1b' && Q.includes(m.acc) && m.bal === b);
+    if (!Q.every((a) => ps.some((m) => m.acc === a))) continue;
+    const top = ${top};
+    if (top < 0 || ${condition}) yield { ...s, msgs: [...s.msgs, { type: '2a', bal: b, val: v }] };
+  }`);
+const highBallots = /right for all constants[^]*Ballot = \{0, .*, 12\}/;
 const fixes = [
   ['mbal: s.maxBal[a]', 'mbal: s.maxVBal[a]'],
   ['maxVBal: { ...s.maxVBal', 'maxBal: { ...s.maxBal, [a]: m.bal }, maxVBal: { ...s.maxVBal'],
@@ -237,7 +247,13 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   'shows-safe-at': {
     start: /is FALSE, but it should be TRUE/,
-    right: [showsSafeAt],
+    right: [
+      showsSafeAt,
+      tla(t`ShowsSafeAt(Q, b, v) ==
+  LET earlier == {p \in UNION {votes[a] : a \in Q} : p[1] < b}
+  IN  /\ \A a \in Q : maxBal[a] >= b
+      /\ earlier = {} \/ (CHOOSE p \in earlier : \A q \in earlier : p[1] >= q[1])[2] = v`),
+    ],
     wrong: [
       [tla('ShowsSafeAt(Q, b, v) == TRUE'), /is TRUE, but it should be FALSE/],
       [
@@ -312,8 +328,16 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   phase2a: {
     start: tooMany,
-    right: [phase2a],
+    right: [
+      phase2a,
+      // Right only in reachable states, where a ballot has one value and reports are of lower ballots.
+      edit(phase2a, [
+        t`\E m \in Reports(Q, b) : m.mval = v /\ \A n \in Reports(Q, b) : m.mbal >= n.mbal`,
+        t`\E c \in 0..(b-1) : {m.mval : m \in {n \in Reports(Q, b) : n.mbal >= c}} = {v}`,
+      ]),
+    ],
     wrong: [
+      [edit(phase2a, ['m.mbal >= n.mbal', t`(m.mbal = b - 1 \/ n.mbal < b - 1)`]), highBallots],
       [edit(unchanged, [t`/\ TRUE`, t`/\ FALSE`]), tooFew],
       [
         edit(phase2a, [
@@ -333,7 +357,11 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   'transcribe-phase2b': {
     start: /misses a next state/,
-    right: [phase2bCode],
+    right: [
+      phase2bCode,
+      // Voting again in the same ballot changes nothing.
+      edit(phase2bCode, ['m.bal >= s.maxBal[a]', 'm.bal >= s.maxBal[a] && m.bal > s.maxVBal[a]']),
+    ],
     wrong: [
       [edit(phase2bCode, ['m.bal >= s', 'm.bal > s']), /misses a next state/],
       [edit(phase2bCode, [' && m.bal >= s.maxBal[a]', '']), /does not allow/],
@@ -341,8 +369,20 @@ export const answers: { readonly [exercise: string]: Answers } = {
   },
   'transcribe-phase2a': {
     start: /misses a next state/,
-    right: [phase2aCode],
+    right: [
+      phase2aCode,
+      // Right only in reachable states, where each reported vote has its proposal.
+      proposesIf("s.msgs.find((m) => m.type === '2a' && m.bal === top).val === v"),
+    ],
     wrong: [
+      [
+        proposesIf('ps.some((m) => m.mbal >= 0 && (m.mbal === b - 1 || top < b - 1) && m.mval === v)'),
+        highBallots,
+      ],
+      [
+        proposesIf('ps.some((m) => m.mbal === top && m.mval === v)', 'ps.map((m) => m.mbal).sort().at(-1)'),
+        highBallots,
+      ],
       [edit(phase2aCode, ['=== Q.length', '=== 2']), otherQuorums],
       [edit(phase2aCode, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /does not allow/],
     ],
@@ -492,6 +532,12 @@ export const answers: { readonly [exercise: string]: Answers } = {
     wrong: [
       [tla('Strengthening == FALSE'), /too strong/],
       [tla(strengthening), /not inductive/],
+      [
+        tla(t`Strengthening ==
+  /\ \A v \in decided : 2 * Cardinality({a \in Acceptor : v \in votes[a]}) > Cardinality(Acceptor)
+  /\ \A a \in Acceptor : Cardinality(votes[a]) = IF a \in voted THEN 1 ELSE 0`),
+        otherQuorums,
+      ],
     ],
   },
   fairness: {

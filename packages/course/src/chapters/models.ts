@@ -36,8 +36,7 @@ export function cfgFile(module: string, constantsSection: string, invariant?: st
 const unevenQuorums = `CONSTANTS
     Value = {v1, v2}
     Acceptor = {a1, a2, a3, a4}
-    Quorum = {{a1, a2}, {a2, a3, a4}}
-    Ballot = {0}`;
+    Quorum = {{a1, a2}, {a2, a3, a4}}`;
 
 /** With one acceptor, a model can afford more values, and ballots in any order. */
 const oneAcceptor = (ballots: string): string => `CONSTANTS
@@ -46,25 +45,53 @@ const oneAcceptor = (ballots: string): string => `CONSTANTS
     Quorum = {{a1}}
     Ballot = ${ballots}`;
 
+/** Far too large to explore, so HighBallots.tla selects the runs. */
+const highBallots = `CONSTANTS
+    Value = {v1, v2}
+    Acceptor = {a1, a2, a3, a4, a5}
+    Quorum = {{a1, a2, a3}, {a1, a2, a5}, {a1, a3, a5}, {a2, a3, a4}, {a3, a4, a5}}
+    Ballot = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}`;
+
+const highBallotFiles = filesOf('models/HighBallots.tla');
+const inSelectedRuns = (call: string): string =>
+  `LET GradingRuns == INSTANCE HighBallots IN GradingRuns!${call}`;
+const withBallotZero = (section: string): string => `${section}\n    Ballot = {0}`;
+const withNone = (section: string): string => `${section}\n    None = None`;
+
+export const oneBallotVoting: Reference = {
+  module: 'OneBallot',
+  files: {},
+  constants: constants({}),
+  variants: [{ constants: unevenQuorums }],
+};
+
 export const consensus: Reference = {
   module: 'Consensus',
   files: consensusFiles,
   constants: 'CONSTANTS Value = {v1, v2, v3}',
-  variants: ['CONSTANTS Value = {red, blue}'],
+  variants: [{ constants: 'CONSTANTS Value = {red, blue}' }],
 };
 
 export const voting: Reference = {
   module: 'Voting',
-  files: votingFiles,
+  files: { ...votingFiles, ...highBallotFiles },
   constants: constants({ ballots: 3 }),
-  variants: [unevenQuorums, oneAcceptor('{0, 1, 2, 3}')],
+  variants: [
+    { constants: withBallotZero(unevenQuorums) },
+    { constants: oneAcceptor('{0, 1, 2, 3}') },
+    { constants: highBallots, constraint: inSelectedRuns('InVotingRun(votes, maxBal)') },
+  ],
 };
 
 export const paxos: Reference = {
   module: 'Paxos',
-  files: paxosFiles,
+  files: { ...paxosFiles, ...highBallotFiles },
   constants: constants({ ballots: 2, hasNone: true }),
-  variants: [unevenQuorums, oneAcceptor('{0, 1, 2}')].map((section) => `${section}\n    None = None`),
+  variants: [
+    { constants: withNone(withBallotZero(unevenQuorums)) },
+    { constants: withNone(oneAcceptor('{0, 1, 2}')) },
+    { constants: withNone(highBallots), constraint: inSelectedRuns('InPaxosRun(msgs)') },
+  ],
 };
 
 /**

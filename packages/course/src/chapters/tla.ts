@@ -51,7 +51,7 @@ export const tlaExercises: readonly Exercise[] = [
         module: 'FinishedCounter',
         files: filesOf('models/FinishedCounter.tla'),
         constants: counters,
-        variants: ['CONSTANTS Gate = {north, south, east} Limit = 3'],
+        variants: [{ constants: 'CONSTANTS Gate = {north, south, east} Limit = 3' }],
       },
       '<<count, open>>',
       [['Enter(g)', 'g \\in Gate'], ['Reset']],

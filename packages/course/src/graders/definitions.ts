@@ -15,8 +15,8 @@ export interface Reference {
   readonly constants: string;
   /** A state predicate that keeps the model small. */
   readonly constraint?: string;
-  /** The CONSTANTS of further models, which fail an answer that fits only the first. They have no constraint. */
-  readonly variants?: readonly string[];
+  /** Further models, which fail an answer that fits only the first. They do not inherit its constraint. */
+  readonly variants?: readonly Pick<Reference, 'constants' | 'constraint'>[];
 }
 
 /** Runs a comparison on each model of a reference, and returns the total number of states. */
@@ -26,14 +26,14 @@ export async function inEachModel(
 ): Promise<number> {
   const { module, files, variants = [] } = reference;
   let states = await compare(reference);
-  for (const constants of variants) {
+  for (const variant of variants) {
     try {
-      states += await compare({ module, files, constants });
+      states += await compare({ module, files, ...variant });
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
       const { message, ...details } = error.grade;
       throw new Rejection(
-        `${message}\nAn answer must be right for all constants. This run has:\n${constants}`,
+        `${message}\nAn answer must be right for all constants. This run has:\n${variant.constants}`,
         details,
       );
     }
@@ -109,7 +109,8 @@ export function sameValue(reference: Reference, [call, bounds = 'unused \\in {0}
       [
         `EXTENDS ${reference.module}`,
         `Yours == INSTANCE ${moduleOf(file)}`,
-        `SameValue == \\A ${bounds} : Yours!${call} = ${call}`,
+        // The checker also evaluates an invariant in the many successors that a constraint excludes.
+        `SameValue == (${variant.constraint ?? 'TRUE'}) => \\A ${bounds} : Yours!${call} = ${call}`,
         `Values == {<< <<${parameters}>>, Yours!${call}, ${call} >> : ${bounds}}`,
       ],
       'INIT Init\nNEXT Next\nINVARIANT SameValue',
@@ -170,9 +171,9 @@ export function catchesBugs(reference: Reference, invariant: string, faulty: Fil
   };
 }
 
-/** Requires that the learner's `Inv` is invariant and inductive in a bounded model. */
-export function inductive(constants: string): Grader {
-  return async ({ file, files }) => {
+/** Requires that the learner's `Inv` is invariant and inductive in each bounded model. */
+export function inductive(reference: Reference): Grader {
+  const checkModel = async ({ constants }: Reference, { file, files }: Submission): Promise<number> => {
     const model = (init: string): ModelSource =>
       wrapperModel(
         files,
@@ -180,14 +181,17 @@ export function inductive(constants: string): Grader {
         `${constants}\nINIT ${init}\nNEXT Next\nINVARIANT Inv`,
       );
     await assertHolds(model('Init'), file, () => 'Inv is too strong: it is false in a reachable state.');
-    const states = await assertHolds(model('Inv'), file, ({ counterexample }) =>
+    return assertHolds(model('Inv'), file, ({ counterexample }) =>
       [
         'Inv is not inductive. The state before the step below satisfies Inv, but the state after it does not.',
         'No run reaches that first state, so add a conjunct that rules it out.',
         ...counterexample.falseConditions.map(({ text }) => `False after the step: ${text}`),
       ].join('\n'),
     );
-    return `Inv is inductive in the model: no step leaves the ${counted(states, 'state')} that satisfy it.`;
+  };
+  return async (submission) => {
+    const states = await inEachModel(reference, (variant) => checkModel(variant, submission));
+    return `Inv is inductive in the models: no step leaves the ${counted(states, 'state')} that satisfy it.`;
   };
 }
 

@@ -19,8 +19,8 @@ import { Program, type ProgramGrader, show } from './program.js';
 /** Enough to vote, to be interrupted in a second vote, and to write again after the leftovers. */
 const maxDeliveries = 3;
 
-/** Ballots 9 and 10 expose a comparison of numbers as strings, which is the default of `sort`. */
-const settings = [...acceptors, { id: 'a3', ballots: [9, 10] }];
+/** Ballots 9 and 10 expose a comparison of numbers as strings, which is the default of `sort`. 14 follows a gap. */
+const settings = [...acceptors, { id: 'a3', ballots: [9, 10, 14] }];
 
 /** A message, and the number of effects that finish before a crash, if there is one. */
 type Delivery = readonly [message: Message, crashAfter?: number];

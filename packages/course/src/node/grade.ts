@@ -1,4 +1,4 @@
-import { consensus, constants, paxos, paxosWithThreeBallots } from '../chapters/models.js';
+import { consensus, oneBallotVoting, paxos, paxosWithThreeBallots } from '../chapters/models.js';
 import type { Exercise, Files, Grade, Grader } from '../exercise.js';
 import { gradeWith } from '../grade.js';
 import { inductive } from '../graders/definitions.js';
@@ -21,7 +21,7 @@ const graders: { readonly [exercise: string]: Grader } = {
   proposer: withProgram(safeProposer),
   restart: withProgram(durableAcceptor),
   'record-trace': withProgram(usefulRecorder),
-  'inductive-invariant': andProved(inductive(constants({}))),
+  'inductive-invariant': andProved(inductive(oneBallotVoting)),
 };
 
 /** Grades any exercise. This runs the learner's code, which may never return, so call it in a worker. */

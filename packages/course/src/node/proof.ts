@@ -25,7 +25,7 @@ export function andProved(bounded: Grader): Grader {
       if (counterexample === undefined) return `${checked} It is not proved for other constants: ${message}`;
       throw new Rejection(
         [
-          'Inv is inductive in the model, but not for these constants:',
+          'Inv is inductive in the models, but not for these constants:',
           ...Object.entries(counterexample.constants).map(([name, value]) => `  ${name} = ${key(value)}`),
           ...counterexample.states.map(
             ({ action = 'First state', values }) => `${action}:\n${stateText(values)}`,

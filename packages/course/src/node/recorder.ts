@@ -14,6 +14,18 @@ const bugs = {
   'c.ndjson': 'a leader proposes a value that is not safe',
 };
 
+/** Paxos only compares ballots, so a run keeps its bug when these replace 0, 1 and 2. */
+const highBallots = [2, 9, 12];
+
+/** Each faulty trace as it is, and then with high ballots. */
+function* faultyTraces(): Iterable<readonly [file: string, trace: string, bug: string]> {
+  for (const ballots of [[0, 1, 2], highBallots])
+    for (const [file, bug] of Object.entries(bugs)) {
+      const renumber = (ballot: string): string => String(ballots[Number(ballot)]);
+      yield [file, textOf(`models/${file}`).replaceAll(/(?<="(?:b|bal|mbal)":)\d/g, renumber), bug];
+    }
+}
+
 const actionOf = ({ type }: Message): string => `Phase${type}`;
 
 function messagesOf(trace: string): readonly Message[] {
@@ -25,7 +37,7 @@ function messagesOf(trace: string): readonly Message[] {
 }
 
 export const usefulRecorder: ProgramGrader = async (program) => {
-  const validate = await paxosValidator();
+  const validate = await paxosValidator(Math.max(...highBallots) + 1);
   const record = (message: Message): string => {
     const event = program.call(
       'toEvent',
@@ -39,8 +51,7 @@ export const usefulRecorder: ProgramGrader = async (program) => {
       JSON.stringify(event, (_, value: unknown) => (value === null ? 'None' : value)),
     );
   };
-  for (const [file, bug] of Object.entries(bugs)) {
-    const original = textOf(`models/${file}`);
+  for (const [file, original, bug] of faultyTraces()) {
     const faultyLine = (await validate(file, original)).divergence?.first.line ?? 0;
     const lines = [
       original.slice(0, original.indexOf('\n')),

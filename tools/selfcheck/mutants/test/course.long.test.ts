@@ -19,7 +19,11 @@ it.for(exercises)(
     assert(solution);
     const all = await mutantsOfAnswer(file, solution(startingText(exercise)), mutantsOfScript);
     const generator = random(1, all.length);
-    const mutants = isFullRun ? all : Array.from({ length: sampleSize }, () => generator.pick(all));
+    const sample = Array.from({ length: sampleSize }, () => generator.pick(all));
+    // These pass the small models first, so each takes as long to grade as a solution.
+    const aboutBallots = all.filter(({ isAboutBallots }) => isAboutBallots);
+    if (aboutBallots.length > 0) sample.push(generator.pick(aboutBallots));
+    const mutants = isFullRun ? all : sample;
     const equivalent = equivalentMutants[name] ?? [];
     expect(all.map((mutant) => mutant.name)).toEqual(expect.arrayContaining([...equivalent]));
     expect(mutants).not.toEqual([]);
