@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
-import { closeSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import { createHash, randomUUID } from 'node:crypto';
+import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describeFileError, InputError, type Place } from '@synod/tla';
@@ -101,10 +101,9 @@ function position(index: number): number {
 
 /** The file has no name once it is open, so nothing is left behind if the process is killed. */
 function openAnonymousFile(): number {
-  const directory = mkdtempSync(join(tmpdir(), 'synod-entries-'));
-  try {
-    return openSync(join(directory, 'entries'), 'w+');
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  // It has no directory of its own: Windows can unlink an open file, but may then refuse to remove its directory.
+  const path = join(tmpdir(), `synod-entries-${randomUUID()}`);
+  const descriptor = openSync(path, 'wx+', 0o600);
+  unlinkSync(path);
+  return descriptor;
 }

@@ -129,9 +129,13 @@ const chunkBytes = 1024 * 1024;
 function syncDirectory(dir: string): void {
   // Windows cannot sync directories.
   if (process.platform === 'win32') return;
-  const handle = openSync(dir, 'r');
+  withOpenFile(dir, 'r', fsyncSync);
+}
+
+function withOpenFile(path: string, flags: 'r' | 'w', use: (handle: number) => void): void {
+  const handle = openSync(path, flags);
   try {
-    fsyncSync(handle);
+    use(handle);
   } finally {
     closeSync(handle);
   }
@@ -145,21 +149,16 @@ function syncDirectory(dir: string): void {
 export function rewriteAtomically(path: string, length: number): void {
   const file = realpathSync(path);
   const tempFile = `${file}.new`;
-  const from = openSync(file, 'r');
   try {
-    const to = openSync(tempFile, 'w');
-    try {
-      copy(from, to, length);
+    withOpenFile(tempFile, 'w', (to) => {
+      withOpenFile(file, 'r', (from) => copy(from, to, length));
       fsyncSync(to);
-    } finally {
-      closeSync(to);
-    }
+    });
+    // Both are closed by now, because Windows refuses to replace an open file.
     renameSync(tempFile, file);
   } catch (error) {
     rmSync(tempFile, { force: true });
     throw error;
-  } finally {
-    closeSync(from);
   }
   syncDirectory(dirname(file));
 }
