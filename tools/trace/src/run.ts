@@ -53,8 +53,7 @@ export async function run(onPrint?: () => void): Promise<void> {
     await synod.parseAsync(
       listAll ? [node, file, '--help'] : rewriteNestedHelp([node, file, ...args], synod),
     );
-    if (process.exitCode === 2 && findCommandName(args) === 'validate')
-      (await import('./usage/remedy.js')).printFileRemedy(synod, args);
+    if (process.exitCode === 2) (await import('./usage/remedy.js')).printFileRemedy(synod, args);
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./report-failure.js');

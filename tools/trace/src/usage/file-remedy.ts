@@ -41,6 +41,27 @@ export function ownModelRemedy(command: Command): string | undefined {
   return `give the module as --spec ${shellQuote(`${model}.tla`)}`;
 }
 
+const takesDirectories: ReadonlySet<string> = new Set(['check', 'validate', 'coverage']);
+const takesFiles: ReadonlySet<string> = new Set([
+  ...takesDirectories,
+  'history',
+  'translate',
+  'page',
+  'explore',
+  'prove',
+]);
+
+/** cmd and PowerShell pass a pattern on as it is, and so does a POSIX shell if nothing matches. */
+export function patternRemedy(command: Command): string | undefined {
+  if (!takesFiles.has(command.name())) return undefined;
+  const { merge = [] } = command.opts<{ merge?: readonly string[] }>();
+  const pattern = [...command.args, ...merge].find((path) => /[*?]|\[.+\]/.test(path) && !existsSync(path));
+  if (pattern === undefined) return undefined;
+  const acceptsDirectory = takesDirectories.has(command.name()) && !merge.includes(pattern);
+  const files = command.registeredArguments.some(({ variadic }) => variadic) ? 'each file' : 'one file';
+  return `the shell did not expand the pattern ${pattern}: name ${acceptsDirectory ? 'the directory, or ' : ''}${files}`;
+}
+
 export function fileRemedy(command: Command): string | undefined {
   const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
   const { args } = command;

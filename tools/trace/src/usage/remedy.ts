@@ -5,7 +5,7 @@ import { describeFileError, InputError } from '@synod/tla';
 import { type Command, CommanderError } from 'commander';
 import { findCommandName, summaries } from '../command-table.js';
 import { shellQuote } from '../terminal/shell-quote.js';
-import { commandForFile, fileRemedy, ownModelRemedy } from './file-remedy.js';
+import { commandForFile, fileRemedy, ownModelRemedy, patternRemedy } from './file-remedy.js';
 import { optionRemedy } from './option-remedy.js';
 
 /** By the label of a formula on the command line, and the message for it. */
@@ -49,6 +49,7 @@ export async function withUsageRemedy(
   if (error.place.line !== undefined) return withFormulaRemedy(error, command);
   const remedy =
     writeRemedy(error) ??
+    patternRemedy(command) ??
     (error.code === 'unknown-model' ? (commandForFile(command) ?? ownModelRemedy(command)) : undefined) ??
     fileRemedy(command);
   if (remedy === undefined) return error;
@@ -93,7 +94,8 @@ function withFormulaRemedy(error: InputError, command: Command): InputError {
 /** For a command that has printed its errors itself, as `validate` does for each trace. */
 export function printFileRemedy(synod: Command, args: readonly string[]): void {
   const command = chosenCommand(synod, args);
-  const remedy = fileRemedy(command) ?? flagValueRemedy(command, args);
+  let remedy = patternRemedy(command);
+  if (command.name() === 'validate') remedy ??= fileRemedy(command) ?? flagValueRemedy(command, args);
   if (remedy !== undefined) console.error(`synod: ${remedy}`);
 }
 

@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
+import { expect, it } from 'vitest';
+import { synod } from './synod.js';
+
+const trace = `{"trace":1,"spec":"ObservedPaxos","constants":{"Acceptor":["a"]}}
+{"action":"Promise","params":{"node":"a","ballot":1}}
+`;
+
+it.each([
+  ['validate', '*.ndjson', 'the directory, or each file'],
+  ['validate traces/executions/paxos.ndjson', '*.none', 'the directory, or each file'],
+  ['validate --shard 1/2', '*.ndjson', 'the directory, or each file'],
+  ['validate --shard 2/2', '*.ndjson', 'the directory, or each file'],
+  ['validate --together', 'run[12].ndjson', 'the directory, or each file'],
+  ['validate --per-directory', '*', 'the directory, or each file'],
+  ['validate --follow', '*.ndjson', 'the directory, or each file'],
+  ['check', 'run?.ndjson', 'the directory, or each file'],
+  ['check', '*.tla', 'one file'],
+  ['coverage --model MCConsensus', '*.ndjson', 'the directory, or each file'],
+  ['coverage --merge', '*.json', 'each file'],
+  ['history --model register', '*.edn', 'each file'],
+  ['translate', '*.tla', 'each file'],
+  ['page', '*.ndjson', 'each file'],
+])('synod %s says that %s was not expanded', async (command, name, remedy) => {
+  const pattern = join(writeFiles({ 'run1.ndjson': trace }), name);
+  const { status, stderr } = await synod([...command.split(' '), pattern]);
+  expect(stderr).toContain(`did not expand the pattern ${pattern}: name ${remedy}`);
+  expect(status).toBe(2);
+});
+
+it.each([
+  [0, trace],
+  [2, 'not JSON\n'],
+])('a file whose name looks like a pattern is read, with exit code %i', async (exitCode, text) => {
+  const { status, stderr } = await synod(['validate', join(writeFiles({ '*.ndjson': text }), '*.ndjson')]);
+  expect(stderr).not.toContain('did not expand');
+  expect(status).toBe(exitCode);
+});
