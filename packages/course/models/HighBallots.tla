@@ -8,7 +8,11 @@ EXTENDS Integers, TLC
 (* Ballot 12 gets reports after a gap, the highest from the first, middle  *)
 (* or last member of a quorum. Sorted as text, 10 is below 2 and 9.        *)
 Runs == {
-   {<<2, 1..3, {1}>>, <<9, 2..4, {5}>>, <<10, 2..4, {3}>>, <<12, 1..5, {}>>},
+   {<<2, 1..3, {1}>>, <<9, 2..4, {5}>>, <<10, 2..4, {3}>>,
+    <<11, {1, 3, 5}, {}>>, <<12, 1..5, {}>>},
+   \* With a single quorum, no other can justify a wrong choice.
+   {<<9, 2..4, {1}>>, <<10, 2..4, {5}>>, <<12, {1, 3, 5}, {}>>},
+   {<<9, 2..4, {5}>>, <<10, 2..4, {1}>>, <<12, {1, 3, 5}, {}>>},
    \* The older value has more votes, and the leader of ballot 7 is late.
    {<<0, 3..5, {3, 4}>>, <<4, {1, 2, 5}, {2}>>, <<7, 2..4, {}>>,
     <<11, {1, 3, 5}, {1, 3, 5}>>, <<12, 1..3, {1}>>},

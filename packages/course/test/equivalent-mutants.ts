@@ -3,6 +3,8 @@ export const equivalentMutants: { readonly [exercise: string]: readonly string[]
   'transcribe-phase2a': [
     // Only a 2b message also has a sender, and there is none before its ballot's proposal.
     "23: m.type === '1b' → dropped",
+    // The cap keeps the sign.
+    '25:41: last.mbal → capped',
   ],
   'find-mutants': [
     // A ballot that has any message has a 1a message.
@@ -10,6 +12,8 @@ export const equivalentMutants: { readonly [exercise: string]: readonly string[]
     // A promise without a vote has no value, and the lowest mbal.
     '27: Q1bv in Q1bv.some → Q1b',
     '27: Q1bv in Q1bv.every → Q1b',
+    // The cap keeps the sign.
+    '25:36: m.mbal → capped',
     // Phase2b sets every variable.
     '36: ...s → left out',
   ],
