@@ -88,6 +88,7 @@ const testCommands = (seed) => [
 
 const platformCommands = (seed) => [
   ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long install-methods.long'],
+  ['Windows', 'node tools/dev/setup/wine.mjs'],
   ...['20.19.0', '22', '24', '26'].map((node) => [
     `package managers, node@${node}`,
     `.ci/under-node ${node} .ci/check-package npm pnpm yarn git`,

@@ -24,13 +24,16 @@ it('an unknown name or option, or an invalid seed, is rejected with a one-line e
   }
 });
 
-it('a stress test whose program is missing is reported as skipped, and does not pass', () => {
+it.each([
+  ['import from etcd', 'etcd'],
+  ['Windows', 'wine'],
+])('the stress test "%s" is skipped without %s, and does not pass', (name, program) => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-path-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   symlinkSync(process.execPath, join(dir, 'node'));
   const env = { PATH: dir };
-  const { status, stdout } = spawnSync(process.execPath, [script, 'from etcd'], { encoding: 'utf8', env });
-  expect(stdout).toContain('skipped: etcd is not on PATH');
-  expect(stdout).toMatch(/^import from etcd +skipped /m);
+  const { status, stdout } = spawnSync(process.execPath, [script, name], { encoding: 'utf8', env });
+  expect(stdout).toContain(`skipped: ${program} is not on PATH`);
+  expect(stdout).toMatch(new RegExp(`^${name} +skipped `, 'm'));
   expect(status).toBe(2);
 });
