@@ -52,11 +52,11 @@ function namedParameters(): string {
 
 /** The promise of one group does not bind the other. */
 function groups(): string {
-  const promise = (group: string, ballot: number): object => ({
-    action: 'PromiseAll',
-    params: { node: 'a', group, ballot },
-  });
-  return encode([header(), promise('users', 2), promise('orders', 1)]);
+  return encode([
+    header(),
+    { action: 'PromiseAll', params: { node: 'a', group: 'users', ballot: 2 } },
+    { action: 'PromiseAll', params: { node: 'a', group: 'orders', ballot: 1 } },
+  ]);
 }
 
 const newMembers = (voter: string): string =>

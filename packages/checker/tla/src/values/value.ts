@@ -64,7 +64,12 @@ abstract class Keyed {
 }
 
 function asTla(this: TlaValue): string {
-  return key(restored(this));
+  try {
+    return key(restored(this));
+  } catch {
+    // Printing must not fail for a function that holds an invalid value.
+    return Object.prototype.toString.call(this);
+  }
 }
 
 /** A generic clone has the prototype, but not the private fields. */
@@ -77,7 +82,7 @@ function isClone(value: Keyed): boolean {
 }
 
 function restored(value: TlaValue): TlaValue {
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object') return value;
   if (value instanceof TlaSet) return new TlaSet(value.elements, value.keys);
   if (value instanceof TlaFunction)
     return new TlaFunction(value.domain.map(restored), value.values.map(restored));
@@ -88,7 +93,10 @@ function restored(value: TlaValue): TlaValue {
 /** @param name passed by `JSON.stringify`, but not by a test runner */
 function diffText(this: TlaSet | TlaFunction, name?: string): unknown {
   if (name !== undefined) return this;
-  const text = String(inspectAsTla.call(restored(this) as Keyed, 0, { breakLength: 0 }));
+  const text =
+    this instanceof TlaSet
+      ? String(inspectAsTla.call(restored(this) as Keyed, 0, { breakLength: 0 }))
+      : asTla.call(this);
   // pretty-format would quote and escape a string, but prints a matcher's text as it is.
   return {
     $$typeof: Symbol.for('jest.asymmetricMatcher'),
