@@ -48,7 +48,10 @@ function createSandbox(from?: string): Sandbox {
   writeScript('npm', 'exit 0');
   const tools = join(root, 'node_modules', '.bin');
   // Rewrite repository paths in the output as they would appear from the original directory.
-  const [actualRoot, expectedRoot] = [relative(dir, root), from === undefined ? root : relative(from, root)];
+  const [actualRoot, expectedRoot] = [
+    relative(dir, root),
+    from === undefined ? 'node_modules/synod' : relative(from, root),
+  ];
   const { GITHUB_ACTIONS: _, CI: __, ...inherited } = process.env;
   const path = [bin, tools, process.env['PATH']].join(delimiter);
   return {
