@@ -1,7 +1,7 @@
 -------------------------- MODULE MCObservedPaxos ---------------------------
 (* ObservedPaxos with three acceptors, two values, two ballots and a slot. *)
 (* The rule Agreement is waived, so that it must follow from the others.   *)
-EXTENDS ObservedPaxos
+EXTENDS ObservedPaxosMembers
 
 CONSTANT Multi   \* the acceptors that use PromiseAll instead of Promise
 

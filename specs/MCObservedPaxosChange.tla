@@ -5,7 +5,7 @@
 (* wrong about its first slot. The rule Agreement is waived, so that it    *)
 (* must follow from the others.                                            *)
 (***************************************************************************)
-EXTENDS ObservedPaxos
+EXTENDS ObservedPaxosMembers
 
 CONSTANT New
 

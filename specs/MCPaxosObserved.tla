@@ -15,7 +15,7 @@ Decree ==
     chosen   |-> V!chosen,
     behind   |-> {}]
 
-O == INSTANCE ObservedPaxos WITH
+O == INSTANCE ObservedPaxosMembers WITH
         Node <- {"p"}, Quorum1 <- Quorum, Quorum2 <- Quorum, Slot <- {1},
         FirstBallot <- -1, NoOp <- Value, Waived <- {}, slots <- <<Decree>>,
         floor <- [a \in Acceptor |-> -1],

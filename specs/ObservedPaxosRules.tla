@@ -1,7 +1,7 @@
 ------------------------- MODULE ObservedPaxosRules -------------------------
 (***************************************************************************)
 (* The actions and rules of ObservedPaxos, for any configurations and any  *)
-(* quorums. ObservedPaxos describes the other constants.                   *)
+(* quorums. ObservedPaxosMembers describes the other constants.            *)
 (*                                                                         *)
 (* There are no messages: each action is one line of one node, and         *)
 (* determines the next state. Any line may be repeated, as a               *)

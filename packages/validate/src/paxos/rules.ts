@@ -1,4 +1,4 @@
-// What reports say about the rules. Only ObservedPaxos.tla decides whether one holds.
+// What reports say about the rules. Only ObservedPaxosRules.tla decides whether one holds.
 
 interface RuleDescription {
   readonly requirement: string;

@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 import { validateTraces } from '../../src/index.js';
 import { acceptors, eventOf, type Line, ndjson, split, trace } from './traces.js';
 
-const spec = new URL('../../../../specs/ObservedPaxos.tla', import.meta.url);
+const spec = new URL('../../../../specs/ObservedPaxosMembers.tla', import.meta.url);
 
 const majorities = '{{"a", "b"}, {"a", "c"}, {"b", "c"}}';
 const cfg = `CONSTANTS Node = {"p", "q"} Acceptor = {"a", "b", "c"} Quorum1 = ${majorities} Quorum2 = ${majorities}
