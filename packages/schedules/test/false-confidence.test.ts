@@ -85,6 +85,27 @@ it('lists a mock that writes in the turn of the read', async () => {
   expect(await listed(counter('late', true))).toEqual([]);
 });
 
+it.each([
+  ['get: () => io().then(() => row.n)', 'set(n) { row.n = n; return io(); }', ['not-interleaved']],
+  [
+    'async get() { await io(); return { ...row }; }',
+    'async set(n) { row.n = n; await io(); }',
+    ['not-interleaved'],
+  ],
+  ['async get(k = 1) { await io(); return row[k]; }', 'async set(n, k = 1) { await io(); row[k] = n; }', []],
+])('tells an early write from a late one: %s, %s', async (get, set, waivers) => {
+  const text = `module.exports = (pause, row = {}) => {
+    async function io() { await pause('io'); }
+    return {\n${get},\n${set} };
+  };`;
+  const createMock = createRequire(import.meta.url)(`${writeFiles({ 'mock.cjs': text })}/mock.cjs`);
+  const scenario: ScheduleScenario = ({ spawn, pause }) => {
+    const db = createMock(pause);
+    return Promise.all(['a', 'b'].map((name) => spawn(name, async () => db.set(await db.get()))));
+  };
+  expect(await listed(scenario)).toEqual(waivers);
+});
+
 it.each<[string, (done: (value?: unknown) => void) => unknown, string[]]>([
   ['one call', (done) => setImmediate(() => done()), []],
   ['a call from a callback', (done) => setImmediate(() => setImmediate(done)), ['not-interleaved']],

@@ -34,6 +34,22 @@ it('does not pass one that never ends, or that gives up', async () => {
   for (const maxPolls of [6, 30]) await expectReplayableFailure(polling('done', maxPolls));
 });
 
+it('finds a race that needs more polls than that bound, as 1.2.0 did', async () => {
+  const scenario: ScheduleScenario = ({ spawn, pause }) => {
+    const job = { isDone: false, polls: 0 };
+    async function work() {
+      assert.ok(job.polls < 5, 'late start');
+      await pause('job');
+      job.isDone = true;
+    }
+    async function wait() {
+      for (; !job.isDone; job.polls++) await pause('get').then(() => sleep(10));
+    }
+    return Promise.all([spawn('work', work), spawn('wait', wait)]);
+  };
+  expect(await expectReplayableFailure(scenario)).toContain('late start');
+});
+
 it('names the remedy if the scenario polls for its own tasks', async () => {
   const scenario: ScheduleScenario = async ({ spawn }) => {
     const task = { isDone: false };

@@ -5,8 +5,7 @@ import { noteFailure } from './assertions.js';
 import { sourceOf } from './location.js';
 
 const hookName = 'synod.failedAssertion';
-/** A call whose message may be no string. A wrong match only costs time. */
-const ownErrorCall = /\b(?:assert|ok|strict)\([^;]*?,\s*[a-z_$]/i;
+const assertImports = /^.*['":]assert(?:\/strict)?['"].*/gm;
 const aliasedImport = /\b(?:from|import|require)[\s(]*['"](?:[@~]\/|#)/;
 const relativeImports = /\b(?:from|import|require)[\s(]*['"](\.[^'"]*?)(?:\.[cm]?[jt]sx?)?['"]/g;
 const suffixes = ['.js', '.ts', '.mjs', '.mts', '.cjs', '.cts', '.jsx', '.tsx', '/index.js', '/index.ts'];
@@ -39,10 +38,22 @@ function mayPassOwnError(testFiles: readonly string[]): boolean {
   const files = new Set(testFiles.filter((file) => !file.includes('node_modules')));
   for (const file of files) {
     const text = sourceOf(file);
-    const mayCall = /['":]assert\b/.test(text) && ownErrorCall.test(text);
-    if (mayCall || aliasedImport.test(text)) return true;
+    if (mayCallWithError(text) || aliasedImport.test(text)) return true;
     for (const [, stem] of text.matchAll(relativeImports))
       for (const suffix of suffixes) files.add(resolve(dirname(file), stem + suffix));
   }
   return false;
+}
+
+/** Looks for a call whose message may be no string, under any imported name. A wrong match only costs time. */
+function mayCallWithError(text: string): boolean {
+  const names = text
+    .match(assertImports)
+    ?.join()
+    .match(/\w+/g)
+    ?.filter((name) => name !== 'require');
+  return (
+    names !== undefined &&
+    new RegExp(`\\b(?:ok|strict|${names.join('|')})\\([^;]*?,\\s*[a-z_$]`, 'i').test(text)
+  );
 }

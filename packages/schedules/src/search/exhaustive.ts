@@ -19,6 +19,7 @@ export async function searchExhaustively(
   const limit = maxSchedules ?? defaultMaxSchedules;
   let counted = 0;
   let mayPollForever = rules.boundsPolls !== true;
+  let pollsForever = false;
   for await (const run of allSchedules(rules, search.execute, () => search.isStopped)) {
     // A scenario that fitted the limit in 1.1.0, which had no such overlaps, must still fit.
     if (!run.hasTimerOverlap && ++counted > limit) {
@@ -34,9 +35,11 @@ export async function searchExhaustively(
     const longest = await search.execute(pollingPlan(run));
     if (!longest.scheduler.isStarved) continue;
     await search.visit(longest);
-    if (search.isStarved === true) return;
+    // The search goes on, because a race may need more polls than the bounded one will allow.
+    pollsForever = search.isStarved === true;
   }
-  await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0));
+  if (pollsForever) search.isStarved = true;
+  else await searchStalls(search, Math.max(minStallCost, maxSchedules ?? 0));
 }
 
 async function searchStalls(search: Search, minCost: number): Promise<void> {
