@@ -13,7 +13,7 @@ const promised = single(Phase1b(start, 'a'));
 
 it.each<[string, (...args: never[]) => unknown, unknown[]]>([
   ['Phase2a(k, s, b, v), but k is not', Phase2a, [promised, 0, 'red']],
-  ['Phase2a(k, s, b, v), but the ballot', Phase2a, [k, promised, 'red', 0]],
+  ['Phase2a(k, s, b, v), but the ballot', single, [Phase2a(k, promised, 'red' as never, 0)]],
   ['Phase1b(s, a), but s is the constants', Phase1b, [k, start, 'a']],
   ['take one with single()', Phase1a, [Init(k), 0]],
   ['Phase1a(s, b), but b is missing', Phase1a, [start]],
@@ -27,6 +27,8 @@ it.each<[string, (...args: never[]) => unknown, unknown[]]>([
 
 it('accepts a partial state and extra arguments where they do no harm', () => {
   expect(chosen(k, { votes: V(k, start).votes } as never).size).toBe(0);
+  expect([...Phase2a(k, { msgs: promised.msgs } as never, 0, 'red')]).toHaveLength(1);
+  expect(TypeOK(k, single(Phase1a(start, 'one' as never)))).toBe(false);
   expect([start].map(TypeOK.bind(undefined, k))).toEqual([true]);
 });
 
@@ -59,6 +61,7 @@ it('prints states as TLA+ in diffs', ({ task }) => {
 });
 
 it('keeps equality, JSON and snapshots', () => {
+  expect(Reflect.get(promised, 'toString'), 'a deep freeze must end').not.toHaveProperty('prototype');
   assert.deepEqual(promised, { ...promised });
   expect(promised).toStrictEqual({ ...promised });
   expect(JSON.stringify(promised.maxBal)).toBe('{"domain":["a"],"values":[0]}');

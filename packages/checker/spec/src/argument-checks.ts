@@ -54,13 +54,10 @@ function wrapper(
 
 function actionResult(result: unknown, signature: Signature, args: readonly unknown[]): Iterable<object> {
   const { module, name, parameters, guard } = signature;
-  // Wrong arguments could pass for a disabled action.
-  if (
-    parameters.some(
-      (parameter, i) => parameter !== 'k' && problemOf(module, parameter, args[i]) !== undefined,
-    )
-  )
-    throw new TypeError('wrong arguments');
+  // A wrong state could pass for a disabled action. A partial one may be enough.
+  const state: object = Object(args[parameters.indexOf('s')]);
+  const lacksState = parameters.includes('s') && !module.variables.some((variable) => variable in state);
+  if (lacksState) throw new TypeError('no state');
   function* successors(): Iterable<object> {
     try {
       for (const item of result as Iterable<object>) {
@@ -73,6 +70,8 @@ function actionResult(result: unknown, signature: Signature, args: readonly unkn
   }
   const states = successors();
   disabledTexts.set(states, () => {
+    const mistake = explained(undefined, signature, args);
+    if (mistake instanceof Error) return `${name} is not enabled: ${mistake.message}`;
     const shown = parameters.map((parameter, i) =>
       'ks'.includes(parameter) ? parameter : key(args[i] as TlaValue),
     );
@@ -112,10 +111,13 @@ function problemOf(
 
 /** The state stays a plain object, which equals one without this method. */
 function printable(state: object): object {
-  Reflect.defineProperty(state, 'toString', { value: asTla, writable: true, configurable: true });
+  Reflect.defineProperty(state, 'toString', { value: printer.asTla, writable: true, configurable: true });
   return state;
 }
 
-function asTla(this: TlaValue): string {
-  return key(this);
-}
+/** Unlike a function, a method has no cyclic `prototype`, which a deep freeze would follow. */
+const printer: { readonly asTla: (this: TlaValue) => string } = {
+  asTla() {
+    return key(this);
+  },
+};

@@ -116,7 +116,7 @@ export function linearize(
     if (!byFields.hasPresumed) return merged;
     // A use of identity such as `===` cannot be watched, so only a search that presumes nothing can pass.
     if (merged.type !== 'stuck') return searchWith(new StateKeys('by-identity'));
-    const exact = searchWith(new StateKeys('by-identity'), Math.min(budget.maxSteps, merged.steps + 5000));
+    const exact = searchWith(new StateKeys('by-identity'), Math.min(budget.maxSteps, merged.steps + 200_000));
     return exact.type === 'unknown' ? merged : exact;
   } catch (error) {
     if (!byFields.hasPresumed) throw error;
