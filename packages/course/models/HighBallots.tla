@@ -20,6 +20,15 @@ Runs == {
    {<<1, 1..3, {1}>>, <<5, 3..5, {1, 2}>>, <<9, 1..3, 1..3>>,
     <<10, 3..5, 2..4>>}}
 
+(* Code that scans messages also needs three reports in every order, and   *)
+(* an acceptor with three proposals to choose from.                        *)
+QuorumWithout(n) == IF n = 3 THEN {1, 2, 5} ELSE 2..4
+ScanRuns ==
+   {{<<2, 2..4, {p[1]}>>, <<9, QuorumWithout(p[1]), {p[3]}>>,
+     <<10, QuorumWithout(p[3]), {p[5]}>>, <<12, {1, 3, 5}, {}>>}
+       : p \in Permutations({1, 3, 5})}
+   \cup {{<<b, 2..4, {2}>> : b \in {2, 9, 10}}}
+
 Phase == "1a" :> 1 @@ "1b" :> 2 @@ "2a" :> 3 @@ "2b" :> 4
 Number(a) == CHOOSE n \in 1..5 : ToString(a) = <<"a1", "a2", "a3", "a4", "a5">>[n]
 
@@ -32,12 +41,14 @@ Events(run) == UNION {
       \cup UNION {{Event(b, "2a", 0), Event(b, "2b", n)} : n \in voters}
    : <<b, promisers, voters>> \in run}
 
-Prefixes == {{}} \cup UNION {
-   {{e \in Events(run) : e <= last} : last \in Events(run)} : run \in Runs}
+Prefixes(runs) == {{}} \cup UNION {
+   {{e \in Events(run) : e <= last} : last \in Events(run)} : run \in runs}
+
+PaxosPrefixes == Prefixes(Runs \cup ScanRuns)
 
 InPaxosRun(msgs) ==
    {Event(m.bal, m.type, IF "acc" \in DOMAIN m THEN Number(m.acc) ELSE 0)
-      : m \in msgs} \in Prefixes
+      : m \in msgs} \in PaxosPrefixes
 
 Ballots(events, type, n) == {b \in 0..12 : Event(b, type, n) \in events}
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
@@ -45,7 +56,7 @@ Max(S) == CHOOSE x \in S : \A y \in S : x >= y
 VotingPrefixes == {
    {<<n, Ballots(p, "2b", n),
       Max({-1} \cup Ballots(p, "1b", n) \cup Ballots(p, "2b", n))>> : n \in 1..5}
-   : p \in Prefixes}
+   : p \in Prefixes(Runs)}
 
 InVotingRun(votes, maxBal) ==
    {<<Number(a), {vote[1] : vote \in votes[a]}, maxBal[a]>>

@@ -383,6 +383,13 @@ export const answers: { readonly [exercise: string]: Answers } = {
         proposesIf('ps.some((m) => m.mbal === top && m.mval === v)', 'ps.map((m) => m.mbal).sort().at(-1)'),
         highBallots,
       ],
+      [
+        proposesIf(
+          'ps.some((m) => m.mbal === top && m.mval === v)',
+          'Math.max(-1, ...ps.map((m) => m.mbal).filter((c) => c >= 0).slice(0, 2))',
+        ),
+        highBallots,
+      ],
       [edit(phase2aCode, ['=== Q.length', '=== 2']), otherQuorums],
       [edit(phase2aCode, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /does not allow/],
     ],
@@ -458,6 +465,7 @@ export const answers: { readonly [exercise: string]: Answers } = {
       [edit(proposer, ['y.mbal - x.mbal', 'x.mbal - y.mbal']), /Phase2a allows only/],
       [edit(proposer, ['!state.hasProposed && ', '']), /and then/],
       [edit(proposer, ['?? state.ownValue', "?? 'v1'"]), /neither its own value/],
+      [edit(proposer, ['?? state.ownValue', '|| state.ownValue']), /allows only/],
       [
         edit(proposer, ['promises.length > state', 'promises.length >= state']),
         /before a quorum[^]*4 acceptors/,

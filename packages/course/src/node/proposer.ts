@@ -28,12 +28,20 @@ const clusters: readonly Cluster[] = [
   { size: 1, ballot: 0, voted: [], orders: ['1'] },
 ];
 
+/** The empty string is a value too, which exposes `mval || own`. In the model it is v2. */
+const values: readonly string[] = ['v1', ''];
+const modelValue = (value: unknown): string =>
+  value === null ? 'None' : `v${values.indexOf(value as string) + 1}`;
+
 const noVote = { mbal: -1, mval: null };
 
 /** Each combination of the votes that three acceptors report, in each order. */
 function* deliveries({ ballot, voted, orders }: Cluster): Iterable<readonly Message[]> {
   for (const shift of [0, 1]) {
-    const votes = [noVote, ...voted.map((mbal, index) => ({ mbal, mval: `v${1 + ((index + shift) % 2)}` }))];
+    const votes = [
+      noVote,
+      ...voted.map((mbal, index) => ({ mbal, mval: values[(index + shift) % 2] as string })),
+    ];
     for (const triple of votes.flatMap((x) => votes.flatMap((y) => votes.map((z) => [x, y, z]))))
       for (const order of orders)
         yield* withNoise(
@@ -82,7 +90,7 @@ function phase2aGuard(
     if (!known.has(id)) {
       const records = received.map(
         ({ acc, bal, mbal, mval }) =>
-          `[type |-> "1b", acc |-> ${acc}, bal |-> ${bal}, mbal |-> ${mbal}, mval |-> ${mval ?? 'None'}]`,
+          `[type |-> "1b", acc |-> ${acc}, bal |-> ${bal}, mbal |-> ${mbal}, mval |-> ${modelValue(mval)}]`,
       );
       const state = {
         maxBal: unused,
@@ -90,7 +98,7 @@ function phase2aGuard(
         maxVal: unused,
         msgs: parseValue(`{${[...new Set(records)].join(', ')}}`),
       };
-      known.set(id, evaluator.explainGuards('Phase2a', [ballot, parseValue(value)], state).holds);
+      known.set(id, evaluator.explainGuards('Phase2a', [ballot, parseValue(modelValue(value))], state).holds);
     }
     return known.get(id) === true;
   };
@@ -108,16 +116,14 @@ function checkRun(
     const received = messages.slice(0, index + 1);
     const rejection = (problem: string): Rejection =>
       new Rejection(
-        `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${own}, and it has received:\n  ${received.map(show).join('\n  ')}`,
+        `${problem}\nThe proposer leads ballot ${ballot} with ${acceptors.length} acceptors, its own value is ${show(own)}, and it has received:\n  ${received.map(show).join('\n  ')}`,
       );
-    const allowed = ['v1', 'v2'].filter((value) => proposed === undefined && isEnabled(received, value));
+    const allowed = values.filter((value) => proposed === undefined && isEnabled(received, value));
     // As on a network, a duplicate is another object, which `includes` and a Set do not recognise.
     const result = callStep(program, state, { ...message });
     state = result.state;
     for (const { message: sent } of result.effects.filter(({ type }) => type === 'send')) {
-      const value = ['v1', 'v2'].find(
-        (val) => canonical(sent) === canonical({ type: '2a', bal: ballot, val }),
-      );
+      const value = values.find((val) => canonical(sent) === canonical({ type: '2a', bal: ballot, val }));
       if (value === undefined)
         throw rejection(
           `Your proposer sent ${show(sent)}, which is not a 2a message for its ballot with a value.`,
@@ -125,14 +131,16 @@ function checkRun(
       // Sending a message again is a stuttering step.
       if (value === proposed) continue;
       if (proposed !== undefined)
-        throw rejection(`Your proposer proposed ${proposed} and then ${value} in one ballot.`);
+        throw rejection(`Your proposer proposed ${show(proposed)} and then ${show(value)} in one ballot.`);
       if (allowed.length === 0)
-        throw rejection(`Your proposer proposed ${value} before a quorum had promised its ballot.`);
+        throw rejection(`Your proposer proposed ${show(value)} before a quorum had promised its ballot.`);
       if (!allowed.includes(value))
-        throw rejection(`Your proposer proposed ${value}, but Phase2a allows only ${allowed.join(', ')}.`);
+        throw rejection(
+          `Your proposer proposed ${show(value)}, but Phase2a allows only ${allowed.map(show).join(', ')}.`,
+        );
       if (value !== own && !received.some(({ mval }) => mval === value))
         throw rejection(
-          `Your proposer proposed ${value}, which is neither its own value nor a reported one.`,
+          `Your proposer proposed ${show(value)}, which is neither its own value nor a reported one.`,
         );
       proposed = value;
     }
@@ -154,7 +162,7 @@ export const safeProposer: ProgramGrader = async (program) => {
       ballot,
     );
     for (const messages of deliveries(cluster))
-      for (const own of ['v1', 'v2']) {
+      for (const own of values) {
         checkRun(program, [ballot, own, acceptors], messages, isEnabled);
         runs++;
       }

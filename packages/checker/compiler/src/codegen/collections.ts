@@ -143,7 +143,9 @@ export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choos
   const failure = w.call(
     'fail',
     span,
-    JSON.stringify('no element satisfies the CHOOSE predicate: test with `\\E` first'),
+    JSON.stringify(
+      'no element satisfies the CHOOSE predicate: test with `\\E` first, in an IF (an action evaluates both sides of `\\/`)',
+    ),
   );
   w.push(`if (${result} === undefined) ${failure};`);
   return result;
