@@ -47,6 +47,11 @@ export function readConstants(
     if (value === undefined) {
       throw new InputError('missing-constant', `the constant ${name} of ${module} has no value`);
     }
+    if ((value as unknown) === null)
+      throw new InputError(
+        'bad-constant',
+        `the constant ${name} of ${module} must be ${shape.what}, got null`,
+      );
     if (shape.fits(value)) continue;
     const given = constantKey(name, value);
     const converted = arraysToSets(value);

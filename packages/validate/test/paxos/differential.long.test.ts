@@ -76,7 +76,7 @@ function plainTrace(lines: readonly Line[], order: string) {
     const typed = line.map((part) => (Array.isArray(part) ? { '#set': part } : part)) as unknown as Line;
     return { ...eventOf(typed), process, seq, clock: { [process]: seq + 1 } };
   });
-  return ndjson([{ trace: 1, spec: 'ObservedPaxos', order }, ...events]);
+  return ndjson([{ trace: 1, spec: 'ObservedPaxosMembers', order }, ...events]);
 }
 
 function write(filesOf: (lines: readonly Line[]) => Record<string, string>) {

@@ -177,7 +177,7 @@ function summaryText(results: readonly Result[], { verdict }: Conclusion): strin
   const count = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
   if (count === 0) return undefined;
   const subject = count === 1 ? '1 model conforms' : `${count} models conform`;
-  return `${subject}: the TypeScript code has exactly the transitions that its specification allows, and TLC agrees.`;
+  return `${subject}: Synod's own TypeScript code has exactly the transitions that its specification allows, and TLC agrees.`;
 }
 
 function junitCases(results: readonly Result[]): readonly JunitCase[] {
