@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import * as synod from '../src/index.js';
 
 const program = `
   import { Session } from 'node:inspector';
@@ -16,4 +18,10 @@ it('loads no store, solver or optional dependency', { timeout: 60_000 }, () => {
   expect(
     loaded.match(/packages\/cluster.*|node_modules\/(?:z3-solver|vitest|fast-check|pino)\b/g),
   ).toBeNull();
+});
+
+it('exports the functions that the manual lists', () => {
+  const page = readFileSync(new URL('../../../docs/reference/api.md', import.meta.url), 'utf8');
+  const listed = /^\| `synod` (.*)/m.exec(page)?.[1]?.match(/(?<=`)\w+(?=`)/g);
+  expect(Object.keys(synod).toSorted()).toEqual(listed?.toSorted());
 });

@@ -79,7 +79,7 @@ function pathOf(source: string): string {
   return source.startsWith('file:') ? fileURLToPath(source) : source;
 }
 
-function isOwn(file: string): boolean {
+export function isOwn(file: string): boolean {
   return ownDirectories.some((directory) => file.startsWith(directory));
 }
 

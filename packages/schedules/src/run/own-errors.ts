@@ -2,7 +2,7 @@
 import { dirname, resolve } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { noteFailure } from './assertions.js';
-import { sourceOf } from './location.js';
+import { isOwn, sourceOf } from './location.js';
 
 const hookName = 'synod.failedAssertion';
 const assertImports = /^.*['":]assert(?:\/strict)?['"].*/gm;
@@ -37,6 +37,7 @@ export async function watchOwnErrors(testFiles: readonly string[]): Promise<(() 
 function mayPassOwnError(testFiles: readonly string[]): boolean {
   const files = new Set(testFiles.filter((file) => !file.includes('node_modules')));
   for (const file of files) {
+    if (isOwn(file)) continue;
     const text = sourceOf(file);
     if (mayCallWithError(text) || aliasedImport.test(text)) return true;
     for (const [, stem] of text.matchAll(relativeImports))
