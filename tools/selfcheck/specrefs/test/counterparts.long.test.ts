@@ -5,7 +5,7 @@ import { compareTree, type Edit, problemsWith, withTree } from './support.js';
 
 const paxos = 'specs/Paxos.tla';
 const phase2b = 'packages/paxos/src/Phase2b.ts';
-const index = 'packages/paxos/src/index.ts';
+const index = 'packages/paxos/src/exports.ts';
 const tag = '@spec Paxos!Phase2b';
 
 describe('a TLA+ definition without a valid TypeScript counterpart', () => {
@@ -54,13 +54,13 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
       [
         { file: 'packages/consensus/src/state.ts', from: ' @spec Consensus!chosen', to: '' },
         {
-          file: 'packages/consensus/src/index.ts',
+          file: 'packages/consensus/src/exports.ts',
           from: /^/,
           to: '/** @spec Consensus!chosen */\nexport const chosen = (): undefined => undefined;\n',
         },
       ],
       [
-        'packages/consensus/src/index.ts:2: Consensus!chosen is the variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
+        'packages/consensus/src/exports.ts:2: Consensus!chosen is the variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
       ],
     ],
   ])('%s', async (_, edits, expected) => {

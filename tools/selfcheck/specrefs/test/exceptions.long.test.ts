@@ -43,9 +43,9 @@ describe('an exception', () => {
 
   it('is reported when the definition gains a counterpart', async () => {
     const to = '/** @spec Paxos!vars */\nexport function vars() {}\n';
-    const problems = await problemsWith([{ file: 'packages/paxos/src/index.ts', from: /^/, to }]);
+    const problems = await problemsWith([{ file: 'packages/paxos/src/exports.ts', from: /^/, to }]);
     expect(problems).toEqual([
-      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes this definition: ${removalHint}`,
+      `specs/Paxos.tla:55: vars at packages/paxos/src/exports.ts:2 transcribes this definition: ${removalHint}`,
     ]);
   });
 
@@ -73,7 +73,7 @@ describe('an exception', () => {
     const file = 'packages/paxos/src/TypeOK.ts';
     const problems = await problemsWith([
       { file, from: 'function isMessage', to: 'function messageOK' },
-      { file: 'packages/paxos/src/index.ts', from: 'isMessage', to: 'messageOK' },
+      { file: 'packages/paxos/src/exports.ts', from: 'isMessage', to: 'messageOK' },
     ]);
     expect(problems).toEqual([
       'specs/Paxos.tla:37: Message has no counterpart isMessage in packages/paxos',
@@ -99,7 +99,7 @@ describe('an exception', () => {
   });
 
   it('of type "names" requires the counterparts to be exported', async () => {
-    const edit = { file: 'packages/paxos/src/index.ts', from: 'isMessage, ', to: '' };
+    const edit = { file: 'packages/paxos/src/exports.ts', from: 'isMessage, ', to: '' };
     expect(await problemsWith([edit])).toEqual([
       'packages/paxos/src/TypeOK.ts:6: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
     ]);
