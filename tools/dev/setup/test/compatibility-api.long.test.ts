@@ -13,13 +13,7 @@ it.each(baselines)('the API of %s keeps its exports and the members of their typ
 });
 
 /** Additions to what users implement, each with the reason why existing implementations still compile and run. */
-const acceptedAdditions: Readonly<Record<string, string>> = {
-  '@synod/conformance: beyondModel(argument 1).search.walk(argument 3)': 'beyondModel never passes it',
-  'Engine.possibilities': 'it is optional, and a search without it is unchanged',
-  'Engine.viewRepresentative': 'as for Engine.possibilities',
-  'Matcher.kind': 'the class has private fields, so no other object can implement it',
-  'Matcher.hidden': 'as for Matcher.kind',
-};
+const acceptedAdditions: Readonly<Record<string, string>> = {};
 
 it.each(baselines)(
   'the interfaces that users of %s implement gain only accepted members and parameters',

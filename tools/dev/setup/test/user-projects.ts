@@ -57,7 +57,7 @@ export async function missingIn(project: string): Promise<readonly string[]> {
     .filter(([entry]) => !/vitest|fast-check/.test(entry));
   const imports = entries.map(([entry, names], index) => {
     const values = Object.keys(names).filter((name) => !name.startsWith('type '));
-    return `import { ${values.map((name) => `${name} as ${name}$${index}`).join(', ')} } from '${entry.slice(1)}';`;
+    return `import { ${values.map((name) => `${name} as ${name}$${index}`).join(', ')} } from '${entry.slice(1).replace('synod/main', 'synod')}';`;
   });
   writeFileSync(join(project, 'released.mjs'), imports.join('\n'));
   const { status, output } = await runWithEmptyHome(process.execPath, ['released.mjs'], project);
