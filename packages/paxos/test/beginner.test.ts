@@ -20,7 +20,7 @@ it.each<[string, (...args: never[]) => unknown, unknown[]]>([
   ['TypeOK(k, s), but k is not', TypeOK, [start]],
   ['C(k, s), but s is not a state of Voting', C, [k, start]],
   ['ChosenAt(k, s, b, v), but v is missing', ChosenAt, [k, V(k, start), 0]],
-  ['None of Paxos must be', Paxos.constants, [{ ...raw, None: null }]],
+  ['None of Paxos must be', Paxos.constants.bind(Paxos), [{ ...raw, None: null }]],
   ['single(Init(k))', single, [start]],
 ])('explains a wrong call: %s', (message, call, args) => {
   expect(() => Reflect.apply(call, undefined, args)).toThrow(message);
