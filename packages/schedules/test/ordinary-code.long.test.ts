@@ -9,7 +9,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const manifest = (dir: string) => JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
 
 function runIn(project: string, ...args: string[]): string {
-  mkdirSync(join(project, 'node_modules'));
+  mkdirSync(join(project, 'node_modules'), { recursive: true });
   symlinkSync(root, join(project, 'node_modules/synod'));
   for (const name of ['@electric-sql', 'fastify', 'pino'])
     symlinkSync(join(import.meta.dirname, '../node_modules', name), join(project, 'node_modules', name));
@@ -60,4 +60,25 @@ it('an ordinary line neither fails a correct job nor hides a wrong one', () => {
   const output = runIn(project, 'check.mjs');
   expect(output).toContain('"msg":"working"');
   expect(output.match(/(?<=^result ).*/gm)?.join(' ')).toBe(Array(5).fill('passes diverges').join(' '));
+});
+
+it('lists a caught assert(value, error) of another package', () => {
+  const project = writeFiles({
+    'node_modules/mocks/index.js': `
+      const assert = require('node:assert');
+      exports.charge = (count) => assert(count === 1, new Error('charged twice'));`,
+    'check.mjs': `
+      import { charge } from 'mocks';
+      import { assertSchedules } from 'synod/schedules';
+
+      for (const count of [1, 2]) {
+        const { unchecked } = await assertSchedules(({ spawn, pause }) =>
+          Promise.all(['a', 'b'].map((name) => spawn(name, () => pause('io').then(() => charge(count)).catch(String)))));
+        console.log('listed', count, unchecked.map(({ waiver }) => waiver).join());
+      }`,
+  });
+  expect(runIn(project, 'check.mjs').match(/^listed.*/gm)).toEqual([
+    'listed 1 ',
+    'listed 2 caught-assertion',
+  ]);
 });
