@@ -90,9 +90,9 @@ function waiveUnexplored(
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
-  const { atomicAwaits, joins, earlyWrites } = review.observer;
-  if (atomicAwaits.length > 0) {
-    const places = [...new Set(atomicAwaits.map((place) => place.replace(' at ', '')))];
+  const { joins, earlyWrites } = review.observer;
+  if (review.atomicWaits.length > 0) {
+    const places = [...new Set(review.atomicWaits.map((place) => place.replace(' at ', '')))];
     const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
     skip(`the races across the awaits at ${places.slice(0, maxPlaces).join(', ')}${rest}`, 'not-interleaved');
   }

@@ -1,8 +1,18 @@
-import { type AsyncHook, AsyncLocalStorage, createHook } from 'node:async_hooks';
+import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 import { EarlyWrites } from './early-writes.js';
 import { Joins } from './joins.js';
-import { callersOf, captureStack, hasFile, locationText, ownerOf, userLocationText } from './location.js';
+import {
+  callersOf,
+  captureStack,
+  hasFile,
+  isUsersCode,
+  locationText,
+  ownerOf,
+  placeOf,
+  userLocationText,
+} from './location.js';
+import { LoneWaits } from './lone-waits.js';
 import { currentSandbox, runToCompletion } from './real-work.js';
 import { Sandbox } from './sandbox.js';
 
@@ -21,12 +31,17 @@ interface Site {
 /** In stack traces. */
 export const maxCost: number = 20_000;
 
+/** Searches share it, because each new one would give Node's resources another shape, which slows every later run. */
+const taskStorage = new AsyncLocalStorage<string>();
+let observedRuns = 0;
+
 /** Observes where the code waits. That takes a stack trace for each promise, so only a few runs are observed. */
 export class AwaitObserver {
   readonly joins: Joins = new Joins();
   readonly earlyWrites: EarlyWrites = new EarlyWrites();
+  readonly loneWaits: LoneWaits = new LoneWaits();
   /** The label of the task whose code is running. */
-  readonly task: AsyncLocalStorage<string> = new AsyncLocalStorage();
+  readonly task: AsyncLocalStorage<string> = taskStorage;
   /** The number of stack traces so far. */
   cost = 0;
   readonly #sites = new Map<string, Site>();
@@ -72,6 +87,18 @@ export class AwaitObserver {
       if (parent === undefined) this.joins.lastCreated = promise;
       if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
     };
+    const settled = (promise: object): void => {
+      this.#onSettle.get(promise)?.();
+      this.#onSettle.delete(promise);
+      this.loneWaits.noteCallback(this.#callersInCallback(settled, sandbox));
+    };
+    // Inside `perform`, a callback that starts more work stands for an await.
+    const initResource = (): void => {
+      const site = this.#siteOf(this.#callersInCallback(initResource, sandbox).find(isUsersCode));
+      if (site === undefined) return;
+      site.hasExcluded = true;
+      site.mayBeIo = true;
+    };
     const stop = promiseHooks.createHook({
       init,
       before: (promise) => this.#onResume.get(promise)?.(),
@@ -80,33 +107,25 @@ export class AwaitObserver {
         // A query that is returned starts only in a later microtask.
         if (!sandbox.isPerforming) this.#resumed = undefined;
       },
-      settled: (promise) => {
-        this.#onSettle.get(promise)?.();
-        this.#onSettle.delete(promise);
-      },
+      settled,
     });
-    const callbacks = this.#observeCallbacks(sandbox);
+    const callbacks = createHook({ init: initResource }).enable();
+    observedRuns += 1;
     return () => {
       stop();
       callbacks.disable();
-      this.task.disable();
+      if (--observedRuns === 0) taskStorage.disable();
     };
   }
 
-  /** Inside `perform`, a callback that starts more work stands for an await. */
-  #observeCallbacks(sandbox: Sandbox): AsyncHook {
-    const init = (): void => {
-      const isContendedWork = sandbox.isPerforming && Sandbox.active === undefined && sandbox.isContended;
-      if (!isContendedWork || this.#isInContinuation || this.cost > maxCost) return;
-      const callers = callersOf(init, 100).filter(hasFile);
-      const isFirstCall = callers.some((caller) => caller.getFunctionName() === runToCompletion.name);
-      const isInEngine = callers.some((caller) => caller.getFileName()?.startsWith('wasm:') === true);
-      const site = isFirstCall || isInEngine ? undefined : this.#siteOf(callers.find(isUsersCode));
-      if (site === undefined) return;
-      site.hasExcluded = true;
-      site.mayBeIo = true;
-    };
-    return createHook({ init }).enable();
+  /** Empty unless a callback is running inside `perform`, while other work is waiting. */
+  #callersInCallback(hook: (promise: object) => void, sandbox: Sandbox): readonly NodeJS.CallSite[] {
+    const isContendedWork = sandbox.isPerforming && Sandbox.active === undefined && sandbox.isContended;
+    if (!isContendedWork || this.#isInContinuation || this.cost > maxCost) return [];
+    const callers = callersOf(hook, 100).filter(hasFile);
+    const isFirstCall = callers.some((caller) => caller.getFunctionName() === runToCompletion.name);
+    const isInEngine = callers.some((caller) => caller.getFileName()?.startsWith('wasm:') === true);
+    return isFirstCall || isInEngine ? [] : callers;
   }
 
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
@@ -124,6 +143,7 @@ export class AwaitObserver {
     const task = this.task.getStore();
     const isCaller = task !== undefined || tasks.liveCount === 0;
     const site = this.#siteOf(callers.find(hasFile)) ?? this.#calls.get(awaited);
+    if (sandbox.isPerforming && isContended) this.loneWaits.noteReaction(callers.filter(hasFile));
     if (task !== undefined)
       this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
@@ -141,13 +161,9 @@ export class AwaitObserver {
 
   #siteOf(caller: NodeJS.CallSite | undefined): Site | undefined {
     const owner = ownerOf(caller);
-    const place = `${caller?.getFileName()}:${caller?.getLineNumber()}:${caller?.getColumnNumber()}`;
+    const place = placeOf(caller);
     if (owner !== undefined && !this.#sites.has(place))
       this.#sites.set(place, { stack: captureStack(), isUsers: owner === 'user' });
     return this.#sites.get(place);
   }
-}
-
-function isUsersCode(site: NodeJS.CallSite): boolean {
-  return hasFile(site) && ownerOf(site) === 'user';
 }

@@ -1,5 +1,5 @@
 import type { Job } from './event-loop.js';
-import { captureStack, framesOf, sourceOf, userLocationText } from './location.js';
+import { captureStack, framesOf, offsetOf, sourceOf, userLocationText } from './location.js';
 import type { Sandbox } from './sandbox.js';
 
 /** Of the source on each side of a pause. Mocks are short. */
@@ -42,9 +42,9 @@ function isEarlyWrite(completed: Error, next: Error): boolean {
 
 /** The source of a function on each side of a call. It looks through helpers that only pause. */
 function textAround(call: Error): Readonly<Record<'parameters' | 'before' | 'after', string>> {
-  for (const { file, line, column } of framesOf(call)) {
-    const source = sourceOf(file);
-    const offset = source.split('\n', Number(line) - 1).join('\n').length + Number(column);
+  for (const frame of framesOf(call)) {
+    const source = sourceOf(frame.file);
+    const offset = offsetOf(frame);
     const head = source.slice(Math.max(0, offset - maxLength), offset);
     const start = [...head.matchAll(functionStart)].at(-1);
     const before = head

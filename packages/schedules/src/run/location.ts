@@ -16,7 +16,7 @@ export function captureStack(): Error {
   return error;
 }
 
-interface Frame {
+export interface Frame {
   readonly file: string;
   readonly line: string;
   readonly column: string;
@@ -42,11 +42,14 @@ export function locationText(error: unknown): string {
 
 /** The same, but it prefers a frame outside the dependencies. */
 export function userLocationText(error: unknown): string {
-  const own = framesOf(error).find(({ file }) => isAbsolute(file) && !file.includes('node_modules'));
-  return frameText(own ?? originOf(error));
+  return frameText(userFramesOf(error)[0] ?? originOf(error));
 }
 
-function frameText(frame: ReturnType<typeof originOf>): string {
+export function userFramesOf(error: unknown): readonly Frame[] {
+  return framesOf(error).filter(({ file }) => isAbsolute(file) && !file.includes('node_modules'));
+}
+
+export function frameText(frame: Frame | undefined): string {
   return frame === undefined ? '' : ` at ${relative('.', frame.file)}:${frame.line}`;
 }
 
@@ -75,6 +78,14 @@ export function ownerOf(site: NodeJS.CallSite | undefined): 'user' | 'mock' | 'd
   return file.includes('node_modules') ? 'dependency' : 'user';
 }
 
+export function isUsersCode(site: NodeJS.CallSite): boolean {
+  return hasFile(site) && ownerOf(site) === 'user';
+}
+
+export function placeOf(site: NodeJS.CallSite | undefined): string {
+  return `${site?.getFileName()}:${site?.getLineNumber()}:${site?.getColumnNumber()}`;
+}
+
 function pathOf(source: string): string {
   return source.startsWith('file:') ? fileURLToPath(source) : source;
 }
@@ -86,6 +97,12 @@ export function isOwn(file: string): boolean {
 /** Built-in functions such as `then` have none. */
 export function hasFile(site: NodeJS.CallSite): boolean {
   return typeof site.getFileName() === 'string' && !site.isAsync();
+}
+
+/** The index of a frame in the text of its file. */
+export function offsetOf({ file, line, column }: Frame): number {
+  const earlierLines = sourceOf(file).split('\n', Number(line) - 1);
+  return earlierLines.reduce((sum, text) => sum + text.length + 1, Number(column) - 1);
 }
 
 const sources = new Map<string, string>();

@@ -19,6 +19,8 @@ export class Review {
   readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
   /** Whether the program does the same, however much time passes. */
   ignoresClock = false;
+  /** The places of the awaits and callbacks across which no other task could run. */
+  atomicWaits: readonly string[] = [];
   readonly #setup: Setup;
   /** Each has a step that no earlier one has. */
   readonly #samples: Run[] = [];
@@ -40,6 +42,12 @@ export class Review {
   }
 
   async finish(): Promise<void> {
+    await this.#observeSamples();
+    const { atomicAwaits, loneWaits } = this.observer;
+    this.atomicWaits = [...atomicAwaits, ...(await loneWaits.placesWithEffects())];
+  }
+
+  async #observeSamples(): Promise<void> {
     const { doubts } = this.#setup;
     let ignoresClock = doubts.clockRead !== undefined && this.#samples.length < maxSamples;
     let turns = 0;
