@@ -75,10 +75,12 @@ export interface StateMachineMember<Command, Result, Query, Reply>
   /**
    * Declares that you have checked this member's data. It clears `status().unconfirmed`, which lets a new version take
    * effect, and deletes the snapshots that were kept for a rollback.
+   * The result of `replicate` always has it, as `confirmState(): Promise<void>`.
    *
    * @throws ServiceError if the member is quarantined or is restoring a snapshot
    */
-  confirmState(): Promise<void>;
+  // oxlint-disable-next-line typescript/no-explicit-any -- optional, so that a ServiceMember fits; only `any` is then callable
+  confirmState?: any;
 }
 
 /** The TTL of the session in which a member runs its in-process commands. */

@@ -1,6 +1,6 @@
 // `pnpm lint` checks these types.
 import { expectTypeOf, it } from 'vitest';
-import { type ReplicateOptions, replicate, type StateMachine } from '../src/index.js';
+import { type ReplicateOptions, replicate, type ServiceMember, type StateMachine } from '../src/index.js';
 
 type Counter = StateMachine<number, number, void, number>;
 type Replicable = ReturnType<Parameters<typeof replicate<number, number, void, number>>[0]>;
@@ -64,6 +64,17 @@ it('types the parameters in the object literal of a factory', () => {
       options,
     );
   expectTypeOf(start).toBeFunction();
+});
+
+it('lets any ServiceMember stand for the result of replicate, which can still confirm its state', () => {
+  type Member = ServiceMember<number, number, void, number>;
+  type Started = Awaited<ReturnType<typeof replicate<number, number, void, number>>>;
+  // A mock written for 1.2.0 lacks the method, or uses its name for something else.
+  expectTypeOf<Omit<Member, 'confirmState'>>().toExtend<Member>();
+  expectTypeOf<Member>().toExtend<Started>();
+  expectTypeOf<Member & { confirmState: boolean }>().toExtend<Started>();
+  const confirm = (member: Started): Promise<void> => member.confirmState();
+  expectTypeOf(confirm).toBeFunction();
 });
 
 it('lets a subclass override the methods', () => {
