@@ -116,6 +116,29 @@ const kinds: Readonly<Record<string, Kind>> = {
     order: /io:\d+ single chain/,
     form: /^es\.[\d-]*\.\d/,
   },
+  polls: {
+    async program(mark, { pause, choose }) {
+      // The unbounded search starves on the first job, so only the bounded one reaches the second.
+      mark(`job:${choose([1, 2])}`);
+      const job = { isDone: false };
+      async function work(): Promise<void> {
+        await pause('update');
+        job.isDone = true;
+        mark('done');
+      }
+      async function wait(): Promise<void> {
+        while (!job.isDone) {
+          await sleep(100);
+          await pause('select');
+          mark(`poll:${choose([1, 2])}`);
+        }
+      }
+      await Promise.all([work(), wait()]);
+    },
+    // The bound removes a decision before the last choice, which another rule would therefore misread.
+    order: /^job:2 (poll:2 ){4}done poll:2$/,
+    form: /^p\./,
+  },
 };
 
 function scenarioOf({ program }: Kind, onEnd: (events: string) => void): ScheduleScenario {
