@@ -183,7 +183,8 @@ function isRecord(value: unknown): value is object {
 }
 
 function serializeHeader(header: RecordedHeader): string {
-  const omitted = (header['order'] ?? 'clock') === 'clock' ? [] : ['order'];
+  // JavaScript callers may omit the header.
+  const omitted = (Object(header).order ?? 'clock') === 'clock' ? [] : ['order'];
   return `${JSON.stringify(encodeNotedLine({ ...header, order: 'clock' }, omitted))}\n`;
 }
 
