@@ -1,4 +1,10 @@
-import { checkOptionNames, type HistoryEvent, type Operation, operationsOf } from './history.js';
+import {
+  checkOptionNames,
+  HistoryError,
+  type HistoryEvent,
+  type Operation,
+  operationsOf,
+} from './history.js';
 import { type Deadline, minimizeCounterexample } from './minimize.js';
 import type { Model } from './model.js';
 import { isQueue } from './models/collections.js';
@@ -87,7 +93,13 @@ export function checkLinearizability(
   limits: Limits = {},
 ): Verdict {
   checkOptionNames(limits, limitNames, 'checkLinearizability');
-  const operations = operationsOf(history).map((operation) => withKeyInArguments(operation, model));
+  if (!(Symbol.iterator in Object(history)))
+    throw new HistoryError('syntax', '"history" for checkLinearizability must be an array of events.');
+  const paired = operationsOf(history);
+  // Without operations no step is taken, so anything has always passed for a model.
+  if (paired.length === 0 ? !model : typeof Object(model).step !== 'function')
+    throw new HistoryError('model', '"model" for checkLinearizability must be a model, such as register().');
+  const operations = paired.map((operation) => withKeyInArguments(operation, model));
   const timing = assignIntervals(operations, model);
   if ('earlier' in timing) {
     const { earlier, later } = timing;

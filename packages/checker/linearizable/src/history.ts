@@ -70,7 +70,10 @@ export class HistoryError extends Error {
 
 /** @throws HistoryError `unknown-option` */
 export function checkOptionNames(options: object, known: object, owner: string): void {
-  const problem = unknownName(options, known, owner);
+  const isNull = (options as unknown) === null;
+  const problem = isNull
+    ? `${owner} expects an options object, got null.`
+    : unknownName(options, known, owner);
   if (problem !== undefined) throw new HistoryError('unknown-option', problem);
 }
 

@@ -2,7 +2,7 @@ import { type DenyOption, denyKind } from '@synod/checklist/internal';
 import { type SpecificationOptions, specificationOptionKinds } from '@synod/compiler/internal';
 import type { OptionKinds } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, checkRequired } from '@synod/tla/internal';
 import type { TheoremResult } from './result.js';
 
 /** The options of `prove`. Unknown options are rejected. */
@@ -69,6 +69,7 @@ const optionKinds: OptionKinds<ProveOptions> = {
 /** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
 export function validateOptions(options: ProveOptions): void {
   checkOptions(options, optionKinds, 'prove');
+  checkRequired({ options }, { options: 'object' }, 'prove');
   if (options.invariants !== undefined && options.theorems !== undefined)
     throw new InputError('options', 'select either invariants or theorems, not both');
   if (options.specification !== undefined && options.invariants === undefined)

@@ -1,4 +1,4 @@
-import { EvaluationError, key, set, type TlaValue } from '@synod/tla';
+import { EvaluationError, InputError, key, set, type TlaValue } from '@synod/tla';
 
 /** What to say if the result of an action is empty. */
 export const disabledTexts: WeakMap<object, () => string> = new WeakMap();
@@ -14,9 +14,9 @@ export function single<S extends TlaValue>(
   condition: (state: S) => boolean = () => true,
 ): S {
   if (!(Symbol.iterator in Object(states)))
-    throw new TypeError(
-      'expected single(states), with the result of Init or an action, as in single(Init(k))',
-    );
+    throw new InputError('options', '"states" for single must come from Init or an action: single(Init(k)).');
+  if (typeof condition !== 'function')
+    throw new InputError('options', '"condition" for single must be a function.');
   const all = set(states);
   if (all.size === 0)
     throw new EvaluationError(

@@ -32,7 +32,7 @@ export {
   withSourceLine,
 } from './error.js';
 export { type Limit, limitOf, withLimit } from './limits.js';
-export { checkOptions, rejectOptions } from './options.js';
+export { checkOptions, checkRequired, rejectOptions } from './options.js';
 export { closestMatch, didYouMean } from './text/did-you-mean.js';
 export { detectEncoding } from './text/encoding.js';
 export { nonAsciiGuard } from './tlc-output/non-ascii.js';

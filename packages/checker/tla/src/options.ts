@@ -17,6 +17,17 @@ export function checkOptions<Options extends object>(
     throw new InputError(problem.isUnknown ? 'unknown-option' : 'options', problem.message);
 }
 
+/** Validates the arguments of a public function, which unlike options must not be undefined. */
+export function checkRequired<Args extends object>(
+  args: Args,
+  known: OptionKinds<Args>,
+  owner: string,
+): void {
+  const missing = Object.entries(args).find(([, value]) => value === undefined);
+  if (missing !== undefined) rejectOptions(`${owner} needs the argument "${missing[0]}".`);
+  checkOptions(args, known, owner);
+}
+
 /** Rejects an option's value, or a combination of options. */
 export function rejectOptions(message: string): never {
   throw new InputError('options', message);

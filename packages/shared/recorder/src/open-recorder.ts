@@ -38,6 +38,8 @@ const chunkBytes = 1024 * 1024;
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
+  if (((options as unknown) ?? null) === null)
+    throw new RecorderError('process', 'openRecorder needs "options": { process, header }.');
   rejectUnknownOptions(options, optionNames, 'openRecorder');
   const { process, header, onEvent = () => undefined, slow, sync = false } = options;
   const existing = readExisting(path, process, onEvent);

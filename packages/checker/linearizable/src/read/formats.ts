@@ -34,6 +34,8 @@ export interface HistoryText {
  * @throws HistoryError `syntax`, with the line number
  */
 export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
+  if (typeof Object(text).replace !== 'function')
+    throw new HistoryError('syntax', '"text" for readHistory must be a string: the content of a file.');
   checkOptionNames(options, { independent: true } satisfies Record<keyof ReadOptions, true>, 'readHistory');
   const { format, events, otherLines = 0 } = parseAnyFormat(normalize(text));
   if (events.length === 0)

@@ -12,7 +12,7 @@ import {
   modelOptionKinds,
   modelSettings,
 } from '@synod/state-space/node/internal';
-import { checkOptions, rejectOptions } from '@synod/tla/internal';
+import { checkOptions, checkRequired, type OptionRule, rejectOptions } from '@synod/tla/internal';
 import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { printOnce, printUnchecked } from '../print-once.js';
@@ -63,6 +63,10 @@ export async function assertConforms<V extends Vocabulary>(
   adapter: UntypedAdapter,
   options: ConformsOptions = {},
 ): Promise<void> {
+  const modelKind: OptionRule = ['a model, a path or a file URL', (value) => value !== null];
+  const adapterKind: OptionRule = ['an object', (value) => Object(value) === value];
+  const kinds = { model: modelKind, adapter: adapterKind, options: 'object' } as const;
+  checkRequired({ model, adapter, options }, kinds, 'assertConforms');
   checkOptions(options, { ...driveOptionKinds, ...modelOptionKinds, snapshot: 'boolean' }, 'assertConforms');
   const settings = modelSettings(options);
   const opened = await openInTime(model, settings, (each) => each.graph());

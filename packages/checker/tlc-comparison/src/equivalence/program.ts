@@ -6,7 +6,7 @@ import {
   modelOptionKinds,
 } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
-import { checkOptions, rejectOptions } from '@synod/tla/internal';
+import { checkOptions, checkRequired, rejectOptions } from '@synod/tla/internal';
 
 /** A program as a pure function of a state and an event. An event is `{ type: ACTION, PARAMETER: value, … }`. */
 export interface Program<State, Event> {
@@ -89,6 +89,8 @@ export function checkArguments<State, Event>(
     rejectOptions(
       'assertEquivalent cannot use an opened model. Pass the path of the .tla file, with the options "cfg" and "libraries" if it needs them.',
     );
+  const kinds = { module: 'path', program: 'object', options: 'object' } as const;
+  checkRequired({ module, program, options }, kinds, 'assertEquivalent');
   const subject = 'the program of assertEquivalent';
   checkOptions(
     program,
