@@ -22,6 +22,7 @@ const wrongCalls: readonly Row[] = [
   ['assertEquivalent', [program, 'A.tla'], options, '"module"'],
   ['assertEquivalent', ['A.tla'], options, '"program"'],
   ['assertEquivalent', ['A.tla', program, null], options, '"options"'],
+  ['assertSchedules', [() => undefined, null], options, '"options"'],
   ['prove', ['A.tla', null], options, '"options"'],
   ['single', [], options, '"states"'],
   ['single', [() => true, [1]], options, '"states"'],

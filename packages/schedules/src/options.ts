@@ -76,6 +76,7 @@ interface Arguments {
 export function readArguments(args: readonly unknown[]): Arguments {
   const hasModule = typeof args[0] !== 'function';
   const [module, scenario, options = {}] = hasModule ? args : [undefined, ...args];
+  if (options === null) rejectOptions('"options" for assertSchedules must be an object.');
   checkOptions(options as ScheduleOptions, optionKinds, 'assertSchedules');
   // An undefined specification is a mistake, which must not turn validation off.
   const isValid = hasModule ? typeof module === 'string' || 'href' in Object(module) : args[2] === undefined;
