@@ -1,9 +1,9 @@
 // These run in plain Node, because vitest replaces the module loader and stdout.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { temporaryDir, writeFiles } from '@synod/testing';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../../..');
 const manifest = (dir: string) => JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
@@ -81,4 +81,22 @@ it('lists a caught assert(value, error) of another package', () => {
     'listed 1 ',
     'listed 2 caught-assertion',
   ]);
+});
+
+it("keeps V8's block coverage when it needs the debugger", () => {
+  const project = writeFiles({
+    'check.mjs': `
+      import assert from 'node:assert';
+      import { assertSchedules } from 'synod/schedules';
+
+      function sign(n) { return n < 0 ? -1 : 1; }
+      await assertSchedules(() => assert(sign(1) === 1, new Error('negative')));`,
+  });
+  const directory = temporaryDir();
+  vi.stubEnv('NODE_V8_COVERAGE', directory);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  runIn(project, 'check.mjs');
+  const { result } = JSON.parse(readFileSync(join(directory, readdirSync(directory)[0]), 'utf8'));
+  const { functions } = result.find(({ url }: { url: string }) => url.endsWith('/check.mjs'));
+  expect(functions[1]).toMatchObject({ functionName: 'sign', ranges: [{}, { count: 0 }] });
 });

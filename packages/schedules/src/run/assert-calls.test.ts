@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { mayPassOwnError } from './assert-calls.js';
 
 const own = "const assert = require('assert'); module.exports = (n) => assert(n === 1, new Error('twice'));";
-const plain = "import assert from 'assert'; assert(f(1, 2), 'text'); assert.ok(g()); Array.from(a, b);";
+const plain =
+  "import assert from 'assert'; assert(f(1, 2), 'text'); assert.ok(g()); assert.equal(a, b); Array.from(a, b);";
 const scan = (files: Record<string, string>) => mayPassOwnError([`${writeFiles(files)}/test.js`]);
 
 it.each<[string, (text: string) => Record<string, string>]>([
@@ -26,6 +27,14 @@ it.each([
   "import {\n  ok as check,\n} from 'node:assert/strict';\ncheck(\n  isFirst,\n  twice,\n);",
   "import { mock } from 'src/mocks';",
   'await import(name);',
+  "require('./adapters/' + name);",
+  "vi.mock('./gateway.js');",
+  "export { default as assert } from 'node:assert/strict';",
+  "require('assert')(isFirst, twice);",
+  "const assert_1 = __importDefault(require('assert')); (0, assert_1.default)(isFirst, twice);",
+  "import assert from 'assert'; const invariant = assert.ok;",
+  "import assert from 'assert'; assert(text.endsWith(')'), twice);",
+  "import assert from 'assert'; assert(isFirst /* 1) */, twice);",
 ])('suspects %j', (text) => {
   expect(scan({ 'test.js': text })).toBe(true);
 });

@@ -7,13 +7,24 @@ import { isOwn, sourceOf } from './location.js';
 
 /** Reading more would take longer than the debugger does. */
 const maxFiles = 500;
-const assertImports = /\b(?:from|import|require)[\s(]*['"](?:node:)?assert(?:\/strict)?['"]/g;
+const assertName = /['"](?:node:)?assert(?:\/strict)?['"]/.source;
+/** Captures the bindings. */
+const assertImports = new RegExp(
+  `\\b(?:import|const|let|var)\\s([\\w$\\s{},:*]+?)(?:from|=[\\w$\\s(]*require\\()\\s*${assertName}\\)*(?![.()])`,
+  'g',
+);
 const imports = /\b(?:from|import|require)[\s(]*['"]([^'"\s]+)['"]/g;
-const computedImport = /\b(?:import|require)\(\s*[^'"\s]/;
+const hiddenImport =
+  /\b(?:import|require)\((?!\s*['"][^'"]*['"]\s*[),])|\bvi\.(?:mock|doMock)\(|import\.meta\.glob/;
+const commentLines = /^\s*(?:\/\/|\/?\*[\s*]).*/gm;
 const testTools = /^(?:@?synod|@?vitest|@jest|chai|fast-check)(?:\/|$)/;
 const suffixes = ['.js', '.ts', '.mjs', '.mts', '.cjs', '.cts', '.jsx', '.tsx', '/index.js', '/index.ts'];
-/** The arguments of a call with no message, or with a string. */
-const plainArguments = /(?:[^(),]|\((?:[^()]|\([^()]*\))*\))*(?:\)|,\s*['"`)])/.source;
+/** The functions of node:assert that can be watched without a debugger. */
+const comparisons = /(?:\w*[eE]qual|\w*[tT]hrows?|\w*[rR]ejects?|\w*[mM]atch|fail|ifError|AssertionError)\b/
+  .source;
+const operand = /[^(),'"`/]|'[^'\\]*'|"[^"\\]*"/.source;
+/** A call with no message, or with a string. */
+const plainCall = `\\((?:${operand}|\\((?:${operand}|,|\\((?:${operand}|,)*\\))*\\))*(?:\\)|,\\s*['"\`)])`;
 
 /** A file's imports, unless it may have such a call itself. */
 type Scan = readonly string[] | 'suspect';
@@ -31,9 +42,9 @@ export function mayPassOwnError(testFiles: readonly string[]): boolean {
 }
 
 function scan(file: string): Scan {
-  const text = sourceOf(file);
+  const text = sourceOf(file).replace(commentLines, '');
   const isUsers = !file.includes('node_modules');
-  if (mayCallWithError(text) || (isUsers && computedImport.test(text))) return 'suspect';
+  if (mayCallWithError(text) || hiddenImport.test(text)) return 'suspect';
   const require = createRequire(file);
   const files: string[] = [];
   for (const [, specifier = ''] of text.matchAll(imports)) {
@@ -52,12 +63,15 @@ function scan(file: string): Scan {
   return files.filter((path) => !/\.(?:json|node)$/.test(path));
 }
 
-/** Looks for a call whose message may be no string, under any name that the import could give the function. */
+/** False only if every import of node:assert, and every use of its bindings, has a known form. */
 function mayCallWithError(text: string): boolean {
-  const names = [...text.matchAll(assertImports)].flatMap(({ index }) => {
-    const before = text.slice(Math.max(0, index - 300), index);
-    const declaration = before.split(/\b(?:import|export|const|let|var)\s/).at(-1) ?? '';
-    return ['ok', 'strict', ...(declaration.match(/\w+/g) ?? [])];
-  });
-  return names.length > 0 && new RegExp(`\\b(?:${names.join('|')})\\((?!${plainArguments})`).test(text);
+  const bindings = [...text.matchAll(assertImports)].flatMap(
+    ([, list = '']) => list.match(/[\w$]+(?=\s*(?:[,}]|$))/g) ?? [],
+  );
+  const rest = text.replace(assertImports, '');
+  const names = bindings.filter((name) => !new RegExp(`^${comparisons}`).test(name));
+  const knownUse = `(?:\\.(?:default|strict))*(?:\\.${comparisons}|(?:\\.ok)?\\)?${plainCall})`;
+  const hasOtherUse = (name: string): boolean =>
+    new RegExp(`(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$]|${knownUse})`).test(rest);
+  return new RegExp(`(?:from|\\()\\s*${assertName}`).test(rest) || names.some(hasOtherUse);
 }
