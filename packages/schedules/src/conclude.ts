@@ -90,12 +90,19 @@ function waiveUnexplored(
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
-  const { joins, earlyWrites } = review.observer;
-  if (review.atomicWaits.length > 0) {
-    const places = [...new Set(review.atomicWaits.map((place) => place.replace(' at ', '')))];
-    const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
-    skip(`the races across the awaits at ${places.slice(0, maxPlaces).join(', ')}${rest}`, 'not-interleaved');
-  }
+  const { atomicAwaits, joins, earlyWrites } = review.observer;
+  const { callsWithEffects } = review;
+  if (atomicAwaits.length > 0)
+    skip(
+      `the races across the awaits at ${placesText([...atomicAwaits, ...callsWithEffects])}`,
+      'not-interleaved',
+    );
+  else if (callsWithEffects.length > 0)
+    skip(
+      `the races across the calls at ${placesText(callsWithEffects)}`,
+      'not-interleaved',
+      'perform() makes one step of such a call and the code around it. Wrap only the call',
+    );
   for (const place of earlyWrites.places)
     skip(
       `the races before the pause${place}`,
@@ -108,11 +115,17 @@ function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
     skip(
       `the failed assertion${place} (${text})`,
       'caught-assertion',
-      `${waivers['caught-assertion']}; { replay: '${token}' } shows it`,
+      `${waivers['caught-assertion']}; if it is expected, throw an ordinary Error. { replay: '${token}' } runs that schedule`,
     );
   if (setup.doubts.promptReply !== undefined)
     skip(`the late replies to "${setup.doubts.promptReply}"`, 'ordered-replies');
   for (const timer of stoppedTimers) skip(`the ticks of ${timer}`, 'stopped-timer');
+}
+
+function placesText(locations: readonly string[]): string {
+  const places = [...new Set(locations.map((place) => place.replace(' at ', '')))];
+  const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
+  return places.slice(0, maxPlaces).join(', ') + rest;
 }
 
 function sampleText(

@@ -12,7 +12,7 @@ import {
   placeOf,
   userLocationText,
 } from './location.js';
-import { LoneWaits } from './lone-waits.js';
+import { maxDepth, PerformedCalls } from './performed-calls.js';
 import { currentSandbox, runToCompletion } from './real-work.js';
 import { Sandbox } from './sandbox.js';
 
@@ -39,7 +39,7 @@ let observedRuns = 0;
 export class AwaitObserver {
   readonly joins: Joins = new Joins();
   readonly earlyWrites: EarlyWrites = new EarlyWrites();
-  readonly loneWaits: LoneWaits = new LoneWaits();
+  readonly performed: PerformedCalls = new PerformedCalls();
   /** The label of the task whose code is running. */
   readonly task: AsyncLocalStorage<string> = taskStorage;
   /** The number of stack traces so far. */
@@ -84,24 +84,31 @@ export class AwaitObserver {
       if (this.#resumed !== undefined && this.#mocked.has(promise))
         this.#calls.set(promise, this.#siteOf(callers.filter(hasFile).slice(1).findLast(isUsersCode)));
       this.#noteNextCall(promise, owner !== undefined, sandbox);
+      this.performed.notePromise(promise, parent, this.#callersInWork(init, sandbox));
       if (parent === undefined) this.joins.lastCreated = promise;
       if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
     };
     const settled = (promise: object): void => {
       this.#onSettle.get(promise)?.();
       this.#onSettle.delete(promise);
-      this.loneWaits.noteCallback(this.#callersInCallback(settled, sandbox));
+      const callers = this.#callersInWork(settled, sandbox);
+      if (!isFirstCall(callers)) this.performed.note(callers);
     };
     // Inside `perform`, a callback that starts more work stands for an await.
-    const initResource = (): void => {
-      const site = this.#siteOf(this.#callersInCallback(initResource, sandbox).find(isUsersCode));
+    const initResource = (_: number, type: string): void => {
+      const callers = this.#callersInWork(initResource, sandbox);
+      if (type !== 'PROMISE') this.performed.note(callers);
+      const site = isFirstCall(callers) ? undefined : this.#siteOf(callers.find(isUsersCode));
       if (site === undefined) return;
       site.hasExcluded = true;
       site.mayBeIo = true;
     };
     const stop = promiseHooks.createHook({
       init,
-      before: (promise) => this.#onResume.get(promise)?.(),
+      before: (promise) => {
+        this.#onResume.get(promise)?.();
+        this.performed.noteJob(promise);
+      },
       after: () => {
         this.#isInContinuation = false;
         // A query that is returned starts only in a later microtask.
@@ -118,14 +125,14 @@ export class AwaitObserver {
     };
   }
 
-  /** Empty unless a callback is running inside `perform`, while other work is waiting. */
-  #callersInCallback(hook: (promise: object) => void, sandbox: Sandbox): readonly NodeJS.CallSite[] {
+  /** Empty unless the work of `perform` is running, outside an await's continuation, while other work is waiting. */
+  #callersInWork(hook: (...args: never[]) => void, sandbox: Sandbox): readonly NodeJS.CallSite[] {
     const isContendedWork = sandbox.isPerforming && Sandbox.active === undefined && sandbox.isContended;
     if (!isContendedWork || this.#isInContinuation || this.cost > maxCost) return [];
-    const callers = callersOf(hook, 100).filter(hasFile);
-    const isFirstCall = callers.some((caller) => caller.getFunctionName() === runToCompletion.name);
+    const callers = callersOf(hook, maxDepth);
     const isInEngine = callers.some((caller) => caller.getFileName()?.startsWith('wasm:') === true);
-    return isFirstCall || isInEngine ? [] : callers;
+    const isOwnTimer = isFirstCall(callers) && currentSandbox() !== sandbox;
+    return isInEngine || isOwnTimer ? [] : callers;
   }
 
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
@@ -143,7 +150,6 @@ export class AwaitObserver {
     const task = this.task.getStore();
     const isCaller = task !== undefined || tasks.liveCount === 0;
     const site = this.#siteOf(callers.find(hasFile)) ?? this.#calls.get(awaited);
-    if (sandbox.isPerforming && isContended) this.loneWaits.noteReaction(callers.filter(hasFile));
     if (task !== undefined)
       this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
@@ -166,4 +172,9 @@ export class AwaitObserver {
       this.#sites.set(place, { stack: captureStack(), isUsers: owner === 'user' });
     return this.#sites.get(place);
   }
+}
+
+/** Whether the stack begins with the call of the work of `perform`, and not with a callback. */
+function isFirstCall(callers: readonly NodeJS.CallSite[]): boolean {
+  return callers.some((caller) => hasFile(caller) && caller.getFunctionName() === runToCompletion.name);
 }

@@ -8,9 +8,9 @@ const ownDirectories = ['src', 'dist'].map((name) =>
 );
 
 /** Captures the stack, deep enough to reach through Node's own frames. Formatting it costs more, and is left for later. */
-export function captureStack(): Error {
+export function captureStack(depth = 40): Error {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 40;
+  Error.stackTraceLimit = depth;
   const error = new Error('stack');
   Error.stackTraceLimit = stackTraceLimit;
   return error;

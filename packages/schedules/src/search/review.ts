@@ -19,8 +19,8 @@ export class Review {
   readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
   /** Whether the program does the same, however much time passes. */
   ignoresClock = false;
-  /** The places of the awaits and callbacks across which no other task could run. */
-  atomicWaits: readonly string[] = [];
+  /** The places of the asynchronous calls inside `perform` that have other effects around them. */
+  callsWithEffects: readonly string[] = [];
   readonly #setup: Setup;
   /** Each has a step that no earlier one has. */
   readonly #samples: Run[] = [];
@@ -43,8 +43,7 @@ export class Review {
 
   async finish(): Promise<void> {
     await this.#observeSamples();
-    const { atomicAwaits, loneWaits } = this.observer;
-    this.atomicWaits = [...atomicAwaits, ...(await loneWaits.placesWithEffects())];
+    this.callsWithEffects = await this.observer.performed.placesWithEffects();
   }
 
   async #observeSamples(): Promise<void> {

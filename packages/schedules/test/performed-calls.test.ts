@@ -10,7 +10,7 @@ silenceWarnings();
 const driver = `
   const get = (done) => setImmediate(() => done.call({ changes: 1 }, null, { n: 1 }));
   const query = () => new Promise((resolve) => get((_, row) => resolve({ rows: [row] })));
-  module.exports = { get, query, builder: () => ({ then: (...args) => query().then(...args) }) };`;
+  module.exports = { get, getSync: () => 1, query, each: (onRow, done) => get((_, row) => done(onRow(row))), builder: () => ({ then: (...args) => query().then(...args) }) };`;
 
 const search = (work: () => unknown) =>
   assertSchedules(
@@ -31,6 +31,12 @@ function handler(source: string) {
 
 it.each([
   'async () => { const old = n; await db.query(); n = old + 1; }',
+  'async () => { cache.delete(1); await db.query(); }',
+  '() => { cache.delete(1); return db.query(); }',
+  'async () => { cache.delete(1); return db.builder(); }',
+  '() => db.query(db.getSync() + 1)',
+  'async () => { const old = cache.get(1); await db.query(old + 1); }',
+  '() => new Promise((done) => db.each((row) => cache.set(1, row), done))',
   'async () => { n += (await db.query()).rows.length; }',
   'async () => cache.set(1, await db.query())',
   'async (store = cache) => { const { rows } = await db.builder(); return store.set(1, rows); }',
@@ -45,15 +51,23 @@ it.each([
   "require('util').promisify((reply) => db.get((_, row) => reply(null, (n = row.n))))",
 ])('lists the one wait of %s', async (source) => {
   expect((await search(handler(source))).unchecked).toMatchObject([
-    { waiver: 'not-interleaved', name: expect.stringMatching(/at \S*app\.cjs:2$/) },
+    {
+      waiver: 'not-interleaved',
+      reason: expect.stringContaining('perform()'),
+      name: expect.stringMatching(/at \S*app\.cjs:2$/),
+    },
   ]);
 });
 
 it.each([
   '() => db.query(n)',
+  'async () => db.builder(n)',
+  'async () => { return db.builder(n); }',
   'async () => { await db.query(n); }',
   'async () => (await db.query(cache.get(n))).rows',
-  'async () => { const id = n; const { rows: [row] } = await db.builder(id); return row && { n: Number(row.n) }; }',
+  'async () => { const row = cache.get(1); return row; }',
+  'async (id = 1) => { let r; try { r = await db.query(id); } catch (e) { console.error(e); throw new Missing(id); } return { id, r }; }',
+  'async (id = 1) => { const { rows: [row] } = await db.builder(id); return row && { n: Number(row.n) }; }',
   "async () => { const r = await db.query(); if (!r.rows[0]) throw new Error('none'); return r.rows.map((x) => x.n); }",
   '() => db.query(n).then(({ rows }) => rows[0]).catch(() => undefined)',
   '() => db.builder(n).then((result) => result.rows)',
@@ -75,6 +89,12 @@ it('reads TypeScript through its source map', async () => {
     const rows: Rows = await nextTurn<Rows>(last);
     last = rows;
   }
+  const repository = {
+    async find(size: number): Promise<Rows> {
+      return nextTurn<Rows>([size]);
+    },
+  };
+  expect(waiversOf(await search(() => repository.find(1)))).toEqual([]);
   expect(waiversOf(await search(read))).toEqual([]);
   expect(waiversOf(await search(store))).toEqual(['not-interleaved']);
 });

@@ -1,0 +1,152 @@
+// Synchronous effects are invisible at run time, so this reads the source.
+import { tsPlugin } from '@sveltejs/acorn-typescript';
+import { type AnyNode, type Function as FunctionNode, Parser } from 'acorn';
+import { type Frame, offsetOf, sourceOf } from './location.js';
+
+const harmlessGlobals =
+  /^(?:undefined|Array|BigInt|Boolean|Buffer|Date|\w*Error|JSON|Map|Math|Number|Promise|Set|String|console|parseFloat|parseInt|structuredClone)$/;
+const typeFields = new Set(['typeAnnotation', 'typeArguments', 'typeParameters', 'returnType']);
+
+interface Call {
+  readonly frame: Frame;
+  /** The nodes around it, outermost first. */
+  readonly path: readonly AnyNode[];
+  readonly owner: (AnyNode & FunctionNode) | undefined;
+}
+
+/**
+ * Takes the asynchronous calls of one file. Returns the first of each function that does more than make its calls and pass
+ * on their results, or that cannot be read. A nested function counts as part of the outer one.
+ */
+export function callsWithEffects(file: string, frames: readonly Frame[]): readonly Frame[] {
+  const nodes = nodesOfFile(file);
+  const calls = frames.map((frame): Call => {
+    const offset = offsetOf(frame);
+    const path = nodes.filter(({ start, end }) => start <= offset && offset < end);
+    // A source map may give a method's name for its start.
+    const last = path.at(-1);
+    if (last?.type === 'Property' || last?.type === 'MethodDefinition') path.push(last.value);
+    return { frame, path, owner: path.findLast(isFunction) };
+  });
+  const owners = new Set<AnyNode | undefined>(calls.map(({ owner }) => owner));
+  return [...owners].flatMap((owner) => {
+    const own = calls.filter(({ path }) => path.find((node) => owners.has(node)) === owner);
+    const isHarmless = owner !== undefined && onlyForwards(owner, own);
+    return isHarmless ? [] : own.slice(0, 1).map(({ frame }) => frame);
+  });
+}
+
+function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
+  const nodes = nodesOf(owner);
+  const operands = calls.flatMap(operandOf);
+  const thrown = nodes.filter(({ type }) => type === 'ThrowStatement');
+  const exempt = new Set([...operands, ...thrown].flatMap(withoutCallbacks));
+  const inputs = new Set(bindingsOf(owner));
+  const locals = new Set(nodes.slice(1).flatMap(bindingsOf));
+  const resolvers = new Set([...nodes.flatMap(resolversOf), ...operands.flatMap(calleeOf), 'console']);
+  const isLocal = (node: AnyNode): boolean => node.type === 'Identifier' && locals.has(node.name);
+  // sqlite3 passes a result as `this`.
+  const callbacks = nodes.slice(1).filter(({ type }) => type === 'FunctionExpression');
+  const inCallbacks = new Set(callbacks.flatMap(nodesOf));
+  const isResolver = (name: string): boolean => resolvers.has(name);
+  return nodes.every((node) => {
+    if (node.type === 'AssignmentExpression') return isLocal(node.left);
+    if (node.type === 'UpdateExpression') return isLocal(node.argument);
+    if (methodOf(node).endsWith('Sync')) return false;
+    if (exempt.has(node)) return true;
+    switch (node.type) {
+      case 'Identifier':
+        return (
+          [inputs, locals, resolvers].some((names) => names.has(node.name)) || harmlessGlobals.test(node.name)
+        );
+      case 'MemberExpression':
+        return node.object.type !== 'Identifier' || !inputs.has(node.object.name);
+      case 'ExpressionStatement':
+        return (
+          node.expression.type === 'AssignmentExpression' ||
+          calls.some(({ path }) => path.includes(node)) ||
+          nodesOf(node).flatMap(calleeOf).some(isResolver)
+        );
+      case 'ThisExpression':
+        return inCallbacks.has(node);
+      default:
+        return node.type !== 'Super';
+    }
+  });
+}
+
+/** The innermost `await` around a call, or else its whole chain of calls. At the start of a function, what that returns. */
+function operandOf({ path, owner }: Call): readonly AnyNode[] {
+  if (owner !== undefined && !path.includes(owner.body))
+    return owner.expression ? [owner.body] : nodesOf(owner).filter(({ type }) => type === 'ReturnStatement');
+  const inOwner = path.slice(owner && path.indexOf(owner));
+  const awaited = inOwner.findLast(({ type }) => type === 'AwaitExpression');
+  const operand = awaited ?? inOwner.find(({ type }) => /^(?:Call|New|TaggedTemplate)Expression$/.test(type));
+  return operand === undefined ? [] : [operand];
+}
+
+/** The nodes that are evaluated before the call is made. */
+function withoutCallbacks(root: AnyNode): readonly AnyNode[] {
+  const nodes = nodesOf(root);
+  const later = new Set([...nodes.filter(isFunction), ...nodes.flatMap(handlersOf)].flatMap(nodesOf));
+  return nodes.filter((node) => !later.has(node));
+}
+
+function handlersOf(node: AnyNode): readonly AnyNode[] {
+  const addsHandlers = /^(?:then|catch|finally|on|once)$/.test(methodOf(node));
+  return addsHandlers && node.type === 'CallExpression' ? node.arguments : [];
+}
+
+/** The last name of what a node calls. */
+function methodOf(node: AnyNode): string {
+  if (node.type !== 'CallExpression') return '';
+  return namesIn(node.callee.type === 'MemberExpression' ? node.callee.property : node.callee).join();
+}
+
+function calleeOf(node: AnyNode): readonly string[] {
+  if (node.type !== 'CallExpression') return [];
+  const [name = ''] = namesIn(node.callee);
+  return node.callee.type === 'Identifier' || name === 'console' ? [name] : [];
+}
+
+function resolversOf(node: AnyNode): readonly string[] {
+  if (node.type !== 'NewExpression' || namesIn(node.callee)[0] !== 'Promise') return [];
+  return node.arguments.flatMap(bindingsOf);
+}
+
+/** The names that a node declares. */
+function bindingsOf(node: AnyNode): readonly string[] {
+  if (isFunction(node)) return node.params.flatMap(namesIn);
+  if (node.type === 'CatchClause') return node.param ? namesIn(node.param) : [];
+  return node.type === 'VariableDeclarator' ? namesIn(node.id) : [];
+}
+
+function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
+  return /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(node.type);
+}
+
+function namesIn(root: AnyNode): readonly string[] {
+  return nodesOf(root).flatMap((node) => (node.type === 'Identifier' ? [node.name] : []));
+}
+
+/** Parents first, without types and the names of properties and functions. acorn-walk does not know TypeScript's nodes. */
+function nodesOf(node: AnyNode): readonly AnyNode[] {
+  const hasName = isFunction(node) || ('computed' in node && !node.computed);
+  const isName = (field: string): boolean => hasName && ['id', 'key', 'property'].includes(field);
+  const children = Object.entries(node)
+    .filter(([field]) => !typeFields.has(field) && !isName(field))
+    .flatMap(([, value]) => value)
+    .filter((child) => typeof child?.type === 'string');
+  return [node, ...children.flatMap(nodesOf)];
+}
+
+function nodesOfFile(file: string): readonly AnyNode[] {
+  const parser = Parser.extend(tsPlugin({ jsx: file.endsWith('x') }));
+  try {
+    return nodesOf(
+      parser.parse(sourceOf(file), { ecmaVersion: 'latest', sourceType: 'module', locations: true }),
+    );
+  } catch {
+    return [];
+  }
+}
