@@ -15,14 +15,14 @@ const assertImports = new RegExp(
 );
 const imports = /\b(?:from|import|require)[\s(]*['"]([^'"\s]+)['"]/g;
 const hiddenImport =
-  /\b(?:import|require)\((?!\s*['"][^'"]*['"]\s*[),])|\bvi\.(?:mock|doMock)\(|import\.meta\.glob/;
-const commentLines = /^\s*(?:\/\/|\/?\*[\s*]).*/gm;
+  /\b(?:import|require)\((?!\s*['"][^'"]*['"]\s*[),])|\bvi\.(?:mock|doMock)\(|import\.meta\.glob|(?<!require ?= ?)createRequire\((?!\w*\)\.resolve)/;
+const commentLines = /^[ \t]*(?:\/\/.*|\/?\*[ *](?:(?!\*\/).)*$)/gm;
 const testTools = /^(?:@?synod|@?vitest|@jest|chai|fast-check)(?:\/|$)/;
 const suffixes = ['.js', '.ts', '.mjs', '.mts', '.cjs', '.cts', '.jsx', '.tsx', '/index.js', '/index.ts'];
 /** The functions of node:assert that can be watched without a debugger. */
 const comparisons = /(?:\w*[eE]qual|\w*[tT]hrows?|\w*[rR]ejects?|\w*[mM]atch|fail|ifError|AssertionError)\b/
   .source;
-const operand = /[^(),'"`/]|'[^'\\]*'|"[^"\\]*"/.source;
+const operand = /[^()[{,'"`/]|\[\w*\]|'[^'\\]*'|"[^"\\]*"/.source;
 /** A call with no message, or with a string. */
 const plainCall = `\\((?:${operand}|\\((?:${operand}|,|\\((?:${operand}|,)*\\))*\\))*(?:\\)|,\\s*['"\`)])`;
 
@@ -53,11 +53,13 @@ function scan(file: string): Scan {
       files.push(require.resolve(specifier));
     } catch (error) {
       const stem = resolve(dirname(file), specifier.replace(/\.[cm]?jsx?$/, ''));
+      const found = specifier.startsWith('.')
+        ? suffixes.map((suffix) => stem + suffix).filter(existsSync)
+        : [];
       // A package may name one that is not installed. In the user's code, that is a path alias.
       const isOptional = !isUsers && Object(error).code === 'MODULE_NOT_FOUND';
-      if (specifier.startsWith('.'))
-        files.push(...suffixes.map((suffix) => stem + suffix).filter(existsSync));
-      else if (!isOptional) return 'suspect';
+      if (found.length === 0 && !isOptional) return 'suspect';
+      files.push(...found);
     }
   }
   return files.filter((path) => !/\.(?:json|node)$/.test(path));

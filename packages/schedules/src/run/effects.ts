@@ -42,9 +42,10 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
   const thrown = nodes.filter(({ type }) => type === 'ThrowStatement');
   const exempt = new Set([...operands, ...thrown].flatMap(withoutCallbacks));
   const inputs = new Set(bindingsOf(owner));
-  const locals = new Set(nodes.slice(1).flatMap(bindingsOf));
+  const isInput = (node: AnyNode | null | undefined): boolean =>
+    node?.type === 'Identifier' && inputs.has(node.name);
+  const isLocal = localsOf(nodes);
   const resolvers = new Set([...nodes.flatMap(resolversOf), ...operands.flatMap(calleeOf), 'console']);
-  const isLocal = (node: AnyNode): boolean => node.type === 'Identifier' && locals.has(node.name);
   // sqlite3 passes a result as `this`.
   const callbacks = nodes.slice(1).filter(({ type }) => type === 'FunctionExpression');
   const inCallbacks = new Set(callbacks.flatMap(nodesOf));
@@ -53,14 +54,16 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
     if (node.type === 'AssignmentExpression') return isLocal(node.left);
     if (node.type === 'UpdateExpression') return isLocal(node.argument);
     if (methodOf(node).endsWith('Sync')) return false;
-    if (exempt.has(node)) return true;
+    if (exempt.has(node)) return !readsInArguments(node);
     switch (node.type) {
       case 'Identifier':
-        return (
-          [inputs, locals, resolvers].some((names) => names.has(node.name)) || harmlessGlobals.test(node.name)
-        );
+        return isInput(node) || isLocal(node) || isResolver(node.name) || harmlessGlobals.test(node.name);
       case 'MemberExpression':
-        return node.object.type !== 'Identifier' || !inputs.has(node.object.name);
+        return !isInput(node.object);
+      case 'VariableDeclarator':
+        return !isInput(node.init);
+      case 'CallExpression':
+        return !isInput(node.callee) || calleeOf(node).some(isResolver);
       case 'ExpressionStatement':
         return (
           node.expression.type === 'AssignmentExpression' ||
@@ -75,14 +78,38 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
   });
 }
 
+/** Takes the nodes of a function. Tells whether one names a variable that is declared inside it. */
+function localsOf(nodes: readonly AnyNode[]): (node: AnyNode) => boolean {
+  const contains = (outer: AnyNode, inner: AnyNode): boolean =>
+    outer.start <= inner.start && inner.end <= outer.end;
+  const scopes = nodes.filter(
+    (node) => isFunction(node) || /^(?:Block|For\w*)Statement$|^CatchClause$/.test(node.type),
+  );
+  const bindings = nodes.slice(1).flatMap((node) =>
+    bindingsOf(node).map((name) => ({
+      name,
+      scope: scopes.findLast((scope) => contains(scope, node)) ?? node,
+    })),
+  );
+  return (node) =>
+    node.type === 'Identifier' &&
+    bindings.some(({ name, scope }) => name === node.name && contains(scope, node));
+}
+
 /** The innermost `await` around a call, or else its whole chain of calls. At the start of a function, what that returns. */
 function operandOf({ path, owner }: Call): readonly AnyNode[] {
-  if (owner !== undefined && !path.includes(owner.body))
-    return owner.expression ? [owner.body] : nodesOf(owner).filter(({ type }) => type === 'ReturnStatement');
+  if (owner !== undefined && !path.includes(owner.body)) return returnsOf(owner);
   const inOwner = path.slice(owner && path.indexOf(owner));
   const awaited = inOwner.findLast(({ type }) => type === 'AwaitExpression');
   const operand = awaited ?? inOwner.find(({ type }) => /^(?:Call|New|TaggedTemplate)Expression$/.test(type));
   return operand === undefined ? [] : [operand];
+}
+
+/** None if the function also awaits, because what it returns is then a second call. */
+function returnsOf(owner: AnyNode & FunctionNode): readonly AnyNode[] {
+  const nodes = nodesOf(owner);
+  if (nodes.some(({ type }) => type === 'AwaitExpression')) return [];
+  return owner.expression ? [owner.body] : nodes.filter(({ type }) => type === 'ReturnStatement');
 }
 
 /** The nodes that are evaluated before the call is made. */
@@ -90,6 +117,13 @@ function withoutCallbacks(root: AnyNode): readonly AnyNode[] {
   const nodes = nodesOf(root);
   const later = new Set([...nodes.filter(isFunction), ...nodes.flatMap(handlersOf)].flatMap(nodesOf));
   return nodes.filter((node) => !later.has(node));
+}
+
+/** As in `db.put(key, db.get(key) + 1)`. */
+function readsInArguments(node: AnyNode): boolean {
+  return (
+    node.type === 'CallExpression' && node.arguments.flatMap(withoutCallbacks).map(methodOf).includes('get')
+  );
 }
 
 function handlersOf(node: AnyNode): readonly AnyNode[] {
