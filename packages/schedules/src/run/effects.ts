@@ -80,8 +80,6 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
 
 /** Takes the nodes of a function. Tells whether one names a variable that is declared inside it. */
 function localsOf(nodes: readonly AnyNode[]): (node: AnyNode) => boolean {
-  const contains = (outer: AnyNode, inner: AnyNode): boolean =>
-    outer.start <= inner.start && inner.end <= outer.end;
   const scopes = nodes.filter(
     (node) => isFunction(node) || /^(?:Block|For\w*)Statement$|^CatchClause$/.test(node.type),
   );
@@ -153,6 +151,10 @@ function bindingsOf(node: AnyNode): readonly string[] {
   if (isFunction(node)) return node.params.flatMap(namesIn);
   if (node.type === 'CatchClause') return node.param ? namesIn(node.param) : [];
   return node.type === 'VariableDeclarator' ? namesIn(node.id) : [];
+}
+
+function contains(outer: AnyNode, inner: AnyNode): boolean {
+  return outer.start <= inner.start && inner.end <= outer.end;
 }
 
 function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
