@@ -81,12 +81,12 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const validator = await openValidator(module, options, settings);
   const { name } = validator;
   const run = (): Promise<SearchResult> => runSearch({ scenario, isInTest }, validator, options, settings);
-  const stopWatching = await watchOwnErrors(callers.map(({ file }) => file));
-  const result = await withGlobals(run).finally(stopWatching);
+  const { stop, lacksDebugger = false } = await watchOwnErrors(callers.map(({ file }) => file));
+  const result = await withGlobals(run).finally(stop);
   const { search, sample } = result;
   const { schedules, setup } = search;
 
-  const conclusion = checklistOf(result, options).conclude({ deny: options.deny });
+  const conclusion = checklistOf(result, options, lacksDebugger).conclude({ deny: options.deny });
   if (conclusion.verdict === 'inconclusive')
     throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {

@@ -13,7 +13,11 @@ export const schedulesCheck: Check = { kind: 'search', name: 'the schedules' };
 const maxPlaces = 8;
 
 /** Decides the checks of a finished search. */
-export function checklistOf(result: SearchResult, options: ScheduleOptions): Checklist {
+export function checklistOf(
+  result: SearchResult,
+  options: ScheduleOptions,
+  lacksDebugger: boolean,
+): Checklist {
   const { search } = result;
   const { setup, validator, failure, undecided, hasLogged } = search;
   const checklist = validator.checklist();
@@ -29,6 +33,13 @@ export function checklistOf(result: SearchResult, options: ScheduleOptions): Che
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
     waiveUnexplored(checklist, result, options);
     waiveUnshown(checklist, search);
+    if (lacksDebugger)
+      waive(
+        checklist,
+        { kind: 'search', name: 'the caught failures of assert(value, error)' },
+        'caught-assertion',
+        "they need Node's inspector, which this process cannot use. In a mock, call failSchedule() instead",
+      );
     validator.conclude(checklist);
     for (const path of validator.table.droppedPaths)
       waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');

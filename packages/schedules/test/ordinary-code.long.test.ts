@@ -100,3 +100,22 @@ it("keeps V8's block coverage when it needs the debugger", () => {
   const { functions } = result.find(({ url }: { url: string }) => url.endsWith('/check.mjs'));
   expect(functions[1]).toMatchObject({ functionName: 'sign', ranges: [{}, { count: 0 }] });
 });
+
+it('says so if the permission model denies the debugger', () => {
+  const flag = process.allowedNodeEnvironmentFlags.has('--permission')
+    ? '--permission'
+    : '--experimental-permission';
+  const outputs = ["new Error('never')", "'never'"].map((message) => {
+    const project = writeFiles({
+      'check.mjs': `
+        import assert from 'node:assert';
+        import { assertSchedules } from 'synod/schedules';
+
+        const values = [1, 2];
+        const { unchecked } = await assertSchedules(({ choose }) => assert(choose(values), ${message}));
+        console.log(unchecked.map(({ waiver }) => waiver).join());`,
+    });
+    return runIn(project, flag, '--allow-fs-read=*', 'check.mjs').trim();
+  });
+  expect(outputs).toEqual(['caught-assertion', '']);
+});

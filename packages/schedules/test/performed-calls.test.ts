@@ -66,6 +66,7 @@ it.each([
 
 it.each([
   '() => db.query(n)',
+  'async () => {\r/* \u2028 */ const { rows } = await db.query();\rreturn rows; }',
   'async () => db.builder(n)',
   'async () => { return db.builder(n); }',
   'async () => { await db.query(n); }',

@@ -101,7 +101,7 @@ export function hasFile(site: NodeJS.CallSite): boolean {
 
 /** The index of a frame in the text of its file. */
 export function offsetOf({ file, line, column }: Frame): number {
-  const earlierLines = sourceOf(file).split('\n', Number(line) - 1);
+  const earlierLines = sourceOf(file).split(/\n|\r(?!\n)|[\u2028\u2029]/, Number(line) - 1);
   return earlierLines.reduce((sum, text) => sum + text.length + 1, Number(column) - 1);
 }
 

@@ -8,23 +8,29 @@ import { testRunner } from './test-runner.js';
 const hookName = 'synod.failedAssertion';
 const lastingSession = Symbol.for('synod.debuggerSession');
 
-/** Returns the function that stops watching. */
-export async function watchOwnErrors(callers: readonly string[]): Promise<(() => void) | undefined> {
+interface Watch {
+  readonly stop?: () => void;
+  /** Whether such a call may run unseen. */
+  readonly lacksDebugger?: boolean;
+}
+
+export async function watchOwnErrors(callers: readonly string[]): Promise<Watch> {
   const { entries, mayCollectCoverage } = testRunner();
-  // The debugger slows promises by a third, so a test that provably has no such call goes without it.
+  // The debugger slows promises by a third, so a test whose imports have no such call goes without it.
   const isNeeded = entries === undefined || mayPassOwnError([...entries, ...callers]);
-  if (!isNeeded || !process.features.inspector || Reflect.has(process, 'permission')) return undefined;
+  if (!isNeeded) return {};
+  if (!process.features.inspector || Reflect.has(process, 'permission')) return { lacksDebugger: true };
   const inspector = await import('node:inspector');
   // Under Jest, Node has another global object than this module.
   const realGlobal: object = runInThisContext('globalThis');
   Reflect.set(realGlobal, Symbol.for(hookName), noteFailure);
-  if (lastingSession in realGlobal) return undefined;
+  if (lastingSession in realGlobal) return {};
   const session = new inspector.Session();
   setBreakpoint(session);
-  if (!mayCollectCoverage) return () => session.disconnect();
+  if (!mayCollectCoverage) return { stop: () => session.disconnect() };
   // When the last debugger leaves, V8 forgets its block coverage, so untested branches would count as covered.
   Reflect.set(realGlobal, lastingSession, session);
-  return undefined;
+  return {};
 }
 
 function setBreakpoint(session: Session): void {
