@@ -81,7 +81,7 @@ it.each([
   "require('util').promisify((reply) => db.get((error, row) => reply(error, row.n)))",
   '() => new Promise((ok) => db.get(function () { ok(this.changes); }))',
 ])('lists nothing for %s, which only passes on its result', async (source) => {
-  expect(waiversOf(await search(handler(source)))).toEqual([]);
+  expect((await search(handler(source))).unchecked).toEqual([]);
 });
 
 it('reads TypeScript through its source map', async () => {
@@ -100,7 +100,20 @@ it('reads TypeScript through its source map', async () => {
       return nextTurn<Rows>([size]);
     },
   };
-  expect(waiversOf(await search(() => repository.find(1)))).toEqual([]);
+  expect((await search(() => repository.find(1))).unchecked).toEqual([]);
   expect(waiversOf(await search(read))).toEqual([]);
   expect(waiversOf(await search(store))).toEqual(['not-interleaved']);
+});
+
+it('ignores the callbacks of other tests that run meanwhile', async () => {
+  const background = { ticks: 0, isOver: false };
+  function tick(): void {
+    background.ticks += 1;
+    void Promise.resolve();
+    if (!background.isOver) setImmediate(tick);
+  }
+  tick();
+  const { unchecked } = await search(handler('() => db.query()')).finally(() => (background.isOver = true));
+  expect(background.ticks).toBeGreaterThan(1);
+  expect(unchecked).toEqual([]);
 });

@@ -90,12 +90,15 @@ export class AwaitObserver {
     };
     const settled = (promise: object): void => {
       this.#onSettle.get(promise)?.();
-      this.#onSettle.delete(promise);
-      const callers = this.#callersInWork(settled, sandbox);
+      // The callback of an older connection has no context of the run, but it settles one of its promises.
+      const isOwn = this.#onSettle.delete(promise);
+      const callers = isOwn ? this.#callersInWork(settled, sandbox) : [];
       if (!isFirstCall(callers)) this.performed.note(callers);
     };
     // Inside `perform`, a callback that starts more work stands for an await.
     const initResource = (_: number, type: string): void => {
+      // Other tests run meanwhile.
+      if (currentSandbox() !== sandbox) return;
       const callers = this.#callersInWork(initResource, sandbox);
       if (type !== 'PROMISE') this.performed.note(callers);
       const site = isFirstCall(callers) ? undefined : this.#siteOf(callers.find(isUsersCode));
@@ -131,8 +134,7 @@ export class AwaitObserver {
     if (!isContendedWork || this.#isInContinuation || this.cost > maxCost) return [];
     const callers = callersOf(hook, maxDepth);
     const isInEngine = callers.some((caller) => caller.getFileName()?.startsWith('wasm:') === true);
-    const isOwnTimer = isFirstCall(callers) && currentSandbox() !== sandbox;
-    return isInEngine || isOwnTimer ? [] : callers;
+    return isInEngine ? [] : callers;
   }
 
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
