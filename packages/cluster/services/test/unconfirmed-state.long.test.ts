@@ -337,15 +337,32 @@ describe('a recovery after the end of the recovery point', () => {
   test('on one member is found by a comparison of states', async () => {
     const cluster = await filled(list(), three, { compareEvery: 5000 });
     const { deploy, stop, member, status, endRecoveryPoint, expectServing } = cluster;
-    await stop(...three);
-    await deploy(list(truncating), ['a2', 'a3']);
-    await expectServing([300, 100], ['a2', 'a3']);
-    await deploy(list(truncating), one, short);
+    for (const id of three.toReversed()) {
+      await stop(id);
+      // A member that lags behind this one would install its snapshot, and so end its own recovery point.
+      for (const other of three) if (other !== id) await eventually(() => member(other).read());
+      await deploy(list(truncating), [id], id === 'a1' ? short : {});
+      await expectServing([300, 100], [id]);
+    }
     await endRecoveryPoint();
     await expectServing([300, 100]);
     await deploy(list(), three, fromLog);
     await until(() => status().quarantined?.includes('a1'));
     await expectServing(items, ['a2', 'a3']);
     await expect(member('a1').confirmState()).rejects.toThrow('quarantined');
+  });
+
+  test('on a member that lagged at the deployment starts from the snapshot of the old code', async () => {
+    const { deploy, stop, member, status, reports, expectServing } = await filled(list(), three);
+    await stop('a3');
+    await member('a1').execute(4);
+    await stop('a1', 'a2');
+    const quorum = ['a1', 'a3'];
+    await deploy(list(truncating), quorum);
+    await expectServing([300, 100], quorum);
+    expect(reports.has('recovery-point-ended')).toBe(true);
+    await deploy(list(), quorum, fromLog);
+    await expectServing([...items, 4], quorum);
+    expect(status('a3').unconfirmed).toContain('can no longer rebuild');
   });
 });
