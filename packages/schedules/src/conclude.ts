@@ -101,7 +101,7 @@ function waiveUnexplored(
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
-  const { atomicAwaits, joins, earlyWrites } = review.observer;
+  const { atomicAwaits, joins, earlyWrites, writes } = review.observer;
   const { callsWithEffects } = review;
   if (atomicAwaits.length > 0)
     skip(
@@ -114,6 +114,8 @@ function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
       'not-interleaved',
       'perform() makes one step of such a call and the code around it. Wrap only the call',
     );
+  if (writes.gap !== undefined && writes.waiting.size > 0)
+    skip('the writes inside perform()', 'not-interleaved', writes.gap);
   for (const place of earlyWrites.places)
     skip(
       `the races before the pause${place}`,

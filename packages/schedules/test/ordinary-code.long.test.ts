@@ -101,10 +101,27 @@ it("keeps V8's block coverage when it needs the debugger", () => {
   expect(functions[1]).toMatchObject({ functionName: 'sign', ranges: [{}, { count: 0 }] });
 });
 
+const flag = process.allowedNodeEnvironmentFlags.has('--permission')
+  ? '--permission'
+  : '--experimental-permission';
+
+it('says so if no debugger can watch the writes in perform', () => {
+  const files = {
+    'node_modules/db/index.js': 'exports.select = () => ({ then: (done) => setImmediate(done) });',
+    'check.mjs': `
+      import { select } from 'db';
+      import { assertSchedules } from 'synod/schedules';
+
+      const { unchecked } = await assertSchedules(({ spawn, perform, pause }) =>
+        Promise.all(['a', 'b'].map((name) => spawn(name, () => perform('get', () => select()).finally(() => pause('reply'))))));
+      console.log(unchecked.map(({ waiver }) => waiver).join());`,
+  };
+  const modes = [[], [flag, '--allow-fs-read=*'], ['--inspect=127.0.0.1:0']];
+  const outputs = modes.map((flags) => runIn(writeFiles(files), ...flags, 'check.mjs').trim());
+  expect(outputs).toEqual(['', 'not-interleaved', '']);
+});
+
 it('says so if the permission model denies the debugger', () => {
-  const flag = process.allowedNodeEnvironmentFlags.has('--permission')
-    ? '--permission'
-    : '--experimental-permission';
   const outputs = ["new Error('never')", "'never'"].map((message) => {
     const project = writeFiles({
       'check.mjs': `

@@ -13,7 +13,8 @@ import {
   userLocationText,
 } from './location.js';
 import { maxDepth, PerformedCalls } from './performed-calls.js';
-import { currentSandbox, runToCompletion } from './real-work.js';
+import { PerformedWrites } from './performed-writes.js';
+import { currentSandbox, currentWork, runToCompletion } from './real-work.js';
 import { Sandbox } from './sandbox.js';
 
 /** An `await`, a `then`, a returned promise, or a call from a callback. */
@@ -40,6 +41,7 @@ export class AwaitObserver {
   readonly joins: Joins = new Joins();
   readonly earlyWrites: EarlyWrites = new EarlyWrites();
   readonly performed: PerformedCalls = new PerformedCalls();
+  readonly writes: PerformedWrites = new PerformedWrites();
   /** The label of the task whose code is running. */
   readonly task: AsyncLocalStorage<string> = taskStorage;
   /** The number of stack traces so far. */
@@ -77,6 +79,7 @@ export class AwaitObserver {
       if (this.cost > maxCost) return;
       const callers = callersOf(init);
       const owner = ownerOf(callers.find(hasFile));
+      if (owner === 'dependency') this.#noteCallInWork(sandbox);
       // An await wraps a query builder in a promise of its own.
       const mayWrapQuery = parent !== undefined && sandbox.isPerforming;
       if ((owner === 'user' || owner === 'mock') && !mayWrapQuery) this.#mocked.add(promise);
@@ -100,7 +103,10 @@ export class AwaitObserver {
       // Other tests run meanwhile.
       if (currentSandbox() !== sandbox) return;
       const callers = this.#callersInWork(initResource, sandbox);
-      if (type !== 'PROMISE') this.performed.note(callers);
+      if (type !== 'PROMISE') {
+        this.performed.note(callers);
+        this.#noteCallInWork(sandbox);
+      }
       const site = isFirstCall(callers) ? undefined : this.#siteOf(callers.find(isUsersCode));
       if (site === undefined) return;
       site.hasExcluded = true;
@@ -137,6 +143,11 @@ export class AwaitObserver {
     return isInEngine ? [] : callers;
   }
 
+  #noteCallInWork({ isPerforming, isContended }: Sandbox): void {
+    const work = isPerforming && isContended ? currentWork() : undefined;
+    if (work !== undefined) this.writes.waiting.add(work);
+  }
+
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
     const site = isProgram ? this.#resumed : undefined;
     const { turn } = loop;
@@ -156,7 +167,7 @@ export class AwaitObserver {
       this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
       // The hook also runs when a wrapper adopts a thenable. Its parent is the waiting function's own promise, still pending.
-      if (this.#onSettle.has(awaited)) return;
+      if (this.#onSettle.has(awaited)) return this.#noteCallInWork(sandbox);
       this.#hasTaskYielded ||= isCaller && loop.turn > turn;
       if (site === undefined) return;
       site.hasYielded ||= loop.turn > turn;

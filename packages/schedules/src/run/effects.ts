@@ -1,11 +1,12 @@
 // Synchronous effects are invisible at run time, so this reads the source.
-import { tsPlugin } from '@sveltejs/acorn-typescript';
-import { type AnyNode, type Function as FunctionNode, Parser } from 'acorn';
+import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { type Frame, offsetOf, sourceOf } from './location.js';
+import { bindingsOf, isFunction, methodOf, namesIn, nodesOf, parse, rootOf } from './syntax.js';
 
 const harmlessGlobals =
   /^(?:undefined|Array|BigInt|Boolean|Buffer|Date|\w*Error|JSON|Map|Math|Number|Promise|Set|String|console|parseFloat|parseInt|structuredClone)$/;
-const typeFields = new Set(['typeAnnotation', 'typeArguments', 'typeParameters', 'returnType']);
+/** By convention, these only convert a row. */
+const mappers = /^(?:to|from|map|parse|format|rowTo)[A-Z]/;
 
 interface Call {
   readonly frame: Frame;
@@ -19,7 +20,8 @@ interface Call {
  * on their results, or that cannot be read. A nested function counts as part of the outer one.
  */
 export function callsWithEffects(file: string, frames: readonly Frame[]): readonly Frame[] {
-  const nodes = nodesOfFile(file);
+  const program = parse(sourceOf(file), file);
+  const nodes = program === undefined ? [] : nodesOf(program);
   const calls = frames.map((frame): Call => {
     const offset = offsetOf(frame);
     const path = nodes.filter(({ start, end }) => start <= offset && offset < end);
@@ -40,7 +42,9 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
   const nodes = nodesOf(owner);
   const operands = calls.flatMap(operandOf);
   const thrown = nodes.filter(({ type }) => type === 'ThrowStatement');
-  const exempt = new Set([...operands, ...thrown].flatMap(withoutCallbacks));
+  const exempt = new Set(
+    [...operands, ...thrown, ...buildingSteps(nodes, operands)].flatMap(withoutCallbacks),
+  );
   const inputs = new Set(bindingsOf(owner));
   const isInput = (node: AnyNode | null | undefined): boolean =>
     node?.type === 'Identifier' && inputs.has(node.name);
@@ -57,7 +61,12 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
     if (exempt.has(node)) return !readsInArguments(node);
     switch (node.type) {
       case 'Identifier':
-        return isInput(node) || isLocal(node) || isResolver(node.name) || harmlessGlobals.test(node.name);
+        return (
+          isInput(node) ||
+          isLocal(node) ||
+          isResolver(node.name) ||
+          [harmlessGlobals, mappers].some((names) => names.test(node.name))
+        );
       case 'MemberExpression':
         return !isInput(node.object);
       case 'VariableDeclarator':
@@ -76,6 +85,33 @@ function onlyForwards(owner: AnyNode, calls: readonly Call[]): boolean {
         return node.type !== 'Super';
     }
   });
+}
+
+/** The statements that build the query in a local variable, as in `if (filter.id) query = query.where(…)`. */
+function buildingSteps(nodes: readonly AnyNode[], operands: readonly AnyNode[]): readonly AnyNode[] {
+  const roots = new Set(operands.map(rootOf));
+  const starts = nodes.filter(
+    (node) =>
+      node.type === 'VariableDeclarator' &&
+      node.init?.type === 'CallExpression' &&
+      roots.has(rootOf(node.id)),
+  );
+  const queries = new Set(starts.flatMap(bindingsOf));
+  const isStep = (node: AnyNode): boolean => {
+    if (node.type === 'BlockStatement') return node.body.every(isStep);
+    if (node.type === 'IfStatement')
+      return (
+        !nodesOf(node.test).some(methodOf) && [node.consequent, node.alternate ?? []].flat().every(isStep)
+      );
+    if (node.type !== 'ExpressionStatement') return false;
+    const { expression } = node;
+    if (expression.type === 'AssignmentExpression') return queries.has(rootOf(expression.left));
+    return (
+      queries.has(rootOf(expression)) &&
+      /where|order|sort|limit|offset|skip|select|join/i.test(methodOf(expression))
+    );
+  };
+  return [...starts, ...nodes.filter(isStep)];
 }
 
 /** Takes the nodes of a function. Tells whether one names a variable that is declared inside it. */
@@ -129,12 +165,6 @@ function handlersOf(node: AnyNode): readonly AnyNode[] {
   return addsHandlers && node.type === 'CallExpression' ? node.arguments : [];
 }
 
-/** The last name of what a node calls. */
-function methodOf(node: AnyNode): string {
-  if (node.type !== 'CallExpression') return '';
-  return namesIn(node.callee.type === 'MemberExpression' ? node.callee.property : node.callee).join();
-}
-
 function calleeOf(node: AnyNode): readonly string[] {
   if (node.type !== 'CallExpression') return [];
   const [name = ''] = namesIn(node.callee);
@@ -146,43 +176,6 @@ function resolversOf(node: AnyNode): readonly string[] {
   return node.arguments.flatMap(bindingsOf);
 }
 
-/** The names that a node declares. */
-function bindingsOf(node: AnyNode): readonly string[] {
-  if (isFunction(node)) return node.params.flatMap(namesIn);
-  if (node.type === 'CatchClause') return node.param ? namesIn(node.param) : [];
-  return node.type === 'VariableDeclarator' ? namesIn(node.id) : [];
-}
-
 function contains(outer: AnyNode, inner: AnyNode): boolean {
   return outer.start <= inner.start && inner.end <= outer.end;
-}
-
-function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
-  return /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(node.type);
-}
-
-function namesIn(root: AnyNode): readonly string[] {
-  return nodesOf(root).flatMap((node) => (node.type === 'Identifier' ? [node.name] : []));
-}
-
-/** Parents first, without types and the names of properties and functions. acorn-walk does not know TypeScript's nodes. */
-function nodesOf(node: AnyNode): readonly AnyNode[] {
-  const hasName = isFunction(node) || ('computed' in node && !node.computed);
-  const isName = (field: string): boolean => hasName && ['id', 'key', 'property'].includes(field);
-  const children = Object.entries(node)
-    .filter(([field]) => !typeFields.has(field) && !isName(field))
-    .flatMap(([, value]) => value)
-    .filter((child) => typeof child?.type === 'string');
-  return [node, ...children.flatMap(nodesOf)];
-}
-
-function nodesOfFile(file: string): readonly AnyNode[] {
-  const parser = Parser.extend(tsPlugin({ jsx: file.endsWith('x') }));
-  try {
-    return nodesOf(
-      parser.parse(sourceOf(file), { ecmaVersion: 'latest', sourceType: 'module', locations: true }),
-    );
-  } catch {
-    return [];
-  }
 }

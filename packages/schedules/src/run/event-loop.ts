@@ -18,6 +18,8 @@ export class Job extends AsyncResource {
   isCancelled = false;
   /** A digest of how much its turn did, which tells most paths through the code apart. */
   path = 0;
+  /** The same for its real work, which may vary between reruns. */
+  workPath = '';
   /** The first job that a turn queues continues the thread of that turn's job. */
   thread: Job = this;
   /** Real work that must finish before the callback runs. */

@@ -1,5 +1,5 @@
 // Replaces Node's sources of nondeterminism.
-import { createHook } from 'node:async_hooks';
+import { AsyncResource, createHook } from 'node:async_hooks';
 import { ChildProcess } from 'node:child_process';
 import dgram from 'node:dgram';
 import { syncBuiltinESMExports } from 'node:module';
@@ -15,7 +15,7 @@ import { watchAssertions } from './assertions.js';
 import { captureStack } from './location.js';
 import { replaceOutput } from './output.js';
 import { replaceRandomness } from './randomness.js';
-import { RealWork } from './real-work.js';
+import { currentWork, RealWork } from './real-work.js';
 import { activeSandbox, type Callable, define, type Replacement, replace, restoreAll } from './replace.js';
 import { realWorkText } from './resources.js';
 import { Sandbox } from './sandbox.js';
@@ -154,11 +154,20 @@ function replaceClocks(): void {
 function watchUntrackedWork(): void {
   // Reading these opens them, which must not happen during a run.
   const outputs = new Set<unknown>([process.stdout, process.stderr]);
+  // Inside `perform` such a call is allowed, and a resource shows it to the observer of awaits.
+  const announce = (self: unknown): void => {
+    if (currentWork() !== undefined && !outputs.has(self)) new AsyncResource('SynodCall').emitDestroy();
+  };
   const watch = (title: string, owner: object | undefined, names: readonly string[]): void =>
-    replace(owner, names, (sandbox, _, callOriginal, self) => {
-      if (!outputs.has(self)) sandbox.escape(realWorkText(title, captureStack()));
-      return callOriginal();
-    });
+    replace(
+      owner,
+      names,
+      (sandbox, _, callOriginal, self) => {
+        if (!outputs.has(self)) sandbox.escape(realWorkText(title, captureStack()));
+        return callOriginal();
+      },
+      announce,
+    );
   // A mock of fetch is not real I/O.
   if (/undici/i.test(String(globalThis.fetch))) watch('fetch', globalThis, ['fetch']);
   watch('a timer', Object.getPrototypeOf(timers.setTimeout(() => undefined).close()), ['refresh']);

@@ -70,11 +70,16 @@ export function callersOf(callee: (...args: never[]) => unknown, depth = 6): rea
   return stack.filter((site) => site.getFileName() !== 'node:internal/promise_hooks');
 }
 
+type Owner = 'user' | 'mock' | 'dependency' | undefined;
+
 /** Whose code a call site is. Undefined for Node and for this package. */
-export function ownerOf(site: NodeJS.CallSite | undefined): 'user' | 'mock' | 'dependency' | undefined {
-  const file = pathOf(site?.getFileName() ?? '');
+export function ownerOf(site: NodeJS.CallSite | undefined): Owner {
+  return ownerOfFile(pathOf(site?.getFileName() ?? ''));
+}
+
+export function ownerOfFile(file: string): Owner {
   if (!isAbsolute(file) || isOwn(file)) return undefined;
-  if (/node_modules.(?:@vitest.spy|jest-mock|sinon)\b/.test(file)) return 'mock';
+  if (/node_modules.(?:@vitest.spy|tinyspy|jest-mock|sinon)\b/.test(file)) return 'mock';
   return file.includes('node_modules') ? 'dependency' : 'user';
 }
 
@@ -86,7 +91,7 @@ export function placeOf(site: NodeJS.CallSite | undefined): string {
   return `${site?.getFileName()}:${site?.getLineNumber()}:${site?.getColumnNumber()}`;
 }
 
-function pathOf(source: string): string {
+export function pathOf(source: string): string {
   return source.startsWith('file:') ? fileURLToPath(source) : source;
 }
 

@@ -22,6 +22,8 @@ export class RealWork {
   /** The callbacks that belong to the work. */
   readonly ids: Set<number> = new Set();
   readonly resources: Map<number, Resource> = new Map();
+  /** The first stack of each write to shared state, while breakpoints watch them. */
+  readonly writes: Map<number, Error> = new Map();
   /** Whether code of the scenario has run outside its sandbox. */
   hasResumedScenario = false;
   readonly sandbox: Sandbox;
@@ -69,7 +71,11 @@ export class RealWork {
 
 /** The run whose code is executing, in its sandbox or as real work. */
 export function currentSandbox(): Sandbox | undefined {
-  return Sandbox.active ?? [...RealWork.running].find(({ ids }) => ids.has(executionAsyncId()))?.sandbox;
+  return Sandbox.active ?? currentWork()?.sandbox;
+}
+
+export function currentWork(): RealWork | undefined {
+  return [...RealWork.running].find(({ ids }) => ids.has(executionAsyncId()));
 }
 
 /** Emscripten's SIGALRM, with which PGlite flushes its statistics when idle. No user can await it. */
@@ -95,6 +101,7 @@ export async function runToCompletion(job: Job, sandbox: Sandbox): Promise<void>
   work.ids.add(scope.asyncId());
   sandbox.isPerforming = true;
   const hasFinished = await settlesInTime(scope.runInAsyncScope(() => job.work?.()));
+  job.workPath += ` ${work.ids.size} ${sandbox.isContended}`;
   // Read first, so that the result does not depend on how quickly a request completes.
   const requests = work.pending.filter(isRequest);
   await nextTurn();

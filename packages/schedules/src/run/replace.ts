@@ -32,12 +32,22 @@ export function redefine(owner: object, name: PropertyKey, descriptor: PropertyD
   );
 }
 
-/** Replaces those of the named functions that this version of Node has. */
-export function replace(owner: object | undefined, names: readonly string[], replacement: Replacement): void {
+/**
+ * Replaces those of the named functions that this version of Node has.
+ *
+ * @param onOtherCall precedes a call from outside the sandbox
+ */
+export function replace(
+  owner: object | undefined,
+  names: readonly string[],
+  replacement: Replacement,
+  onOtherCall?: (self: unknown) => void,
+): void {
   if (owner === undefined) return;
   const apply = (original: Callable, self: unknown, args: unknown[]): unknown => {
     const sandbox = activeSandbox();
     const callOriginal = (): unknown => Reflect.apply(original, self, args);
+    if (sandbox === undefined) onOtherCall?.(self);
     return sandbox === undefined ? callOriginal() : replacement(sandbox, args, callOriginal, self);
   };
   for (const name of names) {

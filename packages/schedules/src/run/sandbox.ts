@@ -167,6 +167,7 @@ export class Sandbox {
     return new Promise((resolve, reject) => {
       let settle: (() => void) | undefined;
       const job = new Job('pause', `perform ${label}`, () => settle?.());
+      job.workPath = String(work);
       job.work = async () => {
         try {
           const result = await work();

@@ -19,12 +19,12 @@ export class Review {
   readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
   /** Whether the program does the same, however much time passes. */
   ignoresClock = false;
-  /** The places of the asynchronous calls inside `perform` that have other effects around them. */
+  /** The places of the asynchronous calls inside `perform` that have other effects around them, and of those effects. */
   callsWithEffects: readonly string[] = [];
   readonly #setup: Setup;
   /** Each has a step that no earlier one has. */
   readonly #samples: Run[] = [];
-  readonly #paths = new Map<string, Set<number>>();
+  readonly #paths = new Map<string, Set<number | string>>();
 
   constructor(setup: Setup) {
     this.#setup = setup;
@@ -42,8 +42,10 @@ export class Review {
   }
 
   async finish(): Promise<void> {
-    await this.#observeSamples();
-    this.callsWithEffects = await this.observer.performed.placesWithEffects();
+    const { performed, writes } = this.observer;
+    const observe = (): Promise<void> => this.#observeSamples();
+    await (this.#samples.some(hasWork) ? writes.watch(observe) : observe());
+    this.callsWithEffects = [...(await performed.placesWithEffects()), ...writes.places];
   }
 
   async #observeSamples(): Promise<void> {
@@ -70,16 +72,28 @@ export class Review {
     return Run.executeAndRelease({ ...this.#setup, ...changes, doubts }, plan);
   }
 
-  #isNovel({ story }: Run): boolean {
+  #isNovel(run: Run): boolean {
     let isNovel = this.#samples.length === 0;
-    for (const entry of story) {
-      if (!('job' in entry) || entry.job.path === 0) continue;
-      const paths = getOrCreate(this.#paths, entry.job.label, () => new Set<number>());
-      isNovel ||= !paths.has(entry.job.path);
-      paths.add(entry.job.path);
+    const note = (label: string, path: number | string): void => {
+      const paths = getOrCreate(this.#paths, label, () => new Set<number | string>());
+      isNovel ||= !paths.has(path);
+      paths.add(path);
+    };
+    for (const entry of run.story) {
+      if (!('job' in entry)) continue;
+      const { label, path, workPath } = entry.job;
+      if (path !== 0) note(label, path);
+      if (workPath !== '') note(label, workPath);
     }
+    // A choice may select among handlers whose work looks the same from outside.
+    for (const { branch, option } of hasWork(run) ? run.decisions : [])
+      if (branch.kind === 'value') note('choose', branch.nameOf(option));
     return isNovel;
   }
+}
+
+function hasWork({ story }: Run): boolean {
+  return story.some((entry) => 'job' in entry && entry.job.work !== undefined);
 }
 
 /**

@@ -1,7 +1,10 @@
+import { once } from 'node:events';
 import { createRequire } from 'node:module';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { writeFiles } from '@synod/testing';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { assertSchedules } from '../src/index.js';
 import { silenceWarnings, waiversOf } from './steps.js';
 
@@ -10,7 +13,10 @@ silenceWarnings();
 const driver = `
   const get = (done) => setImmediate(() => done.call({ changes: 1 }, null, { n: 1 }));
   const query = () => new Promise((resolve) => get((_, row) => resolve({ rows: [row] })));
-  module.exports = { get, getSync: () => 1, query, each: (onRow, done) => get((_, row) => done(onRow(row))), builder: () => ({ then: (...args) => query().then(...args) }) };`;
+  const send = (socket, done) => socket.once('data', () => done()).write('x');
+  const transaction = (work) => query().then(work), wrap = (work) => () => work();
+  const table = () => ({ where: table, execute: query });
+  module.exports = { send, transaction, wrap, table, delete: table, get, getSync: () => 1, query, each: (onRow, done) => get((_, row) => done(onRow(row))), builder: () => ({ then: (...args) => query().then(...args) }) };`;
 
 const search = (work: () => unknown) =>
   assertSchedules(
@@ -34,6 +40,25 @@ it.each([
   'async () => { cache.delete(1); await db.query(); }',
   '() => { cache.delete(1); return db.query(); }',
   'async () => { cache.delete(1); return db.builder(); }',
+  '() => { cache.delete(1); return db.builder(); }',
+  '() => { const query = db.builder(); n++; return query; }',
+  '() => (cache.delete(1), db.builder())',
+  '() => cache.delete(1) || db.builder()',
+  '() => db.builder(cache.get(1) + 1)',
+  '() => { try { return db.builder(); } finally { n = 0; } }',
+  '() => { delete byId[1]; return db.builder(); }; const byId = {}',
+  '() => { Object.assign(state, { n }); return db.builder(); }; const state = {}',
+  '(store = { cache }) => { const { cache: rows } = store; rows?.clear(); return db.builder(); }',
+  '() => s.save(); const s = new (class { #ids = new Set(); save() { this.#ids.add(1); return db.builder(); } })()',
+  'db.wrap(() => { n++; return db.builder(); })',
+  '() => db.transaction(update); function update() { n++; return db.builder(); }',
+  '() => update().execute(); function update() { n++; return db.table(); }',
+  '() => db.query(drop(1)); function drop(id) { cache.delete(id); return id; }',
+  'async () => toUser(await db.query()); function toUser(row) { cache.set(1, row); }',
+  '() => update(); function update() { cache.delete(1); return db.builder(); }',
+  'async () => update(); function update() { cache.delete(1); return db.builder(); }',
+  'async () => (await update()).rows; function update() { cache.delete(1); return db.builder(); }',
+  '() => update().then((r) => r.rows); function update() { cache.delete(1); return db.builder(); }',
   '() => db.query(db.getSync() + 1)',
   '() => db.query(cache.get(1) + 1)',
   "async () => { const { size } = await require('fs').promises.stat('.'); return require('fs').promises.access('.', size & 0); }",
@@ -68,6 +93,17 @@ it.each([
   '() => db.query(n)',
   'async () => {\r/* \u2028 */ const { rows } = await db.query();\rreturn rows; }',
   'async () => db.builder(n)',
+  '() => db.builder(n)',
+  'async () => { n++; cache.set(1, n); }',
+  'db.wrap(() => db.builder())',
+  '() => db.delete(1).execute()',
+  '() => { const ids = [], filter = {}; [1].forEach((id) => ids.push(id)); filter.ids = ids; return db.builder(filter); }',
+  '(filter = { id: 1 }) => { let q = db.table(); if (filter.id) q = q.where(filter.id); return q.execute(); }',
+  'async () => toUser(await db.query()); const toUser = (row) => new (class { constructor() { this.row = row; } })()',
+  '() => query; const query = db.builder()',
+  '(id = 1) => (id ? db.builder(id) : db.builder())',
+  '() => find(1); function find(id) { return db.builder(id); }',
+  'async () => (await find(1)).rows; function find(id) { return db.builder(id); }',
   'async () => { return db.builder(n); }',
   'async () => { await db.query(n); }',
   'async () => (await db.query(JSON.stringify([n]))).rows',
@@ -82,6 +118,42 @@ it.each([
   '() => new Promise((ok) => db.get(function () { ok(this.changes); }))',
 ])('lists nothing for %s, which only passes on its result', async (source) => {
   expect((await search(handler(source))).unchecked).toEqual([]);
+});
+
+it('samples each handler that a choice selects', async () => {
+  const handlers = handler('[() => db.builder(), () => { n++; return db.builder(); }]');
+  const report = await assertSchedules(
+    ({ spawn, perform, pause, choose }) => {
+      const chosen = choose<() => unknown>(handlers);
+      const task = () => perform('work', () => chosen()).finally(() => pause('reply'));
+      return Promise.all([spawn('a', task), spawn('b', task)]);
+    },
+    { maxOverlaps: 0 },
+  );
+  expect(waiversOf(report)).toEqual(['not-interleaved']);
+});
+
+it('keeps the writes of concurrent searches apart', async () => {
+  const [read, write] = handler('[() => db.builder(), () => { n++; return db.builder(); }]');
+  const reports = await Promise.all([read, write, read, write].map(search));
+  expect(reports.map(({ unchecked }) => unchecked.length)).toEqual([0, 1, 0, 1]);
+});
+
+it.each([
+  ['db.send(socket, done)', []],
+  ['db.send(socket, () => db.send(socket, done))', ['not-interleaved']],
+  ['n++; db.send(socket, done)', ['not-interleaved']],
+])('follows %s on an older connection', async (body, waivers) => {
+  const server = createServer((peer) => peer.pipe(peer)).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').resume();
+  onTestFinished(() => {
+    socket.destroy();
+    server.close();
+  });
+  await once(socket, 'connect');
+  const request = promisify(handler(`(socket, done) => { ${body}; }`));
+  expect(waiversOf(await search(() => request(socket)))).toEqual(waivers);
 });
 
 it('reads TypeScript through its source map', async () => {
