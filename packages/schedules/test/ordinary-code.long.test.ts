@@ -105,20 +105,28 @@ const flag = process.allowedNodeEnvironmentFlags.has('--permission')
   ? '--permission'
   : '--experimental-permission';
 
-it('says so if no debugger can watch the writes in perform', () => {
+it('watches the writes of a large program that have run, or says that it cannot', () => {
   const files = {
     'node_modules/db/index.js': 'exports.select = () => ({ then: (done) => setImmediate(done) });',
     'check.mjs': `
       import { select } from 'db';
       import { assertSchedules } from 'synod/schedules';
 
+      let n = 0;
+      function count() { ${'n++; '.repeat(7000)} }
+      function query() {
+        if (process.title === 'writing') n++;
+        if (process.title === 'counting') count();
+        return select();
+      }
       const { unchecked } = await assertSchedules(({ spawn, perform, pause }) =>
-        Promise.all(['a', 'b'].map((name) => spawn(name, () => perform('get', () => select()).finally(() => pause('reply'))))));
+        Promise.all(['a', 'b'].map((name) => spawn(name, () => perform('get', query).finally(() => pause('reply'))))));
       console.log(unchecked.map(({ waiver }) => waiver).join());`,
   };
-  const modes = [[], [flag, '--allow-fs-read=*'], ['--inspect=127.0.0.1:0']];
+  const modes = [[], [flag, '--allow-fs-read=*'], ['--title=counting'], ['--title=writing']];
   const outputs = modes.map((flags) => runIn(writeFiles(files), ...flags, 'check.mjs').trim());
-  expect(outputs).toEqual(['', 'not-interleaved', '']);
+  const unused = process.versions.node.startsWith('20.') ? 'not-interleaved' : '';
+  expect(outputs).toEqual([unused, ...Array(3).fill('not-interleaved')]);
 });
 
 it('says so if the permission model denies the debugger', () => {

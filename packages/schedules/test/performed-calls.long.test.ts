@@ -45,6 +45,13 @@ it.each([
   '() => (cache.delete(1), db.builder())',
   '() => cache.delete(1) || db.builder()',
   '() => db.builder(cache.get(1) + 1)',
+  '() => db.builder(drop(1)); const tenants = new Map([[1, cache]]), drop = (id) => tenants.get(id).delete(id)',
+  '() => { if (++n > 1e9) throw new Error(); return db.builder(); }',
+  '() => { const context = { cache }; context.cache.clear(); return db.builder(); }',
+  '() => { const free = rows.filter(Boolean); free[0].n++; return db.builder(); }; const rows = [{ n }]',
+  "() => { Reflect.deleteProperty(cache, 'n'); return db.builder(); }",
+  '() => { { const n = 1; } n++; return db.builder(); }',
+  '(old = n) => { n = old + 1; return db.builder(); }',
   '() => { try { return db.builder(); } finally { n = 0; } }',
   '() => { delete byId[1]; return db.builder(); }; const byId = {}',
   '() => { Object.assign(state, { n }); return db.builder(); }; const state = {}',
@@ -94,6 +101,8 @@ it.each([
   'async () => {\r/* \u2028 */ const { rows } = await db.query();\rreturn rows; }',
   'async () => db.builder(n)',
   '() => db.builder(n)',
+  '() => { { var n = 1; } for (let i = 0; i < 2; i++) n++; return db.builder(n); }',
+  '() => db.builder([1].reduce((all, id) => { all[id] = 1; return all; }, {}))',
   'async () => { n++; cache.set(1, n); }',
   'db.wrap(() => db.builder())',
   '() => db.delete(1).execute()',
@@ -131,6 +140,26 @@ it('samples each handler that a choice selects', async () => {
     { maxOverlaps: 0 },
   );
   expect(waiversOf(report)).toEqual(['not-interleaved']);
+});
+
+it('watches a write again after a long loop has hit it outside perform', async () => {
+  const [count, write] = handler(
+    '[count, () => db.builder(count())]; function count() { for (let i = 0; i < 1e6; i++) n = i; }',
+  );
+  const read = handler('() => db.query()');
+  const report = await assertSchedules(
+    ({ spawn, perform, pause }) => {
+      const query = (work: () => unknown) => perform('work', work).finally(() => pause('reply'));
+      const task = () =>
+        query(read).then(() => {
+          count();
+          return query(write);
+        });
+      return Promise.all([spawn('a', task), spawn('b', () => pause('b'))]);
+    },
+    { maxOverlaps: 0 },
+  );
+  expect(report.unchecked).toMatchObject([{ name: expect.stringMatching(/calls at \S*app\.cjs:2$/) }]);
 });
 
 it('keeps the writes of concurrent searches apart', async () => {

@@ -1,7 +1,7 @@
 // Synchronous effects are invisible at run time, so this reads the source.
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { type Frame, offsetOf, sourceOf } from './location.js';
-import { bindingsOf, isFunction, methodOf, namesIn, nodesOf, parse, rootOf } from './syntax.js';
+import { bindingsOf, isBlock, isFunction, methodOf, namesIn, nodesOf, parse, rootOf } from './syntax.js';
 
 const harmlessGlobals =
   /^(?:undefined|Array|BigInt|Boolean|Buffer|Date|\w*Error|JSON|Map|Math|Number|Promise|Set|String|console|parseFloat|parseInt|structuredClone)$/;
@@ -116,9 +116,7 @@ function buildingSteps(nodes: readonly AnyNode[], operands: readonly AnyNode[]):
 
 /** Takes the nodes of a function. Tells whether one names a variable that is declared inside it. */
 function localsOf(nodes: readonly AnyNode[]): (node: AnyNode) => boolean {
-  const scopes = nodes.filter(
-    (node) => isFunction(node) || /^(?:Block|For\w*)Statement$|^CatchClause$/.test(node.type),
-  );
+  const scopes = nodes.filter((node) => isFunction(node) || isBlock(node));
   const bindings = nodes.slice(1).flatMap((node) =>
     bindingsOf(node).map((name) => ({
       name,

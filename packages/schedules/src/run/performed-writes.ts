@@ -1,23 +1,26 @@
 // A function that returns a query builder is on no stack when the query starts. Breakpoints see its writes, whoever calls it.
-import type { Debugger, Session } from 'node:inspector';
+import type { Debugger, Profiler, Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { getOrCreate } from '@synod/state-space/internal';
 import { attachDebugger } from './debugger.js';
-import { captureStack, ownerOfFile, pathOf, userLocationText } from './location.js';
-import { currentWork, type RealWork } from './real-work.js';
+import { ownerOfFile, pathOf, userLocationText } from './location.js';
+import type { RealWork } from './real-work.js';
+import { type Breakpoint, watchWrites } from './write-breakpoints.js';
 import type { WriteSite } from './write-sites.js';
 
 type Script = Debugger.ScriptParsedEventDataType;
 
-const hookName = 'synod.write';
 /** In a clone, Synod's other packages are outside `node_modules`. */
 const synodDirectories = ['../../../', '../../../../tools/'].map((path) =>
   fileURLToPath(new URL(path, import.meta.url)),
 );
-const sitesByHash = new Map<string, readonly WriteSite[] | undefined>();
-/** V8 allows one breakpoint in a place, so concurrent searches share them. */
-const breakpoints: string[] = [];
-let watchers = 0;
+const sitesByText = new Map<string, readonly WriteSite[] | undefined>();
+/** Each takes a few milliseconds to set and remove. */
+const maxBreakpoints = 500;
+/** In characters. To watch all of so little code is quicker than to ask V8 what has run. */
+const smallProgram = 30_000;
+/** Before Node 22, V8 omits a long function until it has run several times. */
+const knowsWhatRan = Number.parseInt(process.versions.node, 10) >= 22;
 
 /** The user's writes to shared state, in work of `perform` that also makes an asynchronous call. */
 export class PerformedWrites {
@@ -32,34 +35,78 @@ export class PerformedWrites {
     );
   }
 
-  async watch(observe: () => Promise<void>): Promise<void> {
+  /** @param rerun runs the same code unobserved, because V8 forgets functions that have not run lately */
+  async watch(observe: () => Promise<void>, rerun: () => Promise<void>): Promise<void> {
     const attached = await attachDebugger();
     if (attached === undefined) {
       this.gap = "they need Node's inspector, which this process cannot use";
       return observe();
     }
-    const { session, scripts, detach } = attached;
-    watchers += 1;
     try {
-      const { writeSitesOf } = await import('./write-sites.js');
-      Reflect.set(globalThis, Symbol.for(hookName), noteWrite);
-      for (const script of usersScripts(scripts)) {
-        const sites = getOrCreate(sitesByHash, script.hash, () => writeSitesOf(textOf(script, session)));
-        if (sites === undefined) this.gap = `${pathOf(script.url)} cannot be parsed`;
-        for (const site of sites ?? []) setBreakpoint(site, script, session);
-      }
-      await observe();
+      const breakpoints = await this.#breakpointsIn(usersScripts(attached.scripts), attached.session, rerun);
+      const isOverLimit = breakpoints.length > maxBreakpoints;
+      if (isOverLimit)
+        this.gap = `there are over ${maxBreakpoints} to watch. Give the search its own test file, on Node 22 or later`;
+      const stop = watchWrites(isOverLimit ? [] : breakpoints, attached.session);
+      await observe().finally(stop);
     } finally {
-      const unused = --watchers === 0 ? breakpoints.splice(0) : [];
-      for (const breakpointId of unused) session.post('Debugger.removeBreakpoint', { breakpointId });
-      detach();
+      attached.detach();
     }
+  }
+
+  async #breakpointsIn(
+    scripts: readonly Script[],
+    session: Session,
+    rerun: () => Promise<void>,
+  ): Promise<readonly Breakpoint[]> {
+    if (scripts.length === 0) return [];
+    const { writeSitesOf } = await import('./write-sites.js');
+    const isSmall = scripts.reduce((sum, { length = 0 }) => sum + length, 0) <= smallProgram;
+    const watchesAll = isSmall || !knowsWhatRan;
+    if (!watchesAll) await rerun();
+    const coverage = watchesAll ? undefined : coverageOf(session);
+    const breakpoints: Breakpoint[] = [];
+    for (const script of scripts) {
+      if (breakpoints.length > maxBreakpoints) break;
+      const text = textOf(script, session);
+      const ranges =
+        coverage === undefined
+          ? [{ startOffset: 0, endOffset: text.length }]
+          : executedRanges(coverage.get(script.scriptId) ?? [], text);
+      if (ranges.length === 0) continue;
+      const sites = getOrCreate(sitesByText, text, () => writeSitesOf(text));
+      if (sites === undefined) this.gap = `${pathOf(script.url)} cannot be parsed`;
+      for (const site of sites ?? [])
+        if (
+          ranges.some(({ startOffset, endOffset }) => startOffset <= site.offset && site.offset < endOffset)
+        )
+          breakpoints.push(breakpointAt(site, script));
+    }
+    return breakpoints;
   }
 }
 
-function noteWrite(site: number, isWrite: () => boolean): void {
-  const writes = currentWork()?.writes;
-  if (writes?.has(site) === false && isWrite()) writes.set(site, captureStack());
+/** By script. Unlike precise coverage, this leaves the counters of the user's coverage tool alone. */
+function coverageOf(session: Session): ReadonlyMap<string, readonly Profiler.FunctionCoverage[]> {
+  const coverage = new Map<string, readonly Profiler.FunctionCoverage[]>();
+  session.post('Profiler.getBestEffortCoverage', (_, { result }) => {
+    for (const { scriptId, functions } of result) coverage.set(scriptId, functions);
+  });
+  return coverage;
+}
+
+/** The functions that have run, other than the module itself. They include their closures, which V8 may have forgotten. */
+function executedRanges(
+  functions: readonly Profiler.FunctionCoverage[],
+  text: string,
+): readonly Profiler.CoverageRange[] {
+  return functions.flatMap(({ functionName, ranges }) =>
+    ranges.filter(({ startOffset, count }) => {
+      const isScript = startOffset === 0 && functionName === '';
+      const isRunnersWrapper = /^[^)]*\b(?:__vite_ssr_import__|__dirname),/.test(text.slice(startOffset));
+      return count > 0 && !isScript && !isRunnersWrapper;
+    }),
+  );
 }
 
 /** Jest loads the scripts again for each test file, in a new context. */
@@ -83,14 +130,11 @@ function textOf({ scriptId }: Script, session: Session): string {
   return text;
 }
 
-function setBreakpoint({ start, condition }: WriteSite, script: Script, session: Session): void {
+function breakpointAt({ start, condition }: WriteSite, script: Script): Breakpoint {
   const location = {
     scriptId: script.scriptId,
     lineNumber: script.startLine + start.line - 1,
     columnNumber: start.column + (start.line === 1 ? script.startColumn : 0),
   };
-  const hook = `globalThis[Symbol.for('${hookName}')](${breakpoints.length}, () => ${condition})`;
-  session.post('Debugger.setBreakpoint', { location, condition: hook }, (error, reply) => {
-    if (error === null) breakpoints.push(reply.breakpointId);
-  });
+  return { location, condition };
 }

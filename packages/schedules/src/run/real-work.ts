@@ -23,7 +23,7 @@ export class RealWork {
   readonly ids: Set<number> = new Set();
   readonly resources: Map<number, Resource> = new Map();
   /** The first stack of each write to shared state, while breakpoints watch them. */
-  readonly writes: Map<number, Error> = new Map();
+  readonly writes: Map<string, Error> = new Map();
   /** Whether code of the scenario has run outside its sandbox. */
   hasResumedScenario = false;
   readonly sandbox: Sandbox;

@@ -12,6 +12,7 @@ import { Sandbox, type SandboxOptions } from './sandbox.js';
 import { Scheduler } from './scheduler.js';
 import { StallScheduler } from './stalls/scheduler.js';
 import type { Steps, Turns } from './turns.js';
+import { setWriteBreakpoints } from './write-breakpoints.js';
 
 export type StoryEntry =
   | { readonly job: Job; readonly microtasks: number | undefined }
@@ -158,6 +159,8 @@ export class Run {
   /** Lets the real event loop continue, for as long as the job has real work. */
   *#suspend(job: Job): Steps<void> {
     Sandbox.active = undefined;
+    const isObservedWork = job.work !== undefined && this.#setup.observer !== undefined;
+    if (isObservedWork && this.sandbox.isContended) setWriteBreakpoints();
     yield job.work === undefined ? Promise.resolve() : runToCompletion(job, this.sandbox);
     Sandbox.active = this.sandbox;
   }

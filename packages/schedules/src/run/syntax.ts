@@ -39,13 +39,23 @@ export function methodOf(node: AnyNode): string {
 
 /** The names that a node declares. */
 export function bindingsOf(node: AnyNode): readonly string[] {
-  if (isFunction(node)) return node.params.flatMap(namesIn);
-  if (node.type === 'CatchClause') return node.param ? namesIn(node.param) : [];
-  return node.type === 'VariableDeclarator' ? namesIn(node.id) : [];
+  if (isFunction(node)) return node.params.flatMap(patternNames);
+  if (node.type === 'CatchClause') return node.param ? patternNames(node.param) : [];
+  return node.type === 'VariableDeclarator' ? patternNames(node.id) : [];
+}
+
+/** Without those in default values. */
+function patternNames(node: AnyNode): readonly string[] {
+  if (node.type === 'Identifier') return [node.name];
+  return (node.type === 'AssignmentPattern' ? [node.left] : childrenOf(node)).flatMap(patternNames);
 }
 
 export function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
   return /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(node.type);
+}
+
+export function isBlock(node: AnyNode): boolean {
+  return /^(?:Block|For\w*)Statement$|^CatchClause$/.test(node.type);
 }
 
 export function namesIn(root: AnyNode): readonly string[] {

@@ -44,7 +44,10 @@ export class Review {
   async finish(): Promise<void> {
     const { performed, writes } = this.observer;
     const observe = (): Promise<void> => this.#observeSamples();
-    await (this.#samples.some(hasWork) ? writes.watch(observe) : observe());
+    const rerun = async (): Promise<void> => {
+      for (const sample of this.#samples) await this.rerun(sample, {});
+    };
+    await (this.#samples.some(hasWork) ? writes.watch(observe, rerun) : observe());
     this.callsWithEffects = [...(await performed.placesWithEffects()), ...writes.places];
   }
 

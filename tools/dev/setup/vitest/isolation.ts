@@ -12,6 +12,8 @@ const needsOwnProcess = [
   // V8's flags, the heap and the open handles.
   /['"]node:v8['"]/,
   /\b(?:memoryUsage|getActiveResourcesInfo)\(/,
+  // After `perform`, a search sets breakpoints in all the code that the process has run.
+  /\bspawn, (?:pause, )?perform\b|\bperform, (?:pause, )?spawn\b/,
 ];
 
 /**
