@@ -1,4 +1,4 @@
-// A function that returns a query builder is on no stack when the query starts. Breakpoints see its writes, whoever calls it.
+// A function that returns a query builder is on no stack when the query starts. Breakpoints still see its writes.
 import type { Debugger, Profiler, Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { getOrCreate } from '@synod/state-space/internal';

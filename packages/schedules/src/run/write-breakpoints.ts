@@ -10,7 +10,7 @@ export interface Breakpoint {
 }
 
 const hookName = 'synod.write';
-/** A hit takes a thousand times as long as the write. After so many, a breakpoint is removed until the next `perform`. */
+/** Each hit is slow, so after this many a breakpoint is removed until the next `perform`. */
 const maxHits = 20;
 /** By location. One without an ID is not set. */
 const breakpoints = new Map<string, Breakpoint & { id?: string | undefined; hits: number }>();

@@ -90,7 +90,7 @@ function conditionOf(call: CallExpression, parent: AnyNode, locals: Locals, sour
   const isSetter = setters.test(text) && (isDiscarded || !text.startsWith('__'));
   if (isSetter && first !== undefined) return isSharedObject(first, locals, 1) && 'true';
   if (isDiscarded && /Sync\)?$/.test(text)) return 'true';
-  // Other reads cannot be told from the parameters of a query.
+  // Other reads look like query parameters.
   const isAccess = mutators.test(methodOf(call)) || /cache\.(?:get|has)$/i.test(text);
   if (callee.type !== 'MemberExpression' || !isAccess || !isSharedObject(callee, locals, 0)) return false;
   const isCache = /cache|lru/i.test(text);
