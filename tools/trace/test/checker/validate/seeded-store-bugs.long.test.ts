@@ -30,8 +30,14 @@ const useEtcd: SeededBug['workload'] = async (store) => {
 
 const snapshotAndRestart: SeededBug['workload'] = async (store, restart) => {
   await useEtcd(store, restart);
-  await store.etcd('a1', 'maintenance/defragment');
-  await vi.waitUntil(() => /"Saved"[^]*"Snapshot"/.test(store.traces()), { timeout: 60_000 });
+  const { raftAppliedIndex } = await store.etcd('a1', 'maintenance/status');
+  // A new member may have taken a snapshot before the first write.
+  const hasSavedWrites = async (): Promise<boolean> => {
+    await store.etcd('a1', 'maintenance/defragment');
+    const snapshots = [...store.traces().matchAll(/"Saved","index":(\d+)(?=[^]*"Snapshot")/g)];
+    return snapshots.some(([, index]) => Number(index) >= Number(raftAppliedIndex));
+  };
+  await vi.waitUntil(hasSavedWrites, { timeout: 60_000, interval: 200 });
   await restart();
   await store.etcd('a1', 'kv/range', { key });
 };
