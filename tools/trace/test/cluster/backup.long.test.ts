@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { connectLog } from '@synod/log';
 import { connectStore, replicate, type StoreClient, type StoreMember, store } from '@synod/services';
 import { freePorts } from '@synod/testing';
@@ -45,7 +46,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   const members = Object.fromEntries(ports.map((port, index) => [`a${index + 1}`, `127.0.0.1:${port}`]));
   const [address = '', secondAddress = ''] = Object.values(members);
   const all = await Promise.all(Object.keys(members).map((id) => start(id, members, 'old')));
-  const client = await connectStore(Object.values(members), { timeout: 3000 });
+  const client = await connectStore(Object.values(members));
   onTestFinished(() => client.close());
   const held = await client.lock('door');
   const load = { isStopped: false };
@@ -73,9 +74,13 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
     stdout: expect.stringMatching(/backup of shop.*\n.*\nintact: /),
   });
 
-  // Stop the old cluster. The new one reuses its addresses.
-  const watching = client.watch('one/1').next();
+  // The first progress event shows that the watch has started. Before that, it would time out like any read.
+  const watch = client.watch('one/1', { progress: true });
+  await watch.next();
+  const watching = Readable.from(watch).toArray();
   watching.catch(() => undefined);
+
+  // Stop the old cluster. The new one reuses its addresses.
   await Promise.all(all.map((member) => member.stop()));
   const config = join(dir, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'new/{id}' }));
