@@ -10,6 +10,7 @@ import type { Model } from './model.js';
 import { isQueue } from './models/collections.js';
 import { findQueueViolation } from './models/queue-violations.js';
 import { type Partition, projectOntoParts, splitIntoObjects } from './partition.js';
+import { findUnusedFields, withFields } from './read/unused-fields.js';
 import { countResults, type ResultCounts } from './result-counts.js';
 import { findOversubscribed, type RevisionWindow, revisionWindows } from './revisions/free-revisions.js';
 import { assignIntervals } from './revisions/intervals.js';
@@ -44,6 +45,8 @@ export interface Linearizable {
   readonly objects: number;
   /** How many results the model compared. If it compared none, the verdict is vacuous. */
   readonly results?: ResultCounts;
+  /** The fields of events that were not read, if any. A result under such a name was not checked. */
+  readonly unusedFields?: readonly string[];
 }
 
 export interface NotLinearizable {
@@ -95,7 +98,8 @@ export function checkLinearizability(
   checkOptionNames(limits, limitNames, 'checkLinearizability');
   if (!(Symbol.iterator in Object(history)))
     throw new HistoryError('syntax', '"history" for checkLinearizability must be an array of events.');
-  const paired = operationsOf(history);
+  const events = [...history];
+  const paired = operationsOf(events);
   // Without operations no step is taken, so anything has always passed for a model.
   if (paired.length === 0 ? !model : typeof Object(model).step !== 'function')
     throw new HistoryError('model', '"model" for checkLinearizability must be a model, such as register().');
@@ -139,12 +143,14 @@ export function checkLinearizability(
     );
   if (verdict !== undefined) return verdict;
   const unknown = operations.filter(({ answer: result }) => result === undefined).length;
+  const unusedFields = findUnusedFields(withFields(events)).map(({ field }) => field);
   return {
     type: 'linearizable',
     operations: operations.length,
     unknown,
     objects: subhistories.length,
     results: countResults(operations, model),
+    ...(unusedFields.length > 0 && { unusedFields }),
   };
 }
 

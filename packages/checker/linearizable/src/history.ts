@@ -26,6 +26,8 @@ export interface HistoryEvent {
   readonly line?: number;
 }
 
+export const eventTypes: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
+
 /** An invocation paired with its completion. */
 export interface Operation {
   readonly process: number | string;
@@ -82,10 +84,12 @@ export function checkOptionNames(options: object, known: object, owner: string):
  * annotations: events of the fault-injecting `nemesis` process, and `info` events that belong to no invocation.
  *
  * @returns the operations in invocation order
+ * @throws HistoryError `syntax` if an event has an unknown `type`
  * @throws HistoryError `unbalanced` if a completion has no invocation, or a process has two pending invocations
  */
 export function operationsOf(history: Iterable<HistoryEvent>): Operation[] {
   const events = [...history];
+  events.forEach(checkEventType);
   const operationNames = new Set(events.filter(({ type }) => type === 'invoke').map(({ f }) => f));
   const operations: Operation[] = [];
   const pendingCalls = new Map<number | string, { readonly index: number; readonly event: HistoryEvent }>();
@@ -114,6 +118,15 @@ export function operationsOf(history: Iterable<HistoryEvent>): Operation[] {
   }
   for (const call of pendingCalls.values()) operations.push(toOperation(call, undefined));
   return operations.sort((a, b) => a.called - b.called);
+}
+
+/** Treating an unknown type as `info` would drop the result, and with it any violation. */
+function checkEventType(event: HistoryEvent | undefined, index: number): void {
+  if (eventTypes.has(event?.type) || event?.process === 'nemesis') return;
+  // Programs without type checking rely on these synonyms of `info`.
+  if (/^:?(?:info|unknown|timeout|error|crash)$/i.test(String(event?.type))) return;
+  const message = `history[${index}]: "type" must be invoke, ok, fail or info, got ${String(event?.type)}`;
+  throw new HistoryError('syntax', message, { line: event?.line, event: index });
 }
 
 interface IndexedEvent {

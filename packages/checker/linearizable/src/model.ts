@@ -27,8 +27,9 @@ export interface Model<State = unknown> {
    */
   outcomes?(state: State, f: string, args: unknown): readonly State[];
   /**
-   * A string that identifies the state: equal states must have equal keys. The default reads its contents: objects
-   * with sorted properties, and Maps and Sets in insertion order. An object with private fields equals only itself.
+   * A string that identifies the state: two keys must be equal exactly if their states are. The default reads its
+   * contents: objects with sorted properties, and Maps and Sets in insertion order. An object with private fields
+   * equals only itself.
    */
   key?(state: State): string;
   /** Whether an operation is read-only in every state. It speeds up histories with many concurrent reads. */

@@ -1,4 +1,4 @@
-import { HistoryError, type HistoryEvent } from '../history.js';
+import { eventTypes, HistoryError, type HistoryEvent } from '../history.js';
 import { isMicroOpList } from '../models/store-requests.js';
 import { exactKey } from '../values.js';
 
@@ -6,8 +6,6 @@ import { exactKey } from '../values.js';
 export interface ParsedEvent extends HistoryEvent {
   readonly fields: Readonly<Record<string, unknown>>;
 }
-
-const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
 
 /**
  * Converts a parsed value to an event. The value is either an object with the event's fields, or `[process, type, f,
@@ -20,7 +18,7 @@ export function parseEvent(input: unknown, line: number | undefined): ParsedEven
   if (typeof fields !== 'object' || fields === null) throw invalidEvent('expected an object', input, line);
   const { process, type, f, value, key, time } = fields as Readonly<Record<string, unknown>>;
   const name = stripColon(type);
-  if (!types.has(name)) throw invalidEvent('"type" must be invoke, ok, fail or info', input, line);
+  if (!eventTypes.has(name)) throw invalidEvent('"type" must be invoke, ok, fail or info', input, line);
   const processId = stripColon(process);
   if (typeof processId !== 'number' && typeof processId !== 'string')
     throw invalidEvent('missing "process"', input, line);

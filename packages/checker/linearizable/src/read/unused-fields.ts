@@ -1,4 +1,4 @@
-import { HistoryError } from '../history.js';
+import { HistoryError, type HistoryEvent } from '../history.js';
 import { isRecord, isSame } from '../values.js';
 import type { ParsedEvent } from './events.js';
 
@@ -26,8 +26,14 @@ function unknownFields({ fields }: ParsedEvent): readonly string[] {
   return Object.keys(fields).filter((field) => !knownFields.has(field) && fields[field] !== null);
 }
 
+/** The events of a program's clients, as if they were read from a file. */
+export function* withFields(events: readonly HistoryEvent[]): Iterable<ParsedEvent> {
+  for (const { process, type, f, key, line: _line, ...fields } of events)
+    if (process !== 'nemesis') yield { process, type, f, key, fields };
+}
+
 /** Lists the unread fields of invocations and results. Those of `fail` and `info` events only describe an error. */
-export function findUnusedFields(events: readonly ParsedEvent[]): readonly UnusedField[] {
+export function findUnusedFields(events: Iterable<ParsedEvent>): readonly UnusedField[] {
   const firstLines = new Map<string, number | undefined>();
   const invocations = new Map<ParsedEvent['process'], ParsedEvent>();
   let lastIndex = -Infinity;

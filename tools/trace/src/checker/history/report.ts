@@ -12,7 +12,8 @@ import type { HistoryResult } from './check-file.js';
 
 export function resultToJson(result: HistoryResult): object {
   const { history, model, verdict } = result;
-  const { type: _, ...details } = verdict;
+  // The waivers list the unused fields, including those that the reader removed before the check.
+  const { type: _, unusedFields: _unused, ...details } = { unusedFields: undefined, ...verdict };
   const reason = inconclusiveReason(result);
   return {
     model,

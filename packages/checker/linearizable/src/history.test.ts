@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { checkLinearizability } from './check.js';
+import type { HistoryEvent } from './history.js';
+import { register } from './models/register.js';
+
+const write = [
+  { process: 0, type: 'invoke', f: 'write', value: 1 },
+  { process: 0, type: 'ok', f: 'write' },
+];
+const read = (type: unknown, value: number) => [
+  { process: 0, type: 'invoke', f: 'read' },
+  { process: 0, type, f: 'read', value },
+];
+const afterWrite = (events: readonly unknown[]) =>
+  checkLinearizability([...write, ...events] as HistoryEvent[], register()).type;
+const syntaxErrorAt = (event: number) => expect.objectContaining({ code: 'syntax', event });
+
+test.each(['OK', ':ok', 'return', undefined])('does not pass a wrong read of type %s', (type) => {
+  expect(() => afterWrite(read(type, 7))).toThrow(syntaxErrorAt(3));
+});
+
+test.each([null, undefined, 'ok'])('rejects %s as an event', (event) => {
+  expect(() => afterWrite([event])).toThrow(syntaxErrorAt(2));
+});
+
+test.each([
+  ['ok', 1, 'linearizable'],
+  ['ok', 7, 'not-linearizable'],
+  ['info', 7, 'linearizable'],
+  [':info', 7, 'linearizable'],
+  ['timeout', 7, 'linearizable'],
+  ['error', 7, 'linearizable'],
+  ['fail', 7, 'linearizable'],
+])('a read of type %s that returns %d is %s', (type, value, verdict) => {
+  expect(afterWrite(read(type, value))).toBe(verdict);
+});
+
+test('ignores events of the nemesis, whatever their type', () => {
+  expect(afterWrite([{ process: 'nemesis', type: 'partition' }, ...read('ok', 1)])).toBe('linearizable');
+});
+
+test.each([
+  [{ data: 7 }, ['data']],
+  [{ key: 'a' }, ['key']],
+  [{ value: null, time: 5, line: 2 }, undefined],
+])('a pass lists the fields of %j that it did not read', (fields, unused) => {
+  const history = [
+    { process: 'nemesis', type: 'invoke', f: 'kill', target: 'n1' },
+    { process: 0, type: 'invoke', f: 'read' },
+    { process: 0, type: 'ok', f: 'read', ...fields },
+  ] as HistoryEvent[];
+  const verdict = checkLinearizability(history.values(), register());
+  expect(verdict.type === 'linearizable' && verdict.unusedFields).toEqual(unused);
+});
