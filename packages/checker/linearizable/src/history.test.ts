@@ -52,3 +52,15 @@ test.each([
   const verdict = checkLinearizability(history.values(), register());
   expect(verdict.type === 'linearizable' && verdict.unusedFields).toEqual(unused);
 });
+
+test('leaves keys with private fields to a custom model', () => {
+  class Id {
+    readonly #name = 'a';
+    toString() {
+      return this.#name;
+    }
+  }
+  const history = write.map((event) => ({ ...event, key: new Id() })) as HistoryEvent[];
+  const model = { name: 'cell', init: 0, parts: () => ['a'], step: () => 1 };
+  expect(checkLinearizability(history, model).type).toBe('linearizable');
+});

@@ -28,8 +28,11 @@ function unknownFields({ fields }: ParsedEvent): readonly string[] {
 
 /** The events of a program's clients, as if they were read from a file. */
 export function* withFields(events: readonly HistoryEvent[]): Iterable<ParsedEvent> {
-  for (const { process, type, f, key, line: _line, ...fields } of events)
-    if (process !== 'nemesis') yield { process, type, f, key, fields };
+  for (const { process, type, f, key, line: _line, ...fields } of events) {
+    if (process === 'nemesis') continue;
+    // An object may have private fields, which only a custom model can compare.
+    yield { process, type, f, key: key !== null && typeof key === 'object' ? 'object' : key, fields };
+  }
 }
 
 /** Lists the unread fields of invocations and results. Those of `fail` and `info` events only describe an error. */
