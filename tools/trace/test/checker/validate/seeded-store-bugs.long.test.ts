@@ -52,6 +52,8 @@ const watchEtcd: SeededBug['workload'] = async (store) => {
 };
 
 const watchNatively: SeededBug['workload'] = async (store) => {
+  // A client that connects during the election may reconnect, which ends a watch that nobody iterates.
+  await store.etcd('a1', 'kv/range', { key });
   const client = await store.connect();
   onTestFinished(() => client.close());
   await client.watch({ prefix: 'private' }, { progress: true }).next();
