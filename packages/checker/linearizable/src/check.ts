@@ -9,8 +9,9 @@ import { type Deadline, minimizeCounterexample } from './minimize.js';
 import type { Model } from './model.js';
 import { isQueue } from './models/collections.js';
 import { findQueueViolation } from './models/queue-violations.js';
+import { isTrusted, type ObservedModel, observeModel } from './observe-model.js';
 import { type Partition, projectOntoParts, splitIntoObjects } from './partition.js';
-import { findUnusedFields, withFields } from './read/unused-fields.js';
+import { returnsValue, unusedFieldsOf } from './read/unused-fields.js';
 import { countResults, type ResultCounts } from './result-counts.js';
 import { findOversubscribed, type RevisionWindow, revisionWindows } from './revisions/free-revisions.js';
 import { assignIntervals } from './revisions/intervals.js';
@@ -47,6 +48,8 @@ export interface Linearizable {
   readonly results?: ResultCounts;
   /** The fields of events that were not read, if any. A result under such a name was not checked. */
   readonly unusedFields?: readonly string[];
+  /** Likely mistakes in a custom model that can hide a violation, if any. Each has the name of its waiver. */
+  readonly modelWarnings?: readonly ('null-state' | 'mutated-state' | 'uncompared-results')[];
 }
 
 export interface NotLinearizable {
@@ -104,6 +107,37 @@ export function checkLinearizability(
   if (paired.length === 0 ? !model : typeof Object(model).step !== 'function')
     throw new HistoryError('model', '"model" for checkLinearizability must be a model, such as register().');
   const operations = paired.map((operation) => withKeyInArguments(operation, model));
+  const observed = paired.length === 0 || isTrusted(model) ? undefined : observeModel(model);
+  const verdict = checkOperations(operations, observed?.model ?? model, limits);
+  if (verdict.type !== 'linearizable') return verdict;
+  const unusedFields = unusedFieldsOf(events);
+  const modelWarnings = observed === undefined ? [] : warningsOf(observed, model, operations);
+  return {
+    ...verdict,
+    results: countResults(operations, model),
+    ...(unusedFields.length > 0 && { unusedFields }),
+    ...(modelWarnings.length > 0 && { modelWarnings }),
+  };
+}
+
+function warningsOf(
+  observed: ObservedModel,
+  model: Model,
+  operations: readonly Operation[],
+): NonNullable<Linearizable['modelWarnings']> {
+  const ignoresResult = operations.some(({ f, arguments: args, answer }) => {
+    if (answer === undefined || model.resultUse?.(f, args, answer) === 'acknowledgement') return false;
+    const isRevisionOfWrite = !returnsValue.test(f) && model.revision?.(f, args, answer) !== undefined;
+    return !isRevisionOfWrite && observed.model.resultUse?.(f, args, answer) === 'ignored';
+  });
+  return [
+    ...(observed.falsyStates.size > 0 ? (['null-state'] as const) : []),
+    ...(observed.hasMutatedState() ? (['mutated-state'] as const) : []),
+    ...(ignoresResult ? (['uncompared-results'] as const) : []),
+  ];
+}
+
+function checkOperations(operations: readonly Operation[], model: Model, limits: Limits): Verdict {
   const timing = assignIntervals(operations, model);
   if ('earlier' in timing) {
     const { earlier, later } = timing;
@@ -143,15 +177,7 @@ export function checkLinearizability(
     );
   if (verdict !== undefined) return verdict;
   const unknown = operations.filter(({ answer: result }) => result === undefined).length;
-  const unusedFields = findUnusedFields(withFields(events)).map(({ field }) => field);
-  return {
-    type: 'linearizable',
-    operations: operations.length,
-    unknown,
-    objects: subhistories.length,
-    results: countResults(operations, model),
-    ...(unusedFields.length > 0 && { unusedFields }),
-  };
+  return { type: 'linearizable', operations: operations.length, unknown, objects: subhistories.length };
 }
 
 type TimedBudget = Omit<Budget, 'maxSteps'> & {

@@ -64,3 +64,18 @@ test('leaves keys with private fields to a custom model', () => {
   const model = { name: 'cell', init: 0, parts: () => ['a'], step: () => 1 };
   expect(checkLinearizability(history, model).type).toBe('linearizable');
 });
+
+test.each([
+  ['time', [3, 4, 1, 2], ['time']],
+  ['time', [1, 2, 2, 4], undefined],
+  ['time', [1, 2, 3, 4].map((ms) => new Date(ms)), undefined],
+  ['key', [null, null, undefined, undefined], ['key']],
+  ['key', [null, null, null, null], undefined],
+  ['key', [[1], [2], [1], [1]], ['key']],
+  ['key', [[1], [1], [2], [2]], undefined],
+])('a pass whose events have the %s %j lists %j', (field, values, unused) => {
+  const events = [...write, ...write.map((event) => ({ ...event, process: 1 }))];
+  const history = events.map((event, index) => ({ ...event, [field]: values[index] })) as HistoryEvent[];
+  const verdict = checkLinearizability(history, register());
+  expect(verdict.type === 'linearizable' && verdict.unusedFields).toEqual(unused);
+});

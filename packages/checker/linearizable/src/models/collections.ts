@@ -1,5 +1,6 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model, ResultUse } from '../model.js';
+import { trusted } from '../observe-model.js';
 import { canonical, compareValues, isSame, unknownOperation } from '../values.js';
 import { unreadResult, writeResult } from './result-use.js';
 
@@ -11,7 +12,7 @@ import { unreadResult, writeResult } from './result-use.js';
  * - `drain`: removes and returns all values
  */
 export function queue(): Model<readonly unknown[]> {
-  return {
+  return trusted({
     name: 'queue',
     init: [],
     reads: isEmptyDequeue,
@@ -19,7 +20,7 @@ export function queue(): Model<readonly unknown[]> {
     resultUse: queueResult,
     answer: (values, f) => (f === 'drain' ? values : (values[0] ?? null)),
     order: rankByDequeue,
-  };
+  });
 }
 
 function queueStep(
@@ -67,7 +68,7 @@ function rankByDequeue(operations: readonly Operation[]): ReadonlyMap<Operation,
 
 /** A queue that returns its values in any order. */
 export function unorderedQueue(): Model<readonly unknown[]> {
-  return {
+  return trusted({
     name: 'unordered queue',
     init: [],
     reads: isEmptyDequeue,
@@ -88,7 +89,7 @@ export function unorderedQueue(): Model<readonly unknown[]> {
       return f === 'drain' ? [[]] : values.map((_, index) => values.toSpliced(index, 1));
     },
     answer: (values, f) => (f === 'drain' ? values : undefined),
-  };
+  });
 }
 
 /**
@@ -98,7 +99,7 @@ export function unorderedQueue(): Model<readonly unknown[]> {
  * - `read`: returns a list of all values, in any order
  */
 export function valueSet(): Model<readonly unknown[]> {
-  return {
+  return trusted({
     name: 'set',
     init: [],
     reads: (f) => f === 'read',
@@ -116,7 +117,7 @@ export function valueSet(): Model<readonly unknown[]> {
       return hasSameValues(result ?? [], values) ? values : undefined;
     },
     answer: (values, f) => (f === 'read' ? values : undefined),
-  };
+  });
 }
 
 /**

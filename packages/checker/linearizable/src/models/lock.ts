@@ -1,5 +1,6 @@
 import { HistoryError } from '../history.js';
 import type { Model } from '../model.js';
+import { trusted } from '../observe-model.js';
 import { canonical, isRecord, unknownOperation } from '../values.js';
 import { conditionalResult, unreadResult } from './result-use.js';
 
@@ -22,7 +23,7 @@ interface LockState {
  * - `holds`: takes the token, and returns whether its owner holds the lock
  */
 export function lock(): Model<LockState> {
-  return {
+  return trusted({
     name: 'lock',
     init: { token: null, held: 'no' },
     step(state, f, args, result) {
@@ -53,7 +54,7 @@ export function lock(): Model<LockState> {
       if (f !== 'acquire' && f !== 'lock') return undefined;
       return state.token === null ? 'any token' : `a token greater than ${state.token}`;
     },
-  };
+  });
 }
 
 function acquire(state: LockState, result: unknown): LockState | undefined {
@@ -91,7 +92,7 @@ export function tokenOf(value: unknown): number | string | undefined {
  * model.
  */
 export function mutex(): Model<boolean> {
-  return {
+  return trusted({
     name: 'mutex',
     init: false,
     step(isHeld, f, _args, result) {
@@ -105,5 +106,5 @@ export function mutex(): Model<boolean> {
     },
     resultUse: (_f, args, result) => conditionalResult(args, result),
     answer: (isHeld, f) => (f === 'acquire' || f === 'lock' ? !isHeld : isHeld),
-  };
+  });
 }

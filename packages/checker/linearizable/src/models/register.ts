@@ -1,5 +1,6 @@
 import { HistoryError, type Operation } from '../history.js';
 import type { Model } from '../model.js';
+import { trusted } from '../observe-model.js';
 import { append, canonical, isSame, unknownOperation } from '../values.js';
 import { conditionalResult, unreadResult, writeResult } from './result-use.js';
 
@@ -17,7 +18,7 @@ import { conditionalResult, unreadResult, writeResult } from './result-use.js';
  * @param initial the initial value
  */
 export function register(initial: unknown = null): Model {
-  return {
+  return trusted({
     name: 'register',
     init: initial,
     reads: isRead,
@@ -43,7 +44,7 @@ export function register(initial: unknown = null): Model {
       if (isRead(f)) return state;
       return f === 'cas' ? isSame(parseCas(args)[0], state) : undefined;
     },
-  };
+  });
 }
 
 function isRead(f: string): boolean {

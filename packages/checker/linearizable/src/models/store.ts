@@ -1,5 +1,6 @@
 import { HistoryError } from '../history.js';
 import type { Change, Model, Revision, RevisionedModel } from '../model.js';
+import { trusted } from '../observe-model.js';
 import { append, exactKey, isRecord, isSame } from '../values.js';
 import { storeResult } from './result-use.js';
 import {
@@ -73,7 +74,7 @@ export function store(initial: unknown = null): Model<Entries> {
       return isSingle ? read[0] : read;
     },
   };
-  return model;
+  return trusted(model);
 }
 
 /** The create and mod revisions that a result reports for each key. */

@@ -1,6 +1,7 @@
 import { HistoryError, type HistoryEvent } from '../history.js';
-import { isRecord, isSame } from '../values.js';
+import { canonical, isRecord, isSame } from '../values.js';
 import type { ParsedEvent } from './events.js';
+import { orderByTime } from './timestamps.js';
 
 /** A field that the check ignores, and the first line that has it. */
 export interface UnusedField {
@@ -26,12 +27,41 @@ function unknownFields({ fields }: ParsedEvent): readonly string[] {
   return Object.keys(fields).filter((field) => !knownFields.has(field) && fields[field] !== null);
 }
 
+/** The fields of a program's events that would have changed the check of a file, or that no check reads. */
+export function unusedFieldsOf(events: readonly HistoryEvent[]): readonly string[] {
+  const parsed = [...withFields(events)];
+  const unused = new Set(findUnusedFields(parsed).map(({ field }) => field));
+  const { sorted, unusable } = orderByTime(parsed.filter(({ fields }) => fields['time'] !== undefined));
+  if ((sorted ?? unusable) !== undefined) unused.add('time');
+  // In a file, a null key and a missing one name the same object.
+  const hasCallOn = (key: unknown): boolean =>
+    parsed.some((event) => event.type === 'invoke' && event.key === key);
+  if (hasCallOn(null) && hasCallOn(undefined)) unused.add('key');
+  return [...unused];
+}
+
 /** The events of a program's clients, as if they were read from a file. */
-export function* withFields(events: readonly HistoryEvent[]): Iterable<ParsedEvent> {
+function* withFields(events: readonly HistoryEvent[]): Iterable<ParsedEvent> {
   for (const { process, type, f, key, line: _line, ...fields } of events) {
     if (process === 'nemesis') continue;
+    const time: unknown = fields.time;
+    const isNumeric = typeof time === 'bigint' || time instanceof Date;
+    yield {
+      process,
+      type,
+      f,
+      key: comparableKey(key),
+      fields: isNumeric ? { ...fields, time: Number(time) } : fields,
+    };
+  }
+}
+
+function comparableKey(key: unknown): unknown {
+  try {
+    return key !== null && typeof key === 'object' ? canonical(key) : key;
+  } catch {
     // An object may have private fields, which only a custom model can compare.
-    yield { process, type, f, key: key !== null && typeof key === 'object' ? 'object' : key, fields };
+    return 'object';
   }
 }
 
@@ -55,7 +85,7 @@ export function findUnusedFields(events: Iterable<ParsedEvent>): readonly Unused
   return Array.from(firstLines, ([field, line]) => ({ field, line }));
 }
 
-const returnsValue = /^(?:read|get|dequeue|drain|holds)$/;
+export const returnsValue: RegExp = /^(?:read|get|dequeue|drain|holds)$/;
 const namesResult = /^(?:out|output|results?|responses?|ret|return|returned)$/i;
 const namesLatency =
   /^(?:latency|elapsed|took|rtt|duration(?=.))(?:time)?(?:[mun]?s|millis|micros|nanos|seconds)?$/;

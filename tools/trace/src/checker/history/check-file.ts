@@ -1,3 +1,4 @@
+import { inspect, isDeepStrictEqual } from 'node:util';
 import { type DenyOption } from '@synod/checklist/internal';
 import {
   checkLinearizability,
@@ -10,12 +11,12 @@ import {
   readHistory,
   type Verdict,
 } from '@synod/linearizable';
+import { observeModel } from '@synod/linearizable/internal';
 import { InputError } from '@synod/tla';
 import { isStackOverflow } from '@synod/tla/internal';
 import { readInputText } from '@synod/tla/node/internal';
 import type { OverriddenOption } from '../../terminal/overridden.js';
 import { type Accesses, accessesOf } from './accesses.js';
-import { observeModel } from './observe-model.js';
 
 /** The result of checking one history file. */
 export interface HistoryResult {
@@ -51,7 +52,7 @@ export async function checkHistoryFile(
   const text = await readInputText(file);
   try {
     const history = readHistory(text, { independent: options.independent });
-    const observed = customModel && observeModel(customModel);
+    const observed = customModel && observeModel(customModel, { describe, isEqual: isDeepStrictEqual });
     const byLines = checkEvents(history.events, observed?.model, options);
     const byTime = history.eventsByTime && checkEvents(history.eventsByTime, observed?.model, options);
     const verdict = byTime === undefined ? byLines.verdict : combine(byLines.verdict, byTime.verdict);
@@ -73,6 +74,10 @@ export async function checkHistoryFile(
     const { line } = error;
     throw new InputError(error.code, error.message, { file, line }, { cause: error });
   }
+}
+
+function describe(state: unknown): string {
+  return inspect(state, { depth: null, maxArrayLength: null });
 }
 
 /** Concatenated logs have the wrong line order, and skewed clocks the wrong timestamps, so a verdict must hold for both. */
