@@ -1,29 +1,57 @@
 import { availableParallelism } from 'node:os';
-import { relative } from 'node:path';
-import { parseArgs } from 'node:util';
-import { configDefaults, defineConfig } from 'vitest/config';
+import { relative, sep } from 'node:path';
+import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { areaOf, areasOfMode, isLongTest } from './tools/dev/setup/vitest/areas.js';
-import { readWorkspace } from './tools/dev/setup/vitest/imports.js';
-import { filesToIsolate } from './tools/dev/setup/vitest/isolation.js';
-import {
-  loadFromBuild,
-  loadFromSource,
-  onlyAffectedTests,
-  runsOnSource,
-  testsToRerun,
-} from './tools/dev/setup/vitest/source-or-build.js';
-import { findTestFiles } from './tools/dev/setup/vitest/test-files.js';
+import { affectedTests } from './tools/dev/setup/vitest/affected.js';
+import { areaOf, areasOfMode } from './tools/dev/setup/vitest/areas.js';
+import { loadFromBuild, loadFromSource } from './tools/dev/setup/vitest/source-or-build.js';
+import { findTestFiles, type Tier, tierOf } from './tools/dev/setup/vitest/test-files.js';
 
-const root = import.meta.dirname;
-const support = './tools/dev/setup/vitest';
+const root = import.meta.dirname.replaceAll(sep, '/');
+const support = (...names: string[]): string[] => names.map((name) => `./tools/dev/setup/vitest/${name}`);
 
-/** The slowest test files. Vitest runs the largest files first, so by default some of these would start last. */
-const slowest = /\/(?:install|install-methods|installed|example-pages|pages|check|models)\.long\.test\.ts$/;
+// npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
+for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
 
-/** Isolated files come first, because a worker is reused only while the next file is not isolated. */
+/** `--mode long:checker,prover` is `long`, for two areas. Without a mode, a long file runs only if it is named. */
+const tiersOfMode: Readonly<Record<string, readonly Tier[]>> = {
+  gate: ['long'],
+  long: ['long', 'full'],
+  trial: ['trial'],
+  all: ['quick', 'long', 'full', 'trial'],
+};
+
+const testDirs = '{packages,tools}/{*,*/*}/{src,test}/**';
+const isolated = `${testDirs}/*.isolated?(.*).test.ts`;
+/** The files without a suffix in these packages. Transformed modules are slower, so measure before you add one. */
+const onSource = [
+  'packages/{consensus,voting,paxos,multipaxos,shared/*}',
+  'packages/checker/{tla,spec,compiler,liveness,linearizable}',
+  'packages/cluster/{roles,replica,simulator}',
+].map((dir) => `${dir}/{src,test}/**/+([^.]).test.ts`);
+
+/** Vitest's module graph ends at `dist`, so these files select every test that `selectFiles` has not excluded. */
+const buildInputs = [
+  '{packages,tools}/{*,*/*}/{src,library,exercises,models}/**/!(*.test.ts)',
+  '{packages,tools}/{*,*/*}/*.{mjs,cjs,json}',
+  '{specs,traces,docs/learn}/**',
+].map((glob) => `${root.replaceAll(/[()[\]{}*?!+@]/g, '\\$&')}/${glob}`);
+
+const selectFiles = (isInMode: (file: string) => boolean): Plugin => ({
+  name: 'synod:select-files',
+  configureVitest({ vitest: { config }, project }) {
+    const affected = config.related && affectedTests(root, config.related);
+    const others = findTestFiles(root).filter(
+      (file) => !isInMode(file) || affected?.includes(file) === false,
+    );
+    // Vitest does not pass `--exclude` on to projects.
+    project.config.exclude = [...project.config.exclude, ...config.exclude, ...others];
+  },
+});
+
+/** A worker is reused only while the next file is not isolated. The slow files come next, so that none starts last. */
 const rank = ({ moduleId, project }: TestSpecification): number =>
-  project.config.isolate ? 0 : slowest.test(moduleId) ? 1 : 2;
+  project.config.isolate ? 0 : tierOf(moduleId) === 'full' ? 1 : 2;
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -31,128 +59,68 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-// npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
-for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
-
-// Vitest does not pass `--exclude` on to projects.
-const { values } = parseArgs({ strict: false, options: { exclude: { type: 'string', multiple: true } } });
-const excluded = (values.exclude ?? []).map(String);
-
-/** Vitest's module graph ends at `dist`, so these files select every test, unless `source-or-build.ts` knows better. */
-const buildInputs = [
-  '{packages,tools}/{*,*/*}/{src,library,exercises,models}/**/!(*.test.ts)',
-  '{packages,tools}/{*,*/*}/*.{mjs,cjs,json}',
-  '{specs,traces,docs/learn}/**',
-].map((glob) => `${root.replaceAll('\\', '/').replaceAll(/[()[\]{}*?!+@]/g, '\\$&')}/${glob}`);
-
 /** With V8's defaults, tests spend a third of their CPU time optimising code that is about to finish. */
 const optimisationThreshold = process.versions.node.startsWith('20.')
   ? '--interrupt-budget=1000000'
   : '--invocation-count-for-turbofan=20000';
 
-const builtModules = /\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//;
-
-/** `vi.mock` affects only the modules that vitest loads itself. */
-const withMockedImports = [/\/tools\/trace\/dist\/(?:checker\/history\/|cluster\/serve\/server\.js)/];
-
-const setupFiles = ['cpu-time.ts', 'seed.mjs', 'restore-process.ts', 'extra-certificates.ts'].map(
-  (name) => `${support}/${name}`,
-);
+const setupFiles = support('cpu-time.ts', 'seed.mjs', 'restore-process.ts', 'extra-certificates.ts');
+const prerequisites = ['tlc', 'chromium', 'firefox', 'go', 'python', 'systemd', 'unshare', 'linux'];
 const common = {
   execArgv: [optimisationThreshold, '--max-inlined-bytecode-size-cumulative=300'],
+  // Starting a process takes longer than most files' tests.
+  isolate: false,
   restoreMocks: true,
   unstubEnvs: true,
   unstubGlobals: true,
+  tags: [...prerequisites, 'optional'].map((name) => ({ name })),
   // The timeouts are long because they only catch hangs; results must not depend on machine speed.
   testTimeout: 300_000,
   hookTimeout: 300_000,
   expect: { poll: { timeout: 120_000 } },
 };
-const onBuild = {
-  ...common,
+/** Built packages need no transform, and Node loads them faster by itself. */
+const external = [/\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//];
+/** `vi.mock` affects only the modules that vitest loads itself. */
+const withMockedImports = [/\/tools\/trace\/dist\/(?:checker\/history\/|cluster\/serve\/server\.js)/];
+const onBuild = (inline: RegExp[] = []) => ({
   // Vitest runs a project's global setup only if one of its files is selected.
-  globalSetup: [`${support}/fresh-build.ts`],
-  setupFiles: [...setupFiles, `${support}/require-build.ts`],
-  // Built packages need no transform, and Node loads them faster by itself.
-  server: { deps: { external: [builtModules] } },
-};
-
-const testFiles = findTestFiles(root);
-const workspace = readWorkspace(root);
-
-const sourceProject = (onSource: string[]) => ({
-  plugins: [loadFromSource(root), onlyAffectedTests(workspace, onSource)],
-  test: {
-    ...common,
-    name: 'source',
-    include: onSource,
-    exclude: excluded,
-    setupFiles: [...setupFiles, `${support}/forbid-processes.ts`],
-    isolate: false,
-  },
+  globalSetup: support('fresh-build.ts'),
+  setupFiles: [...setupFiles, ...support('require-build.ts')],
+  server: { deps: { external, inline } },
 });
+const projects = [
+  { name: 'source', include: onSource, setupFiles: [...setupFiles, ...support('forbid-processes.ts')] },
+  { name: 'isolated', include: [isolated], isolate: true, ...onBuild(withMockedImports) },
+  { name: 'shared', include: [`${testDirs}/*.test.ts`], exclude: [...onSource, isolated], ...onBuild() },
+];
 
-// A `*.long.test.ts` file runs if it is named on the command line, with `--mode all`, or with `--mode long`, which skips the quick tests.
-// `--mode long:checker,prover` also skips the long tests of the other areas.
 export default defineConfig(({ mode }) => {
-  const skipsQuickTests = mode === 'long' || mode.startsWith('long:');
-  const runsLongTests =
-    mode === 'all' || skipsQuickTests || process.argv.some((argument) => argument.includes('.long.test'));
+  const tiers = tiersOfMode[mode.replace(/^long:.*/, 'long')] ?? ['quick', ...process.argv.map(tierOf)];
   const areas = areasOfMode(mode);
-  const inOtherAreas = testFiles.filter((file) => isLongTest(file) && !areas.includes(areaOf(file)));
-  const isSelected = (file: string): boolean =>
-    isLongTest(file) ? runsLongTests && !inOtherAreas.includes(file) : !skipsQuickTests;
-  const selected = testFiles.filter(isSelected);
-  const isolated = [...filesToIsolate(root, selected)];
-  const onSource = selected.filter((file) => runsOnSource(workspace, file));
+  const isInMode = (file: string): boolean => tiers.includes(tierOf(file)) && areas.includes(areaOf(file));
+  const runsLongTests = tiers.some((tier) => tier !== 'quick');
+  const isOutput = (path: string): boolean =>
+    /(?:^|[/\\])(?:dist|\.turbo)(?:[/\\]|$)/.test(relative(root, path));
   return {
     root,
-    server: {
-      watch: {
-        ignored: [(path: string) => /(?:^|[/\\])(?:dist|\.turbo)(?:[/\\]|$)/.test(relative(root, path))],
-      },
-    },
+    server: { watch: { ignored: [isOutput] } },
     test: {
-      reporters: ['default', `${support}/summary-reporter.ts`],
-      globalSetup: runsLongTests ? [`${support}/quick-java.mjs`] : [],
+      reporters: ['default', ...support('summary-reporter.ts')],
+      globalSetup: runsLongTests ? support('quick-java.mjs') : [],
       // Long tests also use the single package `synod`.
       provide: { buildTasks: runsLongTests ? ['build', 'assemble'] : ['build'] },
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, ...buildInputs],
-      watchTriggerPatterns: [{ pattern: /\.ts$/, testsToRun: (path) => testsToRerun(root, path) }],
+      watchTriggerPatterns: [
+        { pattern: /\/src\/.*(?<!\.test)\.ts$/, testsToRun: (path) => affectedTests(root, [path]) },
+      ],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
-      projects: [
-        sourceProject(onSource),
-        {
-          plugins: [loadFromBuild(root), onlyAffectedTests(workspace, isolated)],
-          test: {
-            ...onBuild,
-            name: 'isolated',
-            include: isolated,
-            exclude: excluded,
-            server: { deps: { external: [builtModules], inline: withMockedImports } },
-          },
-        },
-        {
-          plugins: [loadFromBuild(root), onlyAffectedTests(workspace, selected)],
-          test: {
-            ...onBuild,
-            name: 'shared',
-            include: [`{packages,tools}/{*,*/*}/{src,test}/**/${skipsQuickTests ? '*.long' : '*'}.test.ts`],
-            exclude: [
-              '**/node_modules/**',
-              ...excluded,
-              ...onSource,
-              ...isolated,
-              ...inOtherAreas,
-              ...(runsLongTests ? [] : ['**/*.long.test.ts']),
-            ],
-            // Starting a process takes longer than most files' tests.
-            isolate: false,
-          },
-        },
-      ],
+      projects: projects.map((test) => ({
+        plugins: [test.name === 'source' ? loadFromSource(root) : loadFromBuild(root), selectFiles(isInMode)],
+        test: { ...common, ...test },
+      })),
     },
   };
 });

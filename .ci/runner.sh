@@ -6,8 +6,8 @@
 #   prerequisite NAME ADVICE                 and a function has_NAME, for each prerequisite
 #   prepare                                  a function that runs before everything else
 #   install_prerequisites NAME…              a function that tries to install the missing ones
-#   short_tier_stages                        a function that reads changed paths, each terminated by a zero byte, and
-#                                            prints the stages that --since runs
+#   gate_NAME                                a function for each stage of the gate, which runs in place of stage_NAME
+#   gate_prerequisites='PREREQUISITE…'       what those functions need
 #
 # Stages named GROUP:PART share one job, which calls `stage_GROUP PART,…` with the selected parts.
 #
@@ -18,7 +18,7 @@ set -euo pipefail
 stages=() stage_needs=() stage_descriptions=() background_stages=''
 prerequisites=() prerequisite_advice=()
 selected='' allowed_missing='' missing='' running='' job_directory=''
-since='' left_out='' keep_going='' exit_code=0
+gate_prerequisites='' gate='' left_out='' keep_going='' exit_code=0
 
 stage() { stages+=("$1") stage_needs+=("$2") stage_descriptions+=("$3"); }
 background_stage() { stage "$@" && background_stages+=" $1"; }
@@ -31,10 +31,12 @@ usage_error() { echo "synod: $*" >&2 && exit 2; }
 
 usage() {
   cat <<END
-usage: .ci/run [--since REV] [--keep-going] [--allow-missing NAME,…] [STAGE…]
+usage: .ci/run [--full] [--keep-going] [--allow-missing NAME,…] [STAGE…]
 
-  STAGE…                  run only these stages (default: all); "long" stands for every long:AREA
-  --since REV             run the short tier: the quick stages, and the long tests of what has changed since REV
+Without --full or a stage, this runs the gate: the part of the stages that every change must pass.
+
+  STAGE…                  run these stages whole; "long" stands for every long:AREA
+  --full                  run every stage whole
   --keep-going            run the remaining stages after one has failed
   --allow-missing NAME,…  continue without these prerequisites, and skip what needs them
   --list                  list the stages and their prerequisites
@@ -58,11 +60,6 @@ allow_missing() {
   done
 }
 
-set_since() {
-  [ -n "$1" ] || usage_error '--since needs a revision'
-  since=$(git rev-parse --quiet --verify --end-of-options "$1^{commit}" 2>/dev/null) || usage_error "unknown revision \"$1\""
-}
-
 select_stages() {
   local name matching=''
   for name in "${stages[@]}"; do
@@ -73,13 +70,12 @@ select_stages() {
 }
 
 parse_arguments() {
-  local action=''
+  local action='' full=''
   while [ $# -gt 0 ]; do
     case $1 in
       --list) action=list_stages ;;
       -h | --help) action=usage ;;
-      --since) set_since "${2-}" && shift ;;
-      --since=*) set_since "${1#*=}" ;;
+      --full) full=true ;;
       --keep-going) keep_going=true ;;
       --allow-missing) allow_missing "${2-}" && shift ;;
       --allow-missing=*) allow_missing "${1#*=}" ;;
@@ -89,20 +85,16 @@ parse_arguments() {
     shift
   done
   if [ -n "$action" ]; then "$action" && exit 0; fi
-  selected=${selected:-${stages[*]}}
+  if [ -n "$selected" ]; then return; fi
+  if [ -n "$full" ]; then selected=${stages[*]}; else select_gate; fi
 }
 
-# Without --no-renames, Git would omit the old path of a moved file.
-changed_paths() { git diff --name-only --no-renames -z "$since" -- && git ls-files --others --exclude-standard -z; }
-
-select_short_tier() {
-  local name found kept=''
-  found=$(changed_paths | short_tier_stages | tr '\n' ' ') || usage_error 'cannot select the short tier; run without --since'
-  for name in $selected; do
-    if contains "$found" "$name"; then kept+=" $name"; else left_out+=" $name"; fi
+select_gate() {
+  local name
+  gate=true
+  for name in "${stages[@]}"; do
+    if declare -F "gate_${name%:*}" >/dev/null; then selected+=" $name"; else left_out+=" $name"; fi
   done
-  selected=$kept
-  heading "selected:${selected:- none}"
 }
 
 # start_job NAME COMMAND…: each job has its own process group, so that `finish` can stop its descendants too.
@@ -162,6 +154,7 @@ check_prerequisites() {
     contains "$selected" "${stages[i]}" || continue
     for name in ${stage_needs[i]}; do contains "$needed" "$name" || needed+=" $name"; done
   done
+  if [ -n "$gate" ]; then needed=$gate_prerequisites; fi
   missing=$(find_missing $needed)
   if [ -n "$missing" ]; then
     heading "install: $missing"
@@ -200,17 +193,18 @@ wait_for_stage() {
 }
 
 run_stages() {
-  local i name parts
+  local i name parts kind=stage
+  if [ -n "$gate" ]; then kind=gate; fi
   for i in "${!stages[@]}"; do
     name=${stages[i]%:*}
     if ! contains "$selected" "${stages[i]}" || has_started "$name"; then continue; fi
     if contains "$background_stages" "$name" && [ "$selected" != " $name" ]; then
       heading "$name: ${stage_descriptions[i]} (in the background)"
-      start_job "$name" "stage_$name" >"$job_directory/$name.log" 2>&1
+      start_job "$name" "${kind}_$name" >"$job_directory/$name.log" 2>&1
     else
       parts=$(selected_parts "$name")
       heading "$name: ${parts:-${stage_descriptions[i]}}"
-      start_job "$name" "stage_$name" "$parts"
+      start_job "$name" "${kind}_$name" "$parts"
       wait_for_stage "$name"
     fi
   done
@@ -220,7 +214,7 @@ run_stages() {
 print_stages_not_run() {
   local name unreached=''
   for name in $selected; do has_started "${name%:*}" || unreached+=" $name"; done
-  if [ -n "$left_out" ]; then echo "not run, because they are not in the short tier:$left_out"; fi
+  if [ -n "$gate" ]; then echo "this was the gate; --full runs these stages whole, and also:$left_out"; fi
   if [ -n "$unreached" ]; then echo "not run, because the run ended early:$unreached"; fi
 }
 
@@ -268,7 +262,6 @@ main() {
   trap 'exit 143' TERM
   start_job prepare prepare
   wait_for_job prepare || exit 1
-  if [ -n "$since" ]; then select_short_tier; fi
   check_prerequisites
   run_stages
   exit "$exit_code"

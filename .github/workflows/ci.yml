@@ -18,7 +18,7 @@ defaults:
     shell: bash
 
 jobs:
-  short:
+  gate:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 45
@@ -29,16 +29,9 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: tools/dev/bench/etcd/go.mod
-          cache-dependency-path: '**/go.sum'
-      # The checkout merges the pull request into its base, which is the first parent.
-      - run: .ci/run --allow-missing unshare --since HEAD^
-        env:
-          CHROMIUM: /usr/bin/google-chrome
+      - run: .ci/run
 
-  # The whole run, with one job per stage.
+  # The full tier, with one job per stage. A named stage runs whole.
   list:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest

@@ -1,6 +1,6 @@
 // The API reference that the package ships: a Markdown page of declarations for each recommended entry point. It does
 // not use TypeDoc, which a user who installs from a git URL would have to download and wait for. It relies on the
-// layout that tsc gives to declaration files instead, and test/site.long.test.ts compares the result with TypeDoc's.
+// layout that tsc gives to declaration files instead, and test/site.full.test.ts compares the result with TypeDoc's.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 

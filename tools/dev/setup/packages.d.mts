@@ -1,11 +1,15 @@
+type Targets = Readonly<Record<string, string | { readonly default: string }>>;
+
 /** The fields of a package.json that are read here. */
 export interface PublishedManifest {
   readonly name: string;
   readonly version: string;
   readonly license: string;
   readonly description: string;
-  readonly exports: Readonly<Record<string, unknown>>;
+  readonly exports: Targets;
+  readonly imports?: Targets;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
 export interface PublishedPackage {
@@ -26,6 +30,7 @@ export declare function entryPoints(root: string): EntryPoint[];
 export declare function recommendedEntries(root: string): EntryPoint[];
 export declare function packageDirs(root: string): string[];
 export declare function packageDir(root: string, name: string): string;
+export declare function workspacePackages(root: string): PublishedPackage[];
 export declare function publishedPackages(root: string): PublishedPackage[];
 
 export declare function rootManifest(root: string): {

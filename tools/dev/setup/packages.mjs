@@ -41,15 +41,15 @@ export function packageDir(root, name) {
   return dir;
 }
 
-/** The packages that are not private, with their directories relative to the root. */
-export function publishedPackages(root) {
-  return packageDirs(root)
-    .map((dir) => ({
-      dir,
-      manifest: JSON.parse(readFileSync(join(root, dir, 'package.json'), 'utf8')),
-    }))
-    .filter(({ manifest }) => manifest.private !== true);
-}
+/** All packages, with their directories relative to the root. */
+export const workspacePackages = (root) =>
+  packageDirs(root).map((dir) => ({
+    dir,
+    manifest: JSON.parse(readFileSync(join(root, dir, 'package.json'), 'utf8')),
+  }));
+
+export const publishedPackages = (root) =>
+  workspacePackages(root).filter(({ manifest }) => manifest.private !== true);
 
 /** The entry points of all published packages, named as users of `synod` import them. File paths are relative to `dir`. */
 export function entryPoints(root) {

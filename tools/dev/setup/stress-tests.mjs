@@ -42,7 +42,7 @@ const testCommands = (seed) => [
   ['Kubernetes', `${interop} kubernetes`],
   ['Kubernetes, migrated from etcd', `${interop} kubernetes-migration`],
   ['consensus libraries', `node tools/dev/bench/dist/libraries/main.js --first-seed ${seed}`],
-  ['benchmarks', 'npx vitest run --mode long:benchmarks'],
+  ['benchmarks', 'npx vitest run --mode trial'],
   ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
   [
     'drive Python',

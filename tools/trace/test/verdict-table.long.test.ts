@@ -1,4 +1,5 @@
 // One small module, one planted fault per row, and every front end. A cell may pass only if it names what it did not check.
+// @module-tag tlc
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Specification } from '@synod/spec';

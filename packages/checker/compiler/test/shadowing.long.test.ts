@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { expect, it } from 'vitest';
 import { installedTlc, tlcRun } from './differential/tlc/tlc.js';
 import { moduleText, otherModules, rejectedLines } from './shadowing.js';

@@ -152,7 +152,7 @@ describe('infer', () => {
   });
 
   // This takes half a minute, so it runs only when SYNOD_RUNS is raised, as in `npm run trials`.
-  test.runIf(runs(1) > 1)('proves the two-phase commit example', async () => {
+  test.runIf(runs(1) > 1)('proves the two-phase commit example', { tags: 'optional' }, async () => {
     const example = (name: string): URL =>
       new URL(`../../../../examples/two-phase-commit/${name}`, import.meta.url);
     const options = { invariants: ['Consistent'], infer: true, cfg: example('MCTwoPhase.cfg') };

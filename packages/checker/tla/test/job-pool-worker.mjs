@@ -1,4 +1,4 @@
-// The worker for job-pool.test.ts. Each thread records the jobs it has run.
+// The worker for job-pool.dist.test.ts. Each thread records the jobs it has run.
 import { workerData } from 'node:worker_threads';
 // Import the two files directly: through the entry points, each thread would load the whole package.
 import { InputError } from '../dist/error.js';

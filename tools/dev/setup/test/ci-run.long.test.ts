@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,10 @@ has_free() { [ -e free ]; }
 prerequisite rare 'advice on rare'
 has_rare() { [ -e rare ]; }
 install_prerequisites() { touch free; false; }
-short_tier_stages() { source ./short-tier.sh; }
+gate_prerequisites=free
+gate_first() { stage_first; }
+gate_group() { echo "ran a part of group"; [ ! -e broken-group ]; }
+gate_side() { echo "ran a part of side"; [ ! -e broken-side ]; }
 
 stage first 'free' 'the first stage'
 stage_first() { echo "ran first, missing [$SYNOD_CI_MISSING]"; }
@@ -50,7 +53,7 @@ describe('a prerequisite', () => {
   });
 
   it.each([[[]], [['--allow-missing', 'free']]])('that is missing stops all stages: %j', async (args) => {
-    const result = await ci(...args);
+    const result = await ci('--full', ...args);
     expect([result.status, ran(result)]).toEqual([2, []]);
     expect(result.output).toContain('the prerequisite rare is missing: advice on rare');
     expect(result.output).toContain('pass --allow-missing rare\n');
@@ -64,9 +67,9 @@ describe('a prerequisite', () => {
 });
 
 describe('the stages', () => {
-  it('all run by default, and their times are printed', async () => {
+  it('all run with --full, and their times are printed', async () => {
     write('rare');
-    const result = await ci();
+    const result = await ci('--full');
     expect([result.status, ran(result)]).toEqual([
       0,
       ['first, missing []', 'second, missing []', 'group a,b', 'last', 'side'],
@@ -141,41 +144,23 @@ describe('the stages', () => {
   });
 });
 
-describe('--since', () => {
-  const git = (...args: string[]): void =>
-    void execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...args], {
-      cwd: dir,
-    });
-
-  beforeEach(() => {
-    write('.gitignore', 'changed\nshort-tier.sh\n');
-    for (const name of ['edited', 'deleted', 'old']) write(name, name);
-    git('-c', 'init.defaultBranch=main', 'init');
-    git('add', '.');
-    git('commit', '--no-gpg-sign', '-m', 'Start');
+describe('the gate', () => {
+  it('runs by default, needs only its own prerequisites, and names the other stages', async () => {
+    const result = await ci();
+    expect([result.status, ran(result)]).toEqual([
+      0,
+      ['first, missing []', 'a part of group', 'a part of side'],
+    ]);
+    expect(result.output).toMatch(/^this was the gate; .*: second last$/m);
   });
 
-  it('considers moved, edited, deleted and untracked files', async () => {
-    git('mv', 'old', 'new');
-    git('commit', '--no-gpg-sign', '-m', 'Move');
-    write('edited');
-    write('untracked "file"');
-    rmSync(join(dir, 'deleted'));
-    write('short-tier.sh', 'cat >changed; echo last');
-    expect(ran(await ci('--since=HEAD~', 'last'))).toEqual(['last']);
-    expect(readFileSync(join(dir, 'changed'), 'utf8')).toBe('deleted\0edited\0new\0old\0untracked "file"\0');
+  it.each(['group', 'side'])('fails if its part of %s does', async (name) => {
+    write(`broken-${name}`);
+    expect((await ci()).status).toBe(1);
   });
 
-  it('skips the other stages and their prerequisites, and names them', async () => {
-    write('short-tier.sh', 'echo first group:a; echo last');
-    const result = await ci('--since', 'HEAD');
-    expect([result.status, ran(result)]).toEqual([0, ['first, missing []', 'group a', 'last']]);
-    expect(result.output).toMatch(/^not run, because they are not in the short tier: second group:b side$/m);
-  });
-
-  it('fails if the selection does', async () => {
-    write('short-tier.sh', 'echo last; false');
-    expect((await ci('--since', 'HEAD', 'last')).status).toBe(2);
+  it('does not shorten a stage that is named', async () => {
+    expect(ran(await ci('group:a', 'side'))).toEqual(['group a', 'side']);
   });
 });
 
@@ -219,24 +204,12 @@ describe('.ci/run', () => {
     expect(defined).toEqual(expect.arrayContaining(['lint', 'tests', 'long']));
   });
 
-  it('gets the area of each long test of the short tier', () => {
-    const args = ['--import', 'tsx', 'tools/dev/setup/vitest/short-tier.ts'];
-    const test = 'tools/trace/test/checker/prove.long.test.ts';
-    const input = `README.md\0${test}\0`;
-    expect(execFileSync(process.execPath, args, { cwd: root, input, encoding: 'utf8' })).toBe(
-      `prover ${test}\n`,
-    );
-  });
-
   // With --list, a check that wrongly accepts the arguments does not start a run.
   it.each([
     [['lnt'], 'unknown stage "lnt"'],
     [['lint tests'], 'unknown stage "lint tests"'],
     [[''], 'unknown stage ""'],
     [['long:chekcer'], 'unknown stage "long:chekcer"'],
-    [['--since', 'no-such-revision'], 'unknown revision "no-such-revision"'],
-    [['--since', '--keep-going'], 'unknown revision "--keep-going"'],
-    [['--since'], '--since needs'],
     [['--lits'], 'unknown option "--lits"'],
     [['--allow-missing', 'tlc,rust'], 'unknown prerequisite "rust"'],
     [['--allow-missing'], '--allow-missing needs'],

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { areaOf, areas, areasOfMode, isLongTest } from '../vitest/areas.js';
-import { isFileNamed, skipsWithout } from '../vitest/expected-skips.js';
-import { shortTierTests } from '../vitest/short-tier.js';
+import { areaOf, areas, areasOfMode } from '../vitest/areas.js';
+import { tierOf } from '../vitest/test-files.js';
+import { moduleTags } from './module-tags.js';
 import { repositoryFiles } from './repository-files.js';
 import { root } from './run.js';
 
@@ -14,11 +14,13 @@ const prerequisites = new Map(
 );
 const stages = [...prerequisites.keys()];
 const testFiles = repositoryFiles(/^(?:packages|tools)\/.*\.test\.ts$/);
+const isLongTest = (test: string): boolean => ['long', 'full'].includes(tierOf(test));
+const isInGate = (test: string): boolean => ['quick', 'long'].includes(tierOf(test));
 const stageOf = (test: string): string => (isLongTest(test) ? `long:${areaOf(test)}` : 'tests');
 
 it('every long test is in exactly one stage, or among the trials', () => {
-  expect(read('tools/dev/setup/stress-tests.mjs')).toContain('--mode long:benchmarks');
-  const long = [...stages.filter((stage) => stage.startsWith('long:')), 'long:benchmarks'];
+  expect(read('tools/dev/setup/stress-tests.mjs')).toContain('--mode trial');
+  const long = stages.filter((stage) => stage.startsWith('long:'));
   expect(long.toSorted()).toEqual(areas.map((area) => `long:${area}`).toSorted());
   expect(new Set(testFiles.filter(isLongTest).map(stageOf))).toEqual(new Set(long));
   expect(stageOf('packages/new/test/new.long.test.ts')).toBe('long:other');
@@ -29,27 +31,29 @@ it.each(['long:', 'long:checker,tracse'])('the mode %s is an error', (mode) => {
 });
 
 it('a stage has the prerequisites of its tests', () => {
-  for (const [prerequisite, names] of Object.entries(skipsWithout)) {
-    const files = testFiles.filter((file) => names.some((name) => isFileNamed(file, name)));
-    for (const file of files.filter((test) => areaOf(test) !== 'benchmarks'))
-      expect(prerequisites.get(stageOf(file)), file).toContain(prerequisite);
-  }
+  for (const file of testFiles.filter((test) => tierOf(test) !== 'trial'))
+    expect(prerequisites.get(stageOf(file)), file).toEqual(expect.arrayContaining(moduleTags(file)));
 });
 
-const longTestsIn = (dir: string) =>
-  testFiles.filter((test) => isLongTest(test) && test.startsWith(`${dir}/`));
-const [proveTest, schedulesTest] = [
-  'tools/trace/test/checker/prove.long.test.ts',
-  longTestsIn('packages/schedules')[0] ?? '',
-];
+it('the gate has the prerequisites of its tests', () => {
+  const installed = /^gate_prerequisites='(.*)'/m.exec(read('.ci/run'))?.[1].split(' ');
+  for (const file of testFiles.filter(isInGate))
+    expect(installed, file).toEqual(expect.arrayContaining(moduleTags(file)));
+});
 
-it.each([
-  [['packages/checker/prover/src/deleted.ts'], longTestsIn('packages/checker/prover')],
-  [['packages/checker/tlc/test/helper.ts'], longTestsIn('packages/checker/tlc')],
-  [[schedulesTest], [schedulesTest]],
-  [['tools/trace/src/run.ts', proveTest], [proveTest]],
-  [['docs/check/ci.md', 'packages/schedules/README.md', 'packages/schedules/api/schedules.api.md'], []],
-  [['packages/schedules/test/deleted.long.test.ts'], []],
-])('the short tier for %j has the long tests of what has changed', (changed, expected) => {
-  expect(shortTierTests(changed).toSorted()).toEqual(expected.toSorted());
+// The runner would ignore a function with any other name.
+it('every function of the gate belongs to a stage', () => {
+  const gate = read('.ci/run').match(/(?<=^gate_)\w+(?=\(\))/gm);
+  expect(stages.map((stage) => stage.split(':')[0])).toEqual(expect.arrayContaining(gate));
+  expect(gate).toEqual(
+    expect.arrayContaining(['lint', 'tests', 'long', 'exports', 'conform', 'proofs', 'cluster', 'node20']),
+  );
+});
+
+it('the gate runs the test of every seeded bug, and every compatibility test', () => {
+  const required = [
+    ...JSON.parse(read('tools/dev/setup/faults.json')).map(({ test }) => test),
+    ...testFiles.filter((file) => file.includes('/compatibility-')),
+  ];
+  expect(required.filter((file) => !isInGate(file))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findExercise, gradeWith } from '@synod/course/internal';

@@ -66,6 +66,6 @@ it("CI runs the store's tests and fault injection on the Node of the container i
   const [, major] = /^FROM node:(\d+)/m.exec(readFileSync(join(root, 'deploy/Containerfile'), 'utf8')) ?? [];
   expect(Number(major)).toBeGreaterThanOrEqual(22);
   const ci = readFileSync(join(root, '.ci/run'), 'utf8');
-  for (const stage of ['long', 'cluster'])
-    expect(ci).toMatch(new RegExp(`^stage_${stage}\\(\\) {[^}]*use_node${major}$`, 'm'));
+  for (const stage of ['gate_long', 'stage_long', 'gate_cluster', 'stage_cluster'])
+    expect(ci).toMatch(new RegExp(`^${stage}\\(\\) {[^}]*use_node${major}$`, 'm'));
 });

@@ -2,13 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageDirs } from '../packages.mjs';
-import { isFileNamed, listedSkips, skipsWithout } from '../vitest/expected-skips.js';
+import { tierOf } from '../vitest/test-files.js';
+import { moduleTags } from './module-tags.js';
 import { repositoryFiles } from './repository-files.js';
 import { bin, root, run } from './run.js';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 const testFiles = repositoryFiles(/^(?:packages|tools)\/(?:[^/]+\/){1,2}(?:src|test)\/.*\.test\.ts$/);
-const isQuick = (file: string): boolean => !file.endsWith('.long.test.ts');
+const isQuick = (file: string): boolean => tierOf(file) === 'quick';
 const packagesWithout = (files: readonly string[]): readonly string[] =>
   packageDirs(root).filter((dir) => !files.some((file) => file.startsWith(`${dir}/`)));
 
@@ -32,21 +33,18 @@ it('tsconfig.tests.json includes every test that asserts a type', async () => {
   expect(asserting.filter((file) => !output.includes(file))).toEqual([]);
 });
 
-const listedFiles = [...Object.values(skipsWithout).flat(), ...listedSkips.map(({ file }) => file)];
-
-// CI notices an unlisted skip only on a machine that lacks the prerequisite.
-it('every file that may skip a test is listed in vitest/expected-skips.ts', () => {
+// CI notices a skip without a tag only on a machine that lacks the prerequisite.
+it('every file that may skip a test has a tag', () => {
   const skips = /^\s*(?:(?:it|test|describe)\.(?:skipIf|runIf|skip|todo)\b|(?:context\.|ctx\.)?skip\()/m;
-  const unlisted = testFiles.filter(
-    (file) => skips.test(read(file)) && !listedFiles.some((name) => isFileNamed(file, name)),
+  const untagged = testFiles.filter(
+    (file) => moduleTags(file).length === 0 && !read(file).includes("tags: 'optional'"),
   );
-  expect(unlisted).toEqual([]);
+  expect(untagged.filter((file) => skips.test(read(file)))).toEqual([]);
 });
 
-it('every entry of vitest/expected-skips.ts names one file', () => {
-  const filesNamed = (name: string): readonly string[] => testFiles.filter((file) => isFileNamed(file, name));
-  expect(listedFiles.filter((name) => filesNamed(name).length !== 1)).toEqual([]);
-  expect(listedSkips.filter(({ file, test }) => !read(filesNamed(file)[0] ?? '').includes(test))).toEqual([]);
+it('every test file has only known suffixes, in their order', () => {
+  const name = /\/[^./]+(?:\.dist|\.isolated)?(?:\.long|\.full|\.trial)?\.test\.ts$/;
+  expect(testFiles.filter((file) => !name.test(file))).toEqual([]);
 });
 
 it('.ci/run can check every prerequisite that a stage or a skip names', () => {
@@ -58,7 +56,7 @@ it('.ci/run can check every prerequisite that a stage or a skip names', () => {
   );
   expect(new Set(captures(/^prerequisite (\w+)/gm))).toEqual(needed);
   expect(new Set(captures(/^has_(\w+)\(\)/gm))).toEqual(needed);
-  expect(Object.keys(skipsWithout).filter((name) => !needed.has(name))).toEqual([]);
+  expect(testFiles.flatMap(moduleTags).filter((name) => !needed.has(name))).toEqual([]);
 });
 
 // Vitest passes as long as one filter matches, so a stale filter would go unnoticed.

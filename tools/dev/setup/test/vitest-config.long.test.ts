@@ -1,3 +1,4 @@
+// @module-tag linux
 import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -72,7 +73,7 @@ it('what one file leaves behind does not reach the next', async () => {
     'source.ts': 'export const value = 42;',
     'answer.ts': `import { value } from './source.js'; export const answer = value;`,
     'helper.ts': `vi.doMock('./source.js', () => ({ value: 0 }));`,
-    'mocks.test.ts': padded(
+    'mocks.isolated.test.ts': padded(
       `import './helper.js'; it('mocks', async () => expect((await import('./answer.js')).answer).toBe(0));`,
       9000,
     ),
@@ -82,7 +83,7 @@ it('what one file leaves behind does not reach the next', async () => {
     'd.test.ts': padded(expectClean(2), 5000),
   })();
   expect(output).toMatch(
-    /^Slowest files, by CPU time:\n(?: +\d+\.\d s {2}packages\/sample\/test\/\w+\.test\.ts\n){5}/m,
+    /^Slowest files, by CPU time:\n(?: +\d+\.\d s {2}packages\/sample\/test\/[\w.]+\.test\.ts\n){5}/m,
   );
   expect(output).toMatch(/^4 passed, 0 failed, 1 skipped$/m);
 });
@@ -100,10 +101,12 @@ it.runIf(process.platform === 'linux')(
   },
 );
 
-it('in CI, a skip fails the run unless it is listed or its prerequisite is missing', async () => {
+it('in CI, a skip fails the run unless it is optional or its prerequisite is missing', async () => {
   const vitest = project({
-    'validate/served-traces.long.test.ts': `it.skip('traces of synod serve processes', () => {});`,
-    'go-recipes.long.test.ts': `it('passes', () => {}); it('needs Go', ({ skip }) => skip());`,
+    'optional.long.test.ts': `it.skip('may be skipped', { tags: 'optional' }, () => {});`,
+    // Vitest would apply the tag to this file too, if it were written in one piece.
+    'go-recipes.long.test.ts': `// ${['@module-tag', 'go'].join(' ')}
+      it('passes', () => {}); it('needs Go', ({ skip }) => skip());`,
   });
   const runWithMissing = (missing: string | undefined): Promise<RunResult> => {
     vi.stubEnv('SYNOD_CI_MISSING', missing);
@@ -123,7 +126,27 @@ it('a mode with areas runs their long tests, and no others', async () => {
     'unassigned.long.test.ts': `it('runs', () => {});`,
     'quick.test.ts': `it('is quick', () => expect.unreachable());`,
     'readme.long.test.ts': `it('is in the area docs', () => expect.unreachable());`,
-    'example.long.test.ts': `vi.resetModules(); it('is isolated too', () => expect.unreachable());`,
+    'example.isolated.long.test.ts': `it('is isolated too', () => expect.unreachable());`,
   })('--mode', 'long:prover,other');
   expect(output).toMatch(/^1 passed, 0 failed$/m);
+});
+
+it.each([
+  [[], ['a', 'b.isolated']],
+  [
+    ['--mode', 'gate'],
+    ['c.long', 'd.isolated.long'],
+  ],
+  [
+    ['--mode', 'long:other'],
+    ['c.long', 'd.isolated.long', 'e.full'],
+  ],
+  [['--mode', 'trial'], ['f.trial']],
+  [['e.full.test.ts'], ['e.full']],
+  [['--exclude', '**/a.*'], ['b.isolated']],
+])('vitest %j runs the files %j', async (args, expected) => {
+  const names = ['a', 'b.isolated', 'c.long', 'd.isolated.long', 'e.full', 'f.trial'];
+  const files = names.map((name) => [`${name}.test.ts`, `it('runs', () => {});`]);
+  const { output } = await project(Object.fromEntries(files))(...args);
+  expect(output.match(/(?<= s {2}\S+\/)[\w.]+(?=\.test\.ts$)/gm)?.toSorted()).toEqual(expected);
 });

@@ -103,9 +103,8 @@ it('a test on the source builds nothing, and fails if it reaches for the build',
   expect(await runWith(`await import('./index.js')`)).toMatchObject({ status: 0 });
   expect(existsSync(join(dir, library, 'dist'))).toBe(false);
   write(`${library}/dist/index.js`, 'export const answer = 41;');
-  // The classification would notice the plain names.
-  expect((await runWith(`await import('../di' + 'st/index.js')`)).output).toContain('may be out of date');
-  const caught = `try { process.getBuiltinModule('child' + '_process').spawnSync('true'); } catch {}`;
+  expect((await runWith(`await import('../dist/index.js')`)).output).toContain('may be out of date');
+  const caught = `try { process.getBuiltinModule('child_process').spawnSync('true'); } catch {}`;
   expect(await runWith(caught)).toEqual({
     status: 1,
     output: expect.stringContaining('cannot start a process'),

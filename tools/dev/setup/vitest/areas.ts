@@ -1,11 +1,9 @@
-// The areas of the long tests. `vitest --mode long:AREA,…` runs some of them, and each but `benchmarks` is a stage of `.ci/run`.
+// The areas of the long tests. `vitest --mode long:AREA,…` runs some of them, and each is a stage of `.ci/run`.
 
 /** A file belongs to the first area that has a pattern for it. */
 const patterns: Readonly<Record<string, readonly RegExp[]>> = {
-  // These test the benchmarks, and not the product. `npm run trials` runs them.
-  benchmarks: [/^tools\/dev\/bench\/src\//],
   packaging: [/^tools\/dev\/setup\//],
-  docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\.long\./],
+  docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\./],
   selfcheck: [/^tools\/selfcheck\/(?:mutants|specrefs)\//, /^tools\/trace\/test\/selfcheck\//],
   cluster: [
     /^(?:packages\/cluster|tools\/selfcheck\/trials|tools\/dev\/bench)\//,
@@ -29,8 +27,6 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
 };
 
 export const areas: readonly string[] = [...Object.keys(patterns), 'other'];
-
-export const isLongTest = (file: string): boolean => file.endsWith('.long.test.ts');
 
 /** @param file a path relative to the root */
 export const areaOf = (file: string): string =>

@@ -7,9 +7,7 @@ import { afterAll } from 'vitest';
 let violation: Error | undefined;
 
 function forbid(): never {
-  violation = new Error(
-    'A test that runs on the source cannot start a process or a worker. See tools/dev/setup/README.md#source-or-build.',
-  );
+  violation = new Error('A test on the source cannot start a process or worker. Name it NAME.dist.test.ts.');
   throw violation;
 }
 

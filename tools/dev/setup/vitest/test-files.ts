@@ -1,8 +1,14 @@
+// A test file is named NAME[.dist|.isolated][.long|.full|.trial].test.ts. ../README.md explains the suffixes.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageDirs } from '../packages.mjs';
 
-/** The quick and long test files of all packages, relative to `root`. */
+export type Tier = 'quick' | 'long' | 'full' | 'trial';
+
+export const tierOf = (file: string): Tier =>
+  (['long', 'full', 'trial'] as const).find((tier) => file.includes(`.${tier}.test`)) ?? 'quick';
+
+/** The test files of all packages and tiers, relative to `root`. */
 export function findTestFiles(root: string): readonly string[] {
   return packageDirs(root)
     .flatMap((dir) => [`${dir}/src`, `${dir}/test`])

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { text } from 'node:stream/consumers';

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { frameMessage } from '../../../../packages/cluster/services/src/etcd/wire/grpc.js';

@@ -1,3 +1,5 @@
+// @module-tag tlc
+// @module-tag python
 import { testPages } from './page.js';
 
 testPages([

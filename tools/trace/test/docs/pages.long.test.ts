@@ -1,3 +1,5 @@
+// @module-tag tlc
+// @module-tag python
 import { testPages } from './page.js';
 
 // The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.

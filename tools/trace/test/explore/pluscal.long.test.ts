@@ -1,3 +1,4 @@
+// @module-tag tlc
 import {
   chmodSync,
   lstatSync,

@@ -1,3 +1,5 @@
+// @module-tag tlc
+// @module-tag linux
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

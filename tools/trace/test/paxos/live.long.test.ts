@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '@synod/tla';

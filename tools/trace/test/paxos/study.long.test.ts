@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { findTlc } from '@synod/tlc';

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
 import { synod } from '../synod.js';

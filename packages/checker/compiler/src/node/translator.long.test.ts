@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Checklist } from '@synod/checklist/internal';

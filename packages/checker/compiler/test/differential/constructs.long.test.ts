@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { constructs, dir, moduleOf, type Outcome, recordedOutcomes, textOf } from '../constructs.js';

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { compilerSummary, corpus, recordedSummaries, tlcSummary } from './corpus.js';

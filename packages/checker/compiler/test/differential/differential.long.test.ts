@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { describe, expect, it } from 'vitest';
 import { random } from '../../../tla/fuzz/random.js';
 import type { Tlc } from '../../../tlc/src/index.js';

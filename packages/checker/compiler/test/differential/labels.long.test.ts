@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { compileModel } from '../../src/compile.js';

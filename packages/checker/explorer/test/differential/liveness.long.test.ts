@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { expect, it } from 'vitest';
 import {
   type LivenessSpec,

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { describe, expect, it } from 'vitest';
 import type { TlcModel } from '../../src/tlc/model.js';
 import { type TlcRunner, validateEachWithTlc, validateWithTlc } from '../../src/tlc/validate.js';

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { matches, type Pattern } from '@synod/state-space/internal';
 import { type Json, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';

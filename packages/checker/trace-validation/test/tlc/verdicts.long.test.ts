@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { key } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type TlcRunner, type TlcTraceOutcome, validateWithTlc } from '../../src/tlc/validate.js';

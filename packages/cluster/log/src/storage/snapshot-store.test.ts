@@ -164,7 +164,7 @@ describe('a large snapshot that is removed while its file is in use', () => {
     expect(statSync(copy).size).toBe(size);
   });
 
-  test('stays intact for another process that is copying it', async ({ skip }) => {
+  test('stays intact for another process that is copying it', { tags: 'optional' }, async ({ skip }) => {
     const file = await open(join(dir, 'snapshot.3'));
     try {
       const readUpdatesAccessTime = async (): Promise<boolean> => {

@@ -1,3 +1,4 @@
+// @module-tag linux
 import {
   mkdtempSync,
   readdirSync,
@@ -73,6 +74,7 @@ test.runIf(process.platform === 'linux')('a data directory that cannot be create
 
 test.runIf(process.platform === 'linux')(
   'a file counts as shared only once another program reads it',
+  { tags: 'optional' },
   async ({ skip }) => {
     const file = `${dir.replace(/nodes.*/, '')}file`;
     const isShared = async (): Promise<boolean | undefined> => {

@@ -1,5 +1,5 @@
 // Runs etcd's client recipes against the servers given as arguments, until standard input closes.
-// It checks nothing: it prints each invocation and response as a JSON line, for ../../test/go-recipes.long.test.ts.
+// It checks nothing: it prints each invocation and response as a JSON line, for ../../test/go-recipes.full.test.ts.
 package main
 
 import (

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { spawn } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { fromPs } from './processes.js';

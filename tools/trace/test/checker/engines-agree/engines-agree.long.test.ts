@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { join } from 'node:path';
 import {
   graphSpace,

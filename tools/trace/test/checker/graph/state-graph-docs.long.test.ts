@@ -1,3 +1,4 @@
+// @module-tag python
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   existsSync,

@@ -1,4 +1,5 @@
 // Bugs between the log and the client, and between the log and the disk. One member suffices to show each of them.
+// @module-tag linux
 import type { TraceReport } from '@synod/conformance';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Patch, type TracedStore, tracedStore } from './traced-store.js';

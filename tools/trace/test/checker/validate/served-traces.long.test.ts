@@ -8,7 +8,7 @@ const ids = ['a1', 'a2', 'a3'];
 // Each test starts several processes, so they run in `npm run trials`.
 describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
   'traces of synod serve processes',
-  { timeout: 600_000 },
+  { timeout: 600_000, tags: 'optional' },
   () => {
     test('conform across crashes and a membership change, and their state digests are compared', async () => {
       const store = await tracedStore(ids);

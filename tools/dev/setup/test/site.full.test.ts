@@ -1,4 +1,5 @@
 /// <reference lib="dom" />
+// @module-tag chromium
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';

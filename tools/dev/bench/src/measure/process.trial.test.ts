@@ -1,3 +1,4 @@
+// @module-tag linux
 import { describe, expect, it } from 'vitest';
 import type { Benchmark, Variant } from '../rows/row.js';
 import { runInterleaved } from '../rows/row.js';

@@ -1,5 +1,6 @@
 // Compares the read sets of ENABLED, the splitting of checks by element and the generated symmetry code with the plain
 // evaluator and with TLC. A CONSTRAINT is split as an invariant is, and each of its values shows in the state counts.
+// @module-tag tlc
 import { parseConfig } from '@synod/tla';
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../../tla/fuzz/random.js';

@@ -1,3 +1,4 @@
+// @module-tag go
 import { suiteScope } from '@synod/testing';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { findLeader, goSuffix, hasGo, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';

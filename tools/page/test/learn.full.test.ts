@@ -1,4 +1,5 @@
 /// <reference lib="dom" />
+// @module-tag chromium
 import type { Page } from 'puppeteer-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { browsers, expectText, launch, open, tabTo } from './browsers.js';

@@ -1,3 +1,5 @@
+// @module-tag chromium
+// @module-tag firefox
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

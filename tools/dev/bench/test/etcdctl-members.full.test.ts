@@ -1,3 +1,4 @@
+// @module-tag go
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { synod } from '../../../trace/test/synod.js';

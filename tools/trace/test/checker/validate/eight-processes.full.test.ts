@@ -1,4 +1,5 @@
 /// <reference lib="dom" />
+// @module-tag chromium
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { browsers, expectText, launch, open } from '../../../../page/test/browsers.js';
