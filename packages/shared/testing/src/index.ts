@@ -1,3 +1,4 @@
+export { settled, slowElections } from './cluster.js';
 export { temporaryDir, writeFiles } from './files.js';
 export { markdownTable, withGeneratedText } from './generated-text.js';
 export { freeAddress, freePorts } from './ports.js';
