@@ -9,7 +9,7 @@ import {
   openLog,
   type ReplicatedLog,
 } from '@synod/log';
-import { freePorts } from '@synod/testing';
+import { freePorts, settled, slowElections } from '@synod/testing';
 import { expect, onTestFinished, test } from 'vitest';
 
 /** Members connected over TCP. The state of each is a string, to which commands are appended. */
@@ -55,7 +55,7 @@ async function createCluster(count: number): Promise<TestCluster> {
         data: join(dir, id),
         tick: 10,
         // Half a minute, so that a slow machine does not cause timeouts.
-        timing: { requestTimeout: 3000 },
+        timing: { ...slowElections, requestTimeout: 3000 },
         snapshot: () => [text],
         ...overrides,
       });
@@ -106,6 +106,7 @@ test('a lost disk is replaced with an empty one; then a majority is lost, and on
   const cluster = await createCluster(3);
   const [a1, a2, a3] = await Promise.all([cluster.start('a1'), cluster.start('a2'), cluster.start('a3')]);
   await a1.propose('x');
+  await settled([a1, a2, a3]);
   await a3.stop();
   cluster.loseDisk('a3');
   expect(await cluster.startJoining('a3')).toContain('synod member replace a3');
@@ -133,6 +134,7 @@ test('a node that started with an empty directory while no peer was up also wait
   const cluster = await createCluster(3);
   const first = await Promise.all([cluster.start('a1'), cluster.start('a2'), cluster.start('a3')]);
   await first[0].propose('x');
+  await settled(first);
   for (const log of first) await log.stop();
   cluster.loseDisk('a3');
   const waiting = cluster.startJoining('a3');
@@ -153,6 +155,7 @@ test('a node that waits to be added while no member is up writes no trace file f
   while (early.status().joining === undefined) await new Promise((resolve) => setTimeout(resolve, 20));
   await cluster.change({ type: 'add', id: 'a2', address });
   await cluster.waitForState('a2', 'x');
+  await settled([a1, early]);
   await Promise.all([a1.stop(), early.stop()]);
   const files = readdirSync(directory).toSorted();
   expect(files).toEqual(['a1.c1.000001.ndjson', 'a1.c2.000001.ndjson', 'a2.c2.000001.ndjson']);
@@ -162,8 +165,10 @@ test('a node that waits to be added while no member is up writes no trace file f
 
 test('a member that was down during two membership changes finds its peers and catches up', async () => {
   const cluster = await createCluster(5);
-  const [a1, , , , a5] = await Promise.all(Object.keys(cluster.members).map((id) => cluster.start(id)));
+  const logs = await Promise.all(Object.keys(cluster.members).map((id) => cluster.start(id)));
+  const [a1, , , , a5] = logs;
   await a1?.propose('x');
+  await settled(logs);
   await a5?.stop();
   expect(await cluster.change({ type: 'remove', id: 'a4' })).toBe(2);
   expect(await cluster.change({ type: 'remove', id: 'a3' })).toBe(3);

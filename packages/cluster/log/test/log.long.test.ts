@@ -1,3 +1,4 @@
+import { settled } from '@synod/testing';
 import { expect, test } from 'vitest';
 import { caughtUp, type TestMember, testMembers } from './members.js';
 
@@ -12,10 +13,9 @@ async function proposeMany(members: readonly TestMember[], count: number, name: 
 
 test('a restarted member recovers from its disk, and installs a snapshot for compacted commands', async () => {
   const cluster = testMembers({ snapshotEvery: 500, limits: { kept: 0 } });
-  const [a1, a2, a3] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  if (a1 === undefined || a2 === undefined || a3 === undefined)
-    throw new Error('expected three running members');
+  const [a1, a2, a3] = await cluster.startAll();
   await proposeMany([a1, a2, a3], 5, 'x');
+  await settled([a1, a2, a3]);
   await a3.log.stop();
   await proposeMany([a1, a2], 10, 'y');
   const restarted = await cluster.start('a3');
@@ -29,27 +29,23 @@ test('a restarted member recovers from its disk, and installs a snapshot for com
 
 test('a member that restarts with an empty disk stops, and the others continue', async () => {
   const cluster = testMembers();
-  const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  await Promise.all(members.map(caughtUp));
-  const [a1, , a3] = members;
-  await a3?.log.stop();
+  const [a1, a2, a3] = await cluster.startAll();
+  await a3.log.stop();
   cluster.loseDisk('a3');
   const restarted = await cluster.start('a3');
   await expect(restarted.log.stopped).rejects.toMatchObject({ code: 'lost-ledger' });
   expect(await restarted.ended).toMatchObject({ code: 'lost-ledger' });
   await expect(restarted.log.propose('x')).rejects.toMatchObject({ code: 'not-executed' });
-  if (a1 === undefined) throw new Error('expected three running members');
   // If a3 was the leader, the others must elect a new one first.
-  await caughtUp(a1);
+  await settled([a1, a2]);
   await a1.log.applied(await a1.log.propose('x'));
   expect(a1.commands).toEqual(['x']);
 });
 
 test('a command may exceed the batch size, but not the command limit', async () => {
-  const cluster = testMembers();
-  const [a1] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  expect(await a1?.log.propose(Buffer.alloc(3_000_000))).toBe(1);
-  await expect(a1?.log.propose(Buffer.alloc(9_000_000))).rejects.toThrow('limit of 8388608');
+  const [a1] = await testMembers().startAll();
+  expect(await a1.log.propose(Buffer.alloc(3_000_000))).toBe(1);
+  await expect(a1.log.propose(Buffer.alloc(9_000_000))).rejects.toThrow('limit of 8388608');
 });
 
 test('a member pauses while its application reads nothing, and resumes when it reads', async () => {
@@ -72,9 +68,7 @@ test('a member pauses while its application reads nothing, and resumes when it r
 });
 
 test('a proposed command is unaffected if the caller reuses its buffer', async () => {
-  const cluster = testMembers();
-  const [a1, a2] = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  if (a1 === undefined || a2 === undefined) throw new Error('expected three running members');
+  const [a1, a2] = await testMembers().startAll();
   const bytes = Buffer.from('olives');
   const proposed = a1.log.propose(bytes);
   bytes.fill('x');

@@ -1,21 +1,13 @@
+import { settled, slowElections } from '@synod/testing';
 import { expect, test } from 'vitest';
 import { caughtUp, type TestMember, testMembers } from './members.js';
-
-async function leaderOf(members: readonly TestMember[]): Promise<TestMember> {
-  for (;;) {
-    const leader = members.find(({ log }) => log.status().role === 'leading');
-    if (leader !== undefined) return leader;
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-}
 
 test('removing a member under load loses nothing, and the member exits with the reason', async () => {
   // The store wrapped for metrics must still expose the configuration.
   const metrics = { connections: () => {}, synced: () => {}, snapshot: () => {} };
   const cluster = testMembers({ metrics });
-  const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  await Promise.all(members.map(caughtUp));
-  const leader = await leaderOf(members);
+  const members = await cluster.startAll();
+  const leader = await settled(members);
   const removed = members.find((member) => member !== leader) as TestMember;
   const remaining = members.filter((member) => member !== removed);
   const acknowledged: string[] = [];
@@ -48,13 +40,9 @@ test('removing a member under load loses nothing, and the member exits with the 
 });
 
 test('a removal is rejected if the quorum needs a member that stopped a moment ago', async () => {
-  // The long timeout keeps the leader in place on a slow machine.
-  const cluster = testMembers({
-    timing: { heartbeat: 10, electionTimeout: { min: 100, max: 200 }, startup: 6 },
-  });
-  const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  await Promise.all(members.map(caughtUp));
-  const { log } = await leaderOf(members);
+  const cluster = testMembers({ timing: { ...slowElections, heartbeat: 10 } });
+  const members = await cluster.startAll();
+  const { log } = await settled(members);
   await expect.poll(() => log.status().ledger, { timeout: 30_000 }).toBeGreaterThan(2);
   const [stopped, healthy] = members.filter((member) => member.log !== log).map((member) => member.log);
   const [stoppedId, healthyId] = [stopped?.status().member ?? '', healthy?.status().member ?? ''];
@@ -68,12 +56,13 @@ test('a removal is rejected if the quorum needs a member that stopped a moment a
 
 test("members that all restart after a change recover everything, including the previous configuration's log", async () => {
   const cluster = testMembers();
-  const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
-  const leader = await leaderOf(members);
+  const members = await cluster.startAll();
+  const leader = await settled(members);
   await leader.log.propose('before');
   await leader.log.changeMembers({ type: 'remove', id: leader.log.status().member });
   const remaining = members.filter((member) => member !== leader);
   await remaining[0]?.log.propose('after');
+  await settled(remaining);
   for (const { log } of remaining) await log.stop();
   const restarted = await Promise.all(remaining.map(({ log }) => cluster.start(log.status().member)));
   await Promise.all(restarted.map(caughtUp));

@@ -6,11 +6,13 @@ import {
   openLog,
   type ReplicatedLog,
 } from '@synod/log';
+import { settled, slowElections } from '@synod/testing';
 import { onTestFinished } from 'vitest';
 
 /** A member whose application keeps all commands in a list. */
 export interface TestMember {
   readonly log: ReplicatedLog;
+  readonly status: ReplicatedLog['status'];
   readonly commands: readonly string[];
   /** The indexes of the snapshots that it restored. */
   readonly snapshots: readonly number[];
@@ -20,7 +22,8 @@ export interface TestMember {
 
 /** Members in one process, whose disks outlive them. */
 export interface TestMembers {
-  readonly ids: readonly string[];
+  /** Starts a1, a2 and a3, and waits until they have settled. */
+  startAll(): Promise<readonly [TestMember, TestMember, TestMember]>;
   /** @param reads whether the application reads the entries */
   start(id: string, options?: Partial<LogOptions>, reads?: boolean): Promise<TestMember>;
   /** Replaces a member's disk with an empty one for its next start. */
@@ -32,7 +35,11 @@ export function testMembers(common: Partial<LogOptions> = {}): TestMembers {
   const network = memoryNetwork(ids);
   const disks = new Map(ids.map((id) => [id, memoryLogDisk()]));
   return {
-    ids,
+    async startAll() {
+      const members = await Promise.all([this.start('a1'), this.start('a2'), this.start('a3')]);
+      await settled(members);
+      return members;
+    },
     loseDisk: (id) => void disks.set(id, memoryLogDisk()),
     async start(id, options = {}, reads = true) {
       const commands: string[] = [];
@@ -44,7 +51,7 @@ export function testMembers(common: Partial<LogOptions> = {}): TestMembers {
         data: disks.get(id) ?? memoryLogDisk(),
         tick: 10,
         // Half a minute, so that a slow machine does not cause timeouts.
-        timing: { requestTimeout: 3000 },
+        timing: { ...slowElections, requestTimeout: 3000 },
         snapshot: () => commands.map((command) => `${command}\n`),
         ...common,
         ...options,
@@ -68,7 +75,13 @@ export function testMembers(common: Partial<LogOptions> = {}): TestMembers {
           return error;
         }
       };
-      return { log, commands, snapshots, ended: reads ? read() : Promise.resolve() };
+      return {
+        log,
+        status: () => log.status(),
+        commands,
+        snapshots,
+        ended: reads ? read() : Promise.resolve(),
+      };
     },
   };
 }
