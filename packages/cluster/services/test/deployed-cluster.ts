@@ -10,7 +10,7 @@ import {
   type StateMachine,
   type StateMachineMember,
 } from '@synod/services';
-import { freeAddress, temporaryDir } from '@synod/testing';
+import { freeAddress, settled, temporaryDir } from '@synod/testing';
 import { expect, onTestFinished } from 'vitest';
 import { eventually } from './etcd/served-members.js';
 
@@ -68,19 +68,41 @@ export async function deployedCluster(
     http[id] = await freeAddress();
   }
   const running = new Map<string, Member>();
+  const alive = new Set<Member>();
+  // Half a second and no more, because each stop of all members waits for this timeout.
+  const timing = { electionTimeout: { min: 25, max: 50 }, startup: 6 };
   const errors: string[] = [];
   const member = (id: string) => running.get(id) as Member;
-  const stop = async (...which: readonly string[]): Promise<void> => {
+  /** Stops members that may lag or be about to fail. */
+  const stopAtOnce = async (...which: readonly string[]): Promise<void> => {
     await Promise.all(which.map(async (id) => running.get(id)?.stop()));
   };
-  /** Stops these members, and starts them with the code. */
+  const stop = async (...which: readonly string[]): Promise<void> => {
+    if (alive.size > 1) await settled([...alive]);
+    await stopAtOnce(...which);
+  };
+  /** Stops these members, and starts them with the code. They need not settle, because the code may be faulty. */
   const deploy = async (code: Code, which = ids, options: Partial<ReplicateOptions> = {}): Promise<void> => {
     await stop(...which);
     const log: ReplicateOptions['log'] = ({ level, event }) => void (level === 'error' && errors.push(event));
-    const shared = { members, log, tick: 20, compareEvery: 200, timeout: 120_000, ...common, ...options };
-    const start = (id: string) =>
-      replicate(code, { id, data: join(dir, id), http: http[id] ?? '', ...shared });
-    await Promise.all(which.map(async (id) => running.set(id, await start(id))));
+    const shared = {
+      members,
+      log,
+      tick: 20,
+      timing,
+      compareEvery: 200,
+      timeout: 120_000,
+      ...common,
+      ...options,
+    };
+    const start = async (id: string): Promise<void> => {
+      const started = await replicate(code, { id, data: join(dir, id), http: http[id] ?? '', ...shared });
+      running.set(id, started);
+      alive.add(started);
+      const forget = () => alive.delete(started);
+      started.stopped.then(forget, forget);
+    };
+    await Promise.all(which.map(start));
   };
   const get = (id: string, path: string) =>
     fetch(`http://${http[id]}${path}`, { headers: { connection: 'close' } });
@@ -92,9 +114,10 @@ export async function deployedCluster(
   };
   onTestFinished(async () => {
     const removed = (error: unknown) => expect(error).toMatchObject({ code: 'removed' });
-    await Promise.all(ids.map((id) => stop(id).catch(removed)));
+    await Promise.all(ids.map((id) => stopAtOnce(id).catch(removed)));
   });
   await deploy(initial);
+  await settled([...alive]);
   await expectServing(initial().query());
   return {
     ids,
@@ -102,6 +125,7 @@ export async function deployedCluster(
     errors,
     member,
     stop,
+    stopAtOnce,
     deploy,
     expectServing,
     metrics: async (id: string) => (await get(id, '/metrics')).text(),

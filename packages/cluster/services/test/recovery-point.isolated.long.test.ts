@@ -144,12 +144,13 @@ describe.each([
 
 test.each([[one], [three]])('restarts of %j lose nothing that a snapshot leaves out', async (ids) => {
   const code = shop({ write: () => new Map() });
-  const { member, deploy, stop, fill, expectServing, recovery } = await production(code, ids);
+  const { member, deploy, stop, stopAtOnce, fill, expectServing, recovery } = await production(code, ids);
   await fill();
   for (let start = 0; start < 3; start += 1) {
     // This member then lags, and must get the log.
     await stop(...ids.slice(2));
     await member('a1').execute(1);
+    await stopAtOnce(...ids);
     await deploy(code);
     expect(member('a1').readStale()).toContain('20+30+1');
     await expectServing(`20+30${'+1'.repeat(start + 1)}=${51 + start}`);
@@ -241,7 +242,7 @@ test.each<[string, Variant, string]>([
 });
 
 test('a new counter starts at the deployment, however much of the log a member has', async () => {
-  const { member, deploy, expectServing } = await production(
+  const { member, deploy, stopAtOnce, expectServing } = await production(
     shop({ factor: 0, write: ({ orders }) => ({ orders }) }),
     three,
   );
@@ -249,6 +250,8 @@ test('a new counter starts at the deployment, however much of the log a member h
   member('a1').takeSnapshot();
   await until(() => member('a1').status().snapshot > 0);
   await member('a1').execute(30);
+  // The followers must learn of this command while they stop.
+  await stopAtOnce(...three);
   await deploy(shop());
   await expectServing('20+30=0');
 });
@@ -503,6 +506,7 @@ test('the recovery point outlasts the snapshots of a version switch and a member
   const rest = ['a1', 'a2'];
   await member('a1').execute(1);
   await expectServing('20+1=51', rest);
+  await expect(member('a3').stopped).rejects.toMatchObject({ code: 'removed' });
   for (const id of rest)
     await until(() => !readdirSync(join(dir, id)).some((name) => name.startsWith('snapshot')));
   for (const options of [fromLog, {}]) {

@@ -103,6 +103,7 @@ test('not-restored: start the code that wrote the snapshot', async () => {
 /** Carries out the remedy, and then starts without the option. */
 async function expectRecoveryFromLog(cluster: Cluster, code: string, votes: unknown): Promise<void> {
   await expectStop(cluster, code, 'once with the option startFrom: "log"');
+  await cluster.stopAtOnce(...cluster.ids);
   for (const options of [{ startFrom: 'log', snapshotOnStop: true } as const, {}]) {
     await cluster.deploy(poll(), cluster.ids, options);
     await cluster.expectServing(votes);

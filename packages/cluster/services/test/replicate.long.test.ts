@@ -1,5 +1,6 @@
 import { type MemoryLogDisk, memoryLogDisk, memoryNetwork } from '@synod/log';
 import { type ReplicateOptions, replicate, type ServiceMember, type StateMachine } from '@synod/services';
+import { settled, slowElections } from '@synod/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Divergence } from '../src/protocol/status.js';
 import { listApplication } from './applications.js';
@@ -23,7 +24,7 @@ function cluster(): (
       data: disks.get(id) ?? memoryLogDisk(),
       tick: 10,
       // 3000 ticks are 30 s, so that a slow machine does not cause a timeout.
-      timing: { requestTimeout: 3000 },
+      timing: { ...slowElections, requestTimeout: 3000 },
       check: false,
       log: () => {},
       ...options,
@@ -125,6 +126,7 @@ test('a member that stops fails its pending commands with outcome-unknown', asyn
   const start = cluster();
   const [a1, a2, a3] = await Promise.all([start('a1'), start('a2'), start('a3')]);
   await a1.execute('x');
+  await settled([a1, a2, a3]);
   await Promise.all([a2.stop(), a3.stop()]);
   const waiting = a1.execute('y');
   waiting.catch(() => {});

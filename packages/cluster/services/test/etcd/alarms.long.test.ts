@@ -1,5 +1,5 @@
 import type { NodeLogLine } from '@synod/runtime';
-import { freeAddress } from '@synod/testing';
+import { freeAddress, settled } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { eventually, servedMembers } from './served-members.js';
 
@@ -9,9 +9,8 @@ it('reports alarms in the status, log and metrics of every member, even after a 
   await a1.execute({ type: 'quota', bytes: 10_000 });
   const put = a1.call('Put', { key: Buffer.from('k'), value: Buffer.alloc(20_000) });
   await expect(put).rejects.toThrow('database space exceeded');
-  await eventually(async () =>
-    expect(initialMembers.map((member) => member.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]),
-  );
+  await settled(initialMembers);
+  expect(initialMembers.map((member) => member.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]);
 
   await a2?.stop();
   const http = await freeAddress();

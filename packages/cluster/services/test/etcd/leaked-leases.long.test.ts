@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { backUp, connectStore } from '@synod/services';
+import { settled } from '@synod/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { eventually, servedMembers } from './served-members.js';
 
@@ -20,6 +21,7 @@ test('leaked leases fill the quota on both ports, and an operator can recover th
   // The store is now far over its quota, as after an upgrade. It must still open whole.
   await a1.execute({ type: 'quota', bytes: 1000 });
   await a1.call('Defragment');
+  await settled(initialMembers);
   await a1.stop();
   const restarted = await start('a1');
   const client = await connectStore(addresses, { timeout: 120_000 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { forceNewCluster } from '@synod/log';
 import { frameHeaderLength, frameInPlace } from '@synod/roles';
 import { backUp, connectStore } from '@synod/services';
+import { settled } from '@synod/testing';
 import { expect, type MockInstance, onTestFinished, test, vi } from 'vitest';
 import { SnapshotManager } from '../../../log/dist/snapshots/manager.js';
 import { createDialer, createMemberConnection } from '../../src/client/member-connection.js';
@@ -32,19 +33,17 @@ async function storeWithFault() {
   const { dir, members, start, initialMembers } = await servedMembers(...ids);
   const running = new Map<string, ServedMember>(initialMembers.map((served, i) => [ids[i] ?? '', served]));
   const member = (id: string) => running.get(id) as ServedMember;
-  const leader = () =>
-    eventually(async () => {
-      const found = [...running.values()].find((served) => served.status().role === 'leading');
-      expect(found).toBeDefined();
-      return found as ServedMember;
-    });
+  const leader = () => settled([...running.values()]);
   const stop = async (id: string): Promise<void> => {
+    if (running.size > 1) await leader();
     await member(id).stop();
     running.delete(id);
   };
   const restart = async (id: string, overrides = {}): Promise<void> => {
     if (running.has(id)) await stop(id);
     running.set(id, await start(id, overrides));
+    // Two members may not settle, because a quarantined one sends no snapshot.
+    if (running.size === ids.length) await leader();
   };
   const snapshot = async (id: string): Promise<void> => {
     const { slot } = member(id).status();
@@ -54,17 +53,18 @@ async function storeWithFault() {
     });
   };
   const balance = async (id: string) => String((await member(id).call('Range', { key }))[0].kvs[0].value);
-  await eventually(() => member('a1').call('Put', { key, value: Buffer.from('amount=100') }));
+  await member('a1').call('Put', { key, value: Buffer.from('amount=100') });
   const file = join(dir, 'nightly.backup');
   await backUp(Object.values(members), file);
   await snapshot('a1');
   await stop('a1');
   corruptSnapshots(join(dir, 'a1'));
   await restart('a1');
-  expect(await eventually(() => balance('a1'))).toBe('amount=900');
+  expect(await balance('a1')).toBe('amount=900');
   return {
     dir,
     members,
+    running,
     member,
     leader,
     stop,
@@ -85,7 +85,6 @@ async function storeWithFault() {
       const started = restart(id);
       await eventually(async () => (await leader()).changeMembers({ type: 'replace', id }));
       await started;
-      await until(() => member(id).status().joining === undefined);
     },
   };
 }
@@ -156,11 +155,9 @@ test('a quarantine survives restarts and membership changes, and ends when the m
   await store.restart('a2');
   await store.restart('a3');
   await expect(store.balance('a1')).rejects.toThrow(corrupt);
-  // a2 must catch up while a3 is there, because a1 would not send it a snapshot.
-  await eventually(() => store.balance('a2'));
 
   await store.replace('a3');
-  expect(await eventually(() => store.balance('a3'))).toBe('amount=100');
+  expect(await store.balance('a3')).toBe('amount=100');
   await store.backUp();
   const [{ header }] = await member('a1').call('Status');
   for (const id of ids) {
@@ -219,6 +216,7 @@ test('if the wrong state was copied before anyone noticed, nobody is blamed and 
   for (const id of ['a1', 'a3']) {
     await eventually(() => store.moveLeader('a2'));
     await eventually(() => member('a2').changeMembers({ type: 'remove', id }));
+    store.running.delete(id);
   }
   expect(await eventually(() => store.balance('a2'))).toBe('amount=100');
 });

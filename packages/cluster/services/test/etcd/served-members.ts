@@ -2,7 +2,7 @@ import { connect } from 'node:http2';
 import { join } from 'node:path';
 import type { NodeLog } from '@synod/runtime';
 import { type ServedStore, serveStore } from '@synod/services';
-import { freeAddress, temporaryDir } from '@synod/testing';
+import { freeAddress, settled, temporaryDir } from '@synod/testing';
 import { onTestFinished, vi } from 'vitest';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { grpcMethods } from '../../src/etcd/wire/methods.js';
@@ -26,15 +26,16 @@ export async function servedMembers(...ids: readonly string[]) {
       members: { ...members },
       data: join(dir, id),
       etcd: '127.0.0.1:0',
+      electionTimeoutMs: 1000,
     };
     const member = await serveStore({ ...options, http: await freeAddress(), ...overrides }, log);
     running.push(member);
     return Object.assign(member, { call: grpcClient(member.etcd ?? '') });
   };
   const initialMembers = await Promise.all(ids.map((id) => start(id)));
-  await eventually(() =>
-    Promise.all(initialMembers.map(({ call }) => call('MemberList', { linearizable: true }))),
-  );
+  if (ids.length > 0) await settled(initialMembers);
+  // The etcd port holds calls until it has published the member's URL.
+  await Promise.all(initialMembers.map(({ call }) => call('MemberList', { linearizable: true })));
   return { dir, members, start, initialMembers: initialMembers as [ServedMember, ...ServedMember[]] };
 }
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, restoreBackup, store } from '@synod/services';
-import { freeAddress } from '@synod/testing';
+import { freeAddress, settled } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { eventually, grpcClient, type ServedMember, servedMembers } from './served-members.js';
@@ -22,6 +22,7 @@ it('keeps a lease alive through any member and across a full restart, and expire
   await initialMembers[1]?.call('Put', { key: b('a'), lease: ID });
   expect(await initialMembers[2]?.call('LeaseKeepAlive', { ID })).toMatchObject([{ ID, TTL: 3000 }]);
   await initialMembers[0].call('Defragment');
+  await settled(initialMembers);
   await Promise.all(initialMembers.map((member) => member.stop()));
   const restarted = await Promise.all(['a1', 'a2', 'a3'].map((id) => start(id)));
   for (const { call } of restarted) {
@@ -160,6 +161,7 @@ it('rejects a membership change that would lose the quorum, even just after a me
   const { call } = initialMembers[0];
   const [{ members }] = await call('MemberList');
   const { ID } = members.find(({ name }: { name: string }) => name === 'a2');
+  await settled(initialMembers);
   await initialMembers[2]?.stop();
   const peerURLs = [`http://${await freeAddress()}`];
   for (const [name, request] of [

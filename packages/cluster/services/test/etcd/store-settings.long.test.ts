@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { backUp, connectStore, restoreBackup, type StoreSettings, store } from '@synod/services';
-import { freeAddress } from '@synod/testing';
+import { freeAddress, settled } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually, type ServedMember, servedMembers } from './served-members.js';
 
@@ -65,7 +65,8 @@ it('accepts requests up to the raised limits through every API, and keeps the li
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
   const { served, client, dir, members, start } = await startConfiguredCluster(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));
-  const follower = served.find((member) => member.status().role !== 'leading') as ServedMember;
+  const leader = await settled(served);
+  const follower = served.find((member) => member !== leader) as ServedMember;
   const value = Buffer.alloc(10_000_000, 'x');
   // The etcd port times out a request after seven seconds, which an overloaded machine can exceed.
   await eventually(() => follower.call('Put', { key: b('big'), value }));
@@ -88,6 +89,7 @@ it('accepts requests up to the raised limits through every API, and keeps the li
   expect((await client.range({ prefix: '' })).kvs).toHaveLength(1025);
 
   await eventually(async () => expect(follower.status().snapshot).toBeGreaterThan(0));
+  await settled(served);
   await follower.stop();
   const restarted = await start(follower.status().member, limits);
   const [{ kvs }] = await eventually(() => restarted.call('Range', { key: b('big'), range_end: b('z') }));
