@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { connectLog } from '@synod/log';
 import { connectStore, replicate, type StoreClient, type StoreMember, store } from '@synod/services';
-import { freePorts } from '@synod/testing';
+import { freePorts, settled } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { synod } from '../synod.js';
 
@@ -46,6 +46,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   const members = Object.fromEntries(ports.map((port, index) => [`a${index + 1}`, `127.0.0.1:${port}`]));
   const [address = '', secondAddress = ''] = Object.values(members);
   const all = await Promise.all(Object.keys(members).map((id) => start(id, members, 'old')));
+  await settled(all);
   const client = await connectStore(Object.values(members));
   onTestFinished(() => client.close());
   const held = await client.lock('door');

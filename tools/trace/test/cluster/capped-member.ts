@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
+import { freePorts, settled, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
 import { onTestFinished } from 'vitest';
 import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
 import { encodeData } from '../../../../packages/cluster/services/src/protocol/data.js';
@@ -12,6 +12,7 @@ import {
   type ServiceRequest,
 } from '../../../../packages/cluster/services/src/protocol/messages.js';
 import { main } from '../synod.js';
+import { memberAt } from './nodes.js';
 
 /** A `synod serve` process that is killed if it exceeds a memory cap. */
 export interface CappedMember {
@@ -76,6 +77,7 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
     (await fetch(`http://${localAddress(metrics)}/metrics`)).text();
   // This metric appears when the member serves clients.
   while (!(await metricsText().catch(() => '')).includes('synod_state_keys')) await rejectOnExit(delay(20));
+  if (options.lacksQuorum !== true) await rejectOnExit(settled([memberAt(members.a1)]));
   return {
     child,
     config,

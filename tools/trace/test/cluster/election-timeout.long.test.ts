@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { getMemberStatuses, type ServiceStatus } from '@synod/services';
-import { freePorts } from '@synod/testing';
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { run, start } from './nodes.js';
+import { getMemberStatuses } from '@synod/services';
+import { freePorts, settled, temporaryDir } from '@synod/testing';
+import { expect, it } from 'vitest';
+import { memberAt, run, start } from './nodes.js';
 
 it('keeps a paused leader if the election timeout is long', async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'synod-election-'));
+  const dir = temporaryDir();
   const ids = ['a1', 'a2', 'a3'];
   const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
   const members = Object.fromEntries(ids.map((id, index) => [id, addresses[index]]));
@@ -19,22 +18,13 @@ it('keeps a paused leader if the election timeout is long', async () => {
     writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: id, ...ports, ...timing }));
     return start(['serve', '--config', config, '--id', id, '--election-timeout', '40000']);
   });
-  onTestFinished(async () => {
-    for (const { child } of servers) child.kill('SIGKILL');
-    await Promise.all(servers.map(({ exited }) => exited));
-    rmSync(dir, { recursive: true });
-  });
-  const leader = (): Promise<ServiceStatus> =>
-    vi.waitFor(
-      async () => {
-        const reports = await getMemberStatuses(addresses.slice(0, 3), { timeout: 5000 });
-        expect(reports.map(({ problem }) => problem)).toEqual([undefined, undefined, undefined]);
-        const status = reports.find((report) => report.status?.role === 'leading')?.status;
-        if (status === undefined) throw new Error('no leader');
-        return status;
-      },
-      { timeout: 100_000, interval: 100 },
-    );
+  await Promise.all(servers.map(({ firstLine }) => firstLine));
+  const leader = async () => {
+    const found = await settled(addresses.slice(0, 3).map((address) => memberAt(address)));
+    const reports = await getMemberStatuses(addresses.slice(0, 3), { timeout: 100_000 });
+    expect(reports.map(({ problem }) => problem)).toEqual([undefined, undefined, undefined]);
+    return found.status();
+  };
 
   const { member, ballot, ...status } = await leader();
   expect(status).toMatchObject({ heartbeatIntervalMs: 100, electionTimeoutMs: 40_000 });

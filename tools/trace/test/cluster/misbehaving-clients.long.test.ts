@@ -141,8 +141,6 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
       const first = await (await fetch(url, { method: 'POST', body, signal })).body?.getReader().read();
       return JSON.parse(String(Buffer.from(first?.value ?? [])));
     };
-    // Wait for the member to finish starting: a watch opened earlier may be interrupted, which frees its slot until it resumes.
-    await writeAndRead(store);
     const first = new AbortController();
     const native = store.watch('key', { progress: true });
     await native.next();

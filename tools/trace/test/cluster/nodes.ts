@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connectLog, type LogClient, type LogClientOptions } from '@synod/log';
 import {
   freePorts,
   type ProcessOptions,
@@ -18,6 +19,16 @@ export function start(args: readonly string[], options: ProcessOptions = {}): Te
 /** Runs a command to completion without blocking the event loop. */
 export function run(...args: readonly string[]): Promise<Run> {
   return start(args).exited;
+}
+
+/** A member in another process, for `settled`. */
+export function memberAt(address: string, options?: LogClientOptions): Pick<LogClient, 'status'> {
+  return {
+    async status() {
+      const client = await connectLog(address, { connectTimeout: 120_000, ...options });
+      return client.status().finally(() => client.close());
+    },
+  };
 }
 
 /** A three-node cluster whose nodes the test starts individually. */

@@ -1,8 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
+import { freePorts, settled, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
 import { baseEnv, main, type Run, synod } from '../synod.js';
-import { start } from './nodes.js';
+import { memberAt, start } from './nodes.js';
 
 /** A section of a guide in docs/store ("the page"), with its steps in order. */
 export interface Section {
@@ -88,8 +88,7 @@ export async function startMachines(): Promise<Machines> {
   };
   const configArgs = ['--config', config];
   await Promise.all(Object.keys(members).map((id) => serve(id, configArgs)));
-  // Wait until the cluster has bootstrapped and elected a leader.
-  await shell(`synod kv range --config ${config}`, dir, []);
+  await settled(Object.keys(members).map((id) => memberAt(address(id))));
 
   /** Translates the page's addresses and directories to local ones. */
   const toLocal = (text: string): string =>

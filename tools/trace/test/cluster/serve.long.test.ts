@@ -3,14 +3,13 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as delay } from 'node:timers/promises';
 import { connect as connectSecurely } from 'node:tls';
 import { clientConfiguration, connectStore, readServerConfiguration } from '@synod/services';
-import { freePorts, type Scope, suiteScope, type TestProcess, temporaryDir } from '@synod/testing';
+import { freePorts, type Scope, settled, suiteScope, type TestProcess, temporaryDir } from '@synod/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../../packages/cluster/runtime/test/certificates.js';
 import { main } from '../synod.js';
-import { run, start } from './nodes.js';
+import { memberAt, run, start } from './nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 
@@ -67,11 +66,6 @@ async function createServers(scope: Scope): Promise<Servers> {
   };
 }
 
-/** Waits until a member reports that it is ready. */
-async function waitUntilReady(cluster: Servers, id: string): Promise<void> {
-  while ((await cluster.get(id, '/ready'))[0] !== 200) await delay(20);
-}
-
 describe('a store of three servers', async () => {
   const cluster = await createServers(suiteScope());
 
@@ -80,6 +74,8 @@ describe('a store of three servers', async () => {
       ids.map((id) => expect.stringContaining(`${id} of shop is ready at ${cluster.addresses[id]}; http://`)),
     );
     const { addresses, options } = clientConfiguration(readServerConfiguration(cluster.config));
+    const members = addresses.map((address) => memberAt(address, options));
+    await settled(members);
     const store = await connectStore(addresses, options);
     await store.put('greeting', 'hello');
     const metrics = await Promise.all(ids.map((id) => cluster.get(id, '/metrics')));
@@ -88,7 +84,8 @@ describe('a store of three servers', async () => {
     await cluster.kill(leader);
     await store.put('greeting', 'still here');
     await cluster.start(leader);
-    await waitUntilReady(cluster, leader);
+    await settled(members);
+    expect(await cluster.get(leader, '/ready')).toContain(200);
     // Now every quorum needs the restarted member.
     const other = ids.find((id) => id !== leader) ?? '';
     await cluster.kill(other);

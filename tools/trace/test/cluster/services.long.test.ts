@@ -3,19 +3,20 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectStore, replicate, type ServiceMember, store } from '@synod/services';
-import { freePorts } from '@synod/testing';
+import { freePorts, settled } from '@synod/testing';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { program } from '../../src/program.js';
 import { root } from '../synod.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-services-'));
-let member: Pick<ServiceMember<unknown, unknown, unknown, unknown>, 'stop'>;
+let member: Pick<ServiceMember<unknown, unknown, unknown, unknown>, 'status' | 'stop'>;
 let address = '';
 
 beforeAll(async () => {
   const [port] = await freePorts(1);
   address = `127.0.0.1:${port}`;
   member = await replicate(store, { id: 'a1', members: { a1: address } });
+  await settled([member]);
 });
 
 afterAll(async () => {

@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type TlsFiles } from '@synod/runtime';
 import { connectStore } from '@synod/services';
-import { freePorts } from '@synod/testing';
+import { freePorts, settled } from '@synod/testing';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../../packages/cluster/runtime/test/certificates.js';
 import { root } from '../synod.js';
-import { start } from './nodes.js';
+import { memberAt, start } from './nodes.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-sighup-'));
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -70,6 +70,7 @@ it('serve switches every endpoint to a new CA on SIGHUP, and keeps it when the f
       cluster: 'shop',
       members,
       data: 'data/{id}',
+      electionTimeoutMs: 1000,
       tls,
       http: `127.0.0.1:${http}`,
     });
@@ -91,6 +92,7 @@ it('serve switches every endpoint to a new CA on SIGHUP, and keeps it when the f
 
   // A write needs both members, and hence their connections.
   await serve('a2', install('a2', 'a2', newCa), http2);
+  await settled(Object.values(members).map((address) => memberAt(address, { tls: newCa.files('client') })));
   const store = await connectStore([members.a1], { tls: newCa.files('client') });
   await store.put('greeting', 'hello');
   await store.close();
@@ -111,6 +113,7 @@ it('the etcd port keeps the certificates that a connection to the native port ha
     http: `127.0.0.1:${http}`,
   });
   await launch('serve', '--config', config, '--id', 'a1', '--etcd', `127.0.0.1:${etcd}`);
+  await settled([memberAt(members.a1, { tls: oldCa.files('client') })]);
   install('alone', 'a1', newCa);
   const store = await connectStore([members.a1], { tls: newCa.files('client') });
   await store.put('greeting', 'hello');

@@ -28,7 +28,7 @@ async function record(hasMembershipChange: boolean): Promise<Traces> {
   }
   if (hasMembershipChange) await members.removeFollower();
   await members.write(40);
-  await Promise.all(ids.map((id) => members.stop(id)));
+  await members.stop(...ids);
   const all = members.files().map((file) => ({ name: basename(file), text: readFileSync(file, 'utf8') }));
   return ids.map((id) => all.filter(({ name }) => name.startsWith(`${id}.`)));
 }

@@ -10,7 +10,7 @@ const failSecondDeletion: Patch = {
 
 test('a member that fails while a lease ends exits with code 2, and its trace still conforms', async () => {
   const store = await tracedStore(['a1']);
-  await store.start('a1', failSecondDeletion);
+  await store.start(failSecondDeletion);
   const range = { key: btoa('a'), range_end: btoa('c') };
   const request = { method: 'POST', body: JSON.stringify({ create_request: range }) };
   const watch = await fetch(`${store.etcdUrl('a1')}/v3/watch`, request);
@@ -22,8 +22,8 @@ test('a member that fails while a lease ends exits with code 2, and its trace st
   expect(await watch.text()).not.toContain('DELETE');
   expect(await store.exitCode('a1')).toBe(2);
 
-  await store.start('a1');
+  await store.start();
   expect(await store.etcd('a1', 'kv/range', range)).not.toHaveProperty('kvs');
-  await store.kill('a1', 'SIGTERM');
+  await store.stop();
   expect(await store.synod('validate', '--together', 'traces')).toMatchObject({ code: 0 });
 }, 120_000);

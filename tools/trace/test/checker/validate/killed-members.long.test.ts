@@ -5,7 +5,7 @@ const ids = ['a1', 'a2', 'a3'];
 
 test('traces conform after members are killed under load, alone or with their trace writers', async () => {
   const store = await tracedStore(ids);
-  await Promise.all(ids.map((id) => store.start(id)));
+  await store.start();
   const client = await store.connect();
   const load = { writes: 0, isRunning: true };
   const writing = (async () => {
@@ -27,14 +27,14 @@ test('traces conform after members are killed under load, alone or with their tr
 
   await progress();
   await Promise.all(ids.map((id) => store.kill(id)));
-  await Promise.all(ids.map((id) => store.start(id)));
+  await Promise.all(ids.map((id) => store.launch(id)));
   await progress();
   // The writers have outlived their members, so nothing is lost.
   expect(await report()).toMatch(/covered {2}slots 1 to/);
 
   for (const victims of [['a1'], ids]) {
     await Promise.all(victims.map((id) => store.killWithWriter(id)));
-    await Promise.all(victims.map((id) => store.start(id)));
+    await Promise.all(victims.map((id) => store.launch(id)));
     await progress();
   }
   load.isRunning = false;

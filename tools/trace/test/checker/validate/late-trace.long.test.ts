@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { clusterOf } from '@synod/roles';
 import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, startNode } from '@synod/runtime';
+import { settled, slowElections } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
 import { createFixture, linesOf, slow } from './fixtures.js';
 
@@ -30,6 +31,7 @@ async function runLog(
           transport: network.transport(id),
           data,
           tick: 10,
+          timing: slowElections,
           snapshot: () => ['no state'],
           ...(traced.includes(id) && { trace: join(dir, name) }),
         }),
@@ -40,12 +42,14 @@ async function runLog(
         for await (const _ of log.entries());
       })().catch(() => {});
     }
+    await settled(logs);
     for (const log of logs) {
       await log.applied(await log.propose('command'));
       if (!snapshotWhenUntraced || traced.length > 0) continue;
       log.takeSnapshot();
       await expect.poll(() => log.status().snapshot, slow).toBeGreaterThan(0);
     }
+    await settled(logs);
     await Promise.all(logs.map((log) => log.stop()));
   }
 }

@@ -7,7 +7,7 @@ const ids = ['a1', 'a2', 'a3'];
 
 test('a lease expires although no member stays up for its TTL, and the traces conform', async () => {
   const store = await tracedStore(ids);
-  await Promise.all(ids.map((id) => store.start(id)));
+  await store.start();
   await store.use();
   const hasExpired = (seconds: number): boolean => store.traces().includes(`"ttl":${1000 * seconds},`);
   await store.etcd('a1', 'lease/grant', { TTL: 8 });
@@ -15,7 +15,7 @@ test('a lease expires although no member stays up for its TTL, and the traces co
     expect(restarts).toBeLessThan(60);
     const id = ids[restarts % ids.length] as string;
     await store.kill(id, restarts % 2 === 0 ? 'SIGTERM' : 'SIGKILL');
-    await store.start(id);
+    await store.launch(id);
     await delay(1000);
   }
   await store.use();
@@ -24,7 +24,7 @@ test('a lease expires although no member stays up for its TTL, and the traces co
     timeout: 60_000,
     interval: 200,
   });
-  for (const id of ids) await store.kill(id, 'SIGTERM');
+  await store.stop();
 
   const { code, stdout } = await store.synod('validate', '--together', 'traces', '--json');
   const { executions } = JSON.parse(stdout) as { readonly executions: readonly TraceReport[] };

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { settled, slowElections } from '@synod/testing';
 import { validateTraces } from '@synod/validate';
 import { traceFiles } from '@synod/validate/internal';
 import { beforeAll, expect, it } from 'vitest';
@@ -22,7 +23,7 @@ async function runReconfiguration(): Promise<void> {
         data: memoryLogDisk(),
         trace: traces,
         tick: 10,
-        timing: { requestTimeout: 3000 },
+        timing: { ...slowElections, requestTimeout: 3000 },
         snapshot: () => ['no state'],
       }),
     ),
@@ -32,12 +33,13 @@ async function runReconfiguration(): Promise<void> {
       for await (const _ of log.entries());
     })().catch(() => {});
   await Promise.all(logs.map((log) => log.propose('before')));
-  const leader = logs.find((log) => log.status().role === 'leading');
+  const leader = await settled(logs);
   const removed = logs.find((log) => log !== leader);
-  await leader?.changeMembers({ type: 'remove', id: removed?.status().member ?? '' });
+  await leader.changeMembers({ type: 'remove', id: removed?.status().member ?? '' });
   await removed?.stopped.catch(() => {});
   const remaining = logs.filter((log) => log !== removed);
   await Promise.all(remaining.map((log) => log.propose('after')));
+  await settled(remaining);
   for (const log of remaining) await log.stop();
 }
 

@@ -53,8 +53,6 @@ const watchEtcd: SeededBug['workload'] = async (store) => {
 };
 
 const watchNatively: SeededBug['workload'] = async (store) => {
-  // A client that connects during the election may reconnect, which ends a watch that nobody iterates.
-  await store.etcd('a1', 'kv/range', { key });
   const client = await store.connect();
   onTestFinished(() => client.close());
   await client.watch({ prefix: 'private' }, { progress: true }).next();
@@ -246,12 +244,12 @@ const bugs: readonly SeededBug[] = [
 
 async function run(patches: readonly Patch[], workload: SeededBug['workload']): Promise<TracedStore> {
   const store = await tracedStore(['a1']);
-  await store.start('a1', ...patches);
+  await store.start(...patches);
   await workload(store, async () => {
-    await store.kill('a1', 'SIGTERM');
-    await store.start('a1', ...patches);
+    await store.stop();
+    await store.start(...patches);
   });
-  await store.kill('a1', 'SIGTERM');
+  await store.stop();
   return store;
 }
 

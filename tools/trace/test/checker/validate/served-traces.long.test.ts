@@ -12,12 +12,12 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
   () => {
     test('conform across crashes and a membership change, and their state digests are compared', async () => {
       const store = await tracedStore(ids);
-      await Promise.all(ids.map((id) => store.start(id)));
+      await store.start();
       for (const id of ids) {
         await store.use();
         await store.kill(id);
         await store.use();
-        await store.start(id);
+        await store.launch(id);
       }
       while (!/[1-9]\d* state digest/.test((await store.synod('validate', '--together', 'traces')).stdout)) {
         await store.use();
@@ -78,10 +78,10 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
       ],
     ])('reveal %s', async (_, patch, report) => {
       const store = await tracedStore(ids);
-      await Promise.all(ids.map((id) => store.start(id, patch)));
+      await store.start(patch);
       await store.use();
       await store.kill('a2');
-      await store.start('a2', patch);
+      await store.launch('a2', patch);
       const { code, stdout } = await store.synod('validate', '--together', 'traces');
       expect(stdout).toMatch(report);
       expect(code).toBe(1);

@@ -40,7 +40,7 @@ test('a member whose trace writer hangs keeps serving, and the traces show a gap
   writers[0]?.kill('SIGCONT');
   await vi.waitFor(() => expect(count('trace-resumed')).toBe(1), waitOptions);
   await members.write(20);
-  await Promise.all(ids.map((id) => members.stop(id)));
+  await members.stop(...ids);
   const { covered } = await validate(members.files());
   expect(covered?.gaps).toEqual([expect.stringContaining('the disk has not responded')]);
   expect(covered?.slots).toBeDefined();
@@ -59,7 +59,7 @@ test('members start, serve and stop while opening a trace file hangs, and leave 
   await Promise.all(ids.map((id) => members.start(id)));
   await members.write(10);
   await vi.waitFor(() => expect(count('trace-gap')).toBe(3), waitOptions);
-  await Promise.all(ids.map((id) => members.stop(id)));
+  await members.stop(...ids);
   await vi.waitFor(
     () => expect(writers.map(({ signalCode }) => signalCode)).toEqual(ids.map(() => 'SIGKILL')),
     waitOptions,
@@ -75,7 +75,7 @@ test('a restarted member continues its clock even if the system clock was set ba
   const spy = vi.spyOn(Date, 'now').mockImplementation(() => now() - 3_600_000);
   await members.start('a1').finally(() => spy.mockRestore());
   await members.write(3);
-  await Promise.all(ids.map((id) => members.stop(id)));
+  await members.stop(...ids);
   expect(readFileSync(join(members.directory, 'a1.c1.000002.ndjson'), 'utf8')).toMatch(
     /"previousBytes":[1-9]/,
   );

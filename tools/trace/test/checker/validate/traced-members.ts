@@ -5,7 +5,7 @@ import type { TraceReport } from '@synod/conformance';
 import { type LogOptions, memoryLogDisk, memoryNetwork, openLog, type ReplicatedLog } from '@synod/log';
 import { openProject } from '@synod/models/internal';
 import { validateSegments } from '@synod/monitors/internal';
-import { temporaryDir } from '@synod/testing';
+import { settled, slowElections, temporaryDir } from '@synod/testing';
 import { onTestFinished } from 'vitest';
 
 export const ids = ['a1', 'a2', 'a3'];
@@ -14,7 +14,7 @@ export const ids = ['a1', 'a2', 'a3'];
 export interface TracedMembers {
   readonly directory: string;
   start(id: string, isTraced?: boolean): Promise<void>;
-  stop(id: string): Promise<void>;
+  stop(...which: readonly string[]): Promise<void>;
   /** Proposes `count` commands, each followed by a read, then waits until all running members have applied them. */
   write(count: number): Promise<void>;
   /** Removes a member that is not the leader, and waits until it has stopped. */
@@ -40,6 +40,7 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
         transport: network.transport(id),
         data: disks.get(id) ?? memoryLogDisk(),
         tick: 10,
+        timing: slowElections,
         snapshotEvery: 6000,
         limits: { kept: 5 },
         snapshot: () => [String(state.digest)],
@@ -52,10 +53,12 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
       apply(log, state).catch((error: unknown) => {
         if ((error as { readonly code?: string }).code !== 'removed') throw error;
       });
+      if (logs.size === ids.length) await settled([...logs.values()]);
     },
-    async stop(id) {
-      await logs.get(id)?.stop();
-      logs.delete(id);
+    async stop(...which) {
+      if (logs.size > 1) await settled([...logs.values()]);
+      await Promise.all(which.map(async (id) => logs.get(id)?.stop()));
+      for (const id of which) logs.delete(id);
     },
     async write(count) {
       const running = [...logs.values()];
@@ -67,7 +70,7 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
       for (const log of running) await retry(async () => log.applied(await log.barrier()));
     },
     async removeFollower() {
-      const leader = [...logs.values()].find((log) => log.status().role === 'leading') as ReplicatedLog;
+      const leader = await settled([...logs.values()]);
       const id = ids.find((other) => other !== leader.status().member) as string;
       const removed = logs.get(id)?.stopped.catch(() => {});
       await leader.changeMembers({ type: 'remove', id });

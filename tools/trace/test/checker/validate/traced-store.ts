@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore } from '@synod/services';
-import { freePorts, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
+import { freePorts, settled, startProcess, type TestProcess, temporaryDir } from '@synod/testing';
 import { expect } from 'vitest';
-import { start } from '../../cluster/nodes.js';
+import { memberAt, start } from '../../cluster/nodes.js';
 
 const dist = join(import.meta.dirname, '../../../dist');
 
@@ -19,7 +19,12 @@ export interface Patch {
 export type StoreClient = Awaited<ReturnType<typeof connectStore>>;
 
 export interface TracedStore {
-  start(id: string, ...patches: readonly Patch[]): Promise<void>;
+  /** Starts all members, and waits until they have settled. */
+  start(...patches: readonly Patch[]): Promise<void>;
+  /** Starts a member amid faults or load, and waits only until it listens. */
+  launch(id: string, ...patches: readonly Patch[]): Promise<void>;
+  /** Stops all members gracefully, once they have settled. */
+  stop(): Promise<void>;
   kill(id: string, signal?: NodeJS.Signals): Promise<void>;
   /** Kills a member together with its trace writer, as the end of a container does. */
   killWithWriter(id: string): Promise<void>;
@@ -48,6 +53,7 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
     const configuration = { cluster: 'traced', members, data: id, ...ports, trace: 'traces' };
     writeFileSync(join(cwd, `${id}.json`), JSON.stringify(configuration));
   }
+  const remotes = ids.map((id) => memberAt(addressOf(id, 0)));
   const running = new Map<string, TestProcess>();
   const kill = async (id: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> => {
     const child = running.get(id)?.child;
@@ -55,7 +61,7 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
     if (child?.kill(signal) === true) await once(child, 'exit');
   };
   const connect = (): Promise<StoreClient> => connectStore(Object.values(members), { cluster: 'traced' });
-  return {
+  const store: TracedStore = {
     kill,
     async killWithWriter(id) {
       const writer = Number(
@@ -67,7 +73,15 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
     },
     connect,
     exitCode: async (id) => (await (running.get(id) as TestProcess).exited).status,
-    async start(id, ...patches) {
+    async start(...patches) {
+      await Promise.all(ids.map((id) => store.launch(id, ...patches)));
+      await settled(remotes);
+    },
+    async stop() {
+      await settled(remotes);
+      for (const id of ids) await kill(id, 'SIGTERM');
+    },
+    async launch(id, ...patches) {
       const loader = ['--import', new URL('seeded-bug-loader.mjs', import.meta.url).href];
       const program =
         patches.length === 0 ? [join(dist, 'bundle/main.js')] : [...loader, join(dist, 'main.js')];
@@ -101,4 +115,5 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
       return { code: status ?? -1, stdout };
     },
   };
+  return store;
 }
