@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, type Scope, type TestProcess, temporaryDir } from '@synod/testing';
+import { freePorts, type Scope, settled, type TestProcess, temporaryDir } from '@synod/testing';
 import { vi } from 'vitest';
-import { start } from '../../../trace/test/cluster/nodes.js';
+import { memberAt, start } from '../../../trace/test/cluster/nodes.js';
 import { makeCertificates } from '../src/cluster/certificates.js';
 import { findGo } from '../src/cluster/go-program.js';
 
@@ -43,13 +43,21 @@ export interface TestCluster {
   stop(): Promise<void>;
 }
 
+interface ClusterOptions {
+  readonly isSecure?: boolean;
+  readonly electionTimeoutMs?: number;
+  readonly scope?: Scope;
+}
+
 export async function startEtcdCluster(
   count: number,
-  { isSecure = false, scope }: { readonly isSecure?: boolean; readonly scope?: Scope } = {},
+  { isSecure = false, electionTimeoutMs = 1000, scope }: ClusterOptions = {},
 ): Promise<TestCluster> {
   const dir = temporaryDir(scope);
   if (isSecure) makeCertificates(dir);
-  const tls = isSecure ? { ca: 'ca.pem', cert: 'cert.pem', key: 'key.pem' } : undefined;
+  const tls = isSecure
+    ? { ca: join(dir, 'ca.pem'), cert: join(dir, 'cert.pem'), key: join(dir, 'key.pem') }
+    : undefined;
   const free = (await freePorts(3 * (count + 3))).map((port) => `127.0.0.1:${port}`);
   const all = Array.from({ length: count + 3 }, (_, at) => {
     const [address = '', etcd = '', http = ''] = free.slice(3 * at);
@@ -72,6 +80,7 @@ export async function startEtcdCluster(
           data: '{id}',
           http: info.http,
           tls,
+          electionTimeoutMs,
           ...overrides,
         }),
       );
@@ -97,10 +106,11 @@ export async function startEtcdCluster(
     },
   };
   await Promise.all(initial.map((info) => members.start(info)));
+  await settled(initial.map(({ address }) => memberAt(address, tls && { tls })));
   return members;
 }
 
-/** Waits until one of these members reports that it is the leader. */
+/** Waits until one of these members reports that it is the leader. Unlike `settled`, it works under load. */
 export async function findLeader(initial: readonly MemberInfo[]): Promise<MemberInfo> {
   const requireLeader = async (info: MemberInfo): Promise<MemberInfo> => {
     const response = await fetch(`http://${info.etcd}/v3/maintenance/status`, {

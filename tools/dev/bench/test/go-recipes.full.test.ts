@@ -116,7 +116,7 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
   const scope = suiteScope();
   beforeAll(async () => {
     const program = buildGoProgram('recipes');
-    const members = await startEtcdCluster(3, { scope });
+    const members = await startEtcdCluster(3, { electionTimeoutMs: 300, scope });
     const clients = spawn(
       program,
       members.initial.map(({ etcd }) => etcd),

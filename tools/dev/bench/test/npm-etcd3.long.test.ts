@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { suiteScope } from '@synod/testing';
 import { Etcd3, EtcdLeaseInvalidError, EtcdLockFailedError, type IKeyValue } from 'etcd3';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { findLeader, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
+import { startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
 
 /** A TTL in seconds that outlasts any test. */
 const longTtlSeconds = 3600;
@@ -15,7 +15,6 @@ let bob: Etcd3;
 const scope = suiteScope();
 beforeAll(async () => {
   members = await startEtcdCluster(3, { scope });
-  await findLeader(members.initial);
   [ada, bob] = members.initial.slice(0, 2).map(({ etcd }) => new Etcd3({ hosts: etcd })) as [Etcd3, Etcd3];
 });
 

@@ -1,10 +1,12 @@
 // Runs a store and a single-decree Paxos node, and records their metrics, their HTTP routes and the JSON output of CLI commands.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeLog } from '@synod/runtime';
 import type { ServedStore } from '@synod/services';
+import { settled } from '@synod/testing';
 import { executable, freeAddresses, importPackage, type Scratch, until, withScratch } from './clone.js';
 import { etcdRoutes, getRoutes, memberRoutes, scrapeMetrics } from './http.js';
 import { printedFields } from './json-fields.js';
@@ -106,6 +108,7 @@ async function observeStore(observer: Observer): Promise<void> {
   const config = writeConfiguration(observer, 'single', { a1: addresses.a1 });
   const client = ['--config', config, '--timeout', '120'];
   const a1 = await serve(observer, { config, id: 'a1', http: addresses.http, etcd: addresses.etcd });
+  await settled([a1]);
 
   const store = await (await importPackage(root, 'services')).connectStore([addresses.a1], { wait: 120_000 });
   defer(() => store.close());
@@ -125,16 +128,24 @@ async function observeStore(observer: Observer): Promise<void> {
   const imported = writeConfiguration(observer, 'imported', { a1: addresses.a1 });
   await run(observer, 'import-etcd --id a1', addresses.etcd, '--config', imported);
 
-  await observeMembership(observer, addresses.a1, client);
+  await observeMembership(observer, a1, client);
   await a1.stop();
   await run(observer, 'member force --id a1 --yes', '--config', config);
   const restored = writeConfiguration(observer, 'restored', { a1: addresses.a1 });
   await run(observer, 'restore scratch/shop.backup --id a1', '--config', restored);
 }
 
-async function observeMembership(observer: Observer, a1: string, client: readonly string[]): Promise<void> {
+async function observeMembership(
+  observer: Observer,
+  a1: ServedStore,
+  client: readonly string[],
+): Promise<void> {
   const addresses = await freeAddresses('a2', 'a3', 'http2', 'http3');
-  const config = writeConfiguration(observer, 'grown', { a1, a2: addresses.a2, a3: addresses.a3 });
+  const config = writeConfiguration(observer, 'grown', {
+    ...a1.status().addresses,
+    a2: addresses.a2,
+    a3: addresses.a3,
+  });
   /** Starts an empty server and runs the command that admits it. Only then does the server finish starting. */
   const admit = async (id: string, http: string, line: string, ...extra: string[]): Promise<ServedStore> => {
     let isWaitingToJoin = false;
@@ -147,8 +158,10 @@ async function observeMembership(observer: Observer, a1: string, client: readonl
     await runUntilSuccess(observer, line, ...extra, ...client);
     return starting;
   };
-  await admit('a2', addresses.http2, 'member add a2', addresses.a2);
-  await (await admit('a3', addresses.http3, 'member add a3', addresses.a3)).stop();
+  const a2 = await admit('a2', addresses.http2, 'member add a2', addresses.a2);
+  const a3 = await admit('a3', addresses.http3, 'member add a3', addresses.a3);
+  await settled([a1, a2, a3]);
+  await a3.stop();
   rmSync(join(observer.dir, 'grown/a3'), { recursive: true });
   await admit('a3', addresses.http3, 'member replace a3');
   await runUntilSuccess(observer, 'member remove a3', ...client);
