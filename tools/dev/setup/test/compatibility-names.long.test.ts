@@ -12,8 +12,13 @@ describe.each([
   ['error codes', 'error-codes.json', readErrorCodes],
   ['configuration fields', 'configuration.json', readConfigurationFields],
 ])('%s', (_, file, read) => {
-  it.each(recorded<Names>(file))('of release %s still exist', async (_, names) => {
-    expect(missingNames(names, await read(thisClone))).toEqual([]);
+  let current: Names;
+  beforeAll(async () => {
+    current = await read(thisClone);
+  });
+
+  it.each(recorded<Names>(file))('of release %s still exist', (_, names) => {
+    expect(missingNames(names, current)).toEqual([]);
   });
 });
 
