@@ -36,7 +36,7 @@ const testCommands = (seed) => [
   ],
   ['deployments', `${synod} cluster --deployments --rounds 50 --seed ${seed}`],
   ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
-  ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.long'],
+  ['production traces', 'SYNOD_SERVED_TRACES=1 npx vitest run --mode all served-traces.full'],
   ['ledger', `${synod} ledger --crash-test --every-value`],
   ['import from etcd', `${interop} etcd-import`],
   ['Kubernetes', `${interop} kubernetes`],
@@ -49,7 +49,7 @@ const testCommands = (seed) => [
     `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
   ],
   ['specification mutants', `${synod} mutants`],
-  ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all mutants/test/course.long'],
+  ['course mutants', 'SYNOD_COURSE_MUTANTS=all npx vitest run --mode all mutants/test/course.full'],
   ['reducer mutants', 'node tools/dev/bench/dist/reducers/main.js'],
   ['async libraries', 'node tools/dev/bench/dist/schedules/main.js'],
   ['async Paxos', `node tools/dev/bench/dist/schedules/paxos-main.js --first-seed ${seed}`],
@@ -72,9 +72,9 @@ const testCommands = (seed) => [
   ['exports', `${synod} export --compare`],
   [
     'large models',
-    'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
+    'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.full',
   ],
-  ['ObservedRaft and ObservedLog', 'SYNOD_MODELS=all npx vitest run --mode all observed/models.long'],
+  ['ObservedRaft and ObservedLog', 'SYNOD_MODELS=all npx vitest run --mode all observed/models.full'],
   [
     'ObservedRaft, by simulation',
     `${synod} explore specs/MCObservedRaftLarge.tla --simulate --walks 2000 --seed ${seed}`,
@@ -87,7 +87,7 @@ const testCommands = (seed) => [
 ];
 
 const platformCommands = (seed) => [
-  ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long install-methods.long'],
+  ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.full install-methods.full'],
   ['Windows', 'node tools/dev/setup/wine.mjs'],
   ...['20.19.0', '22', '24', '26'].map((node) => [
     `package managers, node@${node}`,

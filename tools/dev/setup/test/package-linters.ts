@@ -9,7 +9,7 @@ export async function publintProblems(file: string) {
   return (
     messages
       .map((message) => formatMessage(message, pkg, { color: false }) ?? message.code)
-      // Unlike "exports", Node does read "imports" from the nearest package.json. install.long.test.ts loads these packages.
+      // Unlike "exports", Node does read "imports" from the nearest package.json. install.full.test.ts loads these packages.
       .filter((text) => !/^\.\/dist\/[\w-]+\/package\.json has an "imports" field/.test(text))
   );
 }

@@ -6,8 +6,9 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   docs: [/^tools\/trace\/test\/docs\//, /\/(?:readme|example|[\w-]+-docs)\./],
   selfcheck: [/^tools\/selfcheck\/(?:mutants|specrefs)\//, /^tools\/trace\/test\/selfcheck\//],
   cluster: [
-    /^(?:packages\/cluster|tools\/selfcheck\/trials|tools\/dev\/bench)\//,
-    /^tools\/trace\/(?:src|test)\/(?:cluster\/|pid-1\.)/,
+    /^(?:packages\/cluster|tools\/selfcheck\/trials)\//,
+    /^tools\/dev\/bench\/test\/(?:etcdctl-|go-recipes|npm-etcd3|etcd-raft)/,
+    /^tools\/trace\/(?:src|test)\/(?:cluster\/|pid-1\.|deployment-guide\.)/,
     // These validate the traces of a running store.
     /\/validate\/(?:(?:copied|rotating|served)-traces|late-trace|trace-writer|seeded-store-bugs)\./,
     /\/validate\/(?:failed-command|killed-members|lease-restarts|library|reconfiguration)\./,
@@ -17,7 +18,7 @@ const patterns: Readonly<Record<string, readonly RegExp[]>> = {
   traces: [
     /^packages\/(?:models|monitors|validate)\//,
     /^packages\/checker\/(?:conformance|linearizable|model-testing|trace-validation)\//,
-    /^packages\/schedules\//,
+    /^(?:packages\/schedules|tools\/dev\/bench)\//,
     /^tools\/trace\/test\/checker\//,
   ],
   checker: [

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root, synod, withFolder } from '../synod.js';
 
-// Another test keeps conformance.yml equal to the workflow of `synod init`, and action.long.test.ts covers the action.
+// Another test keeps conformance.yml equal to the workflow of `synod init`, and action.full.test.ts covers the action.
 const aboutCi = [
   'docs/check/ci.md',
   'docs/check/agents.md',

@@ -8,7 +8,7 @@ import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
-// example-pages.long.test.ts runs the README's commands, and installed.long.test.ts tests a copy of the example.
+// example-pages.full.test.ts runs the README's commands, and installed.full.test.ts tests a copy of the example.
 describe('two-phase commit as separate processes', () => {
   const example = join(root, 'examples/two-phase-commit');
   const scratch = mkdtempSync(join(tmpdir(), 'synod-processes-'));

@@ -7,7 +7,7 @@ import { runInOneProcess } from '../../../../examples/two-phase-commit/src/in-on
 import { broken, rules } from '../../../../examples/two-phase-commit/src/protocol.js';
 import { root } from '../synod.js';
 
-// See also examples.long.test.ts (separate processes), example-pages.long.test.ts (READMEs) and installed.long.test.ts
+// See also examples.long.test.ts (separate processes), example-pages.full.test.ts (READMEs) and installed.full.test.ts
 // (installed copies).
 describe('two-phase commit in one process', () => {
   const example = join(root, 'examples/two-phase-commit');

@@ -2,7 +2,7 @@
 // @module-tag python
 import { testPages } from './page.js';
 
-// The examples' pages are in example-pages.long.test.ts, so that the two files run in parallel.
+// The examples' pages are in example-pages.full.test.ts, so that the two files run in parallel.
 testPages([
   ['docs/start/install.md'],
   ['docs/start/first-model.md'],

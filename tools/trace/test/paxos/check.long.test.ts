@@ -8,7 +8,7 @@ import { expectChecked } from './check-table.js';
 const slow = { timeout: 120_000 };
 
 describe('synod check', () => {
-  // commands.long.test.ts checks the smaller models.
+  // commands.full.test.ts checks the smaller models.
   it('finds that the largest committed models conform, and reports what was compared', {
     timeout: 600_000,
   }, async () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { livenessSpec } from '../../../compiler/test/differential/generate/temporal.js';
 import { holdsInSynod } from './liveness.js';
 
-// TLC's recorded verdicts for generated specifications, by number. `liveness.long.test.ts` runs TLC on others.
+// TLC's recorded verdicts for generated specifications, by number. `liveness.full.test.ts` runs TLC on others.
 const holding = [
   200, 203, 204, 206, 208, 209, 211, 212, 213, 220, 221, 223, 226, 229, 230, 231, 233, 237, 247, 251, 252,
   253, 256, 259, 260, 261, 263, 265, 266, 267, 268, 269, 275, 277, 280, 282, 283, 284, 287, 289, 292, 294,

@@ -43,7 +43,7 @@ function writeFile(file: string, text: string): void {
   writeFileSync(join(repository, file), text);
 }
 
-// tools/trace/test/docs/installed.long.test.ts validates both traces with the installed package.
+// tools/trace/test/docs/installed.full.test.ts validates both traces with the installed package.
 it('writes a program and its trace, and the suggested bug shows up in the trace', async () => {
   expect(initCommand('synod', repository)).toBe(0);
   const trace = read('synod/trace.ndjson');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { type TraceReport, validateTraces } from '@synod/validate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { pipe, splitByProcess } from '../src/inputs/concurrent-runs.js';
@@ -12,9 +12,8 @@ import {
   writeModel,
   writeTrace,
 } from '../src/inputs/long-traces.js';
+import { bench, conforming, main, reportOf, validate } from './limited-heap.js';
 
-const bench = resolve(import.meta.dirname, '..');
-const main = resolve(bench, '../../trace/dist/bundle/main.js');
 const dir = mkdtempSync(join(tmpdir(), 'synod-long-traces-'));
 const [trace, cfg] = [join(dir, 'run.ndjson'), join(dir, 'run.cfg')];
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -29,30 +28,6 @@ function write(name: string, lines: readonly string[]): string {
   writeFileSync(join(dir, name), `${lines.join('\n')}\n`);
   return join(dir, name);
 }
-
-/** Runs a program that prints the result of a validation. The timeout only catches a hang. */
-function reportOf(heapMb: number, args: readonly string[], input?: Buffer): TraceReport | undefined {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    // A young generation that is large for the heap makes V8 collect the whole heap more often.
-    [`--max-old-space-size=${heapMb}`, '--max-semi-space-size=4', ...args],
-    {
-      cwd: bench,
-      input,
-      encoding: 'utf8',
-      maxBuffer: 1e8,
-      timeout: 240_000,
-      killSignal: 'SIGKILL',
-    },
-  );
-  expect(status, stderr).toBeOneOf([0, 1]);
-  return JSON.parse(stdout).executions[0];
-}
-
-const validate = (heapMb: number, args: readonly string[], input?: Buffer) =>
-  reportOf(heapMb, [main, 'validate', ...args, '--strict', '--invariants', '--json'], input);
-
-const conforming = (events: number) => ({ verdict: 'conforms', events, matched: events });
 
 function expectDivergence(report: TraceReport | undefined, line: number, conjunct: RegExp): void {
   expect(report).toMatchObject({ verdict: 'diverges', matched: line - 2, divergence: { first: { line } } });
@@ -175,21 +150,6 @@ describe('memory does not grow with the events', () => {
     }));
     const args = [write('queue.log', traceLines().slice(1)), ...mapping({ spec: 'Queue', lines }), ...model];
     expect(validate(heapMb, args)).toMatchObject(conforming(events));
-  });
-
-  it('of a partitioned log whose instances share no values', () => {
-    const jobs = Array.from({ length: events / 2 }, (_, job) => `{"in":true,"job":${job}}\n{"job":${job}}`);
-    const lines = [
-      { when: { '$.in': true }, action: 'Enqueue', params: ['$.job'] },
-      { action: 'Dequeue', params: ['$.job'], final: true },
-    ];
-    const map = mapping({ spec: 'Queue', partitionBy: '$.job', lines });
-    const report = validate(heapMb, [
-      write('jobs.log', jobs),
-      ...map,
-      ...writeModel(cfg, workloads.queue, events),
-    ]);
-    expect(report).toMatchObject({ ...conforming(events), instances: { total: jobs.length } });
   });
 
   it('of one file per process, whose clocks let one of them run ahead', () => {

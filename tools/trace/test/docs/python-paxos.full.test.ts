@@ -34,7 +34,7 @@ const bugs = [
   ['mixes-ballots', 'split', 'ChosenByQuorum', 'learner', false],
 ] as const;
 
-// example-pages.long.test.ts runs the README's commands. This file tests the claims that the README does not
+// example-pages.full.test.ts runs the README's commands. This file tests the claims that the README does not
 // demonstrate.
 describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
   const example = join(root, 'examples/python-paxos');

@@ -57,7 +57,7 @@ describe('from the tarball, with npm,', () => {
     runWithEmptyHome(join(project, 'node_modules/.bin/synod'), args, project);
 
   beforeAll(async () => {
-    // installed.long.test.ts covers version 4 of both peer dependencies.
+    // installed.full.test.ts covers version 4 of both peer dependencies.
     const peers = ['vitest@5', 'fast-check@5'];
     project = await projectWith(join(dir, 'npm'), 'npm', [
       'install',

@@ -66,7 +66,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
 
   it('the example compiles, and its shorter tests pass', () => {
     expect(run('npx tsc -p .')).toEqual({ status: 0, output: '' });
-    // example-pages.long.test.ts runs all of the example's tests.
+    // example-pages.full.test.ts runs all of the example's tests.
     const { status, output } = run('npx vitest run test/coverage.test.ts test/property.test.ts');
     expect(output).toMatch(/^ +Tests {2}5 passed \(5\)$/m);
     expect(status).toBe(0);
@@ -92,7 +92,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect(run(`node ${name}`)).toEqual({ status: 0, output: source.split(' // ').at(-1) });
   });
 
-  // install.long.test.ts starts the store, because two clusters at once would compete for its ports.
+  // install.full.test.ts starts the store, because two clusters at once would compete for its ports.
   it.each([
     ['Learn', /^0 of \d+ passed\. Next: 1\.1 /m],
     ['Check your system', /^synod\/trace\.ndjson .* conforms$/m],
