@@ -1,4 +1,4 @@
-type Targets = Readonly<Record<string, string | { readonly default: string }>>;
+type Targets = Readonly<Record<string, string | { readonly types: string; readonly default: string }>>;
 
 /** The fields of a package.json that are read here. */
 export interface PublishedManifest {
