@@ -3,6 +3,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { settled } from '@synod/testing';
 import { createTestCluster, type TestCluster } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { faultTestHost } from '../../src/cluster/local/fault-injection.js';
@@ -43,7 +44,12 @@ describe('a replicated log of real processes', () => {
     });
     await Promise.all(members.ids.map((id) => members.start(id)));
     await propose(members, 'a1', 'first');
-    leader = (await leaderOf('a1')) ?? '';
+    // A status is missing until the member's client has connected.
+    const remotes = members.ids.map((id) => ({
+      id,
+      status: async () => ({ ...(await members.status(id)) }),
+    }));
+    leader = (await settled(remotes)).id;
     followers = members.ids.filter((id) => id !== leader) as [string, string];
     return async () => {
       await members.stop();

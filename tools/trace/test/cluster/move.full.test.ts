@@ -1,10 +1,10 @@
 // Follows "Move all members to new addresses" in docs/store/operations.md.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, temporaryDir } from '@synod/testing';
+import { freePorts, settled, temporaryDir } from '@synod/testing';
 import { expect, it } from 'vitest';
 import { synod } from '../synod.js';
-import { start } from './nodes.js';
+import { memberAt, start } from './nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 
@@ -27,7 +27,9 @@ it('moves all members with their data, before and after their addresses are stor
     writeFileSync(join(cwd, 'synod.json'), JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
     const servers = names.map((id) => start(['serve', ...config, '--id', id], { cwd }));
     await Promise.all(servers.map(({ firstLine }) => firstLine));
+    await settled(names.map((id) => memberAt(members[id] as string)));
     await work();
+    await settled(ids.map((id) => memberAt(members[id] as string)));
     for (const { child } of servers) child.kill();
     return (await Promise.all(servers.map(({ exited }) => exited))).map(({ stderr }) => stderr).join('');
   };

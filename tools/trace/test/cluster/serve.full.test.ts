@@ -85,7 +85,7 @@ describe('a store of three servers', async () => {
     await store.put('greeting', 'still here');
     await cluster.start(leader);
     await settled(members);
-    expect(await cluster.get(leader, '/ready')).toContain(200);
+    await expect.poll(() => cluster.get(leader, '/ready')).toContain(200);
     // Now every quorum needs the restarted member.
     const other = ids.find((id) => id !== leader) ?? '';
     await cluster.kill(other);
