@@ -37,10 +37,14 @@ const buildInputs = [
   '{specs,traces,docs/learn}/**',
 ].map((glob) => `${root.replaceAll(/[()[\]{}*?!+@]/g, '\\$&')}/${glob}`);
 
+const sourceFile = /\/src\/.*(?<!\.test)\.ts$/;
+
 const selectFiles = (isInMode: (file: string) => boolean): Plugin => ({
   name: 'synod:select-files',
   configureVitest({ vitest: { config }, project }) {
-    const affected = config.related && affectedTests(root, config.related);
+    // Vitest's own graph finds the tests that import a helper.
+    const onlySources = config.related?.every((path) => sourceFile.test(path.slice(root.length)));
+    const affected = onlySources ? affectedTests(root, config.related ?? []) : undefined;
     const others = findTestFiles(root).filter(
       (file) => !isInMode(file) || affected?.includes(file) === false,
     );
@@ -111,9 +115,7 @@ export default defineConfig(({ mode }) => {
       // Long tests also use the single package `synod`.
       provide: { buildTasks: runsLongTests ? ['build', 'assemble'] : ['build'] },
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, ...buildInputs],
-      watchTriggerPatterns: [
-        { pattern: /\/src\/.*(?<!\.test)\.ts$/, testsToRun: (path) => affectedTests(root, [path]) },
-      ],
+      watchTriggerPatterns: [{ pattern: sourceFile, testsToRun: (path) => affectedTests(root, [path]) }],
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst, setupFiles: 'list' },
