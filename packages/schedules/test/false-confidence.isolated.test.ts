@@ -30,7 +30,7 @@ it.each(['handler', 'nothing'] as const)(
   async (wraps) => {
     const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
     expect(unchecked).toMatchObject([
-      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21\b/) },
+      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.isolated\.test\.ts:21\b/) },
     ]);
   },
 );

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { describe, expect, it, vi } from 'vitest';
 
 // Repeats the differential tests with trees from two items, colliding hashes, and views in every engine except the plain
