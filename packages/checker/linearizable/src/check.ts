@@ -17,15 +17,22 @@ import { findOversubscribed, type RevisionWindow, revisionWindows } from './revi
 import { assignIntervals } from './revisions/intervals.js';
 import { findLinearizationPoints } from './revisions/linearization-points.js';
 import { mergeObjects, withTotalOrder } from './revisions/total-order.js';
-import { type Budget, linearize, type PlacedOperation, type StuckResult } from './search/linearize.js';
+import {
+  type Budget,
+  linearize,
+  type PlacedOperation,
+  type SearchOptions,
+  type StuckResult,
+} from './search/linearize.js';
 import type { OperationSpan } from './search/schedule.js';
+import { StateKeys } from './search/state-keys.js';
 import { exactKey } from './values.js';
 
 /** Resource limits of a check. If one is reached, the verdict is `unknown`. */
 export interface Limits {
   /**
    * The time limit in seconds (default 60). If a violation is found near the limit, up to two more seconds are spent on
-   * minimizing the counterexample.
+   * minimizing the counterexample. A search among presumed-equal states may take as long again, but at most ten more seconds.
    */
   readonly seconds?: number | undefined;
   /** The maximum number of search configurations in memory (default one million, which takes 100 to 500 MB). */
@@ -69,6 +76,8 @@ export interface NotLinearizable {
   readonly isShortest: boolean;
   /** `revisions` if the revisions in the results contradict each other or the real-time order; `answer` if a result is impossible. */
   readonly cause: 'answer' | 'revisions';
+  /** Set if the exact search reached a limit. It says which states this verdict presumes to be equal. */
+  readonly presumed?: string;
 }
 
 export interface Unknown {
@@ -183,6 +192,8 @@ function checkOperations(operations: readonly Operation[], model: Model, limits:
 type TimedBudget = Omit<Budget, 'maxSteps'> & {
   /** The deadline, in milliseconds since the epoch. */
   readonly deadline: number;
+  /** How much longer a search among presumed-equal states may take. */
+  readonly graceMs: number;
 };
 
 /**
@@ -275,19 +286,19 @@ function withKeyInArguments(operation: Operation, model: Model): Operation {
 
 function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): TimedBudget {
   // Under `assertSchedules`, reading the clock would be listed as a doubt about the program.
-  if (seconds === Infinity)
-    return { maxConfigurations: configurations, deadline: Infinity, isExpired: () => false };
-  const deadline = Date.now() + seconds * 1000;
-  return { maxConfigurations: configurations, deadline, isExpired: () => Date.now() > deadline };
+  const deadline = seconds === Infinity ? Infinity : Date.now() + seconds * 1000;
+  const graceMs = Math.min(seconds, 10) * 1000;
+  return { maxConfigurations: configurations, deadline, graceMs, isExpired: expiresAt(deadline) };
+}
+
+function expiresAt(deadline: number): Deadline {
+  return () => deadline !== Infinity && Date.now() > deadline;
 }
 
 /** Splits the remaining time between the two strategies of `minimizeCounterexample`. Each gets at least one second. */
 function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
   const durationMs = Math.max(1000, (deadline - Date.now()) / 2);
-  return () => {
-    const endsAt = Date.now() + durationMs;
-    return () => Date.now() > endsAt;
-  };
+  return () => expiresAt(Date.now() + durationMs);
 }
 
 /** Finds queue violations directly, because the general search would try every order of the values before failing. */
@@ -313,19 +324,44 @@ function checkQueues(
   return undefined;
 }
 
+/** Presumes states to be equal only for the objects that the exact search has left undecided at its limit. */
 function checkAll(
   subhistories: readonly Subhistory[],
-  { model, budget, placedBySubhistory }: CheckContext,
+  context: CheckContext,
 ): NotLinearizable | Unknown | undefined {
+  const keys = new StateKeys();
+  const exact = searchAll(subhistories, context, { keys, presumes: false });
+  if (exact?.type !== 'unknown' || keys.presumable.size === 0) return exact;
+  const { budget, placedBySubhistory } = context;
+  const isUndecided = ({ spans }: Subhistory): boolean => !placedBySubhistory.has(spans);
+  const extended = { ...budget, isExpired: expiresAt(budget.deadline + budget.graceMs) };
+  const verdict = searchAll(
+    subhistories.filter(isUndecided),
+    { ...context, budget: extended },
+    { keys, presumes: true },
+  );
+  if (verdict?.type !== 'not-linearizable') return subhistories.some(isUndecided) ? exact : undefined;
+  const classes = [...keys.presumable].join(' or ');
+  const presumed = `the exact search ran out of ${exact.reason}, so instances of ${classes} with equal fields were presumed equal; give the model a key(state) method for an exact verdict`;
+  return { ...verdict, presumed };
+}
+
+function searchAll(
+  subhistories: readonly Subhistory[],
+  context: CheckContext,
+  options: SearchOptions,
+): NotLinearizable | Unknown | undefined {
+  const { model, budget, placedBySubhistory } = context;
   let unknown: Unknown | undefined;
   // One violation is enough, and it may be in an easy object. So give all objects a small step budget first, and then
   // raise it.
   for (let remaining = subhistories, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
     const undecided: Subhistory[] = [];
     for (const object of remaining) {
-      const result = linearize(object.spans, model, { ...budget, maxSteps: steps });
+      const result = linearize(object.spans, model, { ...budget, maxSteps: steps }, options);
+      if (result.type === 'refuted') continue;
       const keyField = object.key === undefined ? {} : { key: object.key };
-      if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...keyField };
+      if (result.type === 'stuck') return { ...toViolation(result, object, context, options), ...keyField };
       if (result.type === 'linearizable') {
         placedBySubhistory.set(object.spans, result.placed);
         continue;
@@ -354,14 +390,15 @@ function possibleResults(
 function toViolation(
   stuck: StuckResult,
   { spans, partition }: Subhistory,
-  model: Model,
-  budget: TimedBudget,
+  { model, budget }: CheckContext,
+  { presumes }: SearchOptions,
 ): NotLinearizable {
   const { operations: counterexample, isShortest } = minimizeCounterexample(
     spans,
     stuck,
     model,
     minimizationDeadlines(budget),
+    presumes,
   );
   // Map projected operations back to those of the history.
   const original = (operation: Operation): Operation => partition?.originals.get(operation) ?? operation;

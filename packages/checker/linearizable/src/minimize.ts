@@ -1,6 +1,6 @@
 import type { Operation } from './history.js';
 import type { Model } from './model.js';
-import { linearize, type StuckResult } from './search/linearize.js';
+import { linearize, type SearchOptions, type StuckResult } from './search/linearize.js';
 import type { OperationSpan } from './search/schedule.js';
 
 /** The total number of search steps for one minimization strategy. */
@@ -33,6 +33,7 @@ export function minimizeCounterexample(
   stuck: StuckResult,
   model: Model,
   startDeadline: () => Deadline,
+  presumes = false,
 ): Counterexample {
   const end = spans.find(({ operation }) => operation === stuck.operation)?.to ?? Infinity;
   const started = spans.filter(({ from }) => from <= end).map(withValues);
@@ -40,14 +41,12 @@ export function minimizeCounterexample(
   const completed = started
     .filter(({ to, operation }) => to <= end && operation !== stuck.operation)
     .sort((a, b) => b.to - a.to);
-  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).minimize(
-    violating,
-    completed,
-  );
+  const fromAnyState = { initialStates: stuck.reachedStates, presumes };
+  const recent = new Shrinker(started, model, fromAnyState, startDeadline()).minimize(violating, completed);
   if (recent !== undefined && recent.operations.length <= 2) return recent;
   const values = new Set(violating.flatMap((a) => a.values));
   const related = completed.filter((a) => a.values.some((scalar) => values.has(scalar)));
-  const fromWholeHistory = new Shrinker(started, model, undefined, startDeadline()).minimize(
+  const fromWholeHistory = new Shrinker(started, model, { presumes }, startDeadline()).minimize(
     [...violating, ...related],
     completed,
   );
@@ -80,7 +79,7 @@ function withValues(span: OperationSpan): SpanWithValues {
 class Shrinker {
   readonly #spans: readonly SpanWithValues[];
   readonly #model: Model;
-  readonly #initialStates: readonly unknown[] | undefined;
+  readonly #options: SearchOptions;
   readonly #isExpired: Deadline;
   /** Whether the history appends strings. A read then returns a concatenation, which matches no written value. */
   readonly #appendsStrings: boolean;
@@ -88,16 +87,11 @@ class Shrinker {
   /** The number of inconclusive searches. */
   #inconclusive = 0;
 
-  /** @param initialStates the possible initial states; undefined to check the whole history from `model.init` */
-  constructor(
-    spans: readonly SpanWithValues[],
-    model: Model,
-    initialStates: readonly unknown[] | undefined,
-    isExpired: Deadline,
-  ) {
+  /** @param options without `initialStates`, it checks the whole history from `model.init` */
+  constructor(spans: readonly SpanWithValues[], model: Model, options: SearchOptions, isExpired: Deadline) {
     this.#spans = spans;
     this.#model = model;
-    this.#initialStates = initialStates;
+    this.#options = options;
     this.#isExpired = isExpired;
     this.#appendsStrings = spans.some(
       ({ operation: { f, arguments: args } }) => f === 'append' && typeof [args].flat().at(-1) === 'string',
@@ -134,7 +128,7 @@ class Shrinker {
         else index += size;
       }
       // Removing the first operation makes the counterexample start later, which can make others unnecessary.
-      const isDone = size === 1 && (this.#initialStates === undefined || rest.length === before);
+      const isDone = size === 1 && (this.#options.initialStates === undefined || rest.length === before);
       size = isDone ? 0 : Math.ceil(size / 2);
     }
     const isShortest = rest.length === 1 || (this.#stepsLeft > 0 && this.#inconclusive === 0);
@@ -144,13 +138,14 @@ class Shrinker {
   /** Whether these operations cannot be linearized, whatever the outcome of the others. */
   isViolation(subset: readonly SpanWithValues[]): boolean {
     if (this.#isExhausted) return false;
-    const start = this.#initialStates === undefined ? -Infinity : Math.min(...subset.map(({ from }) => from));
+    const start =
+      this.#options.initialStates === undefined ? -Infinity : Math.min(...subset.map(({ from }) => from));
     const remaining = this.#relatedTo(subset, start).map((span) => ({ ...span, to: Infinity }));
     const steps = Math.min(this.#stepsLeft, maxSteps / 10);
     const budget = { maxConfigurations: 200_000, maxSteps: steps, isExpired: this.#isExpired };
-    const result = linearize([...subset, ...remaining], this.#model, budget, this.#initialStates);
+    const result = linearize([...subset, ...remaining], this.#model, budget, this.#options);
     this.#stepsLeft -= result.steps;
-    if (result.type === 'unknown') this.#inconclusive++;
+    if (result.type === 'unknown' || result.type === 'refuted') this.#inconclusive++;
     return result.type === 'stuck';
   }
 

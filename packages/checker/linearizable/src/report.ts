@@ -126,8 +126,12 @@ function formatValue(value: unknown): string {
   return shown.replace(/^(.{28}).{5,}(.{28})$/su, '$1…$2');
 }
 
-/** Describes the violation in one line. A second line lists the valid results, if they are known. */
+/** Describes the violation in one line. Further lines list the valid results, if they are known, and what was presumed. */
 export function explain(verdict: NotLinearizable): readonly string[] {
+  return [...describeViolation(verdict), ...(verdict.presumed === undefined ? [] : [verdict.presumed])];
+}
+
+function describeViolation(verdict: NotLinearizable): readonly string[] {
   const { operation, part, cause, possible = [] } = verdict;
   const label = labelOf(operation);
   const subject = `process ${formatValue(operation.process)}`;

@@ -22,15 +22,27 @@ export interface Budget {
   readonly isExpired: () => boolean;
 }
 
+export interface SearchOptions {
+  readonly initialStates?: readonly unknown[] | undefined;
+  readonly keys?: StateKeys;
+  /**
+   * Whether to skip a configuration if one with a presumed-equal state is known. Every step still starts from the state
+   * that its own path has reached, so a linearization is real, and only a failure rests on the presumption.
+   */
+  readonly presumes?: boolean;
+}
+
 export type SearchResult = Outcome & {
   /** The number of steps taken. */
   readonly steps: number;
 };
 
+/** `refuted`: the search failed, but the model tells states apart that were presumed equal. */
 type Outcome =
   | { readonly type: 'linearizable'; readonly placed: readonly PlacedOperation[] }
   | StuckResult
-  | { readonly type: 'unknown'; readonly reason: 'time' | 'memory' | 'steps' };
+  | { readonly type: 'unknown'; readonly reason: 'time' | 'memory' | 'steps' }
+  | { readonly type: 'refuted' };
 
 /** An operation of unknown outcome, and its position in a linearization. */
 export interface PlacedOperation {
@@ -96,33 +108,16 @@ const maxSlotSets = 2 ** 26;
  * superset of its operations of unknown outcome, so only minimal configurations are kept, and they are tried first.
  *
  * The search is depth-first with backtracking, because most histories are linearizable in many ways.
- *
- * @param initialStates the possible initial states
  */
 export function linearize(
   spans: readonly OperationSpan[],
   model: Model,
   budget: Budget,
-  initialStates: readonly unknown[] = [model.init],
+  { initialStates = [model.init], keys = new StateKeys(), presumes = false }: SearchOptions = {},
 ): SearchResult {
-  const searchWith = (keys: StateKeys, maxSteps = budget.maxSteps): SearchResult => {
-    const states = new StateTable(model, keys);
-    const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
-    return { ...search(levels, { ...budget, maxSteps }, initialStates), steps: levels.steps };
-  };
-  const byFields = new StateKeys('by-fields');
-  try {
-    const merged = searchWith(byFields);
-    if (!byFields.hasPresumed) return merged;
-    // A use of identity such as `===` cannot be watched, so only a search that presumes nothing can pass.
-    if (merged.type !== 'stuck') return searchWith(new StateKeys('by-identity'));
-    const exact = searchWith(new StateKeys('by-identity'), Math.min(budget.maxSteps, merged.steps + 200_000));
-    return exact.type === 'unknown' ? merged : exact;
-  } catch (error) {
-    if (!byFields.hasPresumed) throw error;
-    // A cycle and frozen built-ins also end up here. An error of the model itself recurs.
-    return searchWith(new StateKeys('by-identity'));
-  }
+  const states = new StateTable(model, keys, presumes);
+  const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
+  return { ...search(levels, budget, initialStates), steps: levels.steps };
 }
 
 function search(levels: Levels, budget: Budget, initialStates: readonly unknown[]): Outcome {
@@ -261,11 +256,15 @@ class Levels {
   }
 
   /** The result of a failed search: the first operation that no configuration could linearize. */
-  stuck(): StuckResult {
+  stuck(): Outcome {
     const { completion, seen } = this.#levels.at(-1) as Level;
     const stateIds = new Set([...seen.keys()].map((key) => Math.floor(key / maxSlotSets)));
-    const reachedStates = this.#states.all;
-    const states = [...stateIds].map((key) => reachedStates[key]);
+    const table = this.#states;
+    const refutes = (id: number): boolean =>
+      stateIds.has(table.representative(id)) && table.step(id, completion.kind) >= 0;
+    if (table.presumes && table.all.some((_, id) => refutes(id))) return { type: 'refuted' };
+    const states = [...stateIds].map((id) => table.all[id]);
+    const reachedStates = table.all.filter((_, id) => table.representative(id) === id);
     return { type: 'stuck', operation: completion.operation, states, reachedStates };
   }
 
@@ -279,7 +278,7 @@ class Levels {
       return true;
     }
     const linearized = this.#withReads(level.completion, state, before);
-    const key = state * maxSlotSets + linearized;
+    const key = this.#states.representative(state) * maxSlotSets + linearized;
     const known = level.seen.get(key) ?? [];
     if (known.some((usedSet) => this.#used.isSubset(usedSet, used))) return false;
     if (known.length === 0) this.configurationCount++;

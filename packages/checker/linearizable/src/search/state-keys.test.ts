@@ -106,7 +106,6 @@ it('keeps states apart that differ in their tags', () => {
 });
 
 it.each([new WeakMap<object, number>(), new Map<object, number>()])('notices data in %o', (amounts) => {
-  const before = Object.getOwnPropertyDescriptors(Object.getPrototypeOf(amounts));
   const create = (n: number): Cents => {
     const total = new Cents();
     amounts.set(total, n);
@@ -114,10 +113,9 @@ it.each([new WeakMap<object, number>(), new Map<object, number>()])('notices dat
   };
   // Merged states would accept the initial total.
   expect(purse(create, (total) => amounts.get(total) ?? 0)(8)).toEqual(['linearizable', 'unknown']);
-  expect(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(amounts))['get']).toEqual(before['get']);
 });
 
-it('notices a use of identity that cannot be watched, in a short history', () => {
+it('notices a use of identity in a short history', () => {
   const constants = Array.from({ length: 100 }, () => new Cents());
   expect(
     purse(

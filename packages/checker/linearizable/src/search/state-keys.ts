@@ -1,67 +1,70 @@
-// Merges states that hold value classes with a `Symbol.toStringTag`. Reflection cannot rule out that a WeakMap holds
-// more of their data. But such data matters only once a step reads it, and that can be observed.
-import { contentKey, hidesState, type KeyRules } from '@synod/options/internal';
+import { className, contentKey, type KeyRules } from '@synod/options/internal';
 import { decimalKey, exactly, identityOf } from '../values.js';
 
 /** A larger object, such as a persistent list, could fill the memory with its keys. */
 const maxValueCharacters = 1000;
 
-const lookups = [WeakMap, WeakSet, Map, Set].flatMap(({ prototype }) =>
-  ['get', 'has'].filter((name) => name in prototype).map((name) => ({ prototype, name })),
-);
-
+/** Compares the states of a model that has no `key`. */
 export class StateKeys {
-  /** Whether a key has presumed that a tagged object holds only its fields. An error then refutes the keys. */
-  hasPresumed = false;
-  readonly #rules: KeyRules;
+  /** The names of the classes, in the states so far, whose instances may be equal only by presumption. */
+  readonly presumable: Set<string> = new Set();
+  readonly #prototypeByName = new Map<string, object>();
+  /** The prototypes of objects that were too large, or had a cycle. */
+  readonly #oversized = new WeakSet<object>();
+  readonly #exactRules: KeyRules = {
+    ...exactly,
+    className: (value) => this.#classKey(value),
+    opaque: (value) => {
+      const name = className(value);
+      if (!this.presumable.has(name) && isTaggedValue(value)) this.presumable.add(name);
+      return exactly.opaque(value);
+    },
+  };
+  readonly #presumedRules: KeyRules = {
+    ...exactly,
+    opaque: (value) => this.#fieldsKey(value) ?? exactly.opaque(value),
+  };
 
-  constructor(taggedObjects: 'by-fields' | 'by-identity') {
-    this.#rules = {
-      ...exactly,
-      // Classes with one name may close over different data.
-      className: (value) => identityOf(Object.getPrototypeOf(value) as object),
-      ...(taggedObjects === 'by-fields' && { opaque: (value) => decimalKey(value) ?? this.#valueKey(value) }),
-    };
+  exact(state: unknown): string {
+    return contentKey(state, this.#exactRules);
   }
 
-  of(state: unknown): string {
-    return contentKey(state, this.#rules);
+  /** Presumes that classes with one name behave alike, and that an object with a `Symbol.toStringTag` is only its fields. */
+  presumed(state: unknown): string {
+    return contentKey(state, this.#presumedRules);
   }
 
-  /** Calls the model, and throws if it looks up an object, whose identity the keys may have dropped. */
-  watch<T>(step: () => T): T {
-    if (!this.hasPresumed) return step();
-    let usesIdentity = false as boolean;
-    const restorers: (() => void)[] = [];
-    try {
-      for (const { prototype, name } of lookups) {
-        const methods = prototype as unknown as Record<string, unknown>;
-        const original = methods[name] as (key: unknown) => unknown;
-        methods[name] = function (this: unknown, key: unknown) {
-          usesIdentity ||= typeof key === 'symbol' || Object(key) === key;
-          return original.call(this, key);
-        };
-        restorers.push(() => (methods[name] = original));
-      }
-      const next = step();
-      if (usesIdentity) throw new Error('the model depends on the identity of an object');
-      return next;
-    } finally {
-      for (const restore of restorers) restore();
-    }
-  }
-
-  #valueKey(value: object): string {
+  /** Classes with one name may close over different data. */
+  #classKey(value: object): string {
+    const name = className(value);
     const prototype = Object.getPrototypeOf(value) as object;
-    if (!isUserClass(prototype) || hidesState(prototype) || !hasOnlyFields(value)) return identityOf(value);
-    this.hasPresumed = true;
-    const fields = this.of([Reflect.get(value, Symbol.toStringTag), { ...value }]);
-    if (fields.length > maxValueCharacters) throw new Error('the object is too large for a value');
-    return identityOf(prototype) + fields;
+    const first = this.#prototypeByName.get(name);
+    if (first === undefined) this.#prototypeByName.set(name, prototype);
+    else if (first !== prototype) this.presumable.add(name);
+    return identityOf(prototype);
+  }
+
+  #fieldsKey(value: object): string | undefined {
+    const prototype = Object.getPrototypeOf(value) as object;
+    if (this.#oversized.has(prototype) || !isTaggedValue(value)) return undefined;
+    try {
+      const fields = this.presumed([Reflect.get(value, Symbol.toStringTag), { ...value }]);
+      if (fields.length <= maxValueCharacters) return identityOf(prototype) + fields;
+    } catch {
+      // A cycle overflows the stack.
+    }
+    this.#oversized.add(prototype);
+    return undefined;
   }
 }
 
-/** A built-in ancestor may have internal slots. One from another realm also has WeakMaps that are not watched. */
+/** Reflection cannot rule out that a WeakMap holds more of its data, or that the model compares it with `===`. */
+function isTaggedValue(value: object): boolean {
+  if (!(Symbol.toStringTag in value) || exactly.isOpaque?.(value) === true) return false;
+  return decimalKey(value) === undefined && hasOnlyFields(value) && isUserClass(Object.getPrototypeOf(value));
+}
+
+/** A built-in ancestor may have internal slots. */
 function isUserClass(prototype: object | null): boolean {
   if (prototype === null) return false;
   if (prototype === Object.prototype) return true;

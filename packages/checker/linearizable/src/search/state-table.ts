@@ -15,17 +15,21 @@ export interface OperationKind {
 
 /** Interns the states of a model, and memoizes the transitions between them. */
 export class StateTable {
+  readonly presumes: boolean;
   readonly #model: Model;
   readonly #keys: StateKeys;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<string, number>();
+  readonly #presumedIds = new Map<string, number>();
+  readonly #representatives: number[] = [];
   readonly #kinds: OperationKind[] = [];
   readonly #kindIds = new Map<string, number>();
   readonly #steps: Map<number, number>[] = [];
   #characters = 0;
   readonly #outcomes = new Map<string, readonly number[]>();
 
-  constructor(model: Model, keys: StateKeys) {
+  constructor(model: Model, keys: StateKeys, presumes: boolean) {
+    this.presumes = presumes;
     this.#model = model;
     this.#keys = keys;
   }
@@ -33,6 +37,11 @@ export class StateTable {
   /** All states reached so far, by id. */
   get all(): readonly unknown[] {
     return this.#states;
+  }
+
+  /** The first state that is presumed equal to this one. In an exact search, that is the state itself. */
+  representative(state: number): number {
+    return this.#representatives[state] ?? state;
   }
 
   /** Interns an operation, and returns its id. */
@@ -56,7 +65,7 @@ export class StateTable {
     const known = steps.get(kind);
     if (known !== undefined) return known;
     const { f, args, result } = this.#kinds[kind] as OperationKind;
-    const next = this.#keys.watch(() => this.#model.step(this.#states[state], f, args, result));
+    const next = this.#model.step(this.#states[state], f, args, result);
     // A Promise is never undefined, so every result would be accepted.
     if (typeof (next as Partial<PromiseLike<unknown>> | null | undefined)?.then === 'function')
       throw new HistoryError(
@@ -74,10 +83,7 @@ export class StateTable {
     let successors = this.#outcomes.get(key);
     if (successors === undefined) {
       const { f, args, result } = this.#kinds[kind] as OperationKind;
-      const next =
-        result === undefined
-          ? this.#keys.watch(() => this.#model.outcomes?.(this.#states[state], f, args))
-          : undefined;
+      const next = result === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
       successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
@@ -96,7 +102,7 @@ export class StateTable {
 
   /** Interns a state, and returns its id. */
   intern(state: unknown): number {
-    const text = this.#model.key?.(state) ?? this.#keys.of(state);
+    const text = this.#model.key?.(state) ?? this.#keys.exact(state);
     const known = this.#ids.get(text);
     if (known !== undefined) return known;
     const id = this.#states.length;
@@ -104,6 +110,13 @@ export class StateTable {
     this.#steps.push(new Map());
     this.#ids.set(text, id);
     this.#characters += text.length;
+    if (this.presumes) {
+      const presumed = this.#keys.presumed(state);
+      const representative = this.#presumedIds.get(presumed) ?? id;
+      this.#presumedIds.set(presumed, representative);
+      this.#representatives.push(representative);
+      if (representative === id) this.#characters += presumed.length;
+    }
     return id;
   }
 }
