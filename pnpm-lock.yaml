@@ -591,9 +591,6 @@ importers:
       '@sinonjs/fake-timers':
         specifier: 15.5.0
         version: 15.5.0
-      '@sveltejs/acorn-typescript':
-        specifier: 1.0.13
-        version: 1.0.13(acorn@8.19.0)
       '@synod/checklist':
         specifier: workspace:*
         version: link:../shared/checklist
@@ -621,9 +618,6 @@ importers:
       '@synod/validate':
         specifier: workspace:*
         version: link:../validate
-      acorn:
-        specifier: 8.19.0
-        version: 8.19.0
     devDependencies:
       '@electric-sql/pglite':
         specifier: 0.6.4

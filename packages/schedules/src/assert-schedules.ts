@@ -5,11 +5,10 @@ import { printUnchecked } from '@synod/model-testing/drive/internal';
 import { divergenceError } from '@synod/state-space/internal';
 import { type FileReference, modelSettings, pathOf } from '@synod/state-space/node/internal';
 import { InputError, thousands } from '@synod/tla';
-import { checklistOf, schedulesCheck } from './conclude.js';
+import { atomicStepsText, checklistOf, schedulesCheck } from './conclude.js';
 import { readArguments, type ScheduleBounds, type ScheduleOptions } from './options.js';
 import { withGlobals } from './run/globals.js';
 import { captureStack, framesOf, originOf } from './run/location.js';
-import { watchOwnErrors } from './run/own-errors.js';
 import { Sandbox } from './run/sandbox.js';
 import type { ScheduleScenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
@@ -35,6 +34,8 @@ export interface ScheduleReport {
   };
   /** Only for a random search. */
   readonly sample?: ScheduleSample;
+  /** The first 1,000 labels of `perform`, if any. Each call was one step, so no race inside it was searched for. */
+  readonly atomicSteps?: readonly string[];
   /** What the verdict does not cover, and why. */
   readonly unchecked: readonly Unchecked[];
 }
@@ -80,13 +81,11 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   const settings = modelSettings(options);
   const validator = await openValidator(module, options, settings);
   const { name } = validator;
-  const run = (): Promise<SearchResult> => runSearch({ scenario, isInTest }, validator, options, settings);
-  const { stop, lacksDebugger = false } = await watchOwnErrors(callers.map(({ file }) => file));
-  const result = await withGlobals(run).finally(stop);
+  const result = await withGlobals(() => runSearch({ scenario, isInTest }, validator, options, settings));
   const { search, sample } = result;
   const { schedules, setup } = search;
 
-  const conclusion = checklistOf(result, options, lacksDebugger).conclude({ deny: options.deny });
+  const conclusion = checklistOf(result, options).conclude({ deny: options.deny });
   if (conclusion.verdict === 'inconclusive')
     throw new InputError('inconclusive', `${name}: ${inconclusiveText(conclusion, search)}`);
   if (conclusion.verdict === 'violated') {
@@ -107,6 +106,9 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
   setup.doubts.hasPassed = true;
   const { unchecked } = conclusion;
   printUnchecked(unchecked, name);
+  const atomicSteps = setup.doubts.atomicSteps && [...setup.doubts.atomicSteps];
+  // Correct programs get this line too. They may use stdout for their result, or fail a test on console.warn.
+  if (atomicSteps) process.stderr.write(`synod: ${name}: ${atomicStepsText(atomicSteps)}\n`);
   const mode = replay !== undefined ? 'replay' : sample !== undefined ? 'random' : 'exhaustive';
   return {
     mode,
@@ -114,6 +116,7 @@ export async function assertSchedules(...args: readonly unknown[]): Promise<Sche
     bounds: setup.bounds,
     coverage: validator.coverage(),
     ...(sample && { sample }),
+    ...(atomicSteps && { atomicSteps }),
     unchecked,
   };
 }

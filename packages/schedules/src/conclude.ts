@@ -1,5 +1,6 @@
 import { type Check, type Checklist, type Waiver, waivers } from '@synod/checklist/internal';
 import { thousands } from '@synod/tla';
+import { shorten } from '@synod/trace-validation/internal';
 import type { ScheduleOptions } from './options.js';
 import { locationText } from './run/location.js';
 import { stoppedTimers } from './search/lazy-start.js';
@@ -10,14 +11,10 @@ import { waive } from './validator.js';
 
 export const schedulesCheck: Check = { kind: 'search', name: 'the schedules' };
 
-const maxPlaces = 8;
+const maxListed = 8;
 
 /** Decides the checks of a finished search. */
-export function checklistOf(
-  result: SearchResult,
-  options: ScheduleOptions,
-  lacksDebugger: boolean,
-): Checklist {
+export function checklistOf(result: SearchResult, options: ScheduleOptions): Checklist {
   const { search } = result;
   const { setup, validator, failure, undecided, hasLogged } = search;
   const checklist = validator.checklist();
@@ -33,13 +30,6 @@ export function checklistOf(
     checklist.pass(schedulesCheck, { unit: 'runs', count: search.schedules });
     waiveUnexplored(checklist, result, options);
     waiveUnshown(checklist, search);
-    if (lacksDebugger)
-      waive(
-        checklist,
-        { kind: 'search', name: 'the caught failures of assert(value, error)' },
-        'caught-assertion',
-        "they need Node's inspector, which this process cannot use. In a mock, call failSchedule() instead",
-      );
     validator.conclude(checklist);
     for (const path of validator.table.droppedPaths)
       waive(checklist, { kind: 'comparison', name: `the value of ${path}` }, 'dropped-value');
@@ -101,27 +91,9 @@ function waiveUnexplored(
 function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   const skip = (name: string, waiver: Waiver, reason?: string): void =>
     waive(checklist, { kind: 'search', name }, waiver, reason);
-  const { atomicAwaits, joins, earlyWrites, writes } = review.observer;
-  const { callsWithEffects } = review;
-  if (atomicAwaits.length > 0)
-    skip(
-      `the races across the awaits at ${placesText([...atomicAwaits, ...callsWithEffects])}`,
-      'not-interleaved',
-    );
-  else if (callsWithEffects.length > 0)
-    skip(
-      `the races across the calls at ${placesText(callsWithEffects)}`,
-      'not-interleaved',
-      'perform() makes one step of such a call and the code around it. Wrap only the call',
-    );
-  if (writes.gap !== undefined && writes.waiting.size > 0)
-    skip('the writes inside perform()', 'not-interleaved', writes.gap);
-  for (const place of earlyWrites.places)
-    skip(
-      `the races before the pause${place}`,
-      'not-interleaved',
-      'this mock writes in the turn in which another has read. Pause before the write',
-    );
+  const { atomicAwaits, joins } = review.observer;
+  const places = atomicAwaits.map((place) => place.replace(' at ', ''));
+  if (places.length > 0) skip(`the races across the awaits at ${listText(places)}`, 'not-interleaved');
   for (const [place, { text, isSerial }] of joins.found)
     skip(`the races after spawn()${place}`, isSerial ? 'no-concurrency' : 'not-interleaved', text);
   for (const [place, { text, token }] of review.caughtAssertions)
@@ -135,10 +107,15 @@ function waiveUnshown(checklist: Checklist, { review, setup }: Search): void {
   for (const timer of stoppedTimers) skip(`the ticks of ${timer}`, 'stopped-timer');
 }
 
-function placesText(locations: readonly string[]): string {
-  const places = [...new Set(locations.map((place) => place.replace(' at ', '')))];
-  const rest = places.length > maxPlaces ? ` and ${places.length - maxPlaces} more` : '';
-  return places.slice(0, maxPlaces).join(', ') + rest;
+export function atomicStepsText(labels: readonly string[]): string {
+  const names = labels.map((label) => JSON.stringify(shorten(label.trim().replaceAll(/\s+/g, ' '), 80)));
+  return `each perform() ran as one step: ${listText(names)}`;
+}
+
+function listText(items: readonly string[]): string {
+  const distinct = [...new Set(items)];
+  const rest = distinct.length > maxListed ? ` and ${distinct.length - maxListed} more` : '';
+  return distinct.slice(0, maxListed).join(', ') + rest;
 }
 
 function sampleText(

@@ -1,6 +1,5 @@
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
-import { EarlyWrites } from './early-writes.js';
 import { Joins } from './joins.js';
 import {
   callersOf,
@@ -12,9 +11,7 @@ import {
   placeOf,
   userLocationText,
 } from './location.js';
-import { maxDepth, PerformedCalls } from './performed-calls.js';
-import { PerformedWrites } from './performed-writes.js';
-import { currentSandbox, currentWork, runToCompletion } from './real-work.js';
+import { currentSandbox, runToCompletion } from './real-work.js';
 import { Sandbox } from './sandbox.js';
 
 /** An `await`, a `then`, a returned promise, or a call from a callback. */
@@ -31,6 +28,8 @@ interface Site {
 
 /** In stack traces. */
 export const maxCost: number = 20_000;
+/** In frames. It must reach through a database driver. */
+const maxDepth = 100;
 
 /** Searches share it, because each new one would give Node's resources another shape, which slows every later run. */
 const taskStorage = new AsyncLocalStorage<string>();
@@ -39,9 +38,6 @@ let observedRuns = 0;
 /** Observes where the code waits. That takes a stack trace for each promise, so only a few runs are observed. */
 export class AwaitObserver {
   readonly joins: Joins = new Joins();
-  readonly earlyWrites: EarlyWrites = new EarlyWrites();
-  readonly performed: PerformedCalls = new PerformedCalls();
-  readonly writes: PerformedWrites = new PerformedWrites();
   /** The label of the task whose code is running. */
   readonly task: AsyncLocalStorage<string> = taskStorage;
   /** The number of stack traces so far. */
@@ -79,7 +75,6 @@ export class AwaitObserver {
       if (this.cost > maxCost) return;
       const callers = callersOf(init);
       const owner = ownerOf(callers.find(hasFile));
-      if (owner === 'dependency') this.#noteCallInWork(sandbox);
       // An await wraps a query builder in a promise of its own.
       const mayWrapQuery = parent !== undefined && sandbox.isPerforming;
       if ((owner === 'user' || owner === 'mock') && !mayWrapQuery) this.#mocked.add(promise);
@@ -87,26 +82,18 @@ export class AwaitObserver {
       if (this.#resumed !== undefined && this.#mocked.has(promise))
         this.#calls.set(promise, this.#siteOf(callers.filter(hasFile).slice(1).findLast(isUsersCode)));
       this.#noteNextCall(promise, owner !== undefined, sandbox);
-      this.performed.notePromise(promise, parent, this.#callersInWork(init, sandbox));
       if (parent === undefined) this.joins.lastCreated = promise;
       if (parent !== undefined) this.#noteWait(promise, parent, callers, sandbox);
     };
     const settled = (promise: object): void => {
       this.#onSettle.get(promise)?.();
-      // The callback of an older connection has no context of the run, but it settles one of its promises.
-      const isOwn = this.#onSettle.delete(promise);
-      const callers = isOwn ? this.#callersInWork(settled, sandbox) : [];
-      if (!isFirstCall(callers)) this.performed.note(callers);
+      this.#onSettle.delete(promise);
     };
     // Inside `perform`, a callback that starts more work stands for an await.
-    const initResource = (_: number, type: string): void => {
+    const initResource = (): void => {
       // Other tests run meanwhile.
       if (currentSandbox() !== sandbox) return;
       const callers = this.#callersInWork(initResource, sandbox);
-      if (type !== 'PROMISE') {
-        this.performed.note(callers);
-        this.#noteCallInWork(sandbox);
-      }
       const site = isFirstCall(callers) ? undefined : this.#siteOf(callers.find(isUsersCode));
       if (site === undefined) return;
       site.hasExcluded = true;
@@ -114,10 +101,7 @@ export class AwaitObserver {
     };
     const stop = promiseHooks.createHook({
       init,
-      before: (promise) => {
-        this.#onResume.get(promise)?.();
-        this.performed.noteJob(promise);
-      },
+      before: (promise) => this.#onResume.get(promise)?.(),
       after: () => {
         this.#isInContinuation = false;
         // A query that is returned starts only in a later microtask.
@@ -143,11 +127,6 @@ export class AwaitObserver {
     return isInEngine ? [] : callers;
   }
 
-  #noteCallInWork({ isPerforming, isContended }: Sandbox): void {
-    const work = isPerforming && isContended ? currentWork() : undefined;
-    if (work !== undefined) this.writes.waiting.add(work);
-  }
-
   #noteNextCall(promise: object, isProgram: boolean, { loop, isPerforming }: Sandbox): void {
     const site = isProgram ? this.#resumed : undefined;
     const { turn } = loop;
@@ -167,7 +146,7 @@ export class AwaitObserver {
       this.joins.noteWait({ task, awaited, promise, callers, liveTasks: tasks.liveCount });
     this.#onResume.set(promise, () => {
       // The hook also runs when a wrapper adopts a thenable. Its parent is the waiting function's own promise, still pending.
-      if (this.#onSettle.has(awaited)) return this.#noteCallInWork(sandbox);
+      if (this.#onSettle.has(awaited)) return;
       this.#hasTaskYielded ||= isCaller && loop.turn > turn;
       if (site === undefined) return;
       site.hasYielded ||= loop.turn > turn;

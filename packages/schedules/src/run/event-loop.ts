@@ -64,7 +64,10 @@ export class EventLoop {
     return this.#immediates.length > 0;
   }
 
-  /** Whether this turn has called `pause('reply')`. Any other pause may come after the result has been used. */
+  /**
+   * Whether this turn has called `pause('reply')`. Any other pause may come after the result has been used.
+   * Released verdicts depend on this label. Do not give others a meaning.
+   */
   get delaysReply(): boolean {
     return this.io.some(({ label, queuedIn }) => queuedIn === this.turn && /^complete .*reply/i.test(label));
   }

@@ -1,16 +1,14 @@
-import { readFileSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { getOrCreate } from '@synod/state-space/internal';
 
 const ownDirectories = ['src', 'dist'].map((name) =>
   fileURLToPath(new URL(`../../${name}/`, import.meta.url)),
 );
 
 /** Captures the stack, deep enough to reach through Node's own frames. Formatting it costs more, and is left for later. */
-export function captureStack(depth = 40): Error {
+export function captureStack(): Error {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = depth;
+  Error.stackTraceLimit = 40;
   const error = new Error('stack');
   Error.stackTraceLimit = stackTraceLimit;
   return error;
@@ -19,14 +17,13 @@ export function captureStack(depth = 40): Error {
 export interface Frame {
   readonly file: string;
   readonly line: string;
-  readonly column: string;
 }
 
 /** The frames outside this package, innermost first. */
 export function framesOf(error: unknown): readonly Frame[] {
   const stack = String((error as Partial<Error> | undefined)?.stack);
-  return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):(\d+)\)?$/gm)]
-    .map(([, source = '', line = '', column = '']) => ({ file: pathOf(source), line, column }))
+  return [...stack.matchAll(/^ +at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)]
+    .map(([, source = '', line = '']) => ({ file: pathOf(source), line }))
     .filter(({ file }) => !isOwn(file));
 }
 
@@ -42,14 +39,11 @@ export function locationText(error: unknown): string {
 
 /** The same, but it prefers a frame outside the dependencies. */
 export function userLocationText(error: unknown): string {
-  return frameText(userFramesOf(error)[0] ?? originOf(error));
+  const own = framesOf(error).find(({ file }) => isAbsolute(file) && !file.includes('node_modules'));
+  return frameText(own ?? originOf(error));
 }
 
-export function userFramesOf(error: unknown): readonly Frame[] {
-  return framesOf(error).filter(({ file }) => isAbsolute(file) && !file.includes('node_modules'));
-}
-
-export function frameText(frame: Frame | undefined): string {
+function frameText(frame: Frame | undefined): string {
   return frame === undefined ? '' : ` at ${relative('.', frame.file)}:${frame.line}`;
 }
 
@@ -59,12 +53,14 @@ export function callersOf(callee: (...args: never[]) => unknown, depth = 6): rea
     stackTraceLimit: Error.stackTraceLimit,
     prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'),
   };
+  const hasFormatter = 'prepareStackTrace' in Error;
   const holder: { stack?: readonly NodeJS.CallSite[] | string } = {};
   Error.stackTraceLimit = depth;
   Error.prepareStackTrace = (_, sites) => sites;
   Error.captureStackTrace(holder, callee);
   const { stack = [] } = holder;
   Object.assign(Error, saved);
+  if (!hasFormatter) Reflect.deleteProperty(Error, 'prepareStackTrace');
   // While a stack is being formatted, V8 gives only text.
   if (typeof stack === 'string') return [];
   return stack.filter((site) => site.getFileName() !== 'node:internal/promise_hooks');
@@ -74,10 +70,7 @@ type Owner = 'user' | 'mock' | 'dependency' | undefined;
 
 /** Whose code a call site is. Undefined for Node and for this package. */
 export function ownerOf(site: NodeJS.CallSite | undefined): Owner {
-  return ownerOfFile(pathOf(site?.getFileName() ?? ''));
-}
-
-export function ownerOfFile(file: string): Owner {
+  const file = pathOf(site?.getFileName() ?? '');
   if (!isAbsolute(file) || isOwn(file)) return undefined;
   if (/node_modules.(?:@vitest.spy|tinyspy|jest-mock|sinon)\b/.test(file)) return 'mock';
   return file.includes('node_modules') ? 'dependency' : 'user';
@@ -91,34 +84,15 @@ export function placeOf(site: NodeJS.CallSite | undefined): string {
   return `${site?.getFileName()}:${site?.getLineNumber()}:${site?.getColumnNumber()}`;
 }
 
-export function pathOf(source: string): string {
+function pathOf(source: string): string {
   return source.startsWith('file:') ? fileURLToPath(source) : source;
 }
 
-export function isOwn(file: string): boolean {
+function isOwn(file: string): boolean {
   return ownDirectories.some((directory) => file.startsWith(directory));
 }
 
 /** Built-in functions such as `then` have none. */
 export function hasFile(site: NodeJS.CallSite): boolean {
   return typeof site.getFileName() === 'string' && !site.isAsync();
-}
-
-/** The index of a frame in the text of its file. */
-export function offsetOf({ file, line, column }: Frame): number {
-  const earlierLines = sourceOf(file).split(/\n|\r(?!\n)|[\u2028\u2029]/, Number(line) - 1);
-  return earlierLines.reduce((sum, text) => sum + text.length + 1, Number(column) - 1);
-}
-
-const sources = new Map<string, string>();
-
-/** Empty for evaluated code, or any other that has no readable file. */
-export function sourceOf(file: string): string {
-  return getOrCreate(sources, file, () => {
-    try {
-      return readFileSync(file, 'utf8');
-    } catch {
-      return '';
-    }
-  });
 }

@@ -22,8 +22,6 @@ export class RealWork {
   /** The callbacks that belong to the work. */
   readonly ids: Set<number> = new Set();
   readonly resources: Map<number, Resource> = new Map();
-  /** The first stack of each write to shared state, while breakpoints watch them. */
-  readonly writes: Map<string, Error> = new Map();
   /** Whether code of the scenario has run outside its sandbox. */
   hasResumedScenario = false;
   readonly sandbox: Sandbox;
@@ -101,7 +99,7 @@ export async function runToCompletion(job: Job, sandbox: Sandbox): Promise<void>
   work.ids.add(scope.asyncId());
   sandbox.isPerforming = true;
   const hasFinished = await settlesInTime(scope.runInAsyncScope(() => job.work?.()));
-  job.workPath += ` ${work.ids.size} ${sandbox.isContended}`;
+  job.workPath = `${work.ids.size} ${sandbox.isContended}`;
   // Read first, so that the result does not depend on how quickly a request completes.
   const requests = work.pending.filter(isRequest);
   await nextTurn();

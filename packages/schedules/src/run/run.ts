@@ -12,7 +12,6 @@ import { Sandbox, type SandboxOptions } from './sandbox.js';
 import { Scheduler } from './scheduler.js';
 import { StallScheduler } from './stalls/scheduler.js';
 import type { Steps, Turns } from './turns.js';
-import { setWriteBreakpoints } from './write-breakpoints.js';
 
 export type StoryEntry =
   | { readonly job: Job; readonly microtasks: number | undefined }
@@ -159,8 +158,6 @@ export class Run {
   /** Lets the real event loop continue, for as long as the job has real work. */
   *#suspend(job: Job): Steps<void> {
     Sandbox.active = undefined;
-    const isObservedWork = job.work !== undefined && this.#setup.observer !== undefined;
-    if (isObservedWork && this.sandbox.isContended) setWriteBreakpoints();
     yield job.work === undefined ? Promise.resolve() : runToCompletion(job, this.sandbox);
     Sandbox.active = this.sandbox;
   }
@@ -261,11 +258,7 @@ export class Run {
     return {
       spawn,
       perform: (label, work) => (isCallable(work) ? sandbox.perform(label, work) : rejectCall('perform')),
-      pause: (label) =>
-        new Promise((resolve) => {
-          const job = sandbox.pause(label, resolve);
-          this.#setup.observer?.earlyWrites.notePause(job, sandbox);
-        }),
+      pause: (label) => new Promise((resolve) => sandbox.pause(label, resolve)),
       choose: <Value>(values: readonly Value[]) => {
         if (!Array.isArray(values) || values.length === 0) reject('choose takes a non-empty array');
         if (!sandbox.record('choose()') || sandbox.isAbandoned) return values[0] as Value;

@@ -28,6 +28,8 @@ export interface Doubts {
   isNondeterministic?: boolean;
   /** The first `perform` whose caller got its result at once, while other work was waiting. */
   promptReply?: string;
+  /** The labels of `perform`. */
+  atomicSteps?: Set<string>;
   /** Set once the search has passed, when it is too late to record a doubt. */
   hasPassed?: boolean;
 }
@@ -47,6 +49,8 @@ export interface SandboxOptions {
 const maxClockReads = 100_000;
 export const maxClockOrigins: number = 200;
 export const maxCaughtFailures: number = 20;
+/** Labels may hold data, so their number can grow with the schedules. */
+const maxAtomicSteps = 1000;
 
 /** A UUID from a database or from a library's pool cannot be seeded, so schedules are compared without them. */
 export function withoutUuids(text: string): string {
@@ -156,10 +160,8 @@ export class Sandbox {
     } else if (this.record(`"${job.label}"`)) this.loop.add(job);
   }
 
-  pause(label: string, callback: () => void): Job {
-    const job = new Job('pause', `complete ${label}`, callback);
-    this.queue(job);
-    return job;
+  pause(label: string, callback: () => void): void {
+    this.queue(new Job('pause', `complete ${label}`, callback));
   }
 
   /** Queues real work, and settles as that does. */
@@ -167,8 +169,9 @@ export class Sandbox {
     return new Promise((resolve, reject) => {
       let settle: (() => void) | undefined;
       const job = new Job('pause', `perform ${label}`, () => settle?.());
-      job.workPath = String(work);
       job.work = async () => {
+        const steps = (this.doubts.atomicSteps ??= new Set());
+        if (steps.size < maxAtomicSteps) steps.add(withoutUuids(`${label}`));
         try {
           const result = await work();
           settle = () => resolve(result);

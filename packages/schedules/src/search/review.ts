@@ -19,8 +19,6 @@ export class Review {
   readonly caughtAssertions: Map<string, { readonly text: string; readonly token: string }> = new Map();
   /** Whether the program does the same, however much time passes. */
   ignoresClock = false;
-  /** The places of the asynchronous calls inside `perform` that have other effects around them, and of those effects. */
-  callsWithEffects: readonly string[] = [];
   readonly #setup: Setup;
   /** Each has a step that no earlier one has. */
   readonly #samples: Run[] = [];
@@ -42,16 +40,6 @@ export class Review {
   }
 
   async finish(): Promise<void> {
-    const { performed, writes } = this.observer;
-    const observe = (): Promise<void> => this.#observeSamples();
-    const rerun = async (): Promise<void> => {
-      for (const sample of this.#samples) await this.rerun(sample, {});
-    };
-    await (this.#samples.some(hasWork) ? writes.watch(observe, rerun) : observe());
-    this.callsWithEffects = [...(await performed.placesWithEffects()), ...writes.places];
-  }
-
-  async #observeSamples(): Promise<void> {
     const { doubts } = this.#setup;
     let ignoresClock = doubts.clockRead !== undefined && this.#samples.length < maxSamples;
     let turns = 0;
@@ -102,6 +90,7 @@ function hasWork({ story }: Run): boolean {
 /**
  * A queue, pool, retry policy or logger acts on the time only by steps that a rerun shows. Other code may store it or
  * compute values from it: a drift could break that code, and a few equal reruns would prove nothing.
+ * The names are a guess that released verdicts depend on. Do not add to them.
  */
 function keepsTimeToItself(reading: Error): boolean {
   const [, name = ''] = /.*node_modules.((?:@[^\\/]+.)?[^\\/]+)/.exec(originOf(reading)?.file ?? '') ?? [];

@@ -30,7 +30,7 @@ it.each(['handler', 'nothing'] as const)(
   async (wraps) => {
     const { unchecked } = await assertSchedules(increments(wraps), { maxOverlaps: 0, deny: ['all'] });
     expect(unchecked).toMatchObject([
-      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.isolated\.test\.ts:21\b/) },
+      { waiver: 'not-interleaved', name: expect.stringMatching(/confidence\.test\.ts:21\b/) },
     ]);
   },
 );
@@ -53,7 +53,7 @@ it('lists a mock that resolves at once, beside one that pauses', async () => {
 });
 
 const counter =
-  (write: 'late' | 'early' | 'instant', isLocked = false): ScheduleScenario =>
+  (write: 'late' | 'instant', isLocked = false): ScheduleScenario =>
   async ({ spawn, pause }) => {
     let stored = 0;
     const db = {
@@ -65,10 +65,6 @@ const counter =
         await pause('write');
         stored = value;
       },
-      async early(value: number) {
-        stored = value;
-        await pause('write');
-      },
       instant: (value: number) => Promise.resolve(void (stored = value)),
     };
     const increment = async () => db[write]((await db.read()) + 1);
@@ -78,32 +74,10 @@ const counter =
     assert.equal(stored, 2);
   };
 
-it('lists a mock that writes in the turn of the read', async () => {
-  expect(await listed(counter('early'))).toEqual(['not-interleaved']);
+it('lists a mock that writes without a pause', async () => {
   expect(await listed(counter('instant'))).toEqual(['not-interleaved']);
   await expectReplayableFailure(counter('late'));
   expect(await listed(counter('late', true))).toEqual([]);
-});
-
-it.each([
-  ['get: () => io().then(() => row.n)', 'set(n) { row.n = n; return io(); }', ['not-interleaved']],
-  [
-    'async get() { await io(); return { ...row }; }',
-    'async set(n) { row.n = n; await io(); }',
-    ['not-interleaved'],
-  ],
-  ['async get(k = 1) { await io(); return row[k]; }', 'async set(n, k = 1) { await io(); row[k] = n; }', []],
-])('tells an early write from a late one: %s, %s', async (get, set, waivers) => {
-  const text = `module.exports = (pause, row = {}) => {
-    async function io() { await pause('io'); }
-    return {\n${get},\n${set} };
-  };`;
-  const createMock = createRequire(import.meta.url)(`${writeFiles({ 'mock.cjs': text })}/mock.cjs`);
-  const scenario: ScheduleScenario = ({ spawn, pause }) => {
-    const db = createMock(pause);
-    return Promise.all(['a', 'b'].map((name) => spawn(name, async () => db.set(await db.get()))));
-  };
-  expect(await listed(scenario)).toEqual(waivers);
 });
 
 it.each<[string, (done: (value?: unknown) => void) => unknown, string[]]>([
@@ -132,16 +106,11 @@ const payments =
     return Promise.all(['a', 'b'].map((name) => spawn(name, () => pay().catch(() => 500))));
   };
 
-expect.extend({ toBeFirst: (n) => ({ pass: n === 1, message: () => 'not first' }) });
-
 it.each<[string, (charges: number) => unknown]>([
   ['node:assert', (n) => assert.equal(n, 1)],
-  ['node:assert with an error', (n) => assert.equal(n, 1, new Error('twice'))],
-  ['assert() with an error', (n) => assert(n === 1, new Error('twice'))],
+  ['assert()', (n) => assert(n === 1, 'twice')],
   ['vitest', (n) => expect(n).toBe(1)],
-  ['a matcher that gets undefined', (n) => expect([0, 1][n]).toBeGreaterThan(0)],
   ['an async matcher', (n) => expect(Promise.resolve(n)).resolves.toBe(1)],
-  ['a custom matcher', (n) => Reflect.get(expect(n), 'toBeFirst').call(expect(n))],
 ])('lists a failed assertion of %s that the code catches', async (_, check) => {
   expect(await listed(payments(check, false))).toEqual(['caught-assertion']);
   expect(await listed(payments(check, true))).toEqual([]);
