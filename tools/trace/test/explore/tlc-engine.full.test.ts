@@ -420,12 +420,12 @@ NotTop == \\E i \\in 1..5 : n[i] # 4`;
     withFolder(async (cwd) => {
       write(cwd, ring, 'SPECIFICATION Spec');
       const address = await freeAddress();
-      const worker = ['tlc-worker', address, '--bind', '127.0.0.1', '--workers', '1', '--wait'];
-      const early = start(cwd, [...worker, '9999']);
+      const worker = ['tlc-worker', address, '--bind', '127.0.0.1', '--workers', '1'];
+      const early = start(cwd, worker);
       await early.until('stdout', /TLC Worker/);
       const server = start(cwd, [...onTlc, '--distributed', address]);
       expect([(await server.exit)[0], (await early.exit)[0]]).toEqual([0, 0]);
-      const late = start(cwd, [...worker, '0.1']);
+      const late = start(cwd, [...worker, '--wait', '0.1']);
       expect([(await late.exit)[0], late.output.stderr]).toEqual([2, expect.stringContaining('--wait')]);
     }));
 

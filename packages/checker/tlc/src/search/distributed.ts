@@ -40,7 +40,7 @@ export async function runServer(
 export async function runWorker(
   tlc: Pick<Tlc, 'jar' | 'java'>,
   { server, host, threads }: { readonly server: Address; readonly host: string; readonly threads: number },
-  waitSeconds: number,
+  waitSeconds: number = Number.POSITIVE_INFINITY,
 ): Promise<number> {
   await Promise.all([requireCompiler(tlc), requireBindable({ host, port: 0 })]);
   // A worker that survives a lack of memory has cached successors that it never delivered.

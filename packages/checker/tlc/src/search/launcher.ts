@@ -53,7 +53,7 @@ public class Launcher {
     if (Array.getLength(field(TLCWorker.class, "runnables").get(null)) == 0) System.exit(255);
   }
 
-  /** TLC would retry forever, but a server that has finished looks the same as one that has yet to start. */
+  /** Retries as TLC does, but only for synod.waitSeconds, which may be Infinity. */
   static Socket awaitServer(String host, int port) throws IOException {
     long start = System.nanoTime();
     while (true) {

@@ -12,7 +12,7 @@ export interface WorkerFlags {
 
 /** `synod tlc-worker SERVER --bind ADDRESS` */
 export async function tlcWorkerCommand(address: string, flags: WorkerFlags): Promise<number> {
-  const { bind, workers, wait = 60 } = flags;
+  const { bind, workers, wait } = flags;
   const [server, { host }] = [parseAddress(address), parseAddress(bind)];
   if (host !== bind)
     throw new InputError('address', `--bind takes an IP address without a port, such as ${host}`);
@@ -20,7 +20,7 @@ export async function tlcWorkerCommand(address: string, flags: WorkerFlags): Pro
   console.error(
     `synod: starting a worker on ${host}, without authentication: anyone who can connect can run code as you`,
   );
-  console.error(`synod: waiting up to ${wait} s for the server at ${address}`);
+  console.error(`synod: waiting${wait === undefined ? '' : ` up to ${wait} s`} for the server at ${address}`);
   const exitCode = await runWorker(tlc, { server, host, threads: workers ?? availableParallelism() }, wait);
   if (exitCode !== 0) throw new InputError('tlc', `the worker failed with exit code ${exitCode}`);
   return 0;
