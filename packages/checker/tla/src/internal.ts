@@ -14,6 +14,7 @@ export {
   encodeObservation,
   fieldsOf,
   hidesState,
+  isExtraField,
 } from '@synod/options/internal';
 export {
   type ConfigSection,

@@ -1,31 +1,47 @@
-import { type Unchecked, waivers } from '@synod/checklist/internal';
+import { extraFieldPrefix, type Unchecked, waivers } from '@synod/checklist/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
-import { droppedPaths } from '@synod/tla/internal';
+import { droppedPaths, isExtraField } from '@synod/tla/internal';
 
-/** The most paths that a report names. A path may contain a request ID, so their number is not bounded. */
+/** The most values, and the most extra fields, that a report names. A path may contain a request ID. */
 const maxListed = 10;
+
+const isExtra = (key: string): boolean => key.startsWith(extraFieldPrefix);
+
+/** Counts values and extra fields separately, so that the fields cannot hide a value from `--deny all`. */
+const countAlike = (keys: readonly string[], key: string): number =>
+  keys.filter((other) => isExtra(other) === isExtra(key)).length;
 
 /** Adds the paths that the `meta` of a line notes. One more than are listed shows that the list is incomplete. */
 export function noteDropped(dropped: Map<string, Place>, line: unknown, place: Place): void {
-  for (const path of droppedPaths((line as { readonly meta?: unknown } | null | undefined)?.meta))
-    if (dropped.size <= maxListed && !dropped.has(path)) dropped.set(path, place);
+  droppedPaths((line as { readonly meta?: unknown } | null | undefined)?.meta).forEach((path, index) => {
+    const key = isExtraField(line as object, path, index) ? `${extraFieldPrefix} ${path}` : path;
+    if (!dropped.has(key) && countAlike([...dropped.keys()], key) <= maxListed) dropped.set(key, place);
+  });
 }
 
 /** Lists the values that a program passed to the recorder or a matcher, but that its trace lacks. */
 export function droppedChecks({ dropped = [] }: Pick<TraceHeader, 'dropped'>): readonly Unchecked[] {
   const places = [...new Map(dropped.flatMap((ofFile) => [...ofFile]))];
-  return places.slice(0, maxListed + 1).map(([path, { file, line }], index) => ({
-    kind: 'comparison',
-    name: index < maxListed ? `the value of ${path}` : 'further dropped values',
-    status: 'waived',
-    waiver: 'dropped-value',
-    reason: `${whyDropped(path)}${line === undefined ? '' : ` (${file}:${line})`}`,
-  }));
+  const groups = [places.filter(([key]) => !isExtra(key)), places.filter(([key]) => isExtra(key))];
+  return groups.flatMap((group) =>
+    group.slice(0, maxListed + 1).map(([key, { file, line }], index) => ({
+      kind: 'comparison',
+      name: checkName(key, index),
+      status: 'waived',
+      waiver: 'dropped-value',
+      reason: `${whyDropped(key)}${line === undefined ? '' : ` (${file}:${line})`}`,
+    })),
+  );
 }
 
-function whyDropped(path: string): string {
-  if (/[.[]|^(?:params|state|derived|init|constants)$/.test(path)) return waivers['dropped-value'];
-  if (path === 'order') return 'the recorder always writes "clock"';
+function checkName(key: string, index: number): string {
+  if (isExtra(key)) return index < maxListed ? key : `${key} and any later ones`;
+  return index < maxListed ? `the value of ${key}` : 'further dropped values';
+}
+
+function whyDropped(key: string): string {
+  if (!isExtra(key)) return waivers['dropped-value'];
+  if (key === `${extraFieldPrefix} order`) return 'the recorder always writes "clock"';
   return 'the recorder does not write it. Put parameters in "params", and data that is not to be compared in "meta"';
 }

@@ -31,10 +31,16 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'overridden-option',
 ];
 
-const groups: Readonly<Record<string, (waiver: Waiver) => boolean>> = {
+/** Starts the name of a `dropped-value` check that is only suspicious. Unlike a flag, a name survives in stored reports. */
+export const extraFieldPrefix = 'the extra field';
+
+const isSuspicious = (waiver: Waiver, name: string): boolean =>
+  waiver === 'dropped-value' ? name.startsWith(extraFieldPrefix) : suspiciousWaivers.includes(waiver);
+
+const groups: Readonly<Record<string, (waiver: Waiver, name: string) => boolean>> = {
   vacuous: (waiver) => vacuousWaivers.includes(waiver),
-  suspicious: (waiver) => suspiciousWaivers.includes(waiver),
-  all: (waiver) => !suspiciousWaivers.includes(waiver),
+  suspicious: isSuspicious,
+  all: (waiver, name) => !isSuspicious(waiver, name),
 };
 
 /** Names of waivers, or the groups `vacuous`, `suspicious` and `all`. */
@@ -63,7 +69,7 @@ export const denyKind: readonly [string, (value: unknown) => boolean] = [
 export function applyDeny(check: Unchecked, deny: DenyList = []): Unchecked {
   const { kind, name, waiver, reason } = check;
   if (waiver === undefined) return check;
-  const isDenied = deny.some((denied) => denied === waiver || groups[denied]?.(waiver) === true);
+  const isDenied = deny.some((denied) => denied === waiver || groups[denied]?.(waiver, name) === true);
   if (!isDenied) return check;
   return {
     kind,

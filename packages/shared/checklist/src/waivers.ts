@@ -80,7 +80,7 @@ export const waivers = {
   'uncompared-action': 'no step of this action was compared',
   /** `drive`, `assertEquivalent`: The option `hiddenVariables` names this variable, or a step depends on a choice that only such a variable records. */
   'hidden-by-option': 'the program does not have this variable',
-  /** `validate`, `coverage`, `assertSchedules`, the matchers: The program recorded a value that [JSON cannot hold](events-and-values.md#values), such as `undefined` or a getter of a class, or passed the recorder a field that it does not write. */
+  /** `validate`, `coverage`, `assertSchedules`, the matchers: The program recorded a value that [JSON cannot hold](events-and-values.md#values), such as `undefined` or a getter of a class, or passed the recorder a field that it does not write. Such an extra field is in the group `suspicious`, not in `all`. */
   'dropped-value': 'it is not plain data, so it was left out and matches anything',
   /** `coverage`: A trace matches too many behaviours to examine them all. */
   'lower-bound': 'not every matching behaviour was examined, so coverage may be underestimated',

@@ -6,7 +6,7 @@
 
 export * from './check.js';
 export { contentKey, type KeyRules } from './content-key.js';
-export { droppedPaths, encodeNotedLine, withoutDroppedNote } from './dropped-note.js';
+export { droppedPaths, encodeNotedLine, isExtraField, withoutDroppedNote } from './dropped-note.js';
 export {
   type Encoded,
   encodeLine,

@@ -121,6 +121,62 @@ it('lists a parameter that stands beside the action', async () => {
   const run = (...more: string[]) => synod(['validate', file, '--spec', door(), '--strict', ...more]);
   const { status, stdout, stderr } = await run();
   expect(status).toBe(0);
-  expect(stdout + stderr).toMatch(/not checked: the value of who: .*"params".*run\.ndjson:2/s);
+  expect(stdout + stderr).toMatch(/not checked: the extra field who: .*"params".*run\.ndjson:2/s);
   expect((await run('--deny', 'dropped-value')).status).toBe(2);
+});
+
+/** The entries of `--deny` that make a conforming trace inconclusive. */
+async function deniedBy(file: string, command = 'validate'): Promise<readonly string[]> {
+  const denying: string[] = [];
+  for (const deny of ['all', 'suspicious', 'dropped-value']) {
+    const { status } = await synod([command, file, '--spec', door(), '--deny', deny]);
+    expect([0, 2]).toContain(status);
+    if (status === 2) denying.push(deny);
+  }
+  return denying;
+}
+
+const asField = ['suspicious', 'dropped-value'];
+const asValue = ['all', 'dropped-value'];
+const asBoth = ['all', 'suspicious', 'dropped-value'];
+const unlocked = { action: 'Unlock', params: { who: 'a' }, state: { door: 'open' } };
+const fieldNames = (length: number): string[] => Array.from({ length }, (_, i) => `field${i}`);
+
+it.each([
+  [['requestId']],
+  [['http.method', 'tags[0]', 'state.door', 'init', 'constants', 'seq', 'clock', 'step']],
+  [fieldNames(30)],
+])('--deny all allows the extra fields %j, but no dropped value beside them', async (names) => {
+  const event = { ...unlocked, ...Object.fromEntries(names.map((name) => [name, 1])) };
+  const recorded = (more: object): string => record({ init: {}, steps: [{ ...event, ...more }] });
+  for (const command of ['validate', 'coverage']) {
+    expect(await deniedBy(recorded({}), command)).toEqual(asField);
+    expect(await deniedBy(recorded({ params: { who: undefined } }), command)).toEqual(asBoth);
+  }
+  expect(await deniedBy(recorded({ meta: note('params.who') }))).toEqual(asBoth);
+  const faulty = recorded({ params: { who: 'b' } });
+  expect((await synod(['validate', faulty, '--spec', door(), '--deny', 'all'])).status).toBe(1);
+});
+
+it.each([
+  [['order'], ['requestId', 'http.method', 'model'], asField],
+  [[], fieldNames(19), asField],
+  [[], fieldNames(20), asBoth],
+  [['model'], ['model'], asBoth],
+  [['init.door'], [], asValue],
+  ...['action', 'params', 'params[0]', 'state.door', 'derived.x'].map((path) => [[], [path], asValue]),
+])('tells fields from values in the notes of 1.3.0: header %j, event %j', async (header, event, denying) => {
+  const file = writeLines([
+    { trace: 1, spec: 'Subject', order: 'clock', meta: { '#dropped': header } },
+    { process: 'p', seq: 0, clock: { p: 1 }, ...unlocked, meta: { '#dropped': event } },
+  ]);
+  expect(await deniedBy(file)).toEqual(denying);
+});
+
+it('takes a note for a value in a line that no recorder wrote', async () => {
+  const file = writeLines([
+    { trace: 1, spec: 'Subject' },
+    { ...unlocked, meta: note('step') },
+  ]);
+  expect(await deniedBy(file)).toEqual(asValue);
 });

@@ -44,7 +44,8 @@ export interface TraceHeader {
   readonly partition?: Partition | undefined;
   /**
    * For each file, the first few paths at which the program passed a value that the trace could not hold, such as
-   * `undefined`. Complete once the events have been read.
+   * `undefined`. A field that the recorder never writes has the key `the extra field NAME`. Complete once the events have
+   * been read.
    */
   readonly dropped?: readonly ReadonlyMap<string, Place>[] | undefined;
   /** Arbitrary metadata, unchanged. */
