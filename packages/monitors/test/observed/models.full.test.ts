@@ -26,6 +26,7 @@ const smallModels: readonly (readonly [...Variant, number])[] = [
   ['MCObservedLog', '', 65_911],
   ['MCRaftObserved', '', 43_144],
   ['MCObservedPaxos', '', 9856],
+  ['MCObservedPaxosMembers', '', 9856],
   ['MCPaxosObserved', '', 3921],
 ];
 
@@ -65,11 +66,11 @@ const mutants: readonly (readonly [...Variant, string])[] = [
 /** These are small enough for CI. */
 const paxosMutants: typeof mutants = [
   ...['OneValuePerBallot', 'KeepsEarlierValue', 'WasProposed', 'KeepsPromise'].map(
-    (rule) => ['MCObservedPaxos', `Waived = {"Agreement", "${rule}"}`, 'OneChosen'] as const,
+    (rule) => ['MCObservedPaxosMembers', `Waived = {"Agreement", "${rule}"}`, 'OneChosen'] as const,
   ),
   ['MCObservedPaxosChange', 'Waived = {"Agreement", "KeepsAcceptors"}', 'OneChosen'],
-  ['MCObservedPaxos', 'Waived = {"VotesIncrease"}', 'ImplementsVotingSafe'],
-  ['MCObservedPaxos', 'ImplementsVotingSafe <- ImplementsVoting', 'ImplementsVotingSafe'],
+  ['MCObservedPaxosMembers', 'Waived = {"VotesIncrease"}', 'ImplementsVotingSafe'],
+  ['MCObservedPaxosMembers', 'ImplementsVotingSafe <- ImplementsVoting', 'ImplementsVotingSafe'],
 ];
 
 /** Only `npm run trials` runs the large models and the mutants. */
