@@ -71,7 +71,13 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
         const message = `spec: the trace is for ${spec}, but is being validated against ${module}. Pass a model or a graph of ${spec}.`;
         throw new InputError('other-spec', message, place);
       }
-      if (model.constants !== undefined) assertConstantsMatch(trace, model.constants, name);
+      if (model.constants === undefined) return [];
+      const { constants } = model;
+      // Only the model knows the definitions to which its cfg file gives a value.
+      const namesOthers = [...trace.header.constants.keys()].some((key) => !Object.hasOwn(constants, key));
+      if (namesOthers && model.checkHeader !== undefined)
+        return model.checkHeader({ ...trace, header: { ...trace.header, spec: model.spec } });
+      assertConstantsMatch(trace, constants, name);
       return [];
     },
   });

@@ -64,7 +64,7 @@ it.each<[string, readonly string[], object, object?]>([
   ],
   ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg', '--deny', 'all'], { constants: { S: 2 } }],
   ['a cfg file without S', [...bundled, '--cfg', 'WithoutS.cfg'], { spec: 'MCObservedPaxos' }],
-  ['a module that extends the model', mine, { constants: { S: 1 } }],
+  ['a module that extends the model', mine, {}],
   ['the kit', [], { constants: { Acceptor: ['a1', 'a2', 'a3'], FirstBallot: 0 } }],
 ])('accepts only the right decision with %s', async (_, args, header, state?) => {
   await expectStatus(0, args, { 'run.ndjson': trace(header, 'v1', state) });
@@ -82,8 +82,10 @@ it.each([
   }),
 );
 
-it('rejects a trace with another S', () =>
-  expectStatus(2, bundled, { 'run.ndjson': trace({ constants: { S: 2 } }, 'v1') }));
+it('rejects a trace with another S', async () => {
+  await expectStatus(2, bundled, { 'run.ndjson': trace({ constants: { S: 2 } }, 'v1') });
+  await expectStatus(2, [], { 'run.ndjson': trace({ model: 'MCObservedPaxos', constants: { S: 2 } }, 'v1') });
+});
 
 it.each([
   ['s1', 0],

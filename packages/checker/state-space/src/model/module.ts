@@ -11,7 +11,7 @@ import {
 } from '@synod/compiler';
 import { type ConfigWithEvents, compileLowered, withEventLabels } from '@synod/compiler/internal';
 import type { Constants } from '@synod/spec';
-import { type Config, EvaluationError, InputError, modelValue, TlaSet, type TlaValue } from '@synod/tla';
+import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';
 import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../space/guards.js';
@@ -29,8 +29,8 @@ export interface OpenedModule {
   readonly config: ConfigWithEvents | undefined;
   readonly events?: EventFacts | undefined;
   /**
-   * The values of its constants and of the sets and scalars that the cfg file overrides. Infinite sets are omitted.
-   * Undefined if there is no cfg file for this module.
+   * The values of its constants and of the sets that the cfg file overrides. Infinite sets are omitted. Undefined
+   * if there is no cfg file for this module.
    */
   readonly constants: Constants | undefined;
   /** The evaluator for the module's TLA+ source text. Undefined if the constants are unknown. */
@@ -68,7 +68,7 @@ function evaluateConstants(
     });
     return {
       text: specEvaluator,
-      constants: Object.fromEntries([...overriddenBounds(specEvaluator, config, declared), ...values]),
+      constants: Object.fromEntries([...overriddenSets(specEvaluator, config), ...values]),
     };
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return undefined;
@@ -86,22 +86,16 @@ function finiteValue(specEvaluator: Evaluator, name: string): TlaValue | undefin
   }
 }
 
-/** Overridden sets and scalars count as constants, because `Nat <- MCNat` and `Max = 3` also bound a model. */
-function overriddenBounds(
+/** The sets that the cfg file overrides. They count as constants, because `Nat <- MCNat` also bounds a model. */
+function overriddenSets(
   specEvaluator: Evaluator,
-  { constants, substitutions }: Config,
-  declared: readonly string[],
+  { substitutions }: Config,
 ): readonly (readonly [string, TlaValue])[] {
-  const scalars = Object.keys(constants)
-    .filter((name) => typeof constants[name] !== 'object' && !declared.includes(name))
-    // `None = None` only makes a definition evaluable.
-    .filter((name) => constants[name] !== modelValue(name))
-    .map((name) => ({ constant: name, operator: name, module: undefined }));
-  return [...substitutions, ...scalars].flatMap(({ constant, operator, module }) => {
+  return substitutions.flatMap(({ constant, operator, module }) => {
     if (module !== undefined) return [];
     try {
       const value = specEvaluator.evaluate(operator, undefined);
-      return value instanceof TlaSet || typeof value !== 'object' ? [[constant, value] as const] : [];
+      return value instanceof TlaSet ? [[constant, value] as const] : [];
     } catch (error) {
       // The operator has parameters or depends on the state.
       if (error instanceof EvaluationError || error instanceof InputError) return [];
@@ -192,7 +186,9 @@ export function checkHeader(
     (constant) => header.constants.has(constant) && !Object.hasOwn(known, constant),
   );
   const constants = new Map([...header.constants].filter(([constant]) => !infinite.includes(constant)));
-  assertConstantsMatch({ header: { ...header, constants } }, known, name, constantsAdvice);
+  // A cfg file may also give a value to a definition.
+  const assigned = { ...spec.config?.constants, ...known };
+  assertConstantsMatch({ header: { ...header, constants } }, assigned, name, constantsAdvice);
   return infinite.map(
     (constant) => `constants.${constant} is not compared, because ${name} has no finite value for it.`,
   );
