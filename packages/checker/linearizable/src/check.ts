@@ -32,7 +32,7 @@ import { exactKey } from './values.js';
 export interface Limits {
   /**
    * The time limit in seconds (default 60). If a violation is found near the limit, up to two more seconds are spent on
-   * minimizing the counterexample. A search among presumed-equal states may take as long again, but at most ten more seconds.
+   * minimizing the counterexample. A search among presumed-equal states may take as long again.
    */
   readonly seconds?: number | undefined;
   /** The maximum number of search configurations in memory (default one million, which takes 100 to 500 MB). */
@@ -287,7 +287,7 @@ function withKeyInArguments(operation: Operation, model: Model): Operation {
 function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): TimedBudget {
   // Under `assertSchedules`, reading the clock would be listed as a doubt about the program.
   const deadline = seconds === Infinity ? Infinity : Date.now() + seconds * 1000;
-  const graceMs = Math.min(seconds, 10) * 1000;
+  const graceMs = seconds * 1000;
   return { maxConfigurations: configurations, deadline, graceMs, isExpired: expiresAt(deadline) };
 }
 
@@ -331,7 +331,7 @@ function checkAll(
 ): NotLinearizable | Unknown | undefined {
   const keys = new StateKeys();
   const exact = searchAll(subhistories, context, { keys, presumes: false });
-  if (exact?.type !== 'unknown' || keys.presumable.size === 0) return exact;
+  if (exact?.type !== 'unknown' || !keys.canPresume) return exact;
   const { budget, placedBySubhistory } = context;
   const isUndecided = ({ spans }: Subhistory): boolean => !placedBySubhistory.has(spans);
   const extended = { ...budget, isExpired: expiresAt(budget.deadline + budget.graceMs) };
@@ -341,7 +341,8 @@ function checkAll(
     { keys, presumes: true },
   );
   if (verdict?.type !== 'not-linearizable') return subhistories.some(isUndecided) ? exact : undefined;
-  const classes = [...keys.presumable].join(' or ');
+  if (keys.presumedClasses.size === 0) return verdict;
+  const classes = [...keys.presumedClasses].join(' or ');
   const presumed = `the exact search ran out of ${exact.reason}, so instances of ${classes} with equal fields were presumed equal; give the model a key(state) method for an exact verdict`;
   return { ...verdict, presumed };
 }
@@ -391,14 +392,14 @@ function toViolation(
   stuck: StuckResult,
   { spans, partition }: Subhistory,
   { model, budget }: CheckContext,
-  { presumes }: SearchOptions,
+  options: SearchOptions,
 ): NotLinearizable {
   const { operations: counterexample, isShortest } = minimizeCounterexample(
     spans,
     stuck,
     model,
     minimizationDeadlines(budget),
-    presumes,
+    options,
   );
   // Map projected operations back to those of the history.
   const original = (operation: Operation): Operation => partition?.originals.get(operation) ?? operation;

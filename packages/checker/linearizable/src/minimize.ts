@@ -33,7 +33,7 @@ export function minimizeCounterexample(
   stuck: StuckResult,
   model: Model,
   startDeadline: () => Deadline,
-  presumes = false,
+  options: SearchOptions = {},
 ): Counterexample {
   const end = spans.find(({ operation }) => operation === stuck.operation)?.to ?? Infinity;
   const started = spans.filter(({ from }) => from <= end).map(withValues);
@@ -41,12 +41,12 @@ export function minimizeCounterexample(
   const completed = started
     .filter(({ to, operation }) => to <= end && operation !== stuck.operation)
     .sort((a, b) => b.to - a.to);
-  const fromAnyState = { initialStates: stuck.reachedStates, presumes };
+  const fromAnyState = { ...options, initialStates: stuck.reachedStates };
   const recent = new Shrinker(started, model, fromAnyState, startDeadline()).minimize(violating, completed);
   if (recent !== undefined && recent.operations.length <= 2) return recent;
   const values = new Set(violating.flatMap((a) => a.values));
   const related = completed.filter((a) => a.values.some((scalar) => values.has(scalar)));
-  const fromWholeHistory = new Shrinker(started, model, { presumes }, startDeadline()).minimize(
+  const fromWholeHistory = new Shrinker(started, model, options, startDeadline()).minimize(
     [...violating, ...related],
     completed,
   );

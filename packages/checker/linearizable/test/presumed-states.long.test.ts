@@ -104,6 +104,40 @@ it('finds a linearization that the exact search cannot reach', () => {
   }
 });
 
+it.each([0, 1, 2])('keeps apart the objects that the model holds, such as desk %d', (desk) => {
+  const numbers = new Map(desks.map((each, index) => [each, index]));
+  const model: Model<{ desk: Desk; total: Counter }> = {
+    name: 'busy office',
+    init: { desk: desks[0], total: counter(0) },
+    step(state, f, value, result) {
+      if (f === 'move') return { ...state, desk: desks[Number(value)] };
+      if (f === 'add') return { ...state, total: state.total.plus(Number(value)) };
+      return result === numbers.get(state.desk) ? state : undefined;
+    },
+  };
+  const history = [...together('move', [0, 1]), ...together('add', range(9)), ...call('desk', null, desk)];
+  expect(checkLinearizability(history, model, small).type).toBe(
+    desk < 2 ? 'linearizable' : 'not-linearizable',
+  );
+});
+
+it('gives no verdict once the model has told presumed-equal states apart', () => {
+  const totals = new WeakMap<Desk, number>();
+  const model: Model<Desk> = {
+    name: 'side table',
+    init: new Desk(),
+    step(state, f, value, result) {
+      const total = totals.get(state) ?? 0;
+      if (f === 'get') return result === total ? state : undefined;
+      const next = new Desk();
+      totals.set(next, total + Number(value));
+      return next;
+    },
+  };
+  const history = [...together('add', range(9)), ...call('get', null, 1)];
+  expect(checkLinearizability(history, model, small).type).toBe('unknown');
+});
+
 it('patches no collection while the model runs', () => {
   const lookups = () => [Map, Set, WeakMap, WeakSet].map(({ prototype }) => Reflect.get(prototype, 'has'));
   const seen = new Set(lookups());

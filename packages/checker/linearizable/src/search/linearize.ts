@@ -115,6 +115,7 @@ export function linearize(
   budget: Budget,
   { initialStates = [model.init], keys = new StateKeys(), presumes = false }: SearchOptions = {},
 ): SearchResult {
+  if (presumes) keys.pin(initialStates);
   const states = new StateTable(model, keys, presumes);
   const levels = new Levels(completionsOf(spans, model, states), states, spans.length + 1);
   return { ...search(levels, budget, initialStates), steps: levels.steps };

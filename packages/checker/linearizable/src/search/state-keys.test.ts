@@ -105,15 +105,18 @@ it('keeps states apart that differ in their tags', () => {
   expect(check(1)).toEqual(right);
 });
 
-it.each([new WeakMap<object, number>(), new Map<object, number>()])('notices data in %o', (amounts) => {
-  const create = (n: number): Cents => {
-    const total = new Cents();
-    amounts.set(total, n);
-    return total;
-  };
-  // Merged states would accept the initial total.
-  expect(purse(create, (total) => amounts.get(total) ?? 0)(8)).toEqual(['linearizable', 'unknown']);
-});
+it.each([new WeakMap<object, number>(), new Map<object, number>()])(
+  'never passes wrongly with data in %o',
+  (amounts) => {
+    const create = (n: number): Cents => {
+      const total = new Cents();
+      amounts.set(total, n);
+      return total;
+    };
+    // Merged states would accept the initial total.
+    expect(purse(create, (total) => amounts.get(total) ?? 0)(8)).toEqual(right);
+  },
+);
 
 it('notices a use of identity in a short history', () => {
   const constants = Array.from({ length: 100 }, () => new Cents());

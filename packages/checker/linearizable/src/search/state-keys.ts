@@ -6,8 +6,13 @@ const maxValueCharacters = 1000;
 
 /** Compares the states of a model that has no `key`. */
 export class StateKeys {
-  /** The names of the classes, in the states so far, whose instances may be equal only by presumption. */
-  readonly presumable: Set<string> = new Set();
+  /** Whether `presumed` could merge some of the states that `exact` has met. */
+  canPresume = false;
+  /** The names of the classes that `presumed` has compared by their fields. */
+  readonly presumedClasses: Set<string> = new Set();
+  /** Whether a step created the object or prototype. The model may hold any other, and recognize it by its identity. */
+  readonly #isCreated = new WeakMap<object, boolean>();
+  #isPinning = false;
   readonly #prototypeByName = new Map<string, object>();
   /** The prototypes of objects that were too large, or had a cycle. */
   readonly #oversized = new WeakSet<object>();
@@ -15,13 +20,16 @@ export class StateKeys {
     ...exactly,
     className: (value) => this.#classKey(value),
     opaque: (value) => {
-      const name = className(value);
-      if (!this.presumable.has(name) && isTaggedValue(value)) this.presumable.add(name);
+      this.canPresume ||= isTaggedValue(value);
       return exactly.opaque(value);
     },
   };
   readonly #presumedRules: KeyRules = {
     ...exactly,
+    className: (value) => {
+      const prototype = Object.getPrototypeOf(value) as object;
+      return this.#mayPresume(prototype, className(value)) ? className(value) : identityOf(prototype);
+    },
     opaque: (value) => this.#fieldsKey(value) ?? exactly.opaque(value),
   };
 
@@ -34,13 +42,27 @@ export class StateKeys {
     return contentKey(state, this.#presumedRules);
   }
 
+  /** Each object in these states that `presumed` has not met will equal only itself. */
+  pin(states: unknown): void {
+    this.#isPinning = true;
+    this.presumed(states);
+    this.#isPinning = false;
+  }
+
+  #mayPresume(object: object, name: string): boolean {
+    const isCreated = this.#isCreated.get(object) ?? !this.#isPinning;
+    this.#isCreated.set(object, isCreated);
+    if (isCreated) this.presumedClasses.add(name);
+    return isCreated;
+  }
+
   /** Classes with one name may close over different data. */
   #classKey(value: object): string {
     const name = className(value);
     const prototype = Object.getPrototypeOf(value) as object;
     const first = this.#prototypeByName.get(name);
     if (first === undefined) this.#prototypeByName.set(name, prototype);
-    else if (first !== prototype) this.presumable.add(name);
+    else if (first !== prototype) this.canPresume = true;
     return identityOf(prototype);
   }
 
@@ -49,7 +71,8 @@ export class StateKeys {
     if (this.#oversized.has(prototype) || !isTaggedValue(value)) return undefined;
     try {
       const fields = this.presumed([Reflect.get(value, Symbol.toStringTag), { ...value }]);
-      if (fields.length <= maxValueCharacters) return identityOf(prototype) + fields;
+      if (fields.length <= maxValueCharacters)
+        return this.#mayPresume(value, className(value)) ? identityOf(prototype) + fields : undefined;
     } catch {
       // A cycle overflows the stack.
     }

@@ -65,7 +65,7 @@ export class StateTable {
     const known = steps.get(kind);
     if (known !== undefined) return known;
     const { f, args, result } = this.#kinds[kind] as OperationKind;
-    const next = this.#model.step(this.#states[state], f, args, result);
+    const next = this.#call(() => this.#model.step(this.#states[state], f, args, result));
     // A Promise is never undefined, so every result would be accepted.
     if (typeof (next as Partial<PromiseLike<unknown>> | null | undefined)?.then === 'function')
       throw new HistoryError(
@@ -77,13 +77,22 @@ export class StateTable {
     return id;
   }
 
+  /** An object that two calls both return was not created by either. */
+  #call<Next>(step: () => Next): Next {
+    if (this.presumes) this.#keys.pin(step());
+    return step();
+  }
+
   /** The successors of `state` under an operation, excluding `state`. There can be several if the result is unknown. */
   outcomes(state: number, kind: number): readonly number[] {
     const key = `${state} ${kind}`;
     let successors = this.#outcomes.get(key);
     if (successors === undefined) {
       const { f, args, result } = this.#kinds[kind] as OperationKind;
-      const next = result === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
+      const next =
+        result === undefined
+          ? this.#call(() => this.#model.outcomes?.(this.#states[state], f, args))
+          : undefined;
       successors = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
         (successor) => successor >= 0 && successor !== state,
       );
