@@ -50,6 +50,8 @@ it('finds a misspelt premise in every form, and accepts its correct twin', async
   const cases = [
     ...typos,
     ...typos.map(([text]) => [text.replace(/"[A-Z]/, (start) => start.toLowerCase())]),
+    [raw`at[c] # "away" => ~(at[c] = "serving" /\ at[d] = "serving" /\ c # d)`],
+    [raw`at[c] = "away" \/ ~(at[c] = "serving" /\ at[d] = "serving" /\ c # d)`],
     ['at[c] = "error" => at[d] = "away"', 'constant-condition'],
     [raw`at[c] = "serving" => at[d] \in {"away", "queued", "serving", "error"}`],
     [raw`~(at[c] = "away" /\ at[c] = "queued")`],

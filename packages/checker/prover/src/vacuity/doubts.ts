@@ -113,29 +113,28 @@ async function listImpossible(
     const culprit = await culpritIn(inquiry, [...inquiry[cause], bounds], condition);
     // That a number stays within its range is a result, so `x > Max` is no typo.
     const isBound = ['<', '>', '<=', '>='].some((name) => isBuiltin(culprit.formula, name));
-    const isResult =
-      isBound || (subject === 'premise' && excludesKnownValue(culprit, ancestors, inquiry.system));
+    const mayBeClaim = subject === 'premise' && !hasUnknownString(culprit, ancestors, inquiry.system);
+    const isResult = isBound || (mayBeClaim && excludesValue(culprit));
     const waiver =
       cause === 'types' && !isResult && uses.some(({ isEssential }) => isEssential) ? vacuous : suspicious;
-    if (isInside(waiver)) continue;
+    if (isInside(waiver) || (mayBeClaim && waiver === suspicious)) continue;
     listed.set(formula, waiver);
     const state = culprit.kind === 'bound' ? 'empty' : String(!culprit.value);
     const fact = `${culprit.formula === formula ? 'it' : quote(culprit.formula)} is always ${state}`;
-    const reason =
-      cause === 'types'
-        ? `${fact}, given the types of the variables; look for a misspelt value or a contradiction`
-        : `${fact}, given the proved invariants; unless that is intended, correct it or the steps that should lead to it`;
+    const reason = `${fact}, given ${cause === 'types' ? 'the types of the variables' : 'the proved invariants'}`;
     inquiry.list({ kind, name: prefix + quote(formula) }, waiver, reason);
   }
 }
 
-/** Whether a condition is the `x # v` of a property, without a misspelt string. That it follows from the types is a result. */
-function excludesKnownValue(
-  { formula, value }: Condition,
+/** Whether a condition is the `x # v` of a property. That it follows from the types is a result. */
+const excludesValue = ({ formula, value }: Condition): boolean =>
+  !value && (isBuiltin(formula, '#') || isBuiltin(formula, '\\notin'));
+
+function hasUnknownString(
+  { formula }: Condition,
   ancestors: readonly Formula[],
   { init, next }: System,
 ): boolean {
-  if (value || !(isBuiltin(formula, '#') || isBuiltin(formula, '\\notin'))) return false;
   const isUnknownString = (part: Formula): boolean =>
     part.op === 'constant' &&
     typeof part.value === 'string' &&
@@ -143,7 +142,7 @@ function excludesKnownValue(
       contains(source, (other) => other.op === 'constant' && other.value === part.value),
     );
   const passed = ancestors.flatMap((outer) => (outer.op === 'call' ? outer.arguments : []));
-  return ![formula, ...passed].some((part) => contains(part, isUnknownString));
+  return [formula, ...passed].some((part) => contains(part, isUnknownString));
 }
 
 /** What makes all these uses impossible. Undefined if nothing is known to, or if the constants switch them off. */
