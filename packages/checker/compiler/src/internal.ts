@@ -58,7 +58,7 @@ export {
 } from './specification-options.js';
 export { isFalseInSome } from './vacuity/evaluate.js';
 export { claimedInvariants, unusedActions } from './vacuity/left-out.js';
-export { isNeverFalse, relationalInvariants } from './vacuity/never-false.js';
+export { decisiveSelfComparison } from './vacuity/never-false.js';
 export { type Probe, tautologies, vacuityProbes } from './vacuity/probes.js';
 export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/reductions.js';
 export { notSwitchedOff } from './vacuity/switched-off.js';

@@ -8,7 +8,7 @@ export function trueByForm({ model }: Job): readonly Doubt[] {
     kind,
     name,
     waiver: 'cannot-fail',
-    reason: `it cannot fail, because ${describeFormula(root.op === 'call' ? root.definition.body : root)} is true whatever the state; complete it, or remove it from the cfg file`,
+    reason: `it cannot fail, because ${describeFormula(root.op === 'call' ? root.definition.body : root)} is true whatever the state`,
   }));
 }
 
@@ -34,8 +34,9 @@ export function constantConditions(unwitnessed: readonly Probe[], scope: string)
 
 export const hasOwnWaiver = ({ role }: Probe): boolean => role === 'premise' || role === 'abstract step';
 
-export const remedyFor = ({ misspelling }: Probe): string =>
-  misspelling?.() ?? 'correct it, or use a model that reaches it';
+/** Appends the string that the model never assigns, if there is one. */
+export const withCause = (observation: string, cause: string | undefined): string =>
+  cause === undefined ? observation : `${observation}; ${cause}`;
 
 function explanation(probe: Probe, scope: string): string {
   const { role, subject, needed, isInitial, steps } = probe;
@@ -46,12 +47,15 @@ function explanation(probe: Probe, scope: string): string {
     case 'subscript':
       return `no step${scope} changes its subscript ${text}; use the variables that the action constrains`;
     case 'range':
-      return `${text} is empty in every ${unit}${scope} that evaluates it; correct the actions that should fill it, or enlarge the model`;
+      return `${text} is empty in every ${unit}${scope} that evaluates it`;
     case 'goal':
       return isInitial === true
         ? `${text} is already ${value} in every ${unit}; write []<> or ~> to require it later too`
-        : `${text} is already ${value} whenever it is awaited${scope}; correct it, or enlarge the model`;
+        : `${text} is already ${value} whenever it is awaited${scope}`;
     default:
-      return `${text} is ${value} in every ${unit}${scope} that evaluates it; ${remedyFor(probe)}`;
+      return withCause(
+        `${text} is ${value} in every ${unit}${scope} that evaluates it`,
+        probe.misspelling?.(),
+      );
   }
 }

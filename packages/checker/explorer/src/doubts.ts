@@ -9,7 +9,7 @@ import {
   sampledChoice,
 } from '@synod/compiler/internal';
 import { bestEffort } from './best-effort.js';
-import { constantConditions, hasOwnWaiver, remedyFor, trueByForm } from './constant-conditions.js';
+import { constantConditions, hasOwnWaiver, trueByForm, withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import { actionsOutsideNext, deadActions, falseTheorems } from './left-out.js';
 import { neverFalseInvariants } from './never-false.js';
@@ -32,9 +32,9 @@ export function doubtsAbout(job: Job, results: PhaseResults): readonly Doubt[] {
     ...(search.warnings ?? []).filter(isSkipWarning).slice(0, 1).map(skippedEvaluation),
     ...(results.doubts ?? []),
   ];
-  // The states of one recorded trace say little about an invariant.
-  if (!isExhaustive || results.logs !== undefined) return doubts;
-  return [...doubts, ...neverFalseInvariants(job, search, doubts)];
+  // Earlier releases do not list it in these modes, and an upgrade must not fail a job that denies it.
+  if (!isExhaustive || results.logs !== undefined || search.externalEngine !== undefined) return doubts;
+  return [...doubts, ...neverFalseInvariants(job, doubts)];
 }
 
 function skippedEvaluation(reason: string): Doubt {
@@ -124,7 +124,7 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
     waiver: 'unreached-premise',
     reason: isInitial
       ? `its premise ${text} is false at the start of every ${unit}${scope}; use a model that starts there, or write ~> or [](… => …) to cover later states`
-      : `its premise ${text} is true in no ${unit}${scope}; ${remedyFor(probe)}`,
+      : withCause(`its premise ${text} is true in no ${unit}${scope}`, probe.misspelling?.()),
   };
 }
 

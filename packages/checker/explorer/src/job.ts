@@ -10,7 +10,6 @@ import {
   compileLowered,
   lower,
   type Probe,
-  relationalInvariants,
   vacuityProbes,
 } from '@synod/compiler/internal';
 import { type Config, InputError } from '@synod/tla';
@@ -47,8 +46,6 @@ export interface Job extends Request {
   readonly probes: readonly Probe[];
   /** The invariants that theorems claim, but that the cfg file omits. */
   readonly claims: readonly Formula[];
-  /** The invariants to evaluate in mixtures of reachable states. */
-  readonly relationalInvariants: ReturnType<typeof relationalInvariants>;
 }
 
 /** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
@@ -163,6 +160,5 @@ function compileJob(request: Request): Job {
     model,
     probes,
     claims,
-    relationalInvariants: relationalInvariants(lowered),
   };
 }

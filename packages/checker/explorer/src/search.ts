@@ -72,7 +72,7 @@ async function explore(job: Job, stop: StopConditions, onSearch: (search: Search
     depthFirst,
     steps: recordsGraph,
     keepStates: recordSources(job).length > 0,
-    sampleSize: job.claims.length + job.relationalInvariants.length > 0 ? sampleSize : 0,
+    sampleSize: job.claims.length > 0 ? sampleSize : 0,
     onPartialGraph: partialChecker?.onPartialGraph,
     ...threadOptions(job),
     onProgress: ({ queue, ...counts }) => {

@@ -17,6 +17,7 @@ EXTENDS Naturals, Sequences, TLC, Apalache, Randomization
 CONSTANTS N, a, b, c
 VARIABLES x, y
 Node == {a, b, c}
+Side == IF x < 20 THEN "left" ELSE "right"
 Init == x = 0 /\ y = 0
 Right == x < N /\ x' = x + 1 /\ y' = y
 Up == y < N /\ y' = y + 1 /\ x' = x
@@ -41,10 +42,7 @@ async function waiversOf(definition: string, cfg: string, options: CheckModelOpt
     aroundSearch: (search) => search(),
   });
   expect(conclusion.verdict, result.message).toBe('passed');
-  // Every combination of x and y is reachable, so no mixture violates an invariant that holds.
-  return conclusion.unchecked
-    .map(({ waiver }) => waiver)
-    .filter((waiver) => waiver !== 'simulation' && waiver !== 'never-false');
+  return conclusion.unchecked.map(({ waiver }) => waiver).filter((waiver) => waiver !== 'simulation');
 }
 
 /** In each definition, `«fault¦twin»` marks where the faulty model differs from the correct one. */
@@ -81,31 +79,17 @@ const pairs: Record<string, readonly [string, string][]> = {
     ['PROPERTY P', raw`\A i \in {0«¦, 1»} : <>(x >= i)`],
   ],
   'constant-condition': [
-    ['INVARIANT P', raw`~(x = «41¦17» /\ x = 18)`],
-    ['INVARIANT P', raw`x # «41¦17» \/ x > 3`],
-    ['INVARIANT P', raw`~\E i \in {«41¦17», 42} : x = i /\ x = 18`],
-    ['INVARIANT P', 'IF x = «41¦17» THEN x > 3 ELSE TRUE'],
-    ['INVARIANT P', 'CASE x = «41¦17» -> x > 3 [] OTHER -> TRUE'],
-    ['INVARIANT P', raw`x # 41 \/ y = 0 \/ N «#¦=» 40`],
-    ['INVARIANT P', raw`x # 41 \/ «y = 0¦Assert(FALSE, x)»`],
-    ['INVARIANT P', raw`\A n \in «40¦41»..N : ~(x = 41 /\ y = 0)`],
+    ['INVARIANT P', raw`y >= 0 /\ ~(x = 17 /\ Side = "«lfet¦right»")`],
+    ['INVARIANT P', raw`y >= 0 /\ (Side # "lfet" \/ y = 0 \/ N «#¦=» 40)`],
+    ['INVARIANT P', raw`y >= 0 /\ \A n \in «40¦41»..N : ~(Side = "lfet" /\ y = 0)`],
+    ['INVARIANT P', raw`x = 3 \/ Side = "«rihgt¦right»" => x > 2`],
+    ['INVARIANT P', raw`\E i \in {1} : ~(<<Side, i>> = <<"«lfet¦left»", 2>>)`],
     ['INVARIANT P', raw`\A i \in «41¦40»..x : i > 3`],
     ['INVARIANT P', raw`\A i \in 41..x : «i > 3¦FALSE»`],
     ['PROPERTY P', "[][y' >= y]_(x > «40¦39»)"],
-    ['PROPERTY P', raw`[][~(x' = x + «2¦1» /\ y' = y + 1)]_<<x, y>>`],
-    ['INVARIANT P', raw`\A i, j \in 1..2 : ~(i # «i¦j» /\ x = i /\ x = j)`],
-    [
-      'INVARIANT P',
-      raw`x > 1 \/ y > 0 \/ ~\E i, j, k, l, m, n \in 0..x : i + j + k + l + m + n = «999¦6» /\ i = 0`,
-    ],
-    ['INVARIANT P', raw`~(x = 17 /\ x = «41¦18»)`],
-    ['INVARIANT P', raw`y >= 0 /\ ~(x = «41¦17» /\ x = 18)`],
-    ['INVARIANT P', raw`x = 3 \/ x = «41¦4» => x > 2`],
-    ['INVARIANT P', raw`x «>= 0¦\in Nat» \/ x = 50`],
-    ['INVARIANT P', raw`{i \in «41¦40»..42 : x = i} \subseteq {40}`],
-    ['INVARIANT P', raw`{i \in 41..42 : x = i} «\subseteq {40}¦= {}»`],
     ['PROPERTY P', 'x = 3 ~> x >= «3¦4»'],
   ],
+  'never-false': [['INVARIANT P', raw`\A i, j \in 1..2 : ~(i # «i¦j» /\ x = i /\ x = j)`]],
   'skipped-evaluation': [['PROPERTY P', raw`[][(\E k \in x..«200¦50» : k > 0 /\ y' > y) \/ Right]_<<x, y>>`]],
   'no-fair-behaviour': [
     ['SPECIFICATION P PROPERTY Q', raw`Spec /\ SF_x(«x' = 50¦Right») Q == x = 1 ~> y = N`],
@@ -183,10 +167,10 @@ it.each([
 });
 
 it('seeks the witness of a loop only where the disjuncts before it are false', async () => {
-  const invariant = (sum: number): string =>
-    raw`(x > 1 \/ \E i, j \in 0..x * x * x * x : i + j = ${sum}) => y >= 0`;
-  expect(await waiversOf(invariant(2), 'INVARIANT P')).toEqual([]);
-  expect(await waiversOf(invariant(999), 'INVARIANT P')).toEqual(['constant-condition']);
+  const invariant = (side: string): string =>
+    raw`(x > 1 \/ \E i, j \in 0..x * x * x * x : Side = "${side}") => y >= 0`;
+  expect(await waiversOf(invariant('left'), 'INVARIANT P')).toEqual([]);
+  expect(await waiversOf(invariant('lfet'), 'INVARIANT P')).toEqual(['constant-condition']);
 });
 
 it('seeks no witness in a deep loop that the check leaves at once', async () => {
@@ -227,7 +211,7 @@ it('holds with a located warning, unless the waiver is denied', async () => {
   const file = model('x > N => y = 0', 'INVARIANT P');
   expect(await checkModel(file)).toMatchObject({
     verdict: 'holds',
-    warnings: [expect.stringMatching(/`x > N` \(.*M\.tla, line 13\)/)],
+    warnings: [expect.stringMatching(/`x > N` \(.*M\.tla, line 14\)/)],
   });
   expect(await checkModel(file, { deny: ['vacuous'] })).toMatchObject({ verdict: 'inconclusive' });
 });

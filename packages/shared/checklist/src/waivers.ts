@@ -233,7 +233,7 @@ export const waivers = {
   'cannot-fail': 'it cannot fail in this model',
   /** `explore`, `prove`: A condition in a check has the same value in every state, so a part of the check has no effect. */
   'constant-condition': 'a condition in it never changes its value',
-  /** `explore`: An invariant is true even in mixtures of reachable states, so a slip may have made it a tautology. */
+  /** `explore`: An invariant is true in every state, reachable or not, because it compares a value with itself. */
   'never-false': 'it is true even in mixtures of reachable states',
   /** `explore`, `prove`: An action is enabled in no reachable state, and no constant switches it off. */
   'never-enabled': 'it is never enabled',

@@ -32,9 +32,9 @@ it.each([
   expect(status).toBe(denied.length === 0 ? 0 : 2);
 });
 
-it('lists four slips that hide the violation of an invariant', async () => {
+it('lists three slips that hide the violation of an invariant', async () => {
   expect(await explore('Mirror', '--invariant', 'Right')).toMatchObject({ status: 1 });
-  const names = ['SameIndex', 'SameName', 'Exists', 'Or'];
+  const names = ['SameIndex', 'SameName', 'Exists'];
   const options = names.flatMap((name) => ['--invariant', name]);
   const unchecked = names.map((name, index) => ({
     name: `the claim of ${name}`,
@@ -45,9 +45,22 @@ it('lists four slips that hide the violation of an invariant', async () => {
   expect(await explore('Mirror', ...options, '--deny', 'all,suspicious')).toMatchObject({ status: 2 });
 });
 
+it.each(['Keys', 'Pick'])('lists nothing for the correct model %s', async (name) => {
+  expect(await explore(name, '--deny', 'all,suspicious')).toEqual({ status: 0, unchecked: [] });
+});
+
 it.each([
   String.raw`\A d \in DOMAIN data : data[d] # d`,
   String.raw`\A d \in Disk : data[d] = (CHOOSE v \in Value : TRUE) \/ data[d] = (CHOOSE v \in Value : v # CHOOSE w \in Value : TRUE)`,
 ])('does not list the type %s', async (invariant) => {
   expect(await explore('Mirror', '--invariant', invariant)).toEqual({ status: 0, unchecked: [] });
+});
+
+it.each([
+  ['MCVoting', 'chosen'],
+  ['MCPaxosSmall', 'V!chosen'],
+])('does not list the agreement of %s under symmetry', async (model, chosen) => {
+  const agreement = String.raw`\A v, w \in ${chosen} : v = w`;
+  const result = await explore(`../../../../../specs/${model}`, '--symmetry', '--invariant', agreement);
+  expect(result).toEqual({ status: 0, unchecked: [] });
 });

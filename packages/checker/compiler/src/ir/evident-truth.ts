@@ -17,6 +17,15 @@ export function evidentTruth(formula: Formula): Truth {
     case 'eventually':
     case 'prime':
       return evidentTruth(formula.of);
+    case 'if': {
+      const [condition, consequent, alternative] = [
+        formula.condition,
+        formula.consequent,
+        formula.alternative,
+      ].map(evidentTruth);
+      if (condition !== undefined) return condition ? consequent : alternative;
+      return consequent === alternative ? consequent : undefined;
+    }
     case 'let':
       return evidentTruth(formula.body);
     case 'forall':

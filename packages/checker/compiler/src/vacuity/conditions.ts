@@ -1,5 +1,5 @@
-// One rule finds vacuous passes: every condition that a violation of a check needs must occur somewhere. This file finds
-// those conditions by their polarity, so it does not matter whether one is written under `=>`, `~`, `\/` or IF.
+// Finds the conditions that a violation of a check needs. They are found by their polarity, so it does not matter whether
+// one is written under `=>`, `~`, `\/` or IF.
 import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { evidentTruth } from '../ir/evident-truth.js';
@@ -37,21 +37,19 @@ interface Position {
   readonly isRequired: boolean;
   /** Whether every violation of the check involves the subformula. */
   readonly isWhole: boolean;
-  /**
-   * A `claim` is what the check asserts, so in a correct model it never has the needed value. A `case` decides whether the
-   * rest is evaluated. The last operand of a disjunction can be `either`.
-   */
-  readonly use: 'claim' | 'case' | 'either';
-  /** Whether a search for a witness can take far longer than the check. If so, only a likely typo is probed. */
-  readonly isCostly?: boolean;
+  /** Whether another condition on the state can satisfy the check instead. Either of them may be what the check asserts. */
+  readonly hasAlternative: boolean;
 }
 
 /** Definitions can expand exponentially. */
 const maxInlinedCalls = 500;
-const maxUnclaimedLoops = 2;
 
 export const isBuiltin = (formula: Formula, ...names: readonly string[]): boolean =>
   formula.op === 'builtin' && names.includes(formula.name);
+
+/** `TRUE` or `FALSE` itself, as opposed to a constant that has this value in one model. */
+export const isWrittenBoolean = ({ span }: Formula): boolean =>
+  /^[(\s]*(?:TRUE|FALSE)[)\s]*$/.test(span.text);
 
 const isImplication = (formula: Formula): boolean => isBuiltin(formula, '=>');
 
@@ -60,15 +58,14 @@ export function asFormula({ formula, needed }: Literal): Formula {
   return needed ? formula : builtin('~', [formula], formula.span);
 }
 
-/** As in `p # p`, which is a typo although it does not depend on the state. */
-export function comparesWithItself(formula: Formula): boolean {
-  const [left, right] = subformulas(formula);
-  return (
-    isBuiltin(formula, '=', '#') &&
-    left?.op === 'local' &&
-    right?.op === 'local' &&
-    left.local === right.local
-  );
+/** The first arm of a CASE as an IF. A missing OTHER counts as TRUE. */
+export function asConditional(formula: Formula<'case'>): Formula {
+  const { span } = formula;
+  const [arm, ...arms] = formula.arms;
+  const other = formula.other ?? constant(true, span);
+  if (arm === undefined) return other;
+  const alternative = arms.length === 0 ? other : { ...formula, arms };
+  return { op: 'if', condition: arm.condition, consequent: arm.value, alternative, span };
 }
 
 const isExponential = (set: Formula): boolean => set.op === 'functionSet' || isBuiltin(set, 'SUBSET');
@@ -94,6 +91,11 @@ const mayBeLong = (formula: Formula): boolean => loopDepth(formula) > 0 || conta
 
 const negated = ({ formula, needed }: Literal): Literal => ({ formula, needed: !needed });
 
+function withoutNegation({ formula, needed }: Literal): Literal {
+  const [operand] = isBuiltin(formula, '~') ? subformulas(formula) : [];
+  return operand === undefined ? { formula, needed } : withoutNegation({ formula: operand, needed: !needed });
+}
+
 function boundsOf(formula: Formula): readonly FormulaBound[] {
   return 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
 }
@@ -106,7 +108,7 @@ export function conditionsOf(root: Formula, lowering: Lowering, premisesOnly: bo
     rigid: new Set(),
     isRequired: true,
     isWhole: true,
-    use: 'claim',
+    hasAlternative: false,
   };
   finder.visit(root, false, top);
   return finder.found.filter(({ role }) => !premisesOnly || role === 'premise' || role === 'guard');
@@ -166,20 +168,8 @@ class ConditionFinder {
       }
       case 'if':
         return this.#conditional(formula, needed, position);
-      case 'case': {
-        const [arm, ...arms] = formula.arms;
-        if (arm === undefined) return formula.other && this.visit(formula.other, needed, position);
-        const alternative =
-          arms.length === 0 ? (formula.other ?? constant(true, span)) : { ...formula, arms };
-        const chain = {
-          op: 'if',
-          condition: arm.condition,
-          consequent: arm.value,
-          alternative,
-          span,
-        } as const;
-        return this.visit(chain, needed, { ...position, isRequired: false });
-      }
+      case 'case':
+        return this.visit(asConditional(formula), needed, { ...position, isRequired: false });
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
         if (formula.name === '~') return this.visit(left, !needed, { ...position, isRequired: false });
@@ -191,12 +181,13 @@ class ConditionFinder {
     if (facts.isTemporal(formula) || this.#isRigid(formula, position)) return;
     this.#add('comparison', { formula, needed }, position);
     // `{x \in S : Bad(x)} = {}` is a claim about the filter.
-    const use = comparesWithNothing(formula) ? 'claim' : 'either';
-    if (formula.op === 'builtin') this.#filtersIn(formula, { ...position, isRequired: false, use });
+    const hasAlternative = position.hasAlternative || !comparesWithNothing(formula);
+    if (formula.op === 'builtin')
+      this.#filtersIn(formula, { ...position, isRequired: false, hasAlternative });
   }
 
   #isRigid(formula: Formula, { rigid }: Position): boolean {
-    return this.#lowering.facts.isConstant(formula, rigid) && !comparesWithItself(formula);
+    return this.#lowering.facts.isConstant(formula, rigid);
   }
 
   #add(role: Condition['role'], literal: Literal, position: Position): Condition {
@@ -207,11 +198,10 @@ class ConditionFinder {
 
   /** A violation needs only one of the literals. */
   #anyOf(literals: readonly Literal[], position: Position): void {
-    const use = position.use === 'case' ? 'either' : position.use;
-    const inner = literals.length === 1 ? position : { ...position, isWhole: false, use };
+    const inner = literals.length === 1 ? position : { ...position, isWhole: false };
     for (const [index, { formula, needed }] of literals.entries()) {
-      // The check stops at the first literal that has its needed value. In a claim, none has.
-      const kept = use !== 'claim' && mayBeLong(formula) ? literals.slice(0, index) : [];
+      // The check stops at the first literal that has its needed value. Without an alternative, none has.
+      const kept = position.hasAlternative && mayBeLong(formula) ? literals.slice(0, index) : [];
       this.visit(formula, needed, kept.map(negated).reduce(assuming, inner));
     }
   }
@@ -221,15 +211,11 @@ class ConditionFinder {
     const tests = literals.filter(({ formula }) => !this.#reportsFailure(formula));
     const guards = tests.filter(({ formula }) => this.#isRigid(formula, position));
     const cases = tests.filter((literal) => !guards.includes(literal));
-    const inner: Position = { ...guards.reduce(assuming, position), isRequired: false };
+    const hasAlternative = position.hasAlternative || cases.length > 1;
+    const inner: Position = { ...guards.reduce(assuming, position), isRequired: false, hasAlternative };
     for (const [index, { formula, needed }] of cases.entries()) {
-      const isLong = mayBeLong(formula);
-      const kept = isLong ? cases.slice(0, index) : [];
-      const asLast = index === 0 ? position.use : isLong ? 'claim' : 'either';
-      this.visit(formula, needed, {
-        ...kept.reduce(assuming, inner),
-        use: index < cases.length - 1 ? 'case' : asLast,
-      });
+      const kept = mayBeLong(formula) ? cases.slice(0, index) : [];
+      this.visit(formula, needed, kept.reduce(assuming, inner));
     }
   }
 
@@ -268,36 +254,31 @@ class ConditionFinder {
     { formula, needed }: Literal,
     position: Position,
   ): void {
-    const isSwitch = this.#lowering.facts.isConstant(guard.formula);
-    const premise = position.isRequired && this.#add(isSwitch ? 'guard' : role, guard, position);
-    const isClaim = evidentTruth(formula) === needed || this.#reportsFailure(formula);
+    const { facts } = this.#lowering;
+    if (!position.isRequired && !facts.isTemporal(formula))
+      return this.#allOf([guard, { formula, needed }], position);
+    const premise =
+      position.isRequired && this.#add(facts.isConstant(guard.formula) ? 'guard' : role, guard, position);
     // The witness of a premise is also one of each of its conjuncts.
     const isCovered = premise && role === 'premise' && !contains(guard.formula, ({ op }) => op === 'or');
     if (!isCovered)
-      this.visit(guard.formula, guard.needed, {
-        ...position,
-        isRequired: false,
-        use: isClaim ? 'claim' : 'case',
-      });
-    this.visit(formula, needed, { ...assuming(position, guard), use: 'claim', ...(premise && { premise }) });
+      this.visit(guard.formula, guard.needed, { ...position, isRequired: false, hasAlternative: true });
+    const hasAlternative = position.hasAlternative || !this.#isRigid(guard.formula, position);
+    this.visit(formula, needed, {
+      ...assuming(position, guard),
+      hasAlternative,
+      ...(premise && { premise }),
+    });
   }
 
   #quantifier(formula: Formula<'forall' | 'exists'>, needed: boolean, position: Position): void {
     const { op, bounds, body } = formula;
     if ((op === 'forall') === needed) {
-      if (!this.#isRigid(formula, position)) this.#add('comparison', { formula, needed }, position);
-      // A violation needs every element, and to try them all may take far longer than the check does. A claim is probed
-      // only if it is misspelt.
-      if (isBuiltin(body, '=', '#'))
-        this.#add(
-          'comparison',
-          { formula: body, needed },
-          {
-            ...inside(position, (part) => ({ ...formula, op: 'exists', body: part })),
-            use: 'claim',
-            isWhole: false,
-          },
-        );
+      // A violation needs every element, and to try them all may take far longer than the check does.
+      const literal = withoutNegation({ formula: body, needed });
+      const inner = inside(position, (part) => ({ ...formula, op: 'exists', body: part }));
+      if (isBuiltin(literal.formula, '=', '#'))
+        this.#add('comparison', literal, { ...inner, isWhole: false });
       return;
     }
     const rigid = new Set(position.rigid);
@@ -305,11 +286,8 @@ class ConditionFinder {
       if (this.#isRigid(set, position)) for (const local of locals) rigid.add(local);
       else if (evidentTruth(body) !== needed) this.#add('range', { formula: set, needed: true }, position);
     }
-    // Outside a claim, the check may stop at the first element, whereas a probe without a witness tries them all.
-    const grows = bounds.some(({ set }) => !this.#isRigid(set, position));
-    const isCostly = position.use !== 'claim' && grows && loopDepth(formula) > maxUnclaimedLoops;
     const inner = inside(position, (part) => ({ ...formula, op: 'forall', body: part }));
-    this.visit(body, needed, { ...inner, rigid, ...(isCostly && { isCostly }) });
+    this.visit(body, needed, { ...inner, rigid });
   }
 
   #expand(
@@ -339,7 +317,7 @@ class ConditionFinder {
     if (term.op === 'filter' && loopDepth(term) < Infinity)
       this.visit({ op: 'exists', bounds: [term.bound], body: term.body, span: term.span }, true, position);
     else if (term.op === 'if')
-      this.visit(term.condition, true, { ...position, isWhole: false, use: 'claim' });
+      this.visit(term.condition, true, { ...position, isWhole: false, hasAlternative: true });
     else if (term.op === 'builtin') {
       const operands = subformulas(term).filter((operand) => !this.#isRigid(operand, position));
       const isWhole = position.isWhole && operands.length === 1;

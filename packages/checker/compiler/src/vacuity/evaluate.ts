@@ -25,33 +25,22 @@ export function evaluate(formula: Formula, { lowering, variables, texts }: Lower
   }
 }
 
-/** Compiles a state predicate for the current intern table. `reader` returns the function that reads a variable. */
-export function compilePredicate<State>(
-  formula: Formula,
-  { lowering, variables, texts }: Lowered,
-  reader: (index: number) => (state: State) => Value,
-): (state: State) => boolean {
-  const writer = createWriter({ lowering, variables, texts, sets: new Set() });
-  const test = writer.stateFunction((inner) => inner.boolean(formula));
-  const { code, data } = assemble(writer, [`return ${test};`], { read: variables.length });
-  const read = variables.map((_, index) => reader(index));
-  return runCode(code, data, runtime, { read }) as (state: State) => boolean;
-}
-
-const pathStateReader = (index: number) => (state: PathState) => fromTla(state[index] as TlaValue);
-
 /** Whether a state predicate is found to be false in one of the states before the deadline. An error is no such finding. */
 export function isFalseInSome(
   formula: Formula,
   states: readonly PathState[],
-  lowered: Lowered,
+  { lowering, variables, texts }: Lowered,
   deadline: number,
 ): boolean {
   // A browser cannot interrupt an evaluation.
   if (nodeProcess === undefined) return false;
   try {
-    return bindInternTable(new InternTable(lowered.texts))(() => {
-      const holds = compilePredicate(formula, lowered, pathStateReader);
+    const writer = createWriter({ lowering, variables, texts, sets: new Set() });
+    const test = writer.stateFunction((inner) => inner.boolean(formula));
+    const { code, data } = assemble(writer, [`return ${test};`], { read: variables.length });
+    const read = variables.map((_, index) => (state: PathState) => fromTla(state[index] as TlaValue));
+    return bindInternTable(new InternTable(texts))(() => {
+      const holds = runCode(code, data, runtime, { read }) as (state: PathState) => boolean;
       return withTimeLimit({ deadline })(() => states.every((state) => holds(state)))?.value === false;
     });
   } catch (error) {

@@ -8,7 +8,7 @@ import type { Lowered, Property } from '../ir/model.js';
 import { reachableFormulas } from '../ir/used-formulas.js';
 import type { Lowering } from '../lower/environment.js';
 import { splitProperty, withUsedDefinitions } from '../lower/specification.js';
-import { asFormula, type Condition, conditionsOf, isBuiltin } from './conditions.js';
+import { asFormula, type Condition, conditionsOf, isBuiltin, isWrittenBoolean } from './conditions.js';
 import { changedBy } from './switched-off.js';
 import { misspellings } from './unknown-strings.js';
 
@@ -76,8 +76,7 @@ export function tautologies(lowered: Lowered): readonly Pick<Part, 'check' | 'ro
     formula.op === 'call'
       ? hasSwitch(formula.definition.body)
       : contains(formula, (part) => {
-          const isNamed =
-            part.op === 'call' || (part.op === 'constant' && !/^(?:TRUE|FALSE)$/.test(part.span.text));
+          const isNamed = part.op === 'call' || (part.op === 'constant' && !isWrittenBoolean(part));
           return isNamed && evidentTruth(part) !== undefined && lowered.lowering.facts.isConstant(part);
         });
   // `PrintT(x) \/ TRUE` is listed for its effect, and an Assert can fail.
@@ -188,18 +187,21 @@ function denial(condition: Condition, lowering: Lowering): Formula {
 /** Whether a violation needs something to be the case, such as `pc = "cs"`, as opposed to something to fail. */
 const isEvent = ({ formula, needed }: Condition): boolean => needed !== isBuiltin(formula, '#', '\\notin');
 
-/** Whether a correct model is expected to have a witness. It has none for a claim or a type. */
-function isExpected(condition: Condition): boolean {
-  const { role, formula, position } = condition;
-  if (role !== 'comparison') return role === 'range' || role === 'goal';
-  if (isEvent(condition)) return position.use !== 'claim';
-  return position.use === 'case' && !isBuiltin(formula, '\\in', '\\notin', '\\subseteq');
+/** Whether a condition can occur in no model of the specification. Any other may be absent because the check forbids it. */
+function isImpossible(condition: Condition, { misspellingIn, isFrozen }: Signs): boolean {
+  const { role, formula } = condition;
+  if (role === 'range') return isFrozen(formula);
+  return role === 'comparison' && isEvent(condition) && misspellingIn(formula) !== undefined;
 }
+
+/** Whether a correct model is expected to have a witness. */
+const isExpected = ({ role, position }: Condition): boolean =>
+  role === 'goal' || (role === 'range' && !position.hasAlternative);
 
 function conditionProbes(
   { check, root, isWhole, isRefinement = false }: Part,
   lowering: Lowering,
-  { misspellingIn, isFrozen }: Signs,
+  signs: Signs,
 ): readonly Probe[] {
   const { facts } = lowering;
   const isTemporal = facts.isTemporal(root);
@@ -216,19 +218,15 @@ function conditionProbes(
       needed,
       isInitial: isTemporal && !facts.isTemporal(body),
       parent: position.premise && nameOf(position.premise),
-      misspelling: () => reachableFormulas([subject]).map(misspellingIn).find(Boolean),
+      misspelling: () => reachableFormulas([subject]).map(signs.misspellingIn).find(Boolean),
     };
   };
   const conditions = conditionsOf(root, lowering, isRefinement);
   const premises = conditions.filter(({ role }) => role === 'premise');
   const guards = premises.flatMap(({ position }) => position.premise ?? []);
-  const isMisspelt = (condition: Condition): boolean =>
-    condition.role === 'comparison' && isEvent(condition) && misspellingIn(condition.formula) !== undefined;
   const contexts = new Map<Condition['position']['wrap'], Probe>();
   const others = conditions
-    .filter(
-      (condition) => (isExpected(condition) && condition.position.isCostly !== true) || isMisspelt(condition),
-    )
+    .filter((condition) => isExpected(condition) || isImpossible(condition, signs))
     .slice(0, maxConditionsPerPart)
     .flatMap((condition): readonly Probe[] => {
       const { role, position } = condition;
@@ -240,12 +238,8 @@ function conditionProbes(
         const reached = probeOf(condition, position.wrap(constant(false, root.span)));
         return { ...onStates(reached, lowering), role: 'guard', name: `${probe.name} reached` };
       });
-      // Any other condition may be false only because the model is correct.
-      const isImpossible =
-        role === 'goal'
-          ? probe.isInitial === true
-          : isMisspelt(condition) || (role === 'range' && isFrozen(condition.formula));
-      return [{ ...probe, parent: context.name, isDecisive: isWhole && position.isWhole && isImpossible }];
+      const isCertain = role === 'goal' ? probe.isInitial === true : isImpossible(condition, signs);
+      return [{ ...probe, parent: context.name, isDecisive: isWhole && position.isWhole && isCertain }];
     });
   return [
     ...Array.from(new Set([...premises, ...guards]), (item) => probeOf(item)),

@@ -11,7 +11,7 @@ import { reachableFormulas } from '../ir/used-formulas.js';
 import { withUsedDefinitions } from '../lower/specification.js';
 import type { Span } from '../parse/syntax.js';
 import { InternTable } from '../values/intern-table.js';
-import { comparesWithItself, isBuiltin } from './conditions.js';
+import { isBuiltin } from './conditions.js';
 import { evaluate } from './evaluate.js';
 import { misspellings } from './unknown-strings.js';
 
@@ -168,4 +168,15 @@ function isZero(formula: Formula, { constants }: Lowered): boolean {
   const value = isReplaced ? formula.definition.body : formula;
   if (value.op !== 'constant' || !(isReplaced || constants.has(formula.span.text))) return false;
   return ['0', 'FALSE', '{}'].includes(key(value.value));
+}
+
+/** As in `p # p`, which is no switch although it does not depend on the state. */
+function comparesWithItself(formula: Formula): boolean {
+  const [left, right] = subformulas(formula);
+  return (
+    isBuiltin(formula, '=', '#') &&
+    left?.op === 'local' &&
+    right?.op === 'local' &&
+    left.local === right.local
+  );
 }

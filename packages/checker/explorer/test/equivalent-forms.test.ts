@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest';
+import { runCheck } from '../src/internal.js';
+import { writeModel } from './write-model.js';
+
+const { raw } = String;
+
+/** `A` and `B` stand for a premise and a claim. */
+const forms: readonly string[] = [
+  'A => B',
+  raw`~A \/ B`,
+  raw`B \/ ~A`,
+  raw`~(A /\ ~B)`,
+  raw`~(~B /\ A)`,
+  'IF A THEN B ELSE TRUE',
+  'IF ~A THEN TRUE ELSE B',
+  'Unless(B, ~A)',
+  raw`LET claim == B IN ~A \/ claim`,
+  raw`\A i \in {1} : B \/ ~A`,
+  raw`~\E i \in {1} : A /\ ~B`,
+];
+
+/** The waivers of each form. */
+async function waiversOf(premise: string, claim: string): Promise<readonly string[]> {
+  const names = forms.map((_, index) => `Form${index}`);
+  const bodies = forms.map((form) =>
+    form.replace(/(?<![\w\\])[AB]\b/g, (part) => `(${part === 'A' ? premise : claim})`),
+  );
+  const M = raw`---- MODULE M ----
+EXTENDS Naturals
+VARIABLES current, revoked, state, audit
+Init == current = 0 /\ revoked = {} /\ state = "idle" /\ audit = {}
+Issue == current = 0 /\ current' \in (1..3) \ revoked /\ state' = "busy" /\ UNCHANGED revoked
+Revoke == current # 0 /\ revoked' = revoked \cup {current} /\ current' = 0 /\ state' = "idle"
+Next == (Issue \/ Revoke) /\ UNCHANGED audit
+Unless(p, q) == p \/ q
+${names.map((name, index) => `${name} == ${bodies[index]}`).join('\n')}
+====`;
+  const file = writeModel(
+    'M',
+    { M },
+    `INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANTS ${names.join(' ')}`,
+  );
+  const { conclusion, result } = await runCheck(
+    file,
+    {},
+    { optionName: (name) => name, aroundSearch: (search) => search() },
+  );
+  expect(conclusion.verdict, result.message).toBe('passed');
+  for (const { reason } of conclusion.unchecked) expect(reason).not.toMatch(/correct|slip|complete it/);
+  return names.map((form) =>
+    conclusion.unchecked.flatMap(({ name, waiver }) => (name.endsWith(form) ? [waiver] : [])).join(),
+  );
+}
+
+const inEveryForm = (waiver: string): readonly string[] => forms.map(() => waiver);
+
+it.each([
+  ['current # 0', raw`current \notin revoked`],
+  ['~(current = 0)', raw`~(current \in revoked)`],
+  ['current # 0', raw`state = "busy" /\ current \notin revoked`],
+  ['state = "busy"', 'current <= 3'],
+  ['state = "busy"', 'current # 4'],
+  ['state = "busy"', '~(current = 4)'],
+  ['state = "busy"', raw`\A key \in revoked : key # current`],
+  ['state = "idle"', raw`\A key \in 1..current : key \in revoked`],
+])('lists no form of %s => %s', async (premise, claim) => {
+  expect(await waiversOf(premise, claim)).toEqual(inEveryForm(''));
+});
+
+it.each([
+  ['cannot-fail', 'state # "idel"', 'state # "idle"'],
+  ['cannot-fail', '~(state = "idel")', '~(state = "idle")'],
+  ['cannot-fail', raw`\A key \in audit : key # current`, raw`\A key \in revoked : key # current`],
+  ['constant-condition', raw`current > 0 /\ state # "idel"`, raw`current > 0 /\ state # "idle"`],
+  ['never-false', raw`\A key \in revoked : key = key`, raw`\A key \in revoked : key > 0`],
+  ['never-false', raw`~\E key \in revoked : key # key`, raw`~\E key \in revoked : key = current`],
+])('lists %s for every form that claims %s, but not %s', async (waiver, vacuous, twin) => {
+  expect(await waiversOf('current # 0', vacuous)).toEqual(inEveryForm(waiver));
+  expect(await waiversOf('current # 0', twin)).toEqual(inEveryForm(''));
+});
+
+it('lists a claim of TRUE, unless it is an argument and so may be a switch', async () => {
+  const expected = forms.map((form) => (form.startsWith('Unless') ? '' : 'cannot-fail'));
+  expect(await waiversOf('current # 0', 'TRUE')).toEqual(expected);
+});
+
+it.each([
+  ['current = 4', ''],
+  ['state = "bsuy"', 'cannot-fail'],
+])('takes %s for a premise only on the left of =>', async (premise, otherwise) => {
+  expect(await waiversOf(premise, 'current > 0')).toEqual([
+    'unreached-premise',
+    ...inEveryForm(otherwise).slice(1),
+  ]);
+});
