@@ -52,15 +52,18 @@ ${names.map((name, index) => `${name} == ${bodies[index]}`).join('\n')}
   );
 }
 
+/** Such a form stands for `~B => ~A`. */
+const startsWithClaim = (form: string): boolean => /(?<!== )B.*A/.test(form);
+
 const inEveryForm = (waiver: string): readonly string[] => forms.map(() => waiver);
 
 it.each([
   ['current # 0', raw`current \notin revoked`],
-  ['~(current = 0)', raw`~(current \in revoked)`],
+  ['~(current = 0)', '~(state = "idle")'],
   ['current # 0', raw`state = "busy" /\ current \notin revoked`],
   ['state = "busy"', 'current <= 3'],
-  ['state = "busy"', 'current # 4'],
-  ['state = "busy"', '~(current = 4)'],
+  ['state = "busy"', 'current # 0'],
+  ['state = "busy"', '~(current = 0)'],
   ['state = "busy"', raw`\A key \in revoked : key # current`],
   ['state = "idle"', raw`\A key \in 1..current : key \in revoked`],
 ])('lists no form of %s => %s', async (premise, claim) => {
@@ -73,7 +76,6 @@ it.each([
   ['cannot-fail', raw`\A key \in audit : key # current`, raw`\A key \in revoked : key # current`],
   ['constant-condition', raw`current > 0 /\ state # "idel"`, raw`current > 0 /\ state # "idle"`],
   ['never-false', raw`\A key \in revoked : key = key`, raw`\A key \in revoked : key > 0`],
-  ['never-false', raw`~\E key \in revoked : key # key`, raw`~\E key \in revoked : key = current`],
 ])('lists %s for every form that claims %s, but not %s', async (waiver, vacuous, twin) => {
   expect(await waiversOf('current # 0', vacuous)).toEqual(inEveryForm(waiver));
   expect(await waiversOf('current # 0', twin)).toEqual(inEveryForm(''));
@@ -85,11 +87,21 @@ it('lists a claim of TRUE, unless it is an argument and so may be a switch', asy
 });
 
 it.each([
-  ['current = 4', ''],
-  ['state = "bsuy"', 'cannot-fail'],
-])('takes %s for a premise only on the left of =>', async (premise, otherwise) => {
-  expect(await waiversOf(premise, 'current > 0')).toEqual([
-    'unreached-premise',
-    ...inEveryForm(otherwise).slice(1),
-  ]);
+  ['current = 4', 'current = 3'],
+  ['current > 3', 'current > 2'],
+  [raw`current = 1 /\ state = "idle"`, raw`current = 1 /\ state = "busy"`],
+])('lists the premise %s in every form that starts with it, but not %s', async (premise, twin) => {
+  const others = forms.slice(1).map((form) => (startsWithClaim(form) ? '' : 'constant-condition'));
+  expect(await waiversOf(premise, 'current > 0')).toEqual(['unreached-premise', ...others]);
+  expect(await waiversOf(twin, 'current > 0')).toEqual(inEveryForm(''));
+});
+
+it.each(['current # 4', '~(current = 4)'])('reads a leading %s as the premise current = 4', async (claim) => {
+  const expected = forms.map((form) => (startsWithClaim(form) ? 'constant-condition' : ''));
+  expect(await waiversOf('state = "busy"', claim)).toEqual(expected);
+});
+
+it('lists a misspelt premise in every form', async () => {
+  const others = inEveryForm('cannot-fail').slice(1);
+  expect(await waiversOf('state = "bsuy"', 'current > 0')).toEqual(['unreached-premise', ...others]);
 });

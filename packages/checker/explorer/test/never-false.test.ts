@@ -5,7 +5,7 @@ import { writeModel } from './write-model.js';
 async function isListed(invariant: string, sections: string = ''): Promise<boolean> {
   const M = String.raw`---- MODULE M ----
 EXTENDS Integers, TLC
-CONSTANTS Disk, Strict
+CONSTANTS Disk, Strict, Main, Backup
 VARIABLES data, synced, last
 Init == data = [d \in Disk |-> 0] /\ synced = Disk /\ last = 0
 Write(d) == last' \in 0..2 /\ data' = [data EXCEPT ![d] = last'] /\ synced' = {d}
@@ -16,7 +16,7 @@ Synced == synced
 Unwritten == last = 0
 Inv == ${invariant}
 ====`;
-  const cfg = `CONSTANTS Disk = {d1, d2} Strict = FALSE INIT Init NEXT Next INVARIANT Inv ${sections}`;
+  const cfg = `CONSTANTS Disk = {d1, d2} Main = d1 Backup = d1 Strict = FALSE INIT Init NEXT Next INVARIANT Inv ${sections}`;
   const result = await checkModel(writeModel('M', { M }, cfg));
   expect(result).toMatchObject({ verdict: 'holds', unchecked: [] });
   return result.warnings.some((warning) => warning.includes('the claim of Inv'));
@@ -41,6 +41,7 @@ it.each([
   'data \\in [Disk -> 0..2] /\\ synced \\subseteq Disk',
   '\\A d \\in Disk : data[d] >= 0 /\\ data[d] < 3',
   '\\A d \\in synced : data[d] \\in 0..2',
+  'data[Main] = data[Backup]',
   'last = 0 \\/ last > 0',
   'last = 0 \\/ last # 0',
   '\\A a, b \\in Disk : data[a] + data[b] <= 4',

@@ -19,9 +19,10 @@ export interface Literal {
 export interface Condition extends Literal {
   /**
    * A `range` is a set that must have an element, and a `goal` is the P of `<>P`. A `guard` may well be false throughout a
-   * model, and only decides whether the conditions behind it count.
+   * model, and only decides whether the conditions behind it count. An `implicit premise` is the A of `~A \/ B`,
+   * `~(A /\ B)` or `IF A THEN B ELSE TRUE`: without it, B is never evaluated.
    */
-  readonly role: 'premise' | 'guard' | 'comparison' | 'range' | 'goal';
+  readonly role: 'premise' | 'implicit premise' | 'guard' | 'comparison' | 'range' | 'goal';
   readonly position: Position;
 }
 
@@ -217,6 +218,13 @@ class ConditionFinder {
       const kept = mayBeLong(formula) ? cases.slice(0, index) : [];
       this.visit(formula, needed, kept.reduce(assuming, inner));
     }
+    if (cases.length > 1 && !position.hasAlternative) this.#implicitPremise(cases[0] as Literal, inner);
+  }
+
+  /** A disjunct without `~` or `#` is not taken for a negated premise, because it may be what the check asserts. */
+  #implicitPremise(first: Literal, position: Position): void {
+    const literal = withoutNegation(first);
+    if (literal.needed || isBuiltin(literal.formula, '#')) this.#add('implicit premise', literal, position);
   }
 
   /** The second operand of `P \/ Print("…", FALSE)` is meant never to be evaluated. */
@@ -269,6 +277,9 @@ class ConditionFinder {
       hasAlternative,
       ...(premise && { premise }),
     });
+    const isClaim = evidentTruth(formula) === needed || this.#reportsFailure(formula);
+    if (role === 'guard' && hasAlternative && !position.hasAlternative && !isClaim)
+      this.#implicitPremise(guard, position);
   }
 
   #quantifier(formula: Formula<'forall' | 'exists'>, needed: boolean, position: Position): void {

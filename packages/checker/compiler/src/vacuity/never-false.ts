@@ -110,7 +110,9 @@ function needsSelfDifference({ formula, needed }: Literal): boolean {
 }
 
 function isSame(a: Formula, b: Formula): boolean {
-  if (a === b || isSamePath(a, b)) return true;
+  // Two constants may have one value only in this model.
+  if (a.op === 'constant' && a.span.text !== b.span.text) return false;
+  if (a === b || (a.op !== 'apply' && isSamePath(a, b))) return true;
   const operator = operatorOf(a);
   if (operator === undefined || operator !== operatorOf(b)) return false;
   const [left, right] = [subformulas(a), subformulas(b)];

@@ -196,7 +196,7 @@ function isImpossible(condition: Condition, { misspellingIn, isFrozen }: Signs):
 
 /** Whether a correct model is expected to have a witness. */
 const isExpected = ({ role, position }: Condition): boolean =>
-  role === 'goal' || (role === 'range' && !position.hasAlternative);
+  role === 'goal' || role === 'implicit premise' || (role === 'range' && !position.hasAlternative);
 
 function conditionProbes(
   { check, root, isWhole, isRefinement = false }: Part,
@@ -226,6 +226,7 @@ function conditionProbes(
   const guards = premises.flatMap(({ position }) => position.premise ?? []);
   const contexts = new Map<Condition['position']['wrap'], Probe>();
   const others = conditions
+    .filter(({ role }) => role !== 'implicit premise' || check.kind === 'invariant')
     .filter((condition) => isExpected(condition) || isImpossible(condition, signs))
     .slice(0, maxConditionsPerPart)
     .flatMap((condition): readonly Probe[] => {
