@@ -64,7 +64,7 @@ export function createTargetChooser({
       };
     }
     const project = await host.openProject();
-    const name = options.model ?? trace.header.model;
+    const name = currentModelName(options.model ?? trace.header.model, trace);
     const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
       const { openModel, typeScriptTarget } = await import('@synod/models/internal');
       return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
@@ -125,6 +125,13 @@ function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settin
   const { model = header.model, engine } = options;
   if (model === undefined) return header.spec === 'Raft' && engine !== 'graph' && engine !== 'tlc';
   return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
+}
+
+/** 1.3.0 called MCObservedPaxosMembers by the other name. Only its constants have this rule. */
+function currentModelName(name: string | undefined, { header }: Trace): string | undefined {
+  if (name !== 'MCObservedPaxos') return name;
+  const waived = JSON.stringify(header.constants.get('Waived') ?? []);
+  return waived.includes('"AdoptsHighestVote"') ? 'MCObservedPaxosMembers' : name;
 }
 
 async function openRaft(project: Project, { invariants }: Settings): Promise<Target> {

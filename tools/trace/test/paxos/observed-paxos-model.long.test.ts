@@ -62,6 +62,11 @@ it.each<[string, readonly string[], object, object?]>([
     { model: 'MCObservedPaxosMembers' },
     { configured: { '#set': [] } },
   ],
+  [
+    '"model" and the constants of 1.3.0',
+    [],
+    { model: 'MCObservedPaxos', constants: { Waived: ['Agreement', 'AdoptsHighestVote'] } },
+  ],
   ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg', '--deny', 'all'], { constants: { S: 2 } }],
   ['a cfg file without S', [...bundled, '--cfg', 'WithoutS.cfg'], { spec: 'MCObservedPaxos' }],
   ['a module that extends the model', mine, {}],
