@@ -13,7 +13,7 @@ import { Sandbox } from './run/sandbox.js';
 import type { ScheduleScenario } from './scenario.js';
 import type { Failure } from './search/failure.js';
 import type { ScheduleSample } from './search/random.js';
-import { runSearch, type SearchResult } from './search/run-search.js';
+import { runSearch } from './search/run-search.js';
 import type { Search } from './search/search.js';
 import { openValidator } from './specifications.js';
 import { failureText, runText } from './story.js';

@@ -112,7 +112,7 @@ function withoutWitness(probe: Probe, scope: string): Doubt {
   const { check, role, subject, steps, temporal, isInitial } = probe;
   const text = describeFormula(subject);
   if (role === 'abstract step') {
-    const reason = `every step${scope} stutters in the abstract specification, so ${text} is never taken; correct the refinement mapping, or enlarge the model`;
+    const reason = `every step${scope} stutters in the abstract specification, so ${text} is never taken under this refinement mapping`;
     return { ...check, waiver: 'no-abstract-step', reason };
   }
   const unit = temporal.length > 0 ? 'fair behaviour' : steps.length > 0 ? 'step' : 'reachable state';

@@ -2,6 +2,7 @@
 import { describeFormula, isFalseInSome, notSwitchedOff, unusedActions } from '@synod/compiler/internal';
 import { neverEnabled } from './action-coverage.js';
 import { bestEffort } from './best-effort.js';
+import { withCause } from './constant-conditions.js';
 import { type Job, searchRestrictions } from './job.js';
 import type { Doubt } from './phases.js';
 import type { Search } from './search.js';
@@ -20,7 +21,7 @@ export function deadActions(job: Job, search: Search): readonly Doubt[] {
     // Name the enclosing action, because the same definition may also be a mere conjunct of another, which is taken.
     name: path.length === 1 ? `${path[0]}` : `${path.at(-1)} (in ${path.at(-2)})`,
     waiver: 'never-enabled',
-    reason: `it is never enabled${scope} (${file}, line ${line}); ${misspelling ?? 'correct its guard, or use a model that reaches it'}`,
+    reason: withCause(`it is never enabled${scope} (${file}, line ${line})`, misspelling),
   }));
 }
 

@@ -182,7 +182,7 @@ it('agrees with a keyed model, and never passes wrongly if the presumption is fa
       expect(checkLinearizability(history, sums, limits).type).toBe(type);
       const verdict = checkLinearizability(history, secretive, limits);
       if ('presumed' in verdict) presumed += 1;
-      else expect([type, 'unknown']).toContain(verdict.type);
+      expect('presumed' in verdict ? ['not-linearizable'] : [type, 'unknown']).toContain(verdict.type);
     }),
     { numRuns: 20 },
   );

@@ -171,7 +171,7 @@ export class Sandbox {
       const job = new Job('pause', `perform ${label}`, () => settle?.());
       job.work = async () => {
         const steps = (this.doubts.atomicSteps ??= new Set());
-        if (steps.size < maxAtomicSteps) steps.add(withoutUuids(`${label}`));
+        if (steps.size < maxAtomicSteps) steps.add(withoutUuids(job.label.slice('perform '.length)));
         try {
           const result = await work();
           settle = () => resolve(result);
