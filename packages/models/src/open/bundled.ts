@@ -75,8 +75,13 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
       const { constants } = model;
       // Only the model knows the definitions to which its cfg file gives a value.
       const namesOthers = [...trace.header.constants.keys()].some((key) => !Object.hasOwn(constants, key));
-      if (namesOthers && model.checkHeader !== undefined)
-        return model.checkHeader({ ...trace, header: { ...trace.header, spec: model.spec } });
+      try {
+        if (namesOthers && model.checkHeader !== undefined)
+          return model.checkHeader({ ...trace, header: { ...trace.header, spec: model.spec } });
+      } catch (error) {
+        // The next line reports it under the module that the trace names.
+        if (!(error instanceof InputError) || error.code !== 'unknown-constant') throw error;
+      }
       assertConstantsMatch(trace, constants, name);
       return [];
     },
