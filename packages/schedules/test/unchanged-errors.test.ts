@@ -76,7 +76,7 @@ const refunds =
     assert.equal(count, 1, `${count} refunds`);
   };
 
-it('judges code that branches on the properties of an error', async () => {
+it('finds a race in code that branches on the properties of an error', async () => {
   expect(await expectReplayableFailure(refunds(true))).toContain('2 refunds');
   expect((await assertSchedules(refunds(false))).unchecked).toEqual([]);
 });

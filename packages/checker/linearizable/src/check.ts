@@ -28,11 +28,11 @@ import type { OperationSpan } from './search/schedule.js';
 import { StateKeys } from './search/state-keys.js';
 import { exactKey } from './values.js';
 
-/** Resource limits of a check. If one is reached, the verdict is `unknown`. */
+/** Resource limits of a check. If one is reached, the verdict is `unknown`, unless a search among presumed-equal states finds one. */
 export interface Limits {
   /**
    * The time limit in seconds (default 60). If a violation is found near the limit, up to two more seconds are spent on
-   * minimizing the counterexample. A search among presumed-equal states may take as long again.
+   * minimizing the counterexample. A search among presumed-equal states may double the limit.
    */
   readonly seconds?: number | undefined;
   /** The maximum number of search configurations in memory (default one million, which takes 100 to 500 MB). */

@@ -43,7 +43,7 @@ const office: Model<{ desk: Desk; visits: string }> = {
 it.each([
   ['sequential', 150_000, call('move', 1)],
   ['concurrent', 200, [...together('visit', range(6)), ...call('visitors', null, '543210')]],
-])('judges a long %s history exactly', (_, count, round) => {
+])('checks a long %s history exactly', (_, count, round) => {
   const rounds = range(count).flatMap(() => round);
   const check = (desk: number) =>
     checkLinearizability([...call('move', 1), ...call('desk', null, desk), ...rounds], office, {

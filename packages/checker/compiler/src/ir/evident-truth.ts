@@ -18,11 +18,9 @@ export function evidentTruth(formula: Formula): Truth {
     case 'prime':
       return evidentTruth(formula.of);
     case 'if': {
-      const [condition, consequent, alternative] = [
-        formula.condition,
-        formula.consequent,
-        formula.alternative,
-      ].map(evidentTruth);
+      const condition = evidentTruth(formula.condition);
+      const consequent = evidentTruth(formula.consequent);
+      const alternative = evidentTruth(formula.alternative);
       if (condition !== undefined) return condition ? consequent : alternative;
       return consequent === alternative ? consequent : undefined;
     }

@@ -115,7 +115,8 @@ function isSame(a: Formula, b: Formula): boolean {
   if (a === b || (a.op !== 'apply' && isSamePath(a, b))) return true;
   const operator = operatorOf(a);
   if (operator === undefined || operator !== operatorOf(b)) return false;
-  const [left, right] = [subformulas(a), subformulas(b)];
+  const left = subformulas(a);
+  const right = subformulas(b);
   return left.length === right.length && left.every((part, index) => isSame(part, right[index] as Formula));
 }
 
