@@ -64,7 +64,7 @@ export function decideTrace(
   options: ReportOptions,
   needsGraph = false,
 ): CheckedTrace {
-  const { report: found, result } = reporterOf(trace)(trace, model, files, options, needsGraph);
+  const { report: found, result } = reporterOf(trace)(trace, model, files, options, { needsGraph });
   const report = denyInReport(found, options);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
@@ -87,8 +87,9 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
+  const needsStates = options.onJudged !== undefined;
   if (trace.header.partition !== undefined) {
-    const { report } = reportInstances(trace, model, files, options, false, options.onJudged !== undefined);
+    const { report } = reportInstances(trace, model, files, options, { needsStates });
     return denyInReport(report, options);
   }
   const isLong = eventCount(trace) > maxUnstreamedEvents;

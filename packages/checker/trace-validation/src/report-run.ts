@@ -103,20 +103,23 @@ export interface ReportedRun {
   readonly evidence?: TraceEvidence;
 }
 
-/**
- * Validates a single run.
- *
- * @param explains false if only the verdict is needed: the report then has no `divergence`
- * @param explainsViolations false if the caller decides whether to call `withExplanations`
- */
+/** What a caller needs of a report, beyond the user's options. */
+export interface ReportNeeds {
+  /** Whether the states must have the IDs of the model's graph. */
+  readonly needsGraph?: boolean | undefined;
+  /** False if only the verdict is needed: the report then has no `divergence`. */
+  readonly explains?: boolean;
+  /** False if the caller decides whether to call `withExplanations`. */
+  readonly explainsViolations?: boolean;
+}
+
+/** Validates a single run. */
 export function reportRun(
   trace: Trace,
   model: Model<Vocabulary> | TraceValidator,
   files: readonly string[],
   options: ReportOptions,
-  needsGraph = false,
-  explains = true,
-  explainsViolations: boolean = explains,
+  { needsGraph = false, explains = true, explainsViolations = explains }: ReportNeeds = {},
 ): ReportedRun {
   const started = performance.now();
   const engine = engineOf(model, options, needsGraph);

@@ -391,7 +391,8 @@ export class InstanceValidator {
     const { model, files, needsGraph } = this.#request;
     const { run, error, length, earlier } = instance;
     const reportWith = (options: ReportOptions): ReportedRun =>
-      earlier?.report(options) ?? reportRun(trace, model, files, options, needsGraph, explains, false);
+      earlier?.report(options) ??
+      reportRun(trace, model, files, options, { needsGraph, explains, explainsViolations: false });
     const invalid = Array.isArray(run) ? errorOf(() => checkSequence(this.#request.log.header, run)) : error;
     const reported =
       invalid === undefined ? reportWith(this.#options) : this.#inconclusive(trace, invalid, length);
@@ -431,7 +432,7 @@ export class InstanceValidator {
     const mayRepeat = (this.#header.repeatable ?? []).some((name) => isSameAction(name, event.action));
     const explains = summary.lists('diverges', this.events);
     const tried =
-      resumed && !mayRepeat ? reportRun(lateTrace, resumed, files, options, false, explains) : undefined;
+      resumed && !mayRepeat ? reportRun(lateTrace, resumed, files, options, { explains }) : undefined;
     const message =
       'this event follows the final event of its instance, and may be allowed there. Remove "final" from the rule that ended the instance, or, if keys are reused, add a path to "partitionBy".';
     const run =
@@ -454,8 +455,7 @@ export function reportInstances(
   model: Model<Vocabulary> | TraceValidator,
   files: readonly string[],
   options: ReportOptions,
-  needsGraph = false,
-  needsStates = true,
+  { needsGraph = false, needsStates = true }: Pick<InstanceRequest, 'needsGraph' | 'needsStates'> = {},
 ): ReportedRun {
   const validator = new InstanceValidator({ log: trace, model, files, options, needsGraph, needsStates });
   const error = errorOf(() => {

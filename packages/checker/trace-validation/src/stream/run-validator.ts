@@ -409,7 +409,7 @@ export class RunValidator {
     };
     const resumed = { ...target, space: resumedAt(target.space, checkpoint) };
     const windowOptions = { ...options, engine: engineOf(model, options), onJudged: undefined };
-    const found = reportRun(trace, resumed, files, windowOptions, false, true, false);
+    const found = reportRun(trace, resumed, files, windowOptions, { explainsViolations: false });
     const invariants = found.report.invariants?.map((problem) => this.#explainEarlier(problem, options));
     const run = withExplanations(
       { ...found, report: { ...found.report, ...(invariants && { invariants }) } },
