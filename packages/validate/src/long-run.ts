@@ -1,13 +1,14 @@
-import { onDemandOf } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
 import {
   concludeTrace,
+  invariantNames,
+  planRun,
   RunValidator,
   type TraceEvent,
   type TraceReport,
   uncheckedInvariants,
 } from '@synod/trace-validation/internal';
-import type { EngineChoice, Target } from './choose-target.js';
+import type { EngineChoice } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import { watchDecisions } from './decisions.js';
 import { createArchive } from './event-archive.js';
@@ -25,15 +26,6 @@ type Finished = ReturnType<RunValidator['finish']>;
 
 const progressIntervalMs = 100;
 
-/** The invariants that wait until the run has a verdict. They cannot change it, so they must not use up its time limit. */
-export function deferredInvariants(
-  target: Target,
-  { options, search }: ValidationContext,
-): readonly string[] {
-  if (options.invariants !== undefined || !Number.isFinite(search.expired.at) || 'judge' in target) return [];
-  return (onDemandOf(target) ?? target).space.invariants?.map(({ name }) => name) ?? [];
-}
-
 /**
  * Validates an execution batch by batch.
  *
@@ -46,9 +38,13 @@ export async function validateLongRun(
 ): Promise<TraceReport> {
   const { files, log, batches } = run;
   const { target } = choice;
-  const { options, progress, host } = context;
+  const { options, search, progress, host } = context;
   const started = performance.now();
-  const reopen = deferredInvariants(target, context).length > 0 ? run.reopen : undefined;
+  const plan = planRun(log.header, target, {
+    ...reportOptions(options, search),
+    canReread: run.reopen !== undefined,
+  });
+  const reopen = plan.mode === 'stream-twice' ? run.reopen : undefined;
   const validator = createValidator(
     run,
     choice,
@@ -117,7 +113,7 @@ async function withInvariants(
   // A divergence of concurrent events has no single prefix along which to evaluate them.
   if (report.order !== 'total' && report.matched < report.events)
     return { ...first, report: concludeTrace(report, evidence, context.options) };
-  const names = deferredInvariants(choice.target, context);
+  const names = invariantNames(choice.target);
   let validator: RunValidator | undefined;
   try {
     const run = await reopen();

@@ -1,14 +1,14 @@
-// Decides whether an execution is read whole, or validated while it is read.
+// Reads an execution whole, or streams it if both its files and `planRun` allow that.
 
 import { statSync } from 'node:fs';
 import { InputError } from '@synod/tla';
 import {
-  canStream,
   maxUnstreamedEvents,
+  planRun,
   type TraceEvent,
   type TraceReport,
 } from '@synod/trace-validation/internal';
-import type { EngineContext } from './context.js';
+import { type EngineContext, reportOptions } from './context.js';
 import {
   explainFailure,
   type ReadFailure,
@@ -17,7 +17,6 @@ import {
   readExecutions,
 } from './executions.js';
 import { type ClassifiedInput, inputFinder } from './inputs.js';
-import { deferredInvariants } from './long-run.js';
 import { asInputError, firstError, openRun, type RunStream } from './run-stream.js';
 import { sharedTargetChooser } from './runs.js';
 
@@ -112,8 +111,8 @@ async function shouldStream(
       events: [],
       warnings: [],
     });
-    if (target === undefined || !canStream(target)) return false;
-    return !hasPipe || deferredInvariants(target, context).length === 0;
+    const planOptions = { ...reportOptions(options, context.search), canReread: !hasPipe };
+    return target !== undefined && planRun(header, target, planOptions).mode !== 'whole';
   } catch (error) {
     // The error recurs after reading, and its report needs no events.
     asInputError(error);

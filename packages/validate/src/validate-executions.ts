@@ -1,12 +1,11 @@
 import { InputError } from '@synod/tla';
 import {
-  canStream,
   concludeTrace,
   eventCount,
   inBatches,
   inconclusiveVerdict,
   type ModelValidation,
-  maxUnstreamedEvents,
+  planRun,
   reportTrace,
   type Trace,
   type TraceReport,
@@ -17,7 +16,7 @@ import { withUncheckedDecisions } from './decisions.js';
 import type { Execution, ReadFailure } from './executions.js';
 import { FileSpans } from './file-spans.js';
 import type { ClassifiedInput } from './inputs.js';
-import { deferredInvariants, validateLongRun } from './long-run.js';
+import { validateLongRun } from './long-run.js';
 import type { Settings } from './options.js';
 import { readOrValidate } from './read-runs.js';
 import { asInputError, type RunStream } from './run-stream.js';
@@ -78,12 +77,8 @@ async function validateExecution(
     return unreadableReport(traceReportFields(files, trace), choice, defaultEngine(options));
   }
   if (choice.engine === 'tlc') return { execution, ...choice };
-  if (
-    eventCount(trace) > maxUnstreamedEvents &&
-    trace.header.partition === undefined &&
-    canStream(choice.target) &&
-    deferredInvariants(choice.target, context).length === 0
-  )
+  const planOptions = { ...reportOptions(options, search), events: eventCount(trace) };
+  if (planRun(trace.header, choice.target, planOptions).mode === 'stream')
     return validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context);
   let states: ModelValidation | undefined;
   const found = reportTrace(trace, choice.target, files, {

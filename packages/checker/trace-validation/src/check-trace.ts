@@ -15,9 +15,9 @@ import { reportInstances } from './partition/validator.js';
 import { batchesOf } from './read/parser.js';
 import type { TraceReport } from './report.js';
 import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
+import { planRun } from './run/plan.js';
 import { reportOptionKinds } from './search/options.js';
-import { canStream, RunValidator } from './stream/run-validator.js';
-import { maxUnstreamedEvents } from './stream/sizes.js';
+import { RunValidator } from './stream/run-validator.js';
 import type { Trace } from './trace.js';
 import type { Validation } from './validate.js';
 
@@ -92,11 +92,8 @@ export function reportTrace(
     const { report } = reportInstances(trace, model, files, options, { needsStates });
     return denyInReport(report, options);
   }
-  const isLong = eventCount(trace) > maxUnstreamedEvents;
-  // Invariants that are not enforced must wait for the verdict, or they could use up its time limit.
-  const defersInvariants = options.invariants === undefined && options.expired !== undefined;
-  // `onJudged` receives every state, so none could be reclaimed.
-  if (isLong && options.onJudged === undefined && !defersInvariants && canStream(model)) {
+  const plan = planRun(trace.header, model, { ...options, needsStates, events: eventCount(trace) });
+  if (plan.mode === 'stream') {
     const validator = new RunValidator({ log: trace, model, files, options });
     for (const batch of batchesOf(trace)) validator.push(batch);
     return denyInReport(validator.finish().report, options);

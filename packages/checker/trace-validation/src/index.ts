@@ -100,6 +100,7 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './report-run.js';
+export { invariantNames, planRun } from './run/plan.js';
 export {
   Binder,
   type Check,
@@ -115,7 +116,7 @@ export { maximalAmong, maximalCuts } from './search/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
 export type { EventArchive } from './stream/history.js';
-export { canStream, RunValidator } from './stream/run-validator.js';
+export { RunValidator } from './stream/run-validator.js';
 export { maxUnstreamedEvents } from './stream/sizes.js';
 export * from './text-internal.js';
 export { narrowOrder } from './time-order.js';

@@ -25,9 +25,10 @@ import {
   traceReportFields,
   withExplanations,
 } from '../report-run.js';
+import { planRun } from '../run/plan.js';
 import { locatedLimit, timeoutError } from '../search/search.js';
 import { arrayArchive, type EventArchive } from '../stream/history.js';
-import { canStream, RunValidator } from '../stream/run-validator.js';
+import { RunValidator } from '../stream/run-validator.js';
 import { blockEvents } from '../stream/sizes.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace, TraceEvent } from '../trace.js';
@@ -108,7 +109,8 @@ export class InstanceValidator {
     this.#isInLineOrder = header.order === 'total' && header.byTime !== true;
     // `strict` and the callback apply to the log as a whole.
     this.#options = { ...request.options, strict: false, onJudged: undefined };
-    const streams = (): boolean => request.needsStates !== true && canStream(request.model);
+    const streams = (): boolean =>
+      planRun(header, request.model, { needsStates: request.needsStates }).mode === 'stream';
     this.#histories = new Histories(
       this.#isInLineOrder ? (request.createArchive ?? arrayArchive) : undefined,
       () => (streams() ? this.#createValidator() : undefined),

@@ -1,10 +1,6 @@
 import {
-  constraintNames,
-  type ExtendedSpace,
   headerCheckOf,
   interruptible,
-  isCompiledModel,
-  isolatesRuns,
   type Model,
   memoize,
   once,
@@ -31,6 +27,7 @@ import {
   traceReportFields,
   withExplanations,
 } from '../report-run.js';
+import { canStream } from '../run/plan.js';
 import { searchOptionsOf } from '../search/options.js';
 import { locatedLimit, timeoutError } from '../search/search.js';
 import { compareTimes } from '../times.js';
@@ -73,17 +70,6 @@ interface StreamedRun extends Omit<ReportedRun, 'result'> {
   readonly result: ReportedRun['result'] | undefined;
   /** The result on that window. */
   readonly windowResult?: ReportedRun['result'];
-}
-
-/**
- * Whether a model's verdict can continue from a checkpoint. It cannot if the model is derived from the whole trace, has
- * `TLCSet` registers, or is a graph that leaves out actions or states, which a second search must make up for.
- */
-export function canStream<V extends Vocabulary>(model: Model<V> | TraceValidator): model is Model<V> {
-  if ('judge' in model || isolatesRuns(model)) return false;
-  if (isCompiledModel(model) && onDemandOf(model) !== undefined) return true;
-  const { coarse, exportedUnder, checks }: ExtendedSpace = model.space;
-  return coarse === undefined && (exportedUnder ?? constraintNames(checks?.config)).length === 0;
 }
 
 /**
