@@ -143,7 +143,8 @@ async function matchOutcome(
   const { trace } = execution;
   const { options, search, tlc, checks } = context;
   if (outcome.conforms) return { verdict: 'conforms' };
-  const gap = corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason(trace, options);
+  const gap =
+    corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason({ trace }, options);
   if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
   if (result === undefined) {

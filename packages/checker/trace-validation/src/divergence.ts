@@ -4,7 +4,7 @@
 import type { Constants } from '@synod/spec';
 import { type ExplainGuards, interruptible } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
-import { gapReason } from './events.js';
+import { gapReason, gapText } from './events.js';
 import { beyondConstraints } from './explain/constraints.js';
 import { explainTrace, graceMs, locateDivergence } from './explain/explain.js';
 import { divergenceHint } from './explain/hint.js';
@@ -15,7 +15,7 @@ import { suggestHidden } from './explain/suggest.js';
 import type { DivergenceReport } from './report.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
-import type { Validation } from './validate.js';
+import type { RunValidation, Validation } from './validate.js';
 
 /** A validation, with the data needed to explain a divergence. */
 export interface ExplainableValidation {
@@ -41,9 +41,10 @@ export function inconclusiveCause(
   warn: Warn,
   advice?: BoundAdvice,
 ): { readonly reason: string; readonly code: string } | undefined {
-  const { trace, outcome } = validation;
+  const { trace, outcome, archive }: RunValidation = validation;
   if (outcome.conforms) return undefined;
   const attempt = attempter(search, warn);
+  const gap = archive ? trace.header.gap && gapText(trace.header.gap) : gapReason(trace);
   return (
     attempt(
       "comparing the trace with the model's bounds",
@@ -51,7 +52,7 @@ export function inconclusiveCause(
         cause('beyond-model', outOfBoundsReason(validation, constants, advice)) ??
         cause('trace-value', stringKeysReason(validation)),
     ) ??
-    cause('left-out', corruptLineReason(validation, trace) ?? gapReason(trace)) ??
+    cause('left-out', corruptLineReason(validation, trace) ?? gap) ??
     cause(
       'beyond-model',
       attempt('searching beyond the constraints', () => beyondConstraints(validation, search)),

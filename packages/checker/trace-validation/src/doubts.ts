@@ -5,7 +5,6 @@ import { EvaluationError, InputError } from '@synod/tla';
 import type { Activity } from './activity.js';
 import { formatLocation } from './explain/inconclusive.js';
 import { Binder, satisfiesChecks } from './search/bind.js';
-import { initialStatesOf } from './stream/checkpoint.js';
 
 /** Something that a conforming run does not show. */
 export interface Doubt {
@@ -46,7 +45,7 @@ function isIdle({ observations }: Activity, header: TraceHeader, space: StateSpa
       ...binder.observation(header.init, header.place),
       ...[...observations.values()].flatMap((event) => binder.resolve(event).checks),
     ];
-    return initialStatesOf(space).some((state) => satisfiesChecks(checks, state));
+    return space.initial.some((state) => satisfiesChecks(checks, state));
   } catch (error) {
     // An observed operator may be undefined in an initial state. The run has then left that state.
     if (error instanceof EvaluationError || (error instanceof InputError && error.code !== 'limit'))

@@ -1,7 +1,7 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
 import { LazyParameters } from './pattern/plain-values.js';
-import type { EventList, EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
+import type { EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
 export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
@@ -10,14 +10,9 @@ export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
   return index < log.length ? log.event(index) : undefined;
 }
 
-/** The events of a run that stays in its archive. Its header has its first gap. */
-function archiveOf({ run }: Trace & { run?: { stored?: { events: EventList } } }): EventList | undefined {
-  return run?.stored?.events;
-}
-
 /** Returns the number of events in a trace without materializing them. */
 export function eventCount(trace: Trace): number {
-  return (trace.log ?? archiveOf(trace))?.length ?? trace.events.length;
+  return trace.log?.length ?? trace.events.length;
 }
 
 /** Whether any event records the value of a parameterless operator (its `derived` field). */
@@ -93,8 +88,7 @@ export function isMidRun(meta: unknown): boolean {
 export function gapReason(trace: Trace): string | undefined {
   const { gap, order } = trace.header;
   // Only events with vector clocks can have `midRun`. Scanning other traces could materialize all their events.
-  const mayHaveGap = order === 'clock' && archiveOf(trace) === undefined;
-  const place = gap ?? (mayHaveGap ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
+  const place = gap ?? (order === 'clock' ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
   return place && gapText(place);
 }
 

@@ -8,20 +8,19 @@ import { EvaluationError, formatError, InputError, type Place } from '@synod/tla
 import { namingUnmatched } from './explain/undecided.js';
 import { type MonitoredSpace, withMonitors } from './monitored-space.js';
 import type { InvariantReport } from './report.js';
+import { resumedStarts } from './run/run.js';
 import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
 import type { Matcher } from './search/matcher.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
 import {
   anyFailure,
-  checkpointOf,
   type MatchFailure,
   type Restriction,
-  resumedStarts,
   type Violation,
   violationOf,
 } from './stream/checkpoint.js';
-import { type Linearization, linearization, rematch, type Validation, validateTrace } from './validate.js';
+import { type Linearization, linearization, type RunValidation, rematch, validateRun } from './validate.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
@@ -57,7 +56,7 @@ export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
  * several behaviours, so one is violated only if none of them satisfies it: the trace is matched again without the
  * states and steps that violate it.
  */
-export function checkSafety(matched: Validation, options: InvariantOptions): SafetyResult {
+export function checkSafety(matched: RunValidation, options: InvariantOptions): SafetyResult {
   const { trace, outcome, search } = matched;
   const hasBehaviour = outcome.conforms || (trace.header.order === 'total' && search.starts.length > 0);
   if (options.invariants === false || !hasBehaviour) return { problems: [], held: [] };
@@ -71,7 +70,7 @@ export function checkSafety(matched: Validation, options: InvariantOptions): Saf
     return { problems: isEnforced ? [uncheckedInvariants([], reason, place)] : [], held: [] };
   }
   const { properties, problems: unsupported } = enforcedProperties(space, options, place);
-  const evaluator = new SafetyEvaluator(invariants, properties, checkpointOf(space)?.findings);
+  const evaluator = new SafetyEvaluator(invariants, properties, matched.from?.findings);
   const lacksProperties = space.properties === undefined;
   try {
     const validation = space === matched.space ? matched : revalidate(matched, space, options);
@@ -105,17 +104,17 @@ export function monitoredSpace(space: StateSpace, options: InvariantOptions): Mo
 }
 
 /** The validation of a trace in its `monitoredSpace`. */
-export function monitoredValidation(matched: Validation, options: InvariantOptions): Validation {
+export function monitoredValidation(matched: RunValidation, options: InvariantOptions): RunValidation {
   const space = monitoredSpace(matched.space, options);
   return space === matched.space ? matched : revalidate(matched, space, options);
 }
 
 /** Matches a trace again, in a space with the same behaviours but other state IDs. */
-function revalidate({ trace, outcome }: Validation, space: StateSpace, options: SearchOptions): Validation {
+function revalidate(matched: RunValidation, space: StateSpace, options: SearchOptions): RunValidation {
   const validation = interruptible(options.expired, () =>
-    validateTrace(trace, space, searchOptionsOf(options)),
+    validateRun({ ...matched, space }, searchOptionsOf(options)),
   );
-  if (validation.outcome.matched === outcome.matched) return validation;
+  if (validation.outcome.matched === matched.outcome.matched) return validation;
   throw new InputError('evaluation', 'the steps of the specification change from one evaluation to the next');
 }
 
@@ -137,7 +136,7 @@ function enforcedProperties(
 }
 
 function findProblems(
-  validation: Validation,
+  validation: RunValidation,
   evaluator: SafetyEvaluator,
   options: SearchOptions,
   filePlace: Place,
@@ -145,7 +144,7 @@ function findProblems(
   const { trace, space, search } = validation;
   const rematchWithout = ({ key, excludes }: Restriction): MatchFailure | undefined => {
     const starts =
-      resumedStarts(space, key) ??
+      resumedStarts(validation, key) ??
       search.starts.filter((state) => !evaluator.failuresAtStart(state).some(excludes));
     return rematch(
       validation,
@@ -175,7 +174,7 @@ function findProblems(
  */
 function withLaterViolations(
   known: readonly InvariantReport[],
-  validation: Validation,
+  validation: RunValidation,
   evaluator: SafetyEvaluator,
   options: SearchOptions,
 ): readonly InvariantReport[] | undefined {
@@ -201,15 +200,14 @@ function withLaterViolations(
  * matches the events in the same order but passes through a violating state or step.
  */
 function ambiguousProblems(
-  validation: Validation,
+  validation: RunValidation,
   evaluator: SafetyEvaluator,
   filePlace: Place,
 ): readonly InvariantReport[] {
-  const { trace, space, search } = validation;
+  const { trace, search, from: checkpoint } = validation;
   const events = linearization(validation);
   if (events === undefined)
     return [possibleViolation([...evaluator.findings.failedNames], filePlace, evaluator.propertyNames)];
-  const checkpoint = checkpointOf(space);
   const { hasStepFailures } = evaluator.findings;
   const starts = search.starts.map((state, index): [number, Violation] => [
     state,

@@ -1,7 +1,7 @@
 // In a total order, timestamps and vector clocks order nothing, but they can show that the lines are out of order.
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
-import { runOf } from './stream/checkpoint.js';
+import type { Run } from './run/run.js';
 import { compareTimes } from './times.js';
 import type { Trace, TraceEvent } from './trace.js';
 
@@ -52,8 +52,6 @@ export class LineOrderChecker {
 
 /** A warning if the timestamps or clocks of a totally ordered trace contradict its line order. */
 export function lineOrderWarnings(trace: Trace): readonly string[] {
-  const run = runOf(trace);
-  if (run !== undefined) return run.orderWarnings;
   const checker = new LineOrderChecker(trace.header);
   // Reading `events` would materialize every event of a long trace.
   for (const event of trace.log?.stamped?.() ?? trace.events) checker.add(event);
@@ -62,10 +60,10 @@ export function lineOrderWarnings(trace: Trace): readonly string[] {
 
 /** Under `--strict`, why a divergence is inconclusive: it may be due to the order of the lines. */
 export function lineOrderReason(
-  trace: Trace,
+  { trace, summary }: Pick<Run, 'trace' | 'summary'>,
   { strict }: { readonly strict?: boolean | undefined },
 ): string | undefined {
-  return strict === true ? lineOrderWarnings(trace)[0] : undefined;
+  return strict === true ? (summary?.orderWarnings ?? lineOrderWarnings(trace))[0] : undefined;
 }
 
 function describe({ place }: TraceEvent, { place: later }: TraceEvent, isByTime: boolean): string {

@@ -12,7 +12,6 @@ import {
   withRenewal,
 } from '@synod/state-space/internal';
 import { EvaluationError, InputError } from '@synod/tla';
-import { checkpointOf } from './stream/checkpoint.js';
 
 /** A state space whose states also hold what the properties remember of the past. */
 export interface MonitoredSpace extends ExtendedSpace {
@@ -61,7 +60,7 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
   const product: MonitoredSpace = {
     ...space,
     originalOf,
-    initial: checkpointOf(space)?.states.map(load) ?? space.initial.map((state) => idOf(state, start(state))),
+    initial: space.initial.map((state) => idOf(state, start(state))),
     values: (state) => space.values(originalOf(state)),
     steps: (state, query) =>
       Array.from(space.steps(originalOf(state), query), ({ label, to }) => ({

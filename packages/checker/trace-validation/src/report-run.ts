@@ -25,12 +25,12 @@ import { explainViolation } from './explain/violation.js';
 import { checkSafety, type InvariantOptions } from './invariants.js';
 import { lineOrderReason } from './line-order.js';
 import type { TraceReport } from './report.js';
+import type { Run, RunPart, RunSummary } from './run/run.js';
 import { searchOptionsOf } from './search/options.js';
 import type { SearchOptions } from './search/search.js';
 import { namingSlowFormula, ScanTally } from './slow-formula.js';
-import { checkpointOf, runOf } from './stream/checkpoint.js';
 import type { Trace } from './trace.js';
-import { validateTrace } from './validate.js';
+import { validateRun } from './validate.js';
 
 /** How far a trace matches a model, with the data needed to explain a divergence. */
 export interface ModelValidation extends ExplainableValidation {
@@ -58,14 +58,15 @@ export function validateAgainstSpace(
   trace: Trace,
   model: Pick<Model, 'checkHeader' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
-  advice?: BoundAdvice,
+  { advice, ...part }: RunPart & { readonly advice?: BoundAdvice } = {},
 ): ModelValidation {
   const { space, guards, constants } = model;
   const warnings = [...(headerCheckOf(model)?.(trace) ?? [])];
   const search = searchOptionsOf(options);
+  const run: Run = { ...part, trace, space, progress: {} };
   const result = namingSlowFormula(space, () =>
-    namingUnmatched({ trace, space, guards }, search, () =>
-      interruptible(search.expired, () => validateTrace(trace, space, search)),
+    namingUnmatched({ ...run, guards }, search, () =>
+      interruptible(search.expired, () => validateRun(run, search)),
     ),
   );
   const warn = (warning: string): void => void warnings.push(warning);
@@ -119,22 +120,22 @@ export function reportRun(
   model: Model<Vocabulary> | TraceValidator,
   files: readonly string[],
   options: ReportOptions,
-  { needsGraph = false, explains = true, explainsViolations = explains }: ReportNeeds = {},
+  { needsGraph = false, explains = true, explainsViolations = explains, ...part }: ReportNeeds & RunPart = {},
 ): ReportedRun {
   const started = performance.now();
   const engine = engineOf(model, options, needsGraph);
   const warnings = [...trace.warnings];
-  const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
+  const common = { ...traceReportFields(files, trace, part.summary), against: model.name, engine, warnings };
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
     const result =
       needsGraph && !('judge' in model)
         ? validateAgainstSpace(trace, model, options)
-        : validateAgainstModel(model, trace, options);
+        : validateAgainstModel(model, trace, options, part);
     options.onJudged?.(result);
     const { validation, ballots, reason } = result;
     const { space, outcome } = validation;
-    const skipped = [...new Set([...(runOf(trace)?.uncompared ?? []), ...validation.warnings])];
+    const skipped = [...new Set([...(part.summary?.uncompared ?? []), ...validation.warnings])];
     warnings.push(...model.warnings, ...skipped, ...(result.assumptions ?? []));
     const match = matchOutcome(result, options, explains, (warning) => warnings.push(warning));
     // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
@@ -145,13 +146,13 @@ export function reportRun(
     warnings.push(...new ScanTally().add(space).warnings(hasTimedOut ? 0 : outcome.matched, hasTimedOut));
     const uncompared = [...strictReasons(trace), ...skipped];
     const bounds = ballots === undefined ? {} : { ballots };
-    const matched = (checkpointOf(space)?.position ?? 0) + outcome.matched;
+    const matched = (part.from?.position ?? 0) + outcome.matched;
     const found = { ...common, matched, ...bounds, ...match, seconds: seconds() };
     const reordered = outcome.conforms
       ? reorderedAt(trace, model, options, safety?.problems.length === 0)
       : undefined;
     const { byTime, dropped } = trace.header;
-    const activity = runOf(trace)?.activity ?? activityOf(trace);
+    const activity = part.summary?.activity ?? activityOf(trace);
     const doubts = outcome.conforms
       ? doubtsOf(activity, { ...trace.header, order: common.order }, space)
       : [];
@@ -231,7 +232,7 @@ function matchOutcome(
 ): MatchOutcome {
   if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
   if (result.validation.outcome.conforms) return { verdict: 'conforms' };
-  const reason = lineOrderReason(result.validation.trace, options);
+  const reason = lineOrderReason(result.validation, options);
   if (reason !== undefined) return { verdict: 'could not tell', reason };
   if (!explains) return { verdict: 'diverges' };
   return { verdict: 'diverges', divergence: divergenceOf(result, options, warn) };
@@ -246,6 +247,7 @@ export function validateAgainstModel(
   model: Model<Vocabulary> | TraceValidator,
   trace: Trace,
   options: SearchOptions = {},
+  part: RunPart = {},
 ): ModelValidation {
   if ('judge' in model) return model.judge(trace, options);
   // The first use of that space generates the initial states.
@@ -258,6 +260,7 @@ export function validateAgainstModel(
     trace,
     { space, guards, constants, checkHeader: headerCheckOf(model) },
     options,
+    part,
   );
 }
 
@@ -265,13 +268,14 @@ export function validateAgainstModel(
 export function traceReportFields(
   files: readonly string[],
   trace: Trace,
+  summary?: RunSummary,
 ): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'skippedLines' | 'records'> {
   const { header, leftOut: skippedLines = [], records } = trace;
   const base = {
     files,
     spec: header.spec ?? '',
-    order: runOf(trace)?.order ?? header.order,
-    events: runOf(trace)?.events ?? eventCount(trace),
+    order: summary?.order ?? header.order,
+    events: summary?.events ?? eventCount(trace),
     ...(records && { records }),
   };
   return skippedLines.length === 0 ? base : { ...base, skippedLines };

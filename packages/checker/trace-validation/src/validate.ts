@@ -4,6 +4,7 @@ import { LineOrderChecker } from './line-order.js';
 import { type EventOrder, nextEvents, orderEvents, orderWarnings } from './order.js';
 import { assertSingleRun } from './partition/single-run.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
+import { loadStates, type Run, resumedStarts, type StoredRun } from './run/run.js';
 import {
   Binder,
   describeUnlabelled,
@@ -14,7 +15,7 @@ import {
 import { Matcher } from './search/matcher.js';
 import { checkSearchOptions } from './search/options.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
-import { type PartiallyOrderedEvents, searchProgress } from './search/partial-order-successors.js';
+import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
 import {
   type Cut,
   cutSize,
@@ -25,14 +26,7 @@ import {
   type Walk,
 } from './search/search.js';
 import { TotalOrderSearch } from './search/total-order.js';
-import {
-  checkpointOf,
-  exactMatching,
-  type MatchFailure,
-  resumedStarts,
-  runOf,
-  type StoredRun,
-} from './stream/checkpoint.js';
+import { exactMatching, type MatchFailure } from './stream/checkpoint.js';
 import { bindNear, bindStoredRun } from './stream/stored-run.js';
 import type { EventLog, EventPayload, Trace, TraceEvent } from './trace.js';
 
@@ -45,6 +39,11 @@ export interface Validation {
   /** A message for each part of the trace that could not be compared. */
   readonly warnings: readonly string[];
   readonly search: SearchContext;
+}
+
+/** A validation, with what later searches of the same run need. */
+export interface RunValidation extends Validation, Run {
+  readonly reusable?: Pick<PartiallyOrderedEvents, 'checkpoint' | 'indexes'>;
 }
 
 /** The state of a finished search. */
@@ -74,19 +73,27 @@ export interface SearchContext {
  */
 export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
   const ignored = checkSearchOptions(options, 'validateTrace');
+  const validation = validateRun({ trace, space }, options);
+  if (!validation.outcome.conforms) return validation;
+  return { ...validation, warnings: [...validation.warnings, ...ignored] };
+}
+
+/** {@link validateTrace} for any run. */
+export function validateRun(run: Run, options: SearchOptions): RunValidation {
+  const { trace, space } = run;
   assertSingleRun(trace.header, 'validateTrace');
   assertSameSpec(trace, space);
-  const exact = runValidation(trace, space, options);
+  const exact = runValidation(run, options);
   const { coarse: ambiguous } = space;
   const namesActions = exact.search.binder.kinds.some(
     ({ question: eventQuery }) => eventQuery?.action !== undefined,
   );
   if (exact.outcome.conforms)
-    return { ...exact, warnings: [...exact.warnings, ...ignored, ...wildcardWarnings(exact, options)] };
+    return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
   if (ambiguous === undefined || !namesActions) return exact;
   // A transition whose label does not identify its action may match the rejected event, so retry with such labels
   // as wildcards.
-  const relaxed = runValidation(trace, space, options, ambiguous.labels);
+  const relaxed = runValidation(run, options, ambiguous.labels);
   if (!relaxed.outcome.conforms) return relaxed;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
   const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), ambiguous)}. ${labelledExportAdvice}.`;
@@ -94,17 +101,17 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
 }
 
 /** A warning if a conforming trace relies on `{}` matching a non-empty function. */
-function wildcardWarnings(validation: Validation, options: SearchOptions): readonly string[] {
-  const { trace, space, search } = validation;
+function wildcardWarnings(validation: RunValidation, options: SearchOptions): readonly string[] {
+  const { trace, space, search, from: checkpoint } = validation;
   const { init, place } = trace.header;
   const kinds = search.binder.kinds.map(exactKind);
   const exact = { at: (id: number) => kinds[id] ?? exactKind(search.matcher.kind(id)) };
-  const checkpoint = checkpointOf(space);
   const hasEarlier = checkpoint?.restricted.has(exactMatching) ?? [...init.values()].some(hasWildcard);
   if (!hasEarlier && kinds.every((kind, i) => kind === search.binder.kinds[i])) return [];
   const initial = exactChecks(search.binder.observation(init, place, 'init'));
   const starts =
-    resumedStarts(space, exactMatching) ?? search.starts.filter((state) => satisfiesChecks(initial, state));
+    resumedStarts(validation, exactMatching) ??
+    search.starts.filter((state) => satisfiesChecks(initial, state));
   try {
     const failure = rematch(validation, search.matcher.restricted(space, exact), starts, options);
     return failure === undefined ? [] : [wildcardWarning(trace, failure.event, checkpoint?.firstWildcard)];
@@ -142,7 +149,7 @@ export function rematch(
 
 /** Like `rematch`, but returns the longest prefixes and their behaviours. */
 export function searchAgain(
-  validation: Validation,
+  validation: RunValidation,
   matcher: Matcher,
   starts: readonly number[],
   options: SearchOptions,
@@ -150,7 +157,8 @@ export function searchAgain(
   const { trace, order, search } = validation;
   if (trace.header.order === 'total')
     return matchTotal(trace, linearization(validation)?.kinds ?? [], matcher, starts, options);
-  return matchPartial(trace, { matcher, order, kinds: search.kinds as readonly number[][] }, starts, options);
+  const kinds = search.kinds as readonly number[][];
+  return matchPartial(validation, { ...validation.reusable, matcher, order, kinds }, starts, options);
 }
 
 /** Events in a total order. */
@@ -182,56 +190,60 @@ export function linearization({ trace, order, outcome, search }: Validation): Li
 
 /** @param wildcardLabels labels that match any action */
 function runValidation(
-  trace: Trace,
-  space: StateSpace,
+  run: Run,
   options: SearchOptions,
   wildcardLabels?: ReadonlySet<string>,
-): Validation {
-  const stored = runOf(trace)?.stored;
-  if (stored !== undefined) return validateStored(trace, stored, space, options);
+): RunValidation {
+  const { trace, space, from, archive } = run;
+  if (archive !== undefined) return validateStored(run, archive, options);
   const order = orderEvents(trace);
-  const { binder, matcher, starts } = bindHeader(trace.header, space, options, wildcardLabels);
-  const eventKinds =
+  const { binder, matcher, starts: initial } = bindHeader(trace.header, space, options, wildcardLabels);
+  const starts = from === undefined ? initial : loadStates(space, from.states);
+  const taken = new Set<string>();
+  const seen = from && {
+    has: (step: string) => taken.has(step) || from.hasTaken(step),
+    add: (step: string) => taken.add(step),
+  };
+  const kinds =
     trace.header.order === 'total' && trace.log !== undefined
-      ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header))]
-      : binder.kindsByProcess(trace, order.logs);
+      ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header, seen))]
+      : binder.kindsByProcess(trace, order.logs, seen);
+  const reusable = { indexes: new Map() };
   const result =
     trace.header.order === 'total'
-      ? matchTotal(trace, eventKinds[0] ?? [], matcher, starts, options)
-      : matchPartial(trace, { matcher, order, kinds: eventKinds as readonly number[][] }, starts, options);
-  return validationOf(trace, order, { binder, matcher, kinds: eventKinds, starts }, result);
+      ? matchTotal(trace, kinds[0] ?? [], matcher, starts, options)
+      : matchPartial(
+          run,
+          { ...reusable, matcher, order, kinds: kinds as readonly number[][] },
+          starts,
+          options,
+        );
+  return { ...validationOf(run, order, { binder, matcher, kinds, starts }, result), reusable };
 }
 
-function validateStored(
-  trace: Trace,
-  stored: StoredRun,
-  space: StateSpace,
-  options: SearchOptions,
-): Validation {
-  const { binder, matcher: unbound, starts } = bindHeader(trace.header, space, options);
-  const events = bindStoredRun(trace, stored, binder, unbound);
+function validateStored(run: Run, stored: StoredRun, options: SearchOptions): RunValidation {
+  const { binder, matcher: unbound, starts } = bindHeader(run.trace.header, run.space, options);
+  const events = bindStoredRun(run.trace, stored, binder, unbound);
   const { order, matcher } = events;
   // A search in which `{}` is exact may not reach its states.
-  if (!stored.checkpoint.restricted.has(exactMatching)) checkpoints.set(order, events.checkpoint);
-  const result = matchPartial(trace, events, starts, options);
+  const checkpoint = stored.checkpoint.restricted.has(exactMatching) ? undefined : events.checkpoint;
+  const result = matchPartial(run, events, starts, options);
   const kinds = bindNear(result.maximal ?? [], events, binder);
-  return validationOf(trace, order, { binder, matcher, kinds, starts }, result);
+  const reusable = { checkpoint, indexes: new Map() };
+  return { ...validationOf(run, order, { binder, matcher, kinds, starts }, result), reusable };
 }
 
-/** Where the later searches of an archived run may start. */
-const checkpoints = new WeakMap<EventOrder, PartiallyOrderedEvents['checkpoint']>();
-
 function validationOf(
-  trace: Trace,
+  run: Run,
   order: EventOrder,
   context: Omit<SearchContext, 'walk'>,
   result: SearchResult,
-): Validation {
+): RunValidation {
   const { matched, visited, maximal, walk } = result;
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
-  const warnings = [...context.binder.warnings, ...orderWarnings(trace)];
-  return { trace, space: context.matcher.space, order, outcome, warnings, search: { ...context, walk } };
+  const warnings = [...context.binder.warnings, ...(run.summary?.orderWarnings ?? orderWarnings(run.trace))];
+  return { ...run, order, outcome, warnings, search: { ...context, walk } };
 }
 
 /** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
@@ -244,9 +256,7 @@ export function bindHeader(
   const binder = new Binder(space, header, wildcardLabels);
   const hidden = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
   const init = binder.observation(header.init, header.place, 'init');
-  const starts = checkpointOf(space)
-    ? space.initial
-    : space.initial.filter((state) => satisfiesChecks(init, state));
+  const starts = space.initial.filter((state) => satisfiesChecks(init, state));
   return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
 }
 
@@ -311,16 +321,15 @@ function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
 }
 
 function matchPartial(
-  trace: Trace,
+  { archive, progress = {} }: Run,
   events: PartiallyOrderedEvents,
   starts: readonly number[],
   options: SearchOptions,
 ): SearchResult {
-  const isArchived = runOf(trace)?.stored !== undefined;
-  const progress = { events: { checkpoint: checkpoints.get(events.order), ...events, isArchived } };
-  searchProgress.set(trace, progress);
-  const { end, deadEnds, visited } = searchPartial(progress, starts, options);
-  searchProgress.delete(trace);
+  const isArchived = archive !== undefined;
+  progress.search = { events: { ...events, isArchived } };
+  const { end, deadEnds, visited } = searchPartial(progress.search, starts, options);
+  progress.search = undefined;
   const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
   const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(deadEnds, options);
   const matched = cutSize((end ?? maximal?.[0] ?? emptyCut).cut);

@@ -53,9 +53,9 @@ export async function typeScriptTarget(
         guards: guardsFor(opened, createGuardExplainer),
         constants: bounds,
       };
-      return validateAgainstSpace(trace, target, options, (name, value) =>
-        headerAdvice(module, bounds, name, value),
-      );
+      return validateAgainstSpace(trace, target, options, {
+        advice: (name, value) => headerAdvice(module, bounds, name, value),
+      });
     };
     if (!constantNames.includes('Ballot'))
       return validateIn(() => ({ space: modelSpace(instantiate(specification, bounds)), constants: bounds }));

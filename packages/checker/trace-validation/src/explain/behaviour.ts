@@ -2,7 +2,7 @@
 import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import type { Cut, Walk } from '../search/search.js';
-import type { SearchContext, Validation } from '../validate.js';
+import type { RunValidation, SearchContext } from '../validate.js';
 
 /** The step of an event, or a hidden step before it. */
 export interface MatchedStep {
@@ -21,10 +21,16 @@ export interface MatchedBehaviour {
   readonly steps: readonly MatchedStep[];
   /** The number of events of the validated trace before `start`. */
   readonly earlier: number;
+  /** Whether `start` is an initial state. */
+  readonly isFromStart: boolean;
 }
 
 /** @param cut the prefix at which the walk ends */
-export function behaviourOf({ search, space, trace }: Validation, cut: Cut, walk: Walk): MatchedBehaviour {
+export function behaviourOf(
+  { search, space, trace, from: checkpoint }: RunValidation,
+  cut: Cut,
+  walk: Walk,
+): MatchedBehaviour {
   const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
   const cursor = [...cut];
   for (const { process } of walk.steps) cursor[process] = (cursor[process] as number) - 1;
@@ -39,7 +45,7 @@ export function behaviourOf({ search, space, trace }: Validation, cut: Cut, walk
       steps.push({ process, index, isHidden: true, label: label.key, to });
     steps.push({ process, index, isHidden: false, label: between.eventLabel, to: state });
   }
-  return { start: walk.start, steps, earlier };
+  return { start: walk.start, steps, earlier, isFromStart: earlier === 0 && checkpoint === undefined };
 }
 
 export function kindAt({ matcher, kinds }: SearchContext, process: number, index: number): EventKind {

@@ -10,9 +10,8 @@ import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { nextEvents } from '../order.js';
 import { cutSize, type SearchOptions } from '../search/search.js';
-import { checkpointOf, resumedAt } from '../stream/checkpoint.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { type Validation, validateTrace } from '../validate.js';
+import { type RunValidation, validateRun } from '../validate.js';
 import { formatLocation } from './inconclusive.js';
 
 /**
@@ -22,7 +21,7 @@ import { formatLocation } from './inconclusive.js';
  * @returns why the result is inconclusive, if it does
  * @throws InputError if that search gives up. The divergence then stands, within the constraints
  */
-export function beyondConstraints(validation: Validation, options: SearchOptions): string | undefined {
+export function beyondConstraints(validation: RunValidation, options: SearchOptions): string | undefined {
   const { outcome } = validation;
   const space: ExtendedSpace = validation.space;
   const constraints = space.exportedUnder ?? constraintNames(space.checks?.config);
@@ -33,13 +32,9 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
       undefined,
     );
   if (space.unconstrained === undefined) throw mayExplain('pass the module and its cfg file to find out');
-  const checkpoint = checkpointOf(space);
   const crossed = new Set<string>();
   try {
-    const unconstrained = resumedAt(
-      space.unconstrained((by) => crossed.add(by)),
-      checkpoint,
-    );
+    const unconstrained = space.unconstrained((by) => crossed.add(by));
     // A reduced search visits few pairs, which says little about the cost without the constraints.
     const budget = (validation.trace.header.order === 'total' ? 10_000 : 200_000) + 20 * outcome.visited;
     const getsFurther = (): boolean => {
@@ -47,7 +42,8 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
       return further.conforms || further.matched > outcome.matched;
     };
     if (!(hasNextStep(validation, unconstrained) || getsFurther()) || crossed.size === 0) {
-      if (checkpoint?.hasExcluded === true) throw limitError('only the last events were tried', undefined);
+      if (validation.from?.hasExcluded === true)
+        throw limitError('only the last events were tried', undefined);
       return undefined;
     }
   } catch (error) {
@@ -60,7 +56,7 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
 
 /** Whether a concurrent event extends a longest prefix at once. Matching the whole run again may exceed any budget. */
 function hasNextStep(
-  { trace, space, order, outcome, search }: Validation,
+  { trace, space, order, outcome, search }: RunValidation,
   unconstrained: StateSpace,
 ): boolean {
   if (trace.header.order === 'total' || !isRenewable(space) || !isRenewable(unconstrained)) return false;
@@ -78,16 +74,16 @@ function hasNextStep(
 }
 
 function rematch(
-  { trace, order, outcome }: Validation,
+  { trace, order, outcome, from, archive }: RunValidation,
   space: StateSpace,
   options: SearchOptions,
-): Validation['outcome'] {
-  if (trace.header.order !== 'total') return validateTrace(trace, space, options).outcome;
+): RunValidation['outcome'] {
+  if (trace.header.order !== 'total') return validateRun({ trace, space, archive }, options).outcome;
   // One more event is enough. Hidden steps may now reach infinitely many states, so search best-first from the start.
   const length = Math.min(outcome.matched + 1, order.counts[0] ?? 0);
   const events = Array.from({ length }, (_, index) => order.event(0, index) as TraceEvent);
   const prefix: Trace = { header: trace.header, events, warnings: [] };
-  return validateTrace(prefix, space, { ...options, patience: 0 }).outcome;
+  return validateRun({ trace: prefix, space, from }, { ...options, patience: 0 }).outcome;
 }
 
 /** Limits the number of states expanded, because an unconstrained model is often infinite. */

@@ -5,7 +5,6 @@ import { isTuple, nameOf, TlaSet, type TlaValue, toJson } from '@synod/tla';
 import { loggedValue } from '../pattern/logged-value.js';
 import { printable } from '../read/field-errors.js';
 import type { EventKind } from '../search/bind.js';
-import { initialStatesOf } from '../stream/checkpoint.js';
 import type { TraceEvent } from '../trace.js';
 import { entriesOf, firstOf, rangeOf, sampleSteps, type TypeMismatch } from './type-mismatch.js';
 
@@ -19,7 +18,7 @@ export function encodingHint(
 ): string | undefined {
   const successors = Array.from(sampleSteps(space, states, kind.steps), ({ to }) => to);
   // A value that the variable has had is correctly encoded, even if it is wrong here.
-  const known = [successors, states, initialStatesOf(space)].flatMap((ids) => ids.slice(0, maxValues));
+  const known = [successors, states, space.initial].flatMap((ids) => ids.slice(0, maxValues));
   return (
     parameterOrderHint(space, kind) ??
     parameterHint(space, kind) ??

@@ -17,11 +17,10 @@ import type {
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
-import { checkpointOf, runOf } from '../stream/checkpoint.js';
 import { contextEvents, maxListedEvents } from '../stream/sizes.js';
 import { compareTimes } from '../times.js';
 import { type TraceEvent } from '../trace.js';
-import { type Validation } from '../validate.js';
+import type { RunValidation, Validation } from '../validate.js';
 import { behaviourOf, kindAt } from './behaviour.js';
 import { explainMismatch, isTruncated, labelsOf, type ReadReporter } from './mismatch.js';
 import { readReports } from './reads.js';
@@ -192,20 +191,20 @@ function behaviourTo(
 
 /** Reports parts of a state that is possible before an event, directly after a prefix or after hidden steps. */
 function readsBefore(
-  validation: Validation,
+  validation: RunValidation,
   { cut, states }: MaximalCut,
   event: { readonly process: number; readonly index: number },
   state: number,
   parts: readonly StatePart[],
 ): readonly ReadReport[] | undefined {
-  const { search, space } = validation;
+  const { search, space, from: checkpoint } = validation;
   const end = states.includes(state)
     ? state
     : states.find((from) => search.matcher.closure(from).includes(state));
   const walk = search.walk(cut, contextLimit(validation), end) ?? { start: end ?? state, steps: [] };
   const behaviour = behaviourOf(validation, cut, walk);
   const hidden = end === state ? [] : [{ ...event, isHidden: true, label: undefined, to: state }];
-  const report = createEventReporter(validation, checkpointOf(space)?.position);
+  const report = createEventReporter(validation, checkpoint?.position);
   return readReports(space, { ...behaviour, steps: [...behaviour.steps, ...hidden] }, parts, report);
 }
 
@@ -222,8 +221,8 @@ function nearestInitial({ trace, space }: Validation): { readonly nearest?: Near
 }
 
 /** The number of events to report before a cut. */
-function contextLimit({ order, trace }: Validation): number {
-  const events = runOf(trace)?.events ?? order.counts.reduce((sum, count) => sum + count, 0);
+function contextLimit({ order, summary }: RunValidation): number {
+  const events = summary?.events ?? order.counts.reduce((sum, count) => sum + count, 0);
   return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
 }
 
@@ -231,12 +230,14 @@ function contextLimit({ order, trace }: Validation): number {
 export type EventReporter = (process: number, index: number) => EventReport;
 
 /** @param earlier the number of events of the run before the trace */
-export function createEventReporter({ trace, order, space }: Validation, earlier = 0): EventReporter {
+export function createEventReporter(
+  { trace, order, space, archive }: RunValidation,
+  earlier = 0,
+): EventReporter {
   let traceIndices: ReadonlyMap<TraceEvent, number> | undefined;
-  const stored = runOf(trace)?.stored;
   const traceIndexOf = (event: TraceEvent, process: number, index: number): number => {
     if (trace.header.order === 'total') return index;
-    if (stored !== undefined) return (order as PartialOrder).lineRank(process, index, stored.rankOfFile);
+    if (archive !== undefined) return (order as PartialOrder).lineRank(process, index, archive.rankOfFile);
     traceIndices ??= new Map(trace.events.map((item, i) => [item, i]));
     return traceIndices.get(event) as number;
   };

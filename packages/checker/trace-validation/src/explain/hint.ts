@@ -1,12 +1,13 @@
 // Tries the usual logging mistakes on a divergence. A bug can look like each of them, so a hint says what was found,
 // and leaves the cause open.
-import { eventAt, eventCount } from '../events.js';
+
+import { eventAt } from '../events.js';
 import { nextEvents } from '../order.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
-import { checkpointOf } from '../stream/checkpoint.js';
+import { cutSize } from '../search/search.js';
 import type { TraceEvent } from '../trace.js';
-import { type Validation } from '../validate.js';
+import { type RunValidation } from '../validate.js';
 import { conversionHint, encodingHint } from './encoding-hint.js';
 import { BudgetExhausted, withBudget } from './suggest.js';
 import { firstOf, mistypedParameter, mistypedState } from './type-mismatch.js';
@@ -18,7 +19,7 @@ const maxTransitions = 5000;
 type States = readonly number[];
 
 /** @param triesOrder whether to look for an event that is missing or out of order */
-export function divergenceHint(validation: Validation, triesOrder: boolean): string | undefined {
+export function divergenceHint(validation: RunValidation, triesOrder: boolean): string | undefined {
   const { outcome, order, search, space, trace } = validation;
   const failure = firstOf(outcome.maximal, ({ cut, states }) =>
     nextEvents(order, cut).some(({ process, index }) => order.event(process, index) === outcome.first)
@@ -45,19 +46,23 @@ export function divergenceHint(validation: Validation, triesOrder: boolean): str
   }
 }
 
-function mappingHint({ space, search }: Validation, states: States, event: TraceEvent): string | undefined {
+function mappingHint(
+  { space, search }: RunValidation,
+  states: States,
+  event: TraceEvent,
+): string | undefined {
   if (event.rule === undefined) return undefined;
   const kind = search.binder.resolve(event);
   return conversionHint(mistypedParameter(space, states, kind) ?? mistypedState(space, states, kind), event);
 }
 
 /** The events from an index on, as far as they must confirm a hint. */
-function kindsFrom({ trace, search, outcome }: Validation, from: number): readonly EventKind[] {
-  const length = Math.min(eventCount(trace), outcome.matched + confirmingEvents) - from;
+function kindsFrom({ trace, order, search, outcome }: RunValidation, from: number): readonly EventKind[] {
+  const length = Math.min(cutSize(order.counts), outcome.matched + confirmingEvents) - from;
   return Array.from({ length }, (_, i) => search.binder.resolve(eventAt(trace, from + i) as TraceEvent));
 }
 
-function matchesAll({ space, search }: Validation, starts: States, kinds: readonly EventKind[]): boolean {
+function matchesAll({ space, search }: RunValidation, starts: States, kinds: readonly EventKind[]): boolean {
   let states = starts;
   for (const kind of kinds) {
     const sampled = { ...kind, steps: { ...kind.steps, some: true } };
@@ -73,9 +78,9 @@ function matchesAll({ space, search }: Validation, starts: States, kinds: readon
 }
 
 /** A lost update also repeats the previous state, but the events before it have the state after their step. */
-function earlyStateHint(validation: Validation): string | undefined {
-  const { outcome, search, space } = validation;
-  if (outcome.matched > confirmingEvents || checkpointOf(space) !== undefined) return undefined;
+function earlyStateHint(validation: RunValidation): string | undefined {
+  const { outcome, search, from } = validation;
+  if (outcome.matched > confirmingEvents || from !== undefined) return undefined;
   const shifted = kindsFrom(validation, 0).flatMap((kind): EventKind[] => [
     { ...kind, question: undefined, step: false },
     withoutState(kind),
@@ -85,9 +90,9 @@ function earlyStateHint(validation: Validation): string | undefined {
 }
 
 /** A recorder that keeps a mutable object writes its final value on every line. */
-function lateStateHint(validation: Validation): string | undefined {
-  const { trace, search, space } = validation;
-  if (eventCount(trace) > confirmingEvents || checkpointOf(space) !== undefined) return undefined;
+function lateStateHint(validation: RunValidation): string | undefined {
+  const { order, search, from } = validation;
+  if (cutSize(order.counts) > confirmingEvents || from !== undefined) return undefined;
   const kinds = kindsFrom(validation, 0);
   const states = new Set(
     kinds.map(({ checks }) => JSON.stringify(checks.map(({ pattern }) => pattern.json))),
@@ -103,7 +108,7 @@ function withoutState(kind: EventKind): EventKind {
 }
 
 /** Without logged states, this is just what a race looks like. With them, the program itself saw the other order. */
-function swappedLinesHint(validation: Validation, states: States): string | undefined {
+function swappedLinesHint(validation: RunValidation, states: States): string | undefined {
   const [first, second, ...rest] = kindsFrom(validation, validation.outcome.matched);
   if (first === undefined || second === undefined) return undefined;
   const sharesVariable = first.checks.some(({ name }) => second.checks.some((other) => other.name === name));
@@ -111,7 +116,7 @@ function swappedLinesHint(validation: Validation, states: States): string | unde
   return 'this event and the next match in the opposite order. Either the program took them in the wrong order, or only logged them so: then log each step atomically with its effect';
 }
 
-function missingStepHint(validation: Validation, states: States): string | undefined {
+function missingStepHint(validation: RunValidation, states: States): string | undefined {
   const { space, outcome, search } = validation;
   const kinds = kindsFrom(validation, outcome.matched);
   const steps = states.flatMap((state) => [...space.steps(state, sampledStepsQuery)]);

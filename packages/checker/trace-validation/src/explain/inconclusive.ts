@@ -6,7 +6,6 @@ import { earlierLoss, lossText } from '../losses.js';
 import { nextEvents } from '../order.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
-import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Trace } from '../trace.js';
 import { type TraceEvent } from '../trace.js';
 import { type Validation } from '../validate.js';
@@ -48,7 +47,7 @@ export function outOfBoundsReason(
   const { outcome, search, space, order } = validation;
   if (outcome.conforms || constants === undefined) return undefined;
   const domainOf = createDomainLookup(space);
-  const [initial] = initialStatesOf(space);
+  const [initial] = space.initial;
   const keysOf = memoize((variable: number) => {
     const entries = initial === undefined ? [] : entriesOf(space.values(initial)[variable] as TlaValue);
     return new Set(entries.map(([argument]) => traceKey(argument)));
@@ -174,7 +173,7 @@ function outOfBoundsKey(
   constants: Constants,
   keysOf: (variable: number) => ReadonlySet<string>,
 ): OutOfBoundsValue | undefined {
-  if (initialStatesOf(space).length === 0) return undefined;
+  if (space.initial.length === 0) return undefined;
   for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
     if (pattern?.type !== 'at') continue;
     const domain = keysOf(index);

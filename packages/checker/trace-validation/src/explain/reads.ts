@@ -3,7 +3,6 @@ import type { StatePart, StateSpace } from '@synod/state-space/internal';
 import { equal, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { lookUp } from '@synod/tla/internal';
 import type { EventReport, ReadReport } from '../report.js';
-import { checkpointOf } from '../stream/checkpoint.js';
 import { shorten } from '../text/layout.js';
 import { entriesOf, valueDifferences } from '../text/values.js';
 import type { MatchedBehaviour, MatchedStep } from './behaviour.js';
@@ -33,11 +32,6 @@ function sizeOf(value: TlaValue): number {
   if (value instanceof TlaSet) return value.size;
   if (value instanceof TlaFunction) return value.domain.length;
   return Array.isArray(value) ? value.length : 1;
-}
-
-/** Whether a behaviour starts in an initial state. */
-export function isFromStart(space: StateSpace, { earlier }: MatchedBehaviour): boolean {
-  return earlier === 0 && checkpointOf(space) === undefined;
 }
 
 /** Reports parts of the last state of a behaviour. */
@@ -74,7 +68,7 @@ export function readReports(
   }
   const oldest = steps[position];
   const unchanged =
-    position === 0 && isFromStart(space, behaviour)
+    position === 0 && behaviour.isFromStart
       ? ({ changed: 'never' } as const)
       : ({ changed: 'unknown', ...(oldest && { event: report(oldest.process, oldest.index) }) } as const);
   return reads.map(({ part, value, expression }) => ({

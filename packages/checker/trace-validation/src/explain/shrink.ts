@@ -7,7 +7,7 @@ import type { MismatchReport, ShrunkReport } from '../report.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { type Validation, validateTrace } from '../validate.js';
+import { type RunValidation, type Validation, validateRun } from '../validate.js';
 import { createEventReporter, eventReport } from './explain.js';
 import { explainMismatch } from './mismatch.js';
 
@@ -68,7 +68,7 @@ function withIndices(
  * @throws InputError `limit` if time runs out before anything was removed
  */
 function deltaDebug(
-  validation: Validation,
+  validation: RunValidation,
   first: TraceEvent,
   guards: ExplainGuards | undefined,
   options: SearchOptions,
@@ -82,7 +82,7 @@ function deltaDebug(
       trace.events.filter((event) => chosen.has(event)),
     );
     try {
-      const attempt = validateTrace(smaller, space, options);
+      const attempt = validateRun({ trace: smaller, space, from: validation.from }, options);
       const unmatched = attempt.outcome.first;
       return unmatched?.place === first.place && reasonOf(attempt, unmatched, guards) === originalReason;
     } catch (error) {

@@ -9,7 +9,6 @@ import {
 import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { EventKind } from '../search/bind.js';
-import { initialStatesOf } from '../stream/checkpoint.js';
 import type { Validation } from '../validate.js';
 
 /** A value of the wrong type in a trace, which no step can match. */
@@ -200,7 +199,7 @@ export function mistypedInit({
 }: Pick<Validation, 'trace' | 'space'>): TypeMismatch | undefined {
   return firstOf(trace.header.init, ([name, pattern]) => {
     const index = space.variables.indexOf(name);
-    const values = initialStatesOf(space).map((state) => space.values(state)[index] as TlaValue);
+    const values = space.initial.map((state) => space.values(state)[index] as TlaValue);
     return mistyped(pattern, values, name);
   });
 }

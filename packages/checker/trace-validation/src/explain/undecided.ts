@@ -8,19 +8,18 @@ import {
 } from '@synod/state-space/internal';
 import { EvaluationError, InputError, thousands } from '@synod/tla';
 import { nextEvents } from '../order.js';
-import { type SearchProgress, searchProgress } from '../search/partial-order-successors.js';
+import type { Run } from '../run/run.js';
+import type { SearchProgress } from '../search/partial-order-successors.js';
 import { cutSize, type SearchOptions } from '../search/search.js';
 import { racesOf } from '../search/stubborn-sets.js';
-import type { Trace, TraceEvent } from '../trace.js';
+import type { TraceEvent } from '../trace.js';
 import { eventReport, graceMs } from './explain.js';
 import { formatLocation } from './inconclusive.js';
 import { explainMismatch } from './mismatch.js';
 
 const maxNamedEvents = 5;
 
-interface Target {
-  readonly trace: Trace;
-  readonly space: StateSpace;
+interface Target extends Run {
   readonly guards?: ExplainGuards | undefined;
 }
 
@@ -29,7 +28,7 @@ export function namingUnmatched<T>(target: Target, { expired }: SearchOptions, s
   try {
     return search();
   } catch (error) {
-    const progress = searchProgress.get(target.trace);
+    const progress = target.progress?.search;
     if (!(error instanceof InputError) || error.code !== 'limit' || progress === undefined) throw error;
     let unmatched = describeUnmatched(target, progress, false);
     try {
@@ -43,7 +42,7 @@ export function namingUnmatched<T>(target: Target, { expired }: SearchOptions, s
       cause: error,
     });
   } finally {
-    searchProgress.delete(target.trace);
+    if (target.progress) target.progress.search = undefined;
   }
 }
 

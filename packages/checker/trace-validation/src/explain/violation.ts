@@ -4,13 +4,14 @@ import { EvaluationError, formatError, InputError } from '@synod/tla';
 import { type InvariantOptions, monitoredValidation, safetyEvaluatorOf } from '../invariants.js';
 import { nextEvents } from '../order.js';
 import type { InvariantReport, ViolationReport } from '../report.js';
+import { resumedStarts } from '../run/run.js';
 import type { SafetyEvaluator } from '../safety-evaluator.js';
 import { type Cut, cutSize, type Walk } from '../search/search.js';
-import { checkpointOf, type Restriction, resumedStarts, violationOf } from '../stream/checkpoint.js';
-import { searchAgain, searchTotal, type Validation } from '../validate.js';
+import { type Restriction, violationOf } from '../stream/checkpoint.js';
+import { type RunValidation, searchAgain, searchTotal } from '../validate.js';
 import { behaviourOf, type MatchedBehaviour } from './behaviour.js';
 import { createEventReporter, graceMs, stateReport } from './explain.js';
-import { isFromStart, latestValues, readReports } from './reads.js';
+import { latestValues, readReports } from './reads.js';
 
 /** The explanation of a violation about which nothing more is known. */
 export function unexplained(reason: string): ViolationReport {
@@ -20,7 +21,7 @@ export function unexplained(reason: string): ViolationReport {
 /** Adds an explanation to a violation. If none is found, it says why. */
 export function explainViolation(
   problem: InvariantReport,
-  validate: () => Validation,
+  validate: () => RunValidation,
   options: InvariantOptions,
 ): InvariantReport {
   if (problem.status !== 'violated' || problem.explanation !== undefined) return problem;
@@ -48,7 +49,7 @@ function attempt<T>({ expired }: InvariantOptions, work: () => T): T | string {
 }
 
 function violationReport(
-  validation: Validation,
+  validation: RunValidation,
   name: string,
   behaviour: MatchedBehaviour,
   options: InvariantOptions,
@@ -60,13 +61,13 @@ function violationReport(
     ? [space.values(steps.at(-1)?.to ?? start)]
     : [...latestValues(space, behaviour)];
   const states = history.toReversed().map((values) => namedValues(space.variables, values));
-  const isComplete = states.length > steps.length && isFromStart(space, behaviour);
+  const isComplete = states.length > steps.length && behaviour.isFromStart;
   const found =
     attempt(options, () => explainCheck(space.checks, name, { states, isComplete }, options.expired)) ??
     'the model has no TLA+ module';
   const { conjuncts = [], reads = [] } = typeof found === 'string' ? {} : found;
   const parts = conjuncts.length > 0 ? reads : space.variables.map((variable) => ({ variable, path: [] }));
-  const report = createEventReporter(validation, checkpointOf(space)?.position);
+  const report = createEventReporter(validation, validation.from?.position);
   const last = steps.at(-1);
   const reason = typeof found === 'string' ? found : 'a formula of this form is not explained';
   return {
@@ -81,7 +82,7 @@ function violationReport(
 
 /** A matching behaviour up to the step that violates one of the checks, and the name of that check. */
 function violatingBehaviour(
-  validation: Validation,
+  validation: RunValidation,
   problem: InvariantReport,
   options: InvariantOptions,
 ): { readonly name: string; readonly behaviour: MatchedBehaviour } | undefined {
@@ -90,9 +91,7 @@ function violatingBehaviour(
   const restriction = violationOf(problem.names.length === 1 ? problem.names[0] : undefined);
   for (const { behaviour, from } of candidates(validation, problem, evaluator, restriction, options)) {
     const { start, steps } = behaviour;
-    const atStart = isFromStart(space, behaviour)
-      ? evaluator.failuresAtStart(start)
-      : evaluator.failuresIn(start);
+    const atStart = behaviour.isFromStart ? evaluator.failuresAtStart(start) : evaluator.failuresIn(start);
     for (let length = from; length <= steps.length; length++) {
       const step = steps[length - 1];
       const failures = step ? evaluator.failuresOn(steps[length - 2]?.to ?? start, step.to) : atStart;
@@ -110,7 +109,7 @@ function violatingBehaviour(
  * @returns each behaviour with the number of steps from which to look for the violation
  */
 function* candidates(
-  validation: Validation,
+  validation: RunValidation,
   { file, line }: InvariantReport,
   evaluator: SafetyEvaluator,
   { key, excludes }: Restriction,
@@ -118,7 +117,7 @@ function* candidates(
 ): Iterable<{ readonly behaviour: MatchedBehaviour; readonly from: number }> {
   const { trace, space, search, order, outcome } = validation;
   const starts =
-    resumedStarts(space, key) ??
+    resumedStarts(validation, key) ??
     search.starts.filter((state) => !evaluator.failuresAtStart(state).some(excludes));
   const matcher = search.matcher.restricted(evaluator.restrict(space, excludes));
   const safe = 'event' in starts ? undefined : searchAgain(validation, matcher, starts, options);
@@ -156,7 +155,7 @@ function* candidates(
 const maxTries = 20;
 
 /** The events after a cut, in the order of a behaviour that matches the whole trace. */
-function kindsAfter({ search }: Validation, cut: Cut, matching: Walk): readonly number[] {
+function kindsAfter({ search }: RunValidation, cut: Cut, matching: Walk): readonly number[] {
   const counts = cut.map(() => 0);
   return matching.steps.flatMap(({ process }) => {
     const index = counts[process] as number;

@@ -5,7 +5,7 @@ import { doubtsOf } from '../doubts.js';
 import type { SafetyResult } from '../invariants.js';
 import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report.js';
 import type { ModelValidation, ReportedRun, ReportOptions } from '../report-run.js';
-import { runOf } from '../stream/checkpoint.js';
+import type { Run } from '../run/run.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace } from '../trace.js';
 
@@ -220,7 +220,7 @@ function resultOf(
   if (result instanceof InputError) return result;
   // The states of a window do not line up with the events of its report.
   const instances = listed.map((entry): ModelValidation | undefined =>
-    entry.result instanceof InputError || runOf(entry.result.validation.trace) !== undefined
+    entry.result instanceof InputError || (entry.result.validation as Run).summary !== undefined
       ? undefined
       : entry.result,
   );

@@ -405,7 +405,7 @@ export class InstanceValidator {
     const isExcused =
       report.verdict === 'diverges' &&
       !(result instanceof InputError) &&
-      lineOrderReason(result.validation.trace, this.#request.options) !== undefined;
+      lineOrderReason(result.validation, this.#request.options) !== undefined;
     return isExcused ? reportWith({ ...this.#options, strict: true }) : reported;
   }
 

@@ -15,7 +15,6 @@ import type {
   TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
-import { checkpointOf } from '../stream/checkpoint.js';
 import type { EventParameters, Trace, TraceEvent } from '../trace.js';
 import { actionRemedy, variableRemedy } from './name-remedies.js';
 
@@ -164,13 +163,12 @@ export class Binder {
     if (repeatable.length === 0) return (kind) => kind;
     const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
     const steps = seen ?? new Set<string>();
-    const checkpoint = checkpointOf(this.#space);
     return (id, event) => {
       const kind = this.kinds[id] as EventKind;
       if (!actions.has(kind.question?.action)) return id;
       const step = this.stepKey(event());
       if (step === undefined) return id;
-      if (steps.has(step) || checkpoint?.hasTaken(step) === true)
+      if (steps.has(step))
         return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
       steps.add(step);
       return id;
@@ -178,8 +176,12 @@ export class Binder {
   }
 
   /** The kinds of each process's events, with repeated steps marked. */
-  kindsByProcess(trace: Trace, logs: readonly (readonly TraceEvent[])[]): readonly number[][] {
-    const markRepeat = this.markRepeats(trace.header);
+  kindsByProcess(
+    trace: Trace,
+    logs: readonly (readonly TraceEvent[])[],
+    seen?: Pick<Set<string>, 'has' | 'add'>,
+  ): readonly number[][] {
+    const markRepeat = this.markRepeats(trace.header, seen);
     const kindOf = (event: TraceEvent): number => markRepeat(this.kind(event), () => event);
     if (trace.header.byTime !== true) return logs.map((log) => log.map(kindOf));
     // An event may repeat one in another lane of its process.

@@ -1,6 +1,5 @@
 import type { SavedState } from '@synod/state-space/core/internal';
 import type { EventOrder, PartialOrder } from '../order.js';
-import type { Trace } from '../trace.js';
 import type { AccessIndex } from './access-index.js';
 import type { Matcher } from './matcher.js';
 import type { Cut } from './search.js';
@@ -16,6 +15,8 @@ export interface PartiallyOrderedEvents {
   readonly isArchived?: boolean;
   /** The footprints of the events, if they are indexed already. */
   readonly accesses?: AccessIndex | undefined;
+  /** The footprints by enforced checks. A run is searched once for each violated check, and again to explain it. */
+  readonly indexes?: Map<string, AccessIndex>;
   /** Where one order of the first events has led, and the process of each event in that order. */
   readonly checkpoint?:
     | { readonly cut: Cut; readonly states: readonly SavedState[]; readonly schedule: Int32Array }
@@ -34,9 +35,6 @@ export interface SearchProgress {
     readonly dependence?: Dependence | undefined;
   };
 }
-
-/** The unfinished search of a trace. It is not attached to an error, because an interrupted search throws none. */
-export const searchProgress: WeakMap<Trace, SearchProgress> = new WeakMap();
 
 /**
  * The successor function of the partial-order search. A `pair` is an array that holds a cut (the number of matched

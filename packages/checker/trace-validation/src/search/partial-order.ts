@@ -1,7 +1,7 @@
 import { TupleTable } from '@synod/spec';
 import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
-import { type EventOrder, inStoredOrder, type PartialOrder } from '../order.js';
+import { inStoredOrder, type PartialOrder } from '../order.js';
 import { AccessIndex } from './access-index.js';
 import { commutativity, enumeratedDependence } from './commutativity.js';
 import { searchInCone } from './cone-of-influence.js';
@@ -213,13 +213,18 @@ export class PartialOrderSearch {
   }
 
   readonly #accesses = once((): AccessIndex | undefined => {
-    const { matcher, order, kinds, accesses: indexed } = this.#progress.events;
+    const {
+      matcher,
+      order,
+      kinds,
+      accesses: indexed,
+      indexes = new Map<string, AccessIndex>(),
+    } = this.#progress.events;
     const accesses = indexed ?? AccessIndex.of(matcher);
     if (accesses === undefined || accesses === indexed) return accesses;
     const enforced = renewalOf(matcher.space).enforced?.();
     this.respected = enforced?.length;
-    const ofRun = getOrCreate(indexes, order, () => new Map<string, AccessIndex>());
-    return getOrCreate(ofRun, JSON.stringify([enforced, matcher.hidden]), () => {
+    return getOrCreate(indexes, JSON.stringify([enforced, matcher.hidden]), () => {
       for (const { process, index } of inStoredOrder(
         order,
         kinds.map((lane) => lane.keys()),
@@ -250,9 +255,6 @@ export class PartialOrderSearch {
     );
   }
 }
-
-/** A run is searched once for each violated check, and again to explain it. */
-const indexes = new WeakMap<EventOrder, Map<string, AccessIndex>>();
 
 /**
  * Returns the maximal cuts among the dead-end pairs, each with all of its states.

@@ -1,9 +1,7 @@
-import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
-import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
+import type { SavedState } from '@synod/state-space/core/internal';
 import type { Place } from '@synod/tla';
-import type { Activity } from '../activity.js';
 import type { Failure, Findings } from '../safety-evaluator.js';
-import type { EventList, Trace, TraceEvent } from '../trace.js';
+import type { TraceEvent } from '../trace.js';
 
 /** All that the verdict on a run needs to know about its first events, so that they can be dropped. */
 export interface Checkpoint {
@@ -61,59 +59,3 @@ export function violationOf(check?: string): Restriction {
 
 /** The key of the restriction in which `{}` matches only empty values. */
 export const exactMatching = 'exact';
-
-interface ResumedSpace extends StateSpace {
-  readonly resumed?: { readonly checkpoint: Checkpoint; readonly initial: readonly number[] };
-}
-
-/** A copy of a space in which a validation continues from a checkpoint. */
-export function resumedAt(space: StateSpace, checkpoint: Checkpoint | undefined): StateSpace {
-  if (checkpoint === undefined || checkpoint.position === 0) return space;
-  const initial = [...new Set(checkpoint.states.map(renewalOf(space).load))];
-  const resumed: ResumedSpace = { ...space, initial, resumed: { checkpoint, initial: space.initial } };
-  return resumed;
-}
-
-export function checkpointOf({ resumed }: ResumedSpace): Checkpoint | undefined {
-  return resumed?.checkpoint;
-}
-
-/** The initial states of the specification, even if the space resumes a run. */
-export function initialStatesOf({ resumed, initial }: ResumedSpace): readonly number[] {
-  return resumed?.initial ?? initial;
-}
-
-/** Where a restricted search continues. Undefined unless the space resumes a run. */
-export function resumedStarts(space: StateSpace, key: string): readonly number[] | MatchFailure | undefined {
-  const checkpoint = checkpointOf(space);
-  const starts = checkpoint?.restricted.get(key) ?? checkpoint?.states;
-  return starts === undefined || 'event' in starts ? starts : [...new Set(starts.map(renewalOf(space).load))];
-}
-
-/** Consecutive events of a longer run. */
-export interface WindowTrace extends Trace {
-  /** What was found in all events of the run. */
-  readonly run?: {
-    readonly events: number;
-    readonly order: TraceOrder;
-    readonly activity: Activity;
-    readonly uncompared: readonly string[];
-    readonly orderWarnings: readonly string[];
-    /** Set if the window is the whole run. Reading its `events` then decodes them all. */
-    readonly stored?: StoredRun;
-  };
-}
-
-/** A partially ordered run in an archive. */
-export interface StoredRun {
-  /** The events of each process are in the order of `seq`. */
-  readonly events: EventList;
-  readonly processes: readonly string[];
-  /** Where the first events lead, in the order of the archive. */
-  readonly checkpoint: Checkpoint;
-  readonly rankOfFile: (file: string | undefined) => number;
-}
-
-export function runOf({ run }: WindowTrace): WindowTrace['run'] {
-  return run;
-}

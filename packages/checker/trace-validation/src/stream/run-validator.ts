@@ -28,14 +28,15 @@ import {
   withExplanations,
 } from '../report-run.js';
 import { canStream } from '../run/plan.js';
+import type { RunSummary } from '../run/run.js';
 import { searchOptionsOf } from '../search/options.js';
 import { locatedLimit, timeoutError } from '../search/search.js';
 import { compareTimes } from '../times.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { assertSameSpec, type Validation, validateTrace } from '../validate.js';
+import { assertSameSpec, type Validation, validateRun } from '../validate.js';
 import { type BlockFailure, BlockMatcher } from './block-matcher.js';
 import { CausalBuffer } from './causal-order.js';
-import { type Checkpoint, resumedAt, violationOf, type WindowTrace } from './checkpoint.js';
+import { type Checkpoint, violationOf } from './checkpoint.js';
 import { arrayArchive, type EventArchive, History, type Stretch } from './history.js';
 import { RunSearch } from './run-search.js';
 import {
@@ -349,16 +350,15 @@ export class RunValidator {
       this.#inLineOrder(Array.from({ length: events.length }, (_, i) => events.at(i) as TraceEvent)),
     );
     const { checkpoint } = history.recent();
-    const stored = { events, checkpoint, processes: this.#causal.processes, rankOfFile: fileRanks(files) };
-    const trace: WindowTrace = {
+    const archive = { events, checkpoint, processes: this.#causal.processes, rankOfFile: fileRanks(files) };
+    const trace: Trace = {
       ...this.#traceOf([]),
       header: { ...log.header, gap: log.header.gap ?? this.#firstGap },
       get events() {
         return all();
       },
-      run: { ...this.#summary(), stored },
     };
-    const run = reportRun(trace, model, files, options);
+    const run = reportRun(trace, model, files, options, { summary: this.#summary(), archive });
     // The order that led to the checkpoint may be the cause.
     const code = run.result instanceof InputError ? run.result.code : undefined;
     const mayBeEndless = code === 'limit' && log.header.hidden.length > 0 && options.expired?.() !== true;
@@ -370,7 +370,7 @@ export class RunValidator {
     return isSettled || (problems.length > 0 && options.expired?.() === true) ? run : undefined;
   }
 
-  #summary(): NonNullable<WindowTrace['run']> {
+  #summary(): RunSummary {
     return {
       events: this.events,
       order: this.#request.log.header.order,
@@ -388,14 +388,10 @@ export class RunValidator {
     const { log, model, files, showsStates } = this.#request;
     const target = this.#target as Model<Vocabulary>;
     const before = checkpoint?.position ?? 0;
-    const trace: WindowTrace = {
-      ...this.#traceOf(events),
-      header: { ...log.header, order: 'total' },
-      run: this.#summary(),
-    };
-    const resumed = { ...target, space: resumedAt(target.space, checkpoint) };
+    const trace: Trace = { ...this.#traceOf(events), header: { ...log.header, order: 'total' } };
+    const part = { from: before > 0 ? checkpoint : undefined, summary: this.#summary() };
     const windowOptions = { ...options, engine: engineOf(model, options), onJudged: undefined };
-    const found = reportRun(trace, resumed, files, windowOptions, { explainsViolations: false });
+    const found = reportRun(trace, target, files, windowOptions, { ...part, explainsViolations: false });
     const invariants = found.report.invariants?.map((problem) => this.#explainEarlier(problem, options));
     const run = withExplanations(
       { ...found, report: { ...found.report, ...(invariants && { invariants }) } },
@@ -430,8 +426,8 @@ export class RunValidator {
     const { header } = this.#request.log;
     const trace: Trace = { ...this.#traceOf(window.events), header: { ...header, order: 'total' } };
     const { space } = this.#target as Model<Vocabulary>;
-    const validate = (): Validation =>
-      validateTrace(trace, resumedAt(space, window.checkpoint), searchOptionsOf(options));
+    const from = window.checkpoint.position > 0 ? window.checkpoint : undefined;
+    const validate = (): Validation => validateRun({ trace, space, from }, searchOptionsOf(options));
     return explainViolation(problem, validate, options);
   }
 

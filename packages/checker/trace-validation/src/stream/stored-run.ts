@@ -1,13 +1,14 @@
 // Lets the search of concurrent events work on a run that stays in its archive.
 import { inStoredOrder, partialOrderOf } from '../order.js';
 import { usesWildcard } from '../pattern/empty-objects.js';
+import type { StoredRun } from '../run/run.js';
 import { AccessIndex } from '../search/access-index.js';
 import type { Binder, EventKind } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
 import type { PartiallyOrderedEvents } from '../search/partial-order-successors.js';
 import type { MaximalCut } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { anyFailure, type StoredRun } from './checkpoint.js';
+import { anyFailure } from './checkpoint.js';
 import { contextEvents, maxUnstreamedEvents } from './sizes.js';
 
 /** Reads the archive once. Beyond the first kinds, the event at position `i` has the kind `~i`, which is bound on demand. */
