@@ -11,13 +11,13 @@ export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/incon
 export { shrinkTrace } from './explain/shrink.js';
 export { suggestHidden } from './explain/suggest.js';
 export { nextEvents } from './order.js';
-export type { PaxosStep, PaxosView } from './paxos-view.js';
 export { detectTraceFormat, readExecution } from './read/any-format.js';
 export { joinTraces } from './read/join.js';
+export type { PaxosStep, PaxosView } from './report/paxos-view.js';
 export {
   followTrace,
   type IncrementalValidator,
   type SearchContext,
   type Validation,
   validateTrace,
-} from './validate.js';
+} from './run/validate.js';

@@ -10,6 +10,14 @@ export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
   return index < log.length ? log.event(index) : undefined;
 }
 
+/** The current fields of a log that is being read, with some events. */
+export function traceOf(
+  { header, warnings, leftOut, records }: Omit<Trace, 'events'>,
+  events: readonly TraceEvent[],
+): Trace {
+  return { header, warnings, leftOut, records, events };
+}
+
 /** Returns the number of events in a trace without materializing them. */
 export function eventCount(trace: Trace): number {
   return trace.log?.length ?? trace.events.length;

@@ -5,30 +5,9 @@
  * @packageDocumentation
  */
 
-export { Activity } from './activity.js';
-export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './check-trace.js';
-export {
-  concludeTrace,
-  denyInReport,
-  type MatchReport,
-  recordTrace,
-  reportedVerdicts,
-  strictReasons,
-  validatePolicy,
-} from './conclude-trace.js';
 export * from './core-internal.js';
-export { divergenceOf } from './divergence.js';
-export { doubtsOf } from './doubts.js';
-export { droppedChecks } from './dropped-values.js';
 export { parametersJson, payloadJson } from './events.js';
 export { explainViolation } from './explain/violation.js';
-export {
-  checkSafety,
-  heldInvariants,
-  type InvariantOptions,
-  type SafetyResult,
-  uncheckedInvariants,
-} from './invariants.js';
 export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
@@ -67,7 +46,19 @@ export {
   type TraceSource,
   type TraceStream,
 } from './read/stream.js';
-export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './record-counts.js';
+export {
+  concludeTrace,
+  denyInReport,
+  type MatchReport,
+  recordTrace,
+  reportedVerdicts,
+  strictReasons,
+  validatePolicy,
+} from './report/conclude-trace.js';
+export { divergenceOf } from './report/divergence.js';
+export { doubtsOf } from './report/doubts.js';
+export { droppedChecks } from './report/dropped-values.js';
+export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './report/record-counts.js';
 export type {
   BehaviourStep,
   CoveredRange,
@@ -89,7 +80,10 @@ export type {
   SuggestionReport,
   TraceReport,
   ViolationReport,
-} from './report.js';
+} from './report/report.js';
+export { Activity } from './run/activity.js';
+export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './run/check-trace.js';
+export { invariantNames, planRun } from './run/plan.js';
 export {
   inconclusiveVerdict,
   type ModelValidation,
@@ -99,8 +93,14 @@ export {
   traceReportFields,
   validateAgainstModel,
   validateAgainstSpace,
-} from './report-run.js';
-export { invariantNames, planRun } from './run/plan.js';
+} from './run/report-run.js';
+export {
+  checkSafety,
+  heldInvariants,
+  type InvariantOptions,
+  type SafetyResult,
+  uncheckedInvariants,
+} from './safety/invariants.js';
 export {
   Binder,
   type Check,
@@ -109,10 +109,10 @@ export {
   satisfiesChecks,
   spaceName,
 } from './search/bind.js';
-export { commutativity } from './search/commutativity.js';
 export { anyStep, Matcher } from './search/matcher.js';
 export { searchOptionKinds } from './search/options.js';
-export { maximalAmong, maximalCuts } from './search/partial-order.js';
+export { commutativity } from './search/partial/commutativity.js';
+export { maximalAmong, maximalCuts } from './search/partial/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
 export type { EventArchive } from './stream/history.js';

@@ -75,3 +75,9 @@ export function precedes(a: TraceEvent, b: TraceEvent, order: TraceOrder): boole
   if (order === 'clock') return ownTime(a) <= (b.clock?.get(a.process ?? '') ?? 0);
   return compareTimes(a, 'end', b, 'start') < 0;
 }
+
+export function fileRanks(files: readonly string[]): (file: string | undefined) => number {
+  const ranks = new Map<string | undefined, number>(files.map((file, index) => [file, index]));
+  // The events of `-` are located in "standard input".
+  return (file) => ranks.get(file) ?? ranks.get('-') ?? 0;
+}

@@ -1,6 +1,6 @@
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
-import type { RecordCounts } from './record-counts.js';
+import type { RecordCounts } from './report/record-counts.js';
 
 /** The parameters of an event: all or some of them by name, or all of them by position. */
 export type EventParameters =

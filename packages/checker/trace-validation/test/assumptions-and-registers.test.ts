@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { modelOfText, partitionedTrace, traceOfLines } from './text-model.js';
 
 const open = (assumption: string, guard = 'TRUE') =>

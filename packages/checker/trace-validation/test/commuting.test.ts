@@ -1,8 +1,8 @@
 import { explore } from '@synod/spec';
 import { graphSpace, modelSpace } from '@synod/state-space/internal';
 import { describe, expect, it } from 'vitest';
+import { validateTrace } from '../src/run/validate.js';
 import type { Trace, TraceEvent } from '../src/trace.js';
-import { validateTrace } from '../src/validate.js';
 import { ticks } from './ticks.js';
 
 const names = ['a', 'b', 'c'];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 const counter = String.raw`---- MODULE Counter ----

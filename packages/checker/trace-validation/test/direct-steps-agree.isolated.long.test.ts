@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
-import { reportTrace } from '../src/check-trace.js';
 import { TraceLineReader } from '../src/read/line-reader.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { Epoch } from '../src/stream/epoch.js';
 import { chance } from './oracle/random.js';
 import { modelOfText, traceOfLines } from './text-model.js';

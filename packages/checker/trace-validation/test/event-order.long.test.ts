@@ -1,12 +1,12 @@
 import { randomNumbers } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
 import { readMappedLog, streamMappedLog } from '../src/mapping/read-log.js';
 import { orderEvents } from '../src/order.js';
 import { joinTraces } from '../src/read/join.js';
-import type { TraceReport } from '../src/report.js';
+import type { TraceReport } from '../src/report/report.js';
+import { reportTrace } from '../src/run/check-trace.js';
+import { followTrace } from '../src/run/validate.js';
 import type { Trace } from '../src/trace.js';
-import { followTrace } from '../src/validate.js';
 import { log, mapping, rejectionOf } from './mapping-log.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 

@@ -1,8 +1,8 @@
-import { reportTrace } from '../src/check-trace.js';
 import { readMapping } from '../src/mapping/compile.js';
 import type { LogSource } from '../src/mapping/map-log.js';
 import { readMappedLog } from '../src/mapping/read-log.js';
-import type { TraceReport } from '../src/report.js';
+import type { TraceReport } from '../src/report/report.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { mappingText } from './mapping-log.js';
 import { modelOfText } from './text-model.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { checkTrace, reportTrace } from '../src/check-trace.js';
 import { joinTraces } from '../src/read/join.js';
 import { readTrace } from '../src/read/parser.js';
+import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 const length = 10_500;

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openSpecification } from '@synod/state-space/node/internal';
 import { afterAll, expect, it } from 'vitest';
-import { checkTrace } from '../src/check-trace.js';
 import { readTrace } from '../src/read/parser.js';
+import { checkTrace } from '../src/run/check-trace.js';
 import { rejectionOf } from './traces.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-bounds-'));

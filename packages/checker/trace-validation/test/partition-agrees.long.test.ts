@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
 import { splitInstances } from '../src/partition/instances.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { traced } from './mapping-log.js';
 import { modelOfText } from './text-model.js';
 

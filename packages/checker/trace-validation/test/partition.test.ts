@@ -1,16 +1,16 @@
 import type { Model } from '@synod/state-space/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { checkTrace, reportTrace } from '../src/check-trace.js';
 import { readMappedLog } from '../src/mapping/read-log.js';
 import { orderEvents } from '../src/order.js';
 import { FinishedKeys } from '../src/partition/finished-keys.js';
 import { splitInstances } from '../src/partition/instances.js';
 import { joinTraces } from '../src/read/join.js';
-import type { TraceReport } from '../src/report.js';
-import type { ReportOptions } from '../src/report-run.js';
+import type { TraceReport } from '../src/report/report.js';
+import { checkTrace, reportTrace } from '../src/run/check-trace.js';
+import type { ReportOptions } from '../src/run/report-run.js';
+import { followTrace, validateTrace } from '../src/run/validate.js';
 import { divergenceText } from '../src/text/divergence.js';
 import { headline } from '../src/text/headline.js';
-import { followTrace, validateTrace } from '../src/validate.js';
 import { log, mapping, rejectionOf, traced } from './mapping-log.js';
 import { modelOfText } from './text-model.js';
 

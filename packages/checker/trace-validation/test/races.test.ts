@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reportTrace } from '../src/check-trace.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { headline } from '../src/text/headline.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 

@@ -1,21 +1,21 @@
 import { onDemandOf, type StateSpace } from '@synod/state-space/internal';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../tla/fuzz/random.js';
-import { monitoredSpace, safetyEvaluatorOf } from '../src/invariants.js';
 import { nextEvents, orderEvents } from '../src/order.js';
-import { AccessIndex } from '../src/search/access-index.js';
-import { searchInCone } from '../src/search/cone-of-influence.js';
-import { searchByLevels } from '../src/search/levels.js';
-import { isNeverExtended } from '../src/search/never-enabled.js';
-import { maximalCuts } from '../src/search/partial-order.js';
+import { bindHeader } from '../src/run/validate.js';
+import { monitoredSpace, safetyEvaluatorOf } from '../src/safety/invariants.js';
+import { AccessIndex } from '../src/search/partial/access-index.js';
+import { searchInCone } from '../src/search/partial/cone-of-influence.js';
+import { searchByLevels } from '../src/search/partial/levels.js';
+import { isNeverExtended } from '../src/search/partial/never-enabled.js';
+import { maximalCuts } from '../src/search/partial/partial-order.js';
 import {
   type PartiallyOrderedEvents,
   PartialOrderSuccessors,
-} from '../src/search/partial-order-successors.js';
+} from '../src/search/partial/partial-order-successors.js';
+import { type Dependence, footprintDependence } from '../src/search/partial/stubborn-sets.js';
 import type { Cut, SearchNode } from '../src/search/search.js';
-import { type Dependence, footprintDependence } from '../src/search/stubborn-sets.js';
 import type { Trace } from '../src/trace.js';
-import { bindHeader } from '../src/validate.js';
 import { randomRun, randomSpecification } from './oracle/generated-runs.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 

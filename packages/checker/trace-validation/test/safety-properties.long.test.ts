@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import { modelOfText, partitionedTrace, traceOfLines } from './text-model.js';
 
 const stock = String.raw`---- MODULE Stock ----

@@ -1,6 +1,6 @@
 import { onDemandOf } from '@synod/state-space/internal';
 import { expect, it } from 'vitest';
-import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { checkTrace, reportTrace } from '../src/run/check-trace.js';
 import { traced } from './mapping-log.js';
 import { modelOfText } from './text-model.js';
 

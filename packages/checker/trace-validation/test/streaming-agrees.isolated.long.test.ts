@@ -1,10 +1,10 @@
 import { type Model, onDemandOf } from '@synod/state-space/internal';
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
-import { reportTrace } from '../src/check-trace.js';
-import type { TraceReport } from '../src/report.js';
-import { type ReportOptions, reportRun } from '../src/report-run.js';
+import type { TraceReport } from '../src/report/report.js';
+import { reportTrace } from '../src/run/check-trace.js';
 import { canStream } from '../src/run/plan.js';
+import { type ReportOptions, reportRun } from '../src/run/report-run.js';
 import { RunValidator } from '../src/stream/run-validator.js';
 import { maxUnstreamedEvents } from '../src/stream/sizes.js';
 import type { Trace } from '../src/trace.js';

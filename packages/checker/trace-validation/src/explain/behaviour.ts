@@ -1,8 +1,8 @@
 // Reconstructs the steps of a matching behaviour, including its hidden steps.
 import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
+import type { RunValidation, SearchContext } from '../run/validate.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import type { Cut, Walk } from '../search/search.js';
-import type { RunValidation, SearchContext } from '../validate.js';
 
 /** The step of an event, or a hidden step before it. */
 export interface MatchedStep {

@@ -9,9 +9,9 @@ import {
 import type { ExtendedSpace, StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { nextEvents } from '../order.js';
+import { type RunValidation, validateRun } from '../run/validate.js';
 import { cutSize, type SearchOptions } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { type RunValidation, validateRun } from '../validate.js';
 import { formatLocation } from './inconclusive.js';
 
 /**

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/ticks-trace.js';
 import { readTrace } from '../read/parser.js';
-import { type Validation, validateTrace } from '../validate.js';
+import { type Validation, validateTrace } from '../run/validate.js';
 import { explainTrace } from './explain.js';
 import { shrinkTrace } from './shrink.js';
 import { suggestHidden } from './suggest.js';

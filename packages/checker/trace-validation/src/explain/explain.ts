@@ -13,14 +13,14 @@ import type {
   PrefixReport,
   ReadReport,
   StateReport,
-} from '../report.js';
+} from '../report/report.js';
+import type { RunValidation, Validation } from '../run/validate.js';
 import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
 import { contextEvents, maxListedEvents } from '../stream/sizes.js';
 import { compareTimes } from '../times.js';
 import { type TraceEvent } from '../trace.js';
-import type { RunValidation, Validation } from '../validate.js';
 import { behaviourOf, kindAt } from './behaviour.js';
 import { explainMismatch, isTruncated, labelsOf, type ReadReporter } from './mismatch.js';
 import { readReports } from './reads.js';

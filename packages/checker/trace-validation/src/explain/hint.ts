@@ -3,11 +3,11 @@
 
 import { eventAt } from '../events.js';
 import { nextEvents } from '../order.js';
+import { type RunValidation } from '../run/validate.js';
 import { candidateSteps, type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
 import { cutSize } from '../search/search.js';
 import type { TraceEvent } from '../trace.js';
-import { type RunValidation } from '../validate.js';
 import { conversionHint, encodingHint } from './encoding-hint.js';
 import { BudgetExhausted, withBudget } from './suggest.js';
 import { firstOf, mistypedParameter, mistypedState } from './type-mismatch.js';

@@ -2,13 +2,13 @@ import type { Constants } from '@synod/spec';
 import { getOrCreate, matches, memoize, traceKey } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
-import { earlierLoss, lossText } from '../losses.js';
 import { nextEvents } from '../order.js';
-import type { DivergenceReport } from '../report.js';
+import { earlierLoss, lossText } from '../report/losses.js';
+import type { DivergenceReport } from '../report/report.js';
+import { type Validation } from '../run/validate.js';
 import type { EventKind } from '../search/bind.js';
 import type { Trace } from '../trace.js';
 import { type TraceEvent } from '../trace.js';
-import { type Validation } from '../validate.js';
 import { conversionHint, namingHint, parameterOrderHint } from './encoding-hint.js';
 import {
   compareScalars,

@@ -7,7 +7,7 @@ import type {
   StateSpace,
   StepQuery,
 } from '@synod/state-space/internal';
-import type { EventReport, MismatchReport, NearestReport, ReadReport } from '../report.js';
+import type { EventReport, MismatchReport, NearestReport, ReadReport } from '../report/report.js';
 import { type EventKind, satisfiesChecks } from '../search/bind.js';
 import { mistypedParameter, mistypedState } from './type-mismatch.js';
 

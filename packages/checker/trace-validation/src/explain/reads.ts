@@ -2,7 +2,7 @@
 import type { StatePart, StateSpace } from '@synod/state-space/internal';
 import { equal, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { lookUp } from '@synod/tla/internal';
-import type { EventReport, ReadReport } from '../report.js';
+import type { EventReport, ReadReport } from '../report/report.js';
 import { shorten } from '../text/layout.js';
 import { entriesOf, valueDifferences } from '../text/values.js';
 import type { MatchedBehaviour, MatchedStep } from './behaviour.js';

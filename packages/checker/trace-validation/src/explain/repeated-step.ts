@@ -1,7 +1,7 @@
 import { nextEvents } from '../order.js';
+import { type Validation } from '../run/validate.js';
 import { type EventKind, satisfiesChecks } from '../search/bind.js';
 import type { TraceEvent } from '../trace.js';
-import { type Validation } from '../validate.js';
 
 const maxPrefixes = 20;
 

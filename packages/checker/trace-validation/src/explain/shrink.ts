@@ -3,11 +3,11 @@ import type { ExplainGuards } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceLines } from '../events.js';
 import { nextEvents, partitionPoint } from '../order.js';
-import type { MismatchReport, ShrunkReport } from '../report.js';
+import type { MismatchReport, ShrunkReport } from '../report/report.js';
+import { type RunValidation, type Validation, validateRun } from '../run/validate.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { type RunValidation, type Validation, validateRun } from '../validate.js';
 import { createEventReporter, eventReport } from './explain.js';
 import { explainMismatch } from './mismatch.js';
 

@@ -2,12 +2,12 @@ import { getOrCreate } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { eventCount } from '../events.js';
 import { nextEvents } from '../order.js';
-import type { SuggestionReport } from '../report.js';
+import type { SuggestionReport } from '../report/report.js';
+import { searchTotal, type Validation } from '../run/validate.js';
 import { Matcher, sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
-import { searchPartial } from '../search/partial-order.js';
+import { searchPartial } from '../search/partial/partial-order.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
-import { searchTotal, type Validation } from '../validate.js';
 
 /** The maximum numbers of longest matching prefixes to try, and of suggestions to return. */
 const maxPrefixes = 20;

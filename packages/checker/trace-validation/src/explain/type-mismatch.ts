@@ -8,8 +8,8 @@ import {
 } from '@synod/state-space/core/internal';
 import type { SpaceStep, StateSpace, StepQuery } from '@synod/state-space/internal';
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import type { Validation } from '../run/validate.js';
 import type { EventKind } from '../search/bind.js';
-import type { Validation } from '../validate.js';
 
 /** A value of the wrong type in a trace, which no step can match. */
 export interface TypeMismatch {

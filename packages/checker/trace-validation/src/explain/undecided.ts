@@ -9,9 +9,9 @@ import {
 import { EvaluationError, InputError, thousands } from '@synod/tla';
 import { nextEvents } from '../order.js';
 import type { Run } from '../run/run.js';
-import type { SearchProgress } from '../search/partial-order-successors.js';
+import type { SearchProgress } from '../search/partial/partial-order-successors.js';
+import { racesOf } from '../search/partial/stubborn-sets.js';
 import { cutSize, type SearchOptions } from '../search/search.js';
-import { racesOf } from '../search/stubborn-sets.js';
 import type { TraceEvent } from '../trace.js';
 import { eventReport, graceMs } from './explain.js';
 import { formatLocation } from './inconclusive.js';

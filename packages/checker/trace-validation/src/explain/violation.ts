@@ -1,14 +1,14 @@
 // Explains the invariants and properties that a trace violates. The verdict is settled by now, and nothing here changes it.
 import { type ExtendedSpace, explainCheck, interruptible, namedValues } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
-import { type InvariantOptions, monitoredValidation, safetyEvaluatorOf } from '../invariants.js';
 import { nextEvents } from '../order.js';
-import type { InvariantReport, ViolationReport } from '../report.js';
+import type { InvariantReport, ViolationReport } from '../report/report.js';
 import { resumedStarts } from '../run/run.js';
-import type { SafetyEvaluator } from '../safety-evaluator.js';
+import { type RunValidation, searchAgain, searchTotal } from '../run/validate.js';
+import { type InvariantOptions, monitoredValidation, safetyEvaluatorOf } from '../safety/invariants.js';
+import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { type Cut, cutSize, type Walk } from '../search/search.js';
 import { type Restriction, violationOf } from '../stream/checkpoint.js';
-import { type RunValidation, searchAgain, searchTotal } from '../validate.js';
 import { behaviourOf, type MatchedBehaviour } from './behaviour.js';
 import { createEventReporter, graceMs, stateReport } from './explain.js';
 import { latestValues, readReports } from './reads.js';

@@ -1,9 +1,9 @@
 import { type Chunks, InputError, type Json, type Place } from '@synod/tla';
-import { noteDropped } from '../dropped-values.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { type Line, rotatingLines } from '../read/split-lines.js';
 import type { TraceSource } from '../read/stream.js';
-import type { RecordCounts } from '../record-counts.js';
+import { noteDropped } from '../report/dropped-values.js';
+import type { RecordCounts } from '../report/record-counts.js';
 import type { SkippedLines } from '../trace.js';
 import { assertNoEventInArray } from './arrays.js';
 import type { Mapping } from './compile.js';

@@ -3,7 +3,7 @@ import { InputError, type Json, type Place } from '@synod/tla';
 import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
 import { SilentLogError } from '../read/silent-log.js';
-import { type RecordCounts, unusedWarnings } from '../record-counts.js';
+import { type RecordCounts, unusedWarnings } from '../report/record-counts.js';
 import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { oneLine } from './errors.js';

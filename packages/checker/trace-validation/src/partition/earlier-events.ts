@@ -1,4 +1,4 @@
-import type { ReportedRun, ReportOptions } from '../report-run.js';
+import type { ReportedRun, ReportOptions } from '../run/report-run.js';
 import type { EventArchive } from '../stream/history.js';
 import type { RunValidator } from '../stream/run-validator.js';
 import { maxUnstreamedEvents } from '../stream/sizes.js';

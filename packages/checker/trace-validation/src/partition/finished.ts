@@ -1,7 +1,7 @@
 import { getOrCreate, limitError, renewalOf } from '@synod/state-space/core/internal';
 import type { Model } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla';
-import { type TraceValidator, validateAgainstSpace } from '../report-run.js';
+import { type TraceValidator, validateAgainstSpace } from '../run/report-run.js';
 import type { TraceEvent } from '../trace.js';
 import { FinishedKeys } from './finished-keys.js';
 import type { SharedSearch } from './shared-search.js';

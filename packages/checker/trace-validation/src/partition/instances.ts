@@ -2,7 +2,7 @@ import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
-import type { InstanceKey } from '../report.js';
+import type { InstanceKey } from '../report/report.js';
 import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 

@@ -7,18 +7,18 @@ import {
 } from '@synod/state-space/core/internal';
 import { interruptible, type StateSpace, type TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { type InvariantOptions, monitoredSpace, safetyEvaluatorOf } from '../invariants.js';
 import { LineOrderChecker } from '../line-order.js';
-import type { MonitoredSpace } from '../monitored-space.js';
 import { hasWildcard, usesWildcard } from '../pattern/empty-objects.js';
-import type { SafetyEvaluator } from '../safety-evaluator.js';
+import { ScanTally } from '../report/slow-formula.js';
+import { bindHeader } from '../run/validate.js';
+import { type InvariantOptions, monitoredSpace, safetyEvaluatorOf } from '../safety/invariants.js';
+import type { MonitoredSpace } from '../safety/monitored-space.js';
+import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { Binder, type EventKind } from '../search/bind.js';
-import { Frontiers, initialFrontier, noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import { defaultStrategyThreshold } from '../search/search.js';
-import { ScanTally } from '../slow-formula.js';
+import { Frontiers, initialFrontier, noFrontier } from '../search/total/frontiers.js';
 import type { TraceEvent } from '../trace.js';
-import { bindHeader } from '../validate.js';
 
 /** Stands for a frontier that the shared search could not compute. */
 export const unknownFrontier = -2;

@@ -1,11 +1,16 @@
 import { counted, InputError } from '@synod/tla';
-import type { Activity } from '../activity.js';
-import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from '../conclude-trace.js';
-import { doubtsOf } from '../doubts.js';
-import type { SafetyResult } from '../invariants.js';
-import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report.js';
-import type { ModelValidation, ReportedRun, ReportOptions } from '../report-run.js';
+import {
+  concludeTrace,
+  type MatchReport,
+  strictReasons,
+  type TraceEvidence,
+} from '../report/conclude-trace.js';
+import { doubtsOf } from '../report/doubts.js';
+import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report/report.js';
+import type { Activity } from '../run/activity.js';
+import type { ModelValidation, ReportedRun, ReportOptions } from '../run/report-run.js';
 import type { Run } from '../run/run.js';
+import type { SafetyResult } from '../safety/invariants.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace } from '../trace.js';
 

@@ -11,10 +11,11 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
-import { Activity } from '../activity.js';
-import { concludeTrace } from '../conclude-trace.js';
 import { lineOrderReason } from '../line-order.js';
 import { inBatches } from '../read/batches.js';
+import { concludeTrace } from '../report/conclude-trace.js';
+import { Activity } from '../run/activity.js';
+import { planRun } from '../run/plan.js';
 import {
   engineOf,
   inconclusiveVerdict,
@@ -24,15 +25,14 @@ import {
   type TraceValidator,
   traceReportFields,
   withExplanations,
-} from '../report-run.js';
-import { planRun } from '../run/plan.js';
+} from '../run/report-run.js';
+import { assertSameSpec } from '../run/validate.js';
 import { locatedLimit, timeoutError } from '../search/search.js';
 import { arrayArchive, type EventArchive } from '../stream/history.js';
 import { RunValidator } from '../stream/run-validator.js';
 import { blockEvents } from '../stream/sizes.js';
 import { withInstance } from '../text/instances.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import { assertSameSpec } from '../validate.js';
 import { FinishedInstances, type SearchTarget } from './finished.js';
 import { Histories } from './histories.js';
 import { checkSequence, type InstanceTrace, instanceTrace, keyOf } from './instances.js';

@@ -3,7 +3,7 @@ import type { Observation, Pattern, TraceHeader } from '@synod/state-space/inter
 import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
 import { readCompleteValue } from '../pattern/read.js';
-import { sumRecords } from '../record-counts.js';
+import { sumRecords } from '../report/record-counts.js';
 import { narrowOrder, sortByTime } from '../time-order.js';
 import type { Trace } from '../trace.js';
 import { formatFieldPath, printable } from './field-errors.js';

@@ -1,8 +1,8 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
-import { noteDropped } from '../dropped-values.js';
 import { checkOrder } from '../order.js';
 import { createPatternReader, type PatternReader } from '../pattern/read.js';
+import { noteDropped } from '../report/dropped-values.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
 import { missingPunctuation } from './missing-punctuation.js';

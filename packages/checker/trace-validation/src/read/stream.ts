@@ -1,6 +1,6 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import type { Chunks } from '@synod/tla';
-import type { RecordCounts } from '../record-counts.js';
+import type { RecordCounts } from '../report/record-counts.js';
 import type { EventPayload, SkippedLines, TraceEvent } from '../trace.js';
 import { maxBatchEvents, readyBatches } from './batches.js';
 import { BoundedCache, type CacheLimits } from './bounded-cache.js';

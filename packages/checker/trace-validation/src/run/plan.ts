@@ -11,9 +11,9 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import type { InvariantOptions } from '../invariants.js';
-import type { TraceValidator } from '../report-run.js';
+import type { InvariantOptions } from '../safety/invariants.js';
 import { maxUnstreamedEvents } from '../stream/sizes.js';
+import type { TraceValidator } from './report-run.js';
 
 interface RunPlan {
   /** `stream-twice`: first for the verdict, and then for the invariants. */

@@ -1,9 +1,9 @@
 import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
-import type { Activity } from '../activity.js';
-import type { SearchProgress } from '../search/partial-order-successors.js';
+import type { SearchProgress } from '../search/partial/partial-order-successors.js';
 import type { Checkpoint, MatchFailure } from '../stream/checkpoint.js';
 import type { EventList, Trace } from '../trace.js';
+import type { Activity } from './activity.js';
 
 /** Events, and the space in which to match them. A trace that is whole and in memory needs no other field. */
 export interface Run extends RunPart {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { modelOfText, traceOfLines } from '../../test/text-model.js';
-import { followTrace, validateTrace } from '../validate.js';
+import { followTrace, validateTrace } from '../run/validate.js';
 
 const { space } = await modelOfText(
   String.raw`---- MODULE Mutex ----

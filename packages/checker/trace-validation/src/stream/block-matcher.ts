@@ -1,30 +1,30 @@
 import { memoize, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
+import { partialOrderOf } from '../order.js';
+import { exactChecks, hasWildcard, usesWildcard } from '../pattern/empty-objects.js';
+import { ScanTally } from '../report/slow-formula.js';
+import { bindHeader } from '../run/validate.js';
 import {
   type InvariantOptions,
   monitoredSpace,
   propagateViolations,
   safetyEvaluatorOf,
   violationAt,
-} from '../invariants.js';
-import { partialOrderOf } from '../order.js';
-import { exactChecks, hasWildcard, usesWildcard } from '../pattern/empty-objects.js';
-import type { SafetyEvaluator } from '../safety-evaluator.js';
-import { BestFirstSearch } from '../search/best-first.js';
+} from '../safety/invariants.js';
+import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { Binder, type EventKind, satisfiesChecks } from '../search/bind.js';
-import { noFrontier } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
-import { PartialOrderSearch } from '../search/partial-order.js';
+import { PartialOrderSearch } from '../search/partial/partial-order.js';
 import {
   defaultMaxFrontier,
   defaultStrategyThreshold,
   locatedLimit,
   timeoutError,
 } from '../search/search.js';
-import { ScanTally } from '../slow-formula.js';
+import { BestFirstSearch } from '../search/total/best-first.js';
+import { noFrontier } from '../search/total/frontiers.js';
 import type { TraceEvent } from '../trace.js';
-import { bindHeader } from '../validate.js';
 import {
   anyFailure,
   type Checkpoint,

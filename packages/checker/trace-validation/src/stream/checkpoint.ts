@@ -1,6 +1,6 @@
 import type { SavedState } from '@synod/state-space/core/internal';
 import type { Place } from '@synod/tla';
-import type { Failure, Findings } from '../safety-evaluator.js';
+import type { Failure, Findings } from '../safety/safety-evaluator.js';
 import type { TraceEvent } from '../trace.js';
 
 /** All that the verdict on a run needs to know about its first events, so that they can be dropped. */

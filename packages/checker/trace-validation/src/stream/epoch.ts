@@ -8,11 +8,11 @@ import {
 import type { StateSpace } from '@synod/state-space/internal';
 import { exactKind } from '../pattern/empty-objects.js';
 import { plainEvent } from '../pattern/plain-values.js';
-import type { SafetyEvaluator } from '../safety-evaluator.js';
+import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import type { Binder, EventKind } from '../search/bind.js';
-import { Frontiers } from '../search/frontiers.js';
 import type { Matcher } from '../search/matcher.js';
 import type { SearchOptions } from '../search/search.js';
+import { Frontiers } from '../search/total/frontiers.js';
 import type { TraceEvent } from '../trace.js';
 import { exactMatching, type Restriction } from './checkpoint.js';
 

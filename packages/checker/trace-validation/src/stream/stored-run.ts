@@ -2,10 +2,10 @@
 import { inStoredOrder, partialOrderOf } from '../order.js';
 import { usesWildcard } from '../pattern/empty-objects.js';
 import type { StoredRun } from '../run/run.js';
-import { AccessIndex } from '../search/access-index.js';
 import type { Binder, EventKind } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
-import type { PartiallyOrderedEvents } from '../search/partial-order-successors.js';
+import { AccessIndex } from '../search/partial/access-index.js';
+import type { PartiallyOrderedEvents } from '../search/partial/partial-order-successors.js';
 import type { MaximalCut } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { anyFailure } from './checkpoint.js';

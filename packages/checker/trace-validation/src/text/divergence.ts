@@ -10,7 +10,7 @@ import type {
   StateReport,
   SuggestionReport,
   TraceReport,
-} from '../report.js';
+} from '../report/report.js';
 import { conjunctsText } from './failure.js';
 import {
   contradictsInit,

@@ -1,7 +1,7 @@
 // The cells of an event in a list, which replaces the lanes when they do not fit.
 
 import type { Json } from '@synod/tla';
-import type { EventReport } from '../report.js';
+import type { EventReport } from '../report/report.js';
 
 /** The names of the events' files, without the directory that they share. It is empty if there is only one file. */
 export function shortFileNames(

@@ -1,7 +1,7 @@
 // The lines that explain a rejected step and a violated invariant alike.
 import type { Conjunct } from '@synod/state-space/internal';
 import { type Colours, conjunctText } from '@synod/state-space/text/internal';
-import type { ReadReport } from '../report.js';
+import type { ReadReport } from '../report/report.js';
 import { eventText, placeText } from './headline.js';
 import { shorten, truncateList } from './layout.js';
 

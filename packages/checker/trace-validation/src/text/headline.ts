@@ -1,5 +1,11 @@
 import { thousands } from '@synod/tla';
-import type { DivergenceReport, EventReport, MismatchReport, PrefixReport, TraceReport } from '../report.js';
+import type {
+  DivergenceReport,
+  EventReport,
+  MismatchReport,
+  PrefixReport,
+  TraceReport,
+} from '../report/report.js';
 import { keyText, listedRuns, type SingleInstanceReport, withInstance } from './instances.js';
 import { shorten } from './layout.js';
 

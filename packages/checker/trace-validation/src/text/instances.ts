@@ -1,5 +1,5 @@
 import { counted, thousands } from '@synod/tla';
-import type { InstanceKey, InstanceReport, InstancesReport, TraceReport } from '../report.js';
+import type { InstanceKey, InstanceReport, InstancesReport, TraceReport } from '../report/report.js';
 import { shorten } from './layout.js';
 
 const maxKeyLength = 100;

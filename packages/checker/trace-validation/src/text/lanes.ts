@@ -1,6 +1,6 @@
 import type { Colours } from '@synod/state-space/internal';
 import { thousands } from '@synod/tla';
-import type { DivergenceReport, EventReport, PrefixReport } from '../report.js';
+import type { DivergenceReport, EventReport, PrefixReport } from '../report/report.js';
 import { loggedStateText, shortFileNames } from './event-list.js';
 import { columns, shorten } from './layout.js';
 

@@ -1,7 +1,7 @@
 import type { Difference } from '@synod/state-space/core/internal';
 import type { Colours } from '@synod/state-space/text/internal';
 import { thousands } from '@synod/tla';
-import type { MismatchReport, NearestReport } from '../report.js';
+import type { MismatchReport, NearestReport } from '../report/report.js';
 import { conjunctsText, maxTextLength } from './failure.js';
 import { mismatchLabels } from './headline.js';
 import { columns, formatList, shorten, truncateList } from './layout.js';

@@ -1,5 +1,5 @@
 import { counted, thousands } from '@synod/tla';
-import type { RecordCounts } from '../record-counts.js';
+import type { RecordCounts } from '../report/record-counts.js';
 
 /** Formats `9 records: 6 events, 2 ignored, 1 unreadable; 1 rule never applied`. */
 export function recordsText(counts: RecordCounts): string {

@@ -14,7 +14,7 @@ import {
   type TlaValue,
   toJson,
 } from '@synod/tla';
-import type { StateReport } from '../report.js';
+import type { StateReport } from '../report/report.js';
 
 // A report is plain data with values as text, so that reports read back from `--json` output can be formatted too.
 // Values are therefore parsed again here when a set has to be formatted or compared.

@@ -1,7 +1,7 @@
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { eventReport } from '../explain/explain.js';
 import { type EventOrder, nextEvents, orderEvents } from '../order.js';
-import type { DivergenceReport, EventReport, MismatchReport } from '../report.js';
+import type { DivergenceReport, EventReport, MismatchReport } from '../report/report.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { TlcModel } from './model.js';
 import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate.js';

@@ -1,7 +1,7 @@
 import { unexplained } from '../explain/violation.js';
-import { possibleViolation, violations } from '../invariants.js';
-import type { InvariantReport } from '../report.js';
-import { maximalAmong } from '../search/partial-order.js';
+import type { InvariantReport } from '../report/report.js';
+import { possibleViolation, violations } from '../safety/invariants.js';
+import { maximalAmong } from '../search/partial/partial-order.js';
 import type { OrderedTrace } from './generate-module.js';
 import { cutOf, type ReachedCut, tlcOutcome } from './reached-cuts.js';
 

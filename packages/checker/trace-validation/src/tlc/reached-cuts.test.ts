@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventOrder } from '../order.js';
-import { maximalAmong } from '../search/partial-order.js';
+import { maximalAmong } from '../search/partial/partial-order.js';
 import type { TraceEvent } from '../trace.js';
 import { cutOf, parseReachedCut, tlcOutcome } from './reached-cuts.js';
 

@@ -1,7 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import type { EventOrder } from '../order.js';
+import { firstUnmatched } from '../run/validate.js';
 import { type Cut, cutSize, type MaximalCut, type Outcome } from '../search/search.js';
-import { firstUnmatched } from '../validate.js';
 
 /** TLC's result for one trace. */
 export interface TlcOutcome extends Pick<Outcome, 'conforms' | 'matched' | 'first'> {

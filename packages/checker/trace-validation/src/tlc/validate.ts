@@ -13,11 +13,11 @@ import {
   tupleReader,
 } from '@synod/tla';
 import { nonAsciiGuard } from '@synod/tla/internal';
-import { uncheckedInvariants } from '../invariants.js';
 import { orderEvents } from '../order.js';
 import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
-import type { InvariantReport } from '../report.js';
-import { maximalAmong } from '../search/partial-order.js';
+import type { InvariantReport } from '../report/report.js';
+import { uncheckedInvariants } from '../safety/invariants.js';
+import { maximalAmong } from '../search/partial/partial-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './generate-module.js';
 import { invariantReports } from './invariants.js';

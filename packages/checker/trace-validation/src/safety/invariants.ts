@@ -5,22 +5,28 @@ import {
   type StateSpace,
 } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
-import { namingUnmatched } from './explain/undecided.js';
-import { type MonitoredSpace, withMonitors } from './monitored-space.js';
-import type { InvariantReport } from './report.js';
-import { resumedStarts } from './run/run.js';
-import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
-import type { Matcher } from './search/matcher.js';
-import { searchOptionsOf } from './search/options.js';
-import type { SearchOptions } from './search/search.js';
+import { namingUnmatched } from '../explain/undecided.js';
+import type { InvariantReport } from '../report/report.js';
+import { resumedStarts } from '../run/run.js';
+import {
+  type Linearization,
+  linearization,
+  type RunValidation,
+  rematch,
+  validateRun,
+} from '../run/validate.js';
+import type { Matcher } from '../search/matcher.js';
+import { searchOptionsOf } from '../search/options.js';
+import type { SearchOptions } from '../search/search.js';
 import {
   anyFailure,
   type MatchFailure,
   type Restriction,
   type Violation,
   violationOf,
-} from './stream/checkpoint.js';
-import { type Linearization, linearization, type RunValidation, rematch, validateRun } from './validate.js';
+} from '../stream/checkpoint.js';
+import { type MonitoredSpace, withMonitors } from './monitored-space.js';
+import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {

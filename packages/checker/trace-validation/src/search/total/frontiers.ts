@@ -1,6 +1,6 @@
 import { limitError } from '@synod/state-space/core/internal';
-import type { Matcher } from './matcher.js';
-import { defaultMaxFrontier, type SearchOptions } from './search.js';
+import type { Matcher } from '../matcher.js';
+import { defaultMaxFrontier, type SearchOptions } from '../search.js';
 
 /** The ID of the frontier before any event. */
 export const initialFrontier = 0;

@@ -1,8 +1,8 @@
 import { explore } from '@synod/spec';
 import { graphSpace, modelSpace, type StateSpace } from '@synod/state-space/internal';
 import { describe, expect, it } from 'vitest';
-import { ticks } from '../test/ticks.js';
-import { tick, ticksTrace } from '../test/ticks-trace.js';
+import { ticks } from '../../test/ticks.js';
+import { tick, ticksTrace } from '../../test/ticks-trace.js';
 import { followTrace, validateTrace } from './validate.js';
 
 const system = ticks(['a', 'b'], 3);

@@ -1,15 +1,15 @@
 import { IntList } from '@synod/spec';
-import type { TraceEvent } from '../trace.js';
-import { BestFirstSearch } from './best-first.js';
-import { Frontiers, initialFrontier, noFrontier } from './frontiers.js';
-import type { Matcher } from './matcher.js';
+import type { TraceEvent } from '../../trace.js';
+import type { Matcher } from '../matcher.js';
 import {
   defaultStrategyThreshold,
   type SearchOptions,
   timeoutError,
   type Walk,
   withLimitLocation,
-} from './search.js';
+} from '../search.js';
+import { BestFirstSearch } from './best-first.js';
+import { Frontiers, initialFrontier, noFrontier } from './frontiers.js';
 
 /**
  * Matches a totally ordered trace event by event, tracking the set of possible states (the frontier). Earlier frontiers

@@ -4,18 +4,23 @@
 import type { Constants } from '@synod/spec';
 import { type ExplainGuards, interruptible } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError, type TlaValue } from '@synod/tla';
-import { gapReason, gapText } from './events.js';
-import { beyondConstraints } from './explain/constraints.js';
-import { explainTrace, graceMs, locateDivergence } from './explain/explain.js';
-import { divergenceHint } from './explain/hint.js';
-import { boundHint, corruptLineReason, outOfBoundsReason, stringKeysReason } from './explain/inconclusive.js';
-import { repeatedStepAdvice } from './explain/repeated-step.js';
-import { shrinkTrace } from './explain/shrink.js';
-import { suggestHidden } from './explain/suggest.js';
+import { gapReason, gapText } from '../events.js';
+import { beyondConstraints } from '../explain/constraints.js';
+import { explainTrace, graceMs, locateDivergence } from '../explain/explain.js';
+import { divergenceHint } from '../explain/hint.js';
+import {
+  boundHint,
+  corruptLineReason,
+  outOfBoundsReason,
+  stringKeysReason,
+} from '../explain/inconclusive.js';
+import { repeatedStepAdvice } from '../explain/repeated-step.js';
+import { shrinkTrace } from '../explain/shrink.js';
+import { suggestHidden } from '../explain/suggest.js';
+import type { RunValidation, Validation } from '../run/validate.js';
+import { searchOptionsOf } from '../search/options.js';
+import type { SearchOptions } from '../search/search.js';
 import type { DivergenceReport } from './report.js';
-import { searchOptionsOf } from './search/options.js';
-import type { SearchOptions } from './search/search.js';
-import type { RunValidation, Validation } from './validate.js';
 
 /** A validation, with the data needed to explain a divergence. */
 export interface ExplainableValidation {

@@ -6,10 +6,10 @@ import { IntList } from '@synod/spec';
 import { getOrCreate } from '@synod/state-space/core/internal';
 import { hashOfKey } from '@synod/tla';
 import { forEachScalar } from '@synod/tla/internal';
-import { partitionPoint } from '../order.js';
+import { partitionPoint } from '../../order.js';
+import type { Matcher } from '../matcher.js';
+import type { Cut } from '../search.js';
 import { eventFootprints, isWritten, type Relation } from './event-footprints.js';
-import type { Matcher } from './matcher.js';
-import type { Cut } from './search.js';
 
 /** The accesses that differ only in the values of their columns. */
 interface Table {

@@ -1,21 +1,20 @@
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
-import { LineOrderChecker } from './line-order.js';
-import { type EventOrder, nextEvents, orderEvents, orderWarnings } from './order.js';
-import { assertSingleRun } from './partition/single-run.js';
-import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
-import { loadStates, type Run, resumedStarts, type StoredRun } from './run/run.js';
+import { LineOrderChecker } from '../line-order.js';
+import { type EventOrder, nextEvents, orderEvents, orderWarnings } from '../order.js';
+import { assertSingleRun } from '../partition/single-run.js';
+import { exactChecks, exactKind, hasWildcard, wildcardWarning } from '../pattern/empty-objects.js';
 import {
   Binder,
   describeUnlabelled,
   labelledExportAdvice,
   satisfiesChecks,
   spaceName,
-} from './search/bind.js';
-import { Matcher } from './search/matcher.js';
-import { checkSearchOptions } from './search/options.js';
-import { maximalCuts, searchPartial } from './search/partial-order.js';
-import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
+} from '../search/bind.js';
+import { Matcher } from '../search/matcher.js';
+import { checkSearchOptions } from '../search/options.js';
+import { maximalCuts, searchPartial } from '../search/partial/partial-order.js';
+import type { PartiallyOrderedEvents } from '../search/partial/partial-order-successors.js';
 import {
   type Cut,
   cutSize,
@@ -24,11 +23,12 @@ import {
   type SearchNode,
   type SearchOptions,
   type Walk,
-} from './search/search.js';
-import { TotalOrderSearch } from './search/total-order.js';
-import { exactMatching, type MatchFailure } from './stream/checkpoint.js';
-import { bindNear, bindStoredRun } from './stream/stored-run.js';
-import type { EventLog, EventPayload, Trace, TraceEvent } from './trace.js';
+} from '../search/search.js';
+import { TotalOrderSearch } from '../search/total/total-order.js';
+import { exactMatching, type MatchFailure } from '../stream/checkpoint.js';
+import { bindNear, bindStoredRun } from '../stream/stored-run.js';
+import type { EventLog, EventPayload, Trace, TraceEvent } from '../trace.js';
+import { loadStates, type Run, resumedStarts, type StoredRun } from './run.js';
 
 /** The result of validating a trace against a state space, with the data needed to explain it. */
 export interface Validation {

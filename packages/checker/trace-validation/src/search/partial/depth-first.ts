@@ -1,7 +1,7 @@
 import { IntList, TupleTable } from '@synod/spec';
 import { isStressTest, renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import { type Attempt, type Cut, cutSize, type SearchNode, type Walk } from '../search.js';
 import type { PartialOrderSuccessors } from './partial-order-successors.js';
-import { type Attempt, type Cut, cutSize, type SearchNode, type Walk } from './search.js';
 
 /** The states of a longer trace would bloat the caches of the model's own space, which outlives the search. */
 const maxCachedEvents = isStressTest ? 4 : 10_000;

@@ -3,9 +3,9 @@ import { graphSpace, modelSpace } from '@synod/state-space/internal';
 import { including, set, type TlaSet } from '@synod/tla';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ticks } from '../../test/ticks.js';
-import { ticksTrace } from '../../test/ticks-trace.js';
-import { type Validation, validateTrace } from '../validate.js';
+import { ticks } from '../../../test/ticks.js';
+import { ticksTrace } from '../../../test/ticks-trace.js';
+import { type Validation, validateTrace } from '../../run/validate.js';
 
 const names = ['a', 'b', 'c'];
 const system = ticks(names, 3);

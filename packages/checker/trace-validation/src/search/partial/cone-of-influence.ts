@@ -3,12 +3,12 @@
 import type { Access } from '@synod/compiler/internal';
 import { key } from '@synod/tla';
 import { forEachScalar, isExact } from '@synod/tla/internal';
-import { inStoredOrder } from '../order.js';
+import { inStoredOrder } from '../../order.js';
+import type { Attempt } from '../search.js';
 import type { AccessIndex } from './access-index.js';
 import { isWrite, mayEnable, mayInterfere, mayOverlap } from './event-footprints.js';
 import { resultIn } from './never-enabled.js';
 import type { PartiallyOrderedEvents } from './partial-order-successors.js';
-import type { Attempt } from './search.js';
 import type { Dependence } from './stubborn-sets.js';
 
 const maxPlaces = 100;

@@ -1,8 +1,8 @@
 import type { SavedState } from '@synod/state-space/core/internal';
-import type { EventOrder, PartialOrder } from '../order.js';
+import type { EventOrder, PartialOrder } from '../../order.js';
+import type { Matcher } from '../matcher.js';
+import type { Cut } from '../search.js';
 import type { AccessIndex } from './access-index.js';
-import type { Matcher } from './matcher.js';
-import type { Cut } from './search.js';
 import { type Dependence, stubbornSet } from './stubborn-sets.js';
 
 /** The events of a partial order, and the matcher that applies them. */

@@ -1,8 +1,8 @@
 import type { Access, Footprint } from '@synod/compiler/internal';
 import { renewalOf } from '@synod/state-space/core/internal';
 import { mayBeEqual } from '@synod/tla/internal';
-import { type EventKind, mayStutter } from './bind.js';
-import type { Matcher } from './matcher.js';
+import { type EventKind, mayStutter } from '../bind.js';
+import type { Matcher } from '../matcher.js';
 
 /** How an access of one event bears on an access of another, if they are to the same part of the state. */
 export type Relation = (own: Access, other: Access) => boolean;

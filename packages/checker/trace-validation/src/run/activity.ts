@@ -1,6 +1,6 @@
 import type { Place } from '@synod/tla';
-import { payloadJson } from './events.js';
-import type { Trace, TraceEvent } from './trace.js';
+import { payloadJson } from '../events.js';
+import type { Trace, TraceEvent } from '../trace.js';
 
 /** More distinct observations than this are taken to be of different states. */
 const maxObservations = 100;

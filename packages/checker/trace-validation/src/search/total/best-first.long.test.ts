@@ -2,9 +2,9 @@ import { explore } from '@synod/spec';
 import { graphSpace, modelSpace, type StateSpace } from '@synod/state-space/internal';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ticks } from '../../test/ticks.js';
-import { ticksTrace } from '../../test/ticks-trace.js';
-import { validateTrace } from '../validate.js';
+import { ticks } from '../../../test/ticks.js';
+import { ticksTrace } from '../../../test/ticks-trace.js';
+import { validateTrace } from '../../run/validate.js';
 
 const names = ['a', 'b', 'c'];
 const actions = ['Tick', 'Strike', 'Meet'];

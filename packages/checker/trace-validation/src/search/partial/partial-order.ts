@@ -1,16 +1,9 @@
 import { TupleTable } from '@synod/spec';
 import { getOrCreate, once, renewalOf } from '@synod/state-space/core/internal';
 import { InputError } from '@synod/tla';
-import { inStoredOrder, type PartialOrder } from '../order.js';
-import { AccessIndex } from './access-index.js';
-import { commutativity, enumeratedDependence } from './commutativity.js';
-import { searchInCone } from './cone-of-influence.js';
-import { searchDepthFirst, searchRunDepthFirst } from './depth-first.js';
-import { searchByLevels } from './levels.js';
-import { Matcher } from './matcher.js';
-import { isNeverExtended } from './never-enabled.js';
-import { checkSearchOptions } from './options.js';
-import { PartialOrderSuccessors, type SearchProgress } from './partial-order-successors.js';
+import { inStoredOrder, type PartialOrder } from '../../order.js';
+import { Matcher } from '../matcher.js';
+import { checkSearchOptions } from '../options.js';
 import {
   type Attempt,
   type Cut,
@@ -23,7 +16,14 @@ import {
   type SearchOptions,
   timeoutError,
   withLimitLocation,
-} from './search.js';
+} from '../search.js';
+import { AccessIndex } from './access-index.js';
+import { commutativity, enumeratedDependence } from './commutativity.js';
+import { searchInCone } from './cone-of-influence.js';
+import { searchDepthFirst, searchRunDepthFirst } from './depth-first.js';
+import { searchByLevels } from './levels.js';
+import { isNeverExtended } from './never-enabled.js';
+import { PartialOrderSuccessors, type SearchProgress } from './partial-order-successors.js';
 import { type Dependence, footprintDependence, racesOf } from './stubborn-sets.js';
 
 /** The number of lookups that are spent on commutativity before the search is known to need it. */

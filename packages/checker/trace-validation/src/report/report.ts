@@ -1,8 +1,8 @@
 import type { Unchecked } from '@synod/checklist/internal';
 import type { Conjunct, Difference } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
+import type { SkippedLines } from '../trace.js';
 import type { RecordCounts } from './record-counts.js';
-import type { SkippedLines } from './trace.js';
 
 /** The result of validating one trace, as plain data for `--json`. TLA+ values are given as text. */
 export interface TraceReport {

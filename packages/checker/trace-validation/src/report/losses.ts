@@ -1,4 +1,4 @@
-import type { SkippedLines } from './trace.js';
+import type { SkippedLines } from '../trace.js';
 
 /**
  * Finds an unreadable record or a gap that may precede an event, and so may explain why the event is not allowed.

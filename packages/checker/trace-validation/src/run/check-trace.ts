@@ -8,17 +8,17 @@ import {
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { denyInReport } from './conclude-trace.js';
-import { eventCount } from './events.js';
-import type { InvariantOptions } from './invariants.js';
-import { reportInstances } from './partition/validator.js';
-import { batchesOf } from './read/parser.js';
-import type { TraceReport } from './report.js';
+import { eventCount } from '../events.js';
+import { reportInstances } from '../partition/validator.js';
+import { batchesOf } from '../read/parser.js';
+import { denyInReport } from '../report/conclude-trace.js';
+import type { TraceReport } from '../report/report.js';
+import type { InvariantOptions } from '../safety/invariants.js';
+import { reportOptionKinds } from '../search/options.js';
+import { RunValidator } from '../stream/run-validator.js';
+import type { Trace } from '../trace.js';
+import { planRun } from './plan.js';
 import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
-import { planRun } from './run/plan.js';
-import { reportOptionKinds } from './search/options.js';
-import { RunValidator } from './stream/run-validator.js';
-import type { Trace } from './trace.js';
 import type { Validation } from './validate.js';
 
 /** The result of validating a trace against a model. */

@@ -1,5 +1,5 @@
 // For events whose footprints are unknown or too coarse, in a model with few states.
-import type { Matcher } from './matcher.js';
+import type { Matcher } from '../matcher.js';
 import type { PartiallyOrderedEvents } from './partial-order-successors.js';
 import type { Dependence } from './stubborn-sets.js';
 

@@ -1,5 +1,5 @@
 import type { TlaValue } from '@synod/tla';
-import type { EventOrder } from '../order.js';
+import type { EventOrder } from '../../order.js';
 import type { AccessIndex } from './access-index.js';
 import { mayEnable, mayInterfere } from './event-footprints.js';
 

@@ -1,14 +1,14 @@
 import { TupleTable } from '@synod/spec';
 import { isStressTest, limitError, renewalOf } from '@synod/state-space/core/internal';
-import type { Matcher } from './matcher.js';
-import type { PartialOrderSuccessors } from './partial-order-successors.js';
+import type { Matcher } from '../matcher.js';
 import {
   type Attempt,
   defaultMaxFrontier,
   type SearchNode,
   type SearchOptions,
   timeoutError,
-} from './search.js';
+} from '../search.js';
+import type { PartialOrderSuccessors } from './partial-order-successors.js';
 
 /** The number of transitions after which the search drops the states of its earlier levels. */
 const renewalInterval = isStressTest ? 0 : 10_000;

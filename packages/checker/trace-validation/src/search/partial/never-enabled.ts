@@ -3,11 +3,11 @@
 import type { Access } from '@synod/compiler/internal';
 import { equal, type TlaValue } from '@synod/tla';
 import { entryOf, isElement, isExact, type PartialValue } from '@synod/tla/internal';
-import { inStoredOrder, nextEvents } from '../order.js';
+import { inStoredOrder, nextEvents } from '../../order.js';
+import type { Cut } from '../search.js';
 import type { AccessIndex } from './access-index.js';
 import { isWrite, mayOverlap } from './event-footprints.js';
 import type { PartiallyOrderedEvents } from './partial-order-successors.js';
-import type { Cut } from './search.js';
 
 /** The events from one cut to another, and the possible states before them. */
 interface Prefix extends PartiallyOrderedEvents {

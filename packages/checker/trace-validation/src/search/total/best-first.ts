@@ -1,7 +1,7 @@
 import { TupleTable } from '@synod/spec';
 import { DeadlineError, limitError } from '@synod/state-space/core/internal';
-import type { Matcher } from './matcher.js';
-import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from './search.js';
+import type { Matcher } from '../matcher.js';
+import { defaultMaxFrontier, hiddenLimitError, type SearchOptions } from '../search.js';
 
 /**
  * The priority penalty for one hidden step, in matched events. The search therefore backtracks this many events before

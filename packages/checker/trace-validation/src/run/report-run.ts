@@ -9,27 +9,32 @@ import {
 } from '@synod/state-space/internal';
 import { formatError, InputError, type Place } from '@synod/tla';
 import { excerptOf } from '@synod/tla/internal';
-import { activityOf } from './activity.js';
-import { withoutTruncationOverlap } from './coarse-times.js';
-import { concludeTrace, type MatchReport, strictReasons, type TraceEvidence } from './conclude-trace.js';
+import { withoutTruncationOverlap } from '../coarse-times.js';
+import { eventCount } from '../events.js';
+import { namingUnmatched } from '../explain/undecided.js';
+import { explainViolation } from '../explain/violation.js';
+import { lineOrderReason } from '../line-order.js';
+import {
+  concludeTrace,
+  type MatchReport,
+  strictReasons,
+  type TraceEvidence,
+} from '../report/conclude-trace.js';
 import {
   type BoundAdvice,
   divergenceOf,
   type ExplainableValidation,
   inconclusiveCause,
-} from './divergence.js';
-import { doubtsOf } from './doubts.js';
-import { eventCount } from './events.js';
-import { namingUnmatched } from './explain/undecided.js';
-import { explainViolation } from './explain/violation.js';
-import { checkSafety, type InvariantOptions } from './invariants.js';
-import { lineOrderReason } from './line-order.js';
-import type { TraceReport } from './report.js';
-import type { Run, RunPart, RunSummary } from './run/run.js';
-import { searchOptionsOf } from './search/options.js';
-import type { SearchOptions } from './search/search.js';
-import { namingSlowFormula, ScanTally } from './slow-formula.js';
-import type { Trace } from './trace.js';
+} from '../report/divergence.js';
+import { doubtsOf } from '../report/doubts.js';
+import type { TraceReport } from '../report/report.js';
+import { namingSlowFormula, ScanTally } from '../report/slow-formula.js';
+import { checkSafety, type InvariantOptions } from '../safety/invariants.js';
+import { searchOptionsOf } from '../search/options.js';
+import type { SearchOptions } from '../search/search.js';
+import type { Trace } from '../trace.js';
+import { activityOf } from './activity.js';
+import type { Run, RunPart, RunSummary } from './run.js';
 import { validateRun } from './validate.js';
 
 /** How far a trace matches a model, with the data needed to explain a divergence. */

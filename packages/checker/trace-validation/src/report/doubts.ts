@@ -2,9 +2,9 @@
 import type { Waiver } from '@synod/checklist/internal';
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { EvaluationError, InputError } from '@synod/tla';
-import type { Activity } from './activity.js';
-import { formatLocation } from './explain/inconclusive.js';
-import { Binder, satisfiesChecks } from './search/bind.js';
+import { formatLocation } from '../explain/inconclusive.js';
+import type { Activity } from '../run/activity.js';
+import { Binder, satisfiesChecks } from '../search/bind.js';
 
 /** Something that a conforming run does not show. */
 export interface Doubt {

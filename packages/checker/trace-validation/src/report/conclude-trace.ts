@@ -18,13 +18,13 @@ import {
   waiveDroppedGuards,
 } from '@synod/state-space/internal';
 import type { Place } from '@synod/tla';
+import type { SafetyResult } from '../safety/invariants.js';
+import type { Trace } from '../trace.js';
 import type { Doubt } from './doubts.js';
 import { droppedChecks } from './dropped-values.js';
-import type { SafetyResult } from './invariants.js';
 import { earlierLoss, lossText } from './losses.js';
 import { unusedReason } from './record-counts.js';
 import type { TraceReport } from './report.js';
-import type { Trace } from './trace.js';
 
 /** What trace validation does with each section of a cfg file. */
 export const validatePolicy: Policy = {
