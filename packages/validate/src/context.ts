@@ -8,6 +8,7 @@ import type {
   TraceReport,
 } from '@synod/trace-validation/internal';
 import type { Mapping } from '@synod/trace-validation/schemas/internal';
+import { suspicionText } from '@synod/trace-validation/text/internal';
 import type { Settings } from './options.js';
 import type { ValidateTracesResult } from './result.js';
 
@@ -19,6 +20,8 @@ export interface ValidationHost extends ModelCatalogue {
   readonly beforeMatching?: () => void;
   /** Receives each report of a built-in engine, with the states behind it. */
   readonly onValidated?: ((report: TraceReport, result: ModelValidation | undefined) => void) | undefined;
+  /** Receives the report of a failed pass while the search for another order goes on. By default, it is a warning. */
+  readonly onSuspicion?: (failure: TraceReport) => void;
   /** Receives each report of the Paxos kit, with the lines behind it. */
   readonly onPaxosRun?: ((report: TraceReport, view: PaxosView) => void) | undefined;
 }
@@ -69,6 +72,13 @@ export function withGrace(search: SearchOptions & { readonly expired: Deadline }
  */
 export function finalDeadline(search: ValidationContext['search']): SearchOptions['expired'] {
   return (performance.now() < search.expired.at + 250 ? withGrace(search) : search).expired;
+}
+
+export function suspicionListener({
+  host,
+  options,
+}: Pick<ValidationContext, 'host' | 'options'>): (failure: TraceReport) => void {
+  return host.onSuspicion ?? ((failure) => options.onWarning?.(suspicionText(failure)));
 }
 
 /** Returns the options of `reportTrace`. */

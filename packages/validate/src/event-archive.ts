@@ -66,7 +66,7 @@ export function createArchive(): EventArchive {
     },
     at(position: number): TraceEvent | undefined {
       const block = partitionPoint(starts, position) - 1;
-      if (!decoded.has(block)) decoded.set(block, decode(block, createPatternReader()));
+      if (!decoded.has(block)) decoded.set(block, decode(block, createPatternReader({ isLazy: true })));
       if (decoded.size > processes.size + 2) decoded.delete(decoded.keys().next().value as number);
       return decoded.get(block)?.[position - (starts[block] as number)];
     },

@@ -1,5 +1,5 @@
 // Some runs cannot be decided event by event: those with a partial order, and those whose model depends on the trace.
-import type { RunValidator, TraceReport } from '@synod/trace-validation/internal';
+import type { StreamValidator, TraceReport } from '@synod/trace-validation/internal';
 
 const intervalMs = 100;
 
@@ -17,7 +17,7 @@ interface ReviewListener {
 
 /** Reviews a followed run from time to time. Returns a function that stops that, and throws any error that it met. */
 export function reviewPeriodically(
-  validator: RunValidator,
+  validator: StreamValidator,
   { onFailure, onWarning }: ReviewListener,
 ): () => void {
   let [reviewedEvents, notBefore] = [0, 0];
@@ -31,7 +31,7 @@ export function reviewPeriodically(
       const report = validator.review();
       notBefore = now + backoff * (performance.now() - now);
       const problem = report && problemOf(report);
-      if (report?.order === 'total' && (report.verdict === 'diverges' || report.matched < report.events))
+      if (report && isConclusive(report) && (report.verdict === 'diverges' || report.matched < report.events))
         return onFailure();
       if (problem !== suspect.problem) suspect = { problem, since: now };
     }
@@ -53,7 +53,13 @@ export function reviewPeriodically(
   };
 }
 
-function problemOf({ order, divergence, reason, invariants = [] }: TraceReport): string | undefined {
+/** Whether no later line can excuse a failure. */
+function isConclusive({ order }: TraceReport): boolean {
+  return order === 'total' || order === 'causal';
+}
+
+function problemOf(report: TraceReport): string | undefined {
+  const { divergence, reason, invariants = [] } = report;
   const { file, line, text, index } = divergence?.first ?? {};
   const [conjunct] =
     divergence?.prefixes.flatMap(({ next }) => next).find(({ event }) => event.index === index)?.conjuncts ??
@@ -61,6 +67,6 @@ function problemOf({ order, divergence, reason, invariants = [] }: TraceReport):
   const problem = divergence
     ? `${file}:${line}: the trace diverges at ${text}${conjunct ? ` (false: ${conjunct.text})` : ''}`
     : (reason ?? invariants[0]?.message);
-  if (problem === undefined || order === 'total') return problem;
+  if (problem === undefined || isConclusive(report)) return problem;
   return `${problem.replace(/\.$/, '')}. Still following, because a later line may be an earlier event; stop to get the verdict`;
 }

@@ -2,8 +2,8 @@ import { InputError } from '@synod/tla';
 import type { Input } from '@synod/tla/node/internal';
 import {
   type BatchedStream,
+  createRunValidator,
   InstanceValidator,
-  RunValidator,
   type SkippedLines,
   type TraceEvent,
   type TraceReport,
@@ -15,6 +15,7 @@ import {
   type Following,
   finalDeadline,
   reportOptions,
+  suspicionListener,
   type ValidationContext,
   withGrace,
 } from './context.js';
@@ -56,13 +57,14 @@ async function followRun(
   const { header } = stream;
   const onWarning = (message: string): void => options.onWarning?.(message);
   let skippedLines: readonly SkippedLines[] | undefined;
-  const validator = new RunValidator({
+  const validator = createRunValidator({
     log: withSkippedLines(stream, () => skippedLines ?? stream.leftOut),
     model: target,
     files: [file],
     options: { ...reportOptions(options, withGrace(search)), engine },
     createArchive,
     isFollowed: true,
+    onSuspicion: suspicionListener(context),
   });
   validator.throwIfFailed();
   const decisions = watchDecisions(header);

@@ -1,15 +1,16 @@
 import { InputError, thousands } from '@synod/tla';
 import {
   concludeTrace,
+  createRunValidator,
   invariantNames,
   planRun,
-  RunValidator,
+  type StreamValidator,
   type TraceEvent,
   type TraceReport,
   uncheckedInvariants,
 } from '@synod/trace-validation/internal';
 import type { EngineChoice } from './choose-target.js';
-import { reportOptions, type ValidationContext } from './context.js';
+import { reportOptions, suspicionListener, type ValidationContext } from './context.js';
 import { watchDecisions } from './decisions.js';
 import { createArchive } from './event-archive.js';
 import { asInputError, type RunStream } from './run-stream.js';
@@ -22,7 +23,7 @@ interface LongRun extends Omit<RunStream, 'batches'> {
 
 type Choice = Exclude<EngineChoice, { readonly engine: 'tlc' }>;
 
-type Finished = ReturnType<RunValidator['finish']>;
+type Finished = ReturnType<StreamValidator['finish']>;
 
 const progressIntervalMs = 100;
 
@@ -85,9 +86,10 @@ export async function validateLongRun(
 function createValidator(
   { files, log, batches, pacing }: LongRun,
   { engine, target }: Choice,
-  { options, search, host }: ValidationContext,
-): RunValidator {
-  const validator = new RunValidator({
+  context: ValidationContext,
+): StreamValidator {
+  const { options, search, host } = context;
+  const validator = createRunValidator({
     log,
     model: target,
     files,
@@ -95,6 +97,7 @@ function createValidator(
     // Events that stay in memory anyway gain nothing, and may have a format that the archive cannot restore.
     createArchive: Symbol.asyncIterator in batches ? createArchive : undefined,
     showsStates: host.onValidated !== undefined,
+    onSuspicion: suspicionListener(context),
     onWarning: options.onWarning,
   });
   if (pacing !== undefined) pacing.isAhead = (process) => validator.isAhead(process);
@@ -114,7 +117,7 @@ async function withInvariants(
   if (report.order !== 'total' && report.matched < report.events)
     return { ...first, report: concludeTrace(report, evidence, context.options) };
   const names = invariantNames(choice.target);
-  let validator: RunValidator | undefined;
+  let validator: StreamValidator | undefined;
   try {
     const run = await reopen();
     validator = createValidator(run, choice, context);

@@ -14,6 +14,7 @@ import {
   type Findings,
   finalDeadline,
   reportOptions,
+  suspicionListener,
   type ValidationContext,
 } from './context.js';
 import { watchDecisions } from './decisions.js';
@@ -100,6 +101,7 @@ async function validateLog(
     files,
     options: { ...reportOptions(options, search), engine },
     createArchive,
+    onSuspicion: suspicionListener({ host, options }),
     showsStates: host.onValidated !== undefined,
   });
   const decisions = watchDecisions(mapping.header);

@@ -6,12 +6,18 @@ import {
   inconclusiveVerdict,
   type ModelValidation,
   planRun,
-  reportTrace,
+  reportInMemory,
   type Trace,
   type TraceReport,
   traceReportFields,
 } from '@synod/trace-validation/internal';
-import { type EngineContext, type Findings, reportOptions, type ValidationContext } from './context.js';
+import {
+  type EngineContext,
+  type Findings,
+  reportOptions,
+  suspicionListener,
+  type ValidationContext,
+} from './context.js';
 import { withUncheckedDecisions } from './decisions.js';
 import type { Execution, ReadFailure } from './executions.js';
 import { FileSpans } from './file-spans.js';
@@ -81,10 +87,15 @@ async function validateExecution(
   if (planRun(trace.header, choice.target, planOptions).mode === 'stream')
     return validateLongRun({ files, log: trace, batches: inBatches(trace.events) }, choice, context);
   let states: ModelValidation | undefined;
-  const found = reportTrace(trace, choice.target, files, {
-    ...reportOptions(options, search),
-    engine: choice.engine,
-    onJudged: (result) => void (states = result),
+  const found = reportInMemory(trace, {
+    model: choice.target,
+    files,
+    onSuspicion: suspicionListener(context),
+    options: {
+      ...reportOptions(options, search),
+      engine: choice.engine,
+      onJudged: (result) => void (states = result),
+    },
   });
   const report = await amend(found, trace, context, states);
   host.onValidated?.(report, states);

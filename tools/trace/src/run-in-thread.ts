@@ -16,9 +16,10 @@ export interface ThreadData {
 /** An event of `process` that the main thread forwards. */
 export type ForwardedSignal = NodeJS.Signals | typeof stopEvent;
 
-/** A message from the command thread: add or remove a signal listener, or report that a JSON result was printed. */
+/** A message from the command thread: add or remove a signal listener, or report a printed JSON result or an early finding. */
 export type ThreadMessage =
   | { readonly type: 'add-listener' | 'remove-listener'; readonly signal: ForwardedSignal }
+  | { readonly type: 'finding'; readonly text: string }
   | { readonly type: 'printed' };
 
 /**
@@ -56,7 +57,7 @@ export function runInThread(): Promise<number> {
         listen(message.signal, () => thread.postMessage(message.signal)),
       );
       acknowledge();
-    } else {
+    } else if (message.type === 'remove-listener') {
       // Forward pending signals before removing the listener. Node polls for signals between the two callbacks.
       setImmediate(() =>
         setImmediate(() => {
@@ -95,6 +96,10 @@ function wantsReports(): boolean {
 function reportFatalSignals(hasPrintedJson: () => boolean, thread: Worker): void {
   let hasResult = false;
   let isEnding = false;
+  let finding = '';
+  thread.on('message', (message: ThreadMessage) => {
+    if (message.type === 'finding') finding = `. ${message.text}`;
+  });
   thread.once('exit', () => (hasResult = true));
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     const ownListeners = process.listenerCount(signal) + 1;
@@ -103,7 +108,7 @@ function reportFatalSignals(hasPrintedJson: () => boolean, thread: Worker): void
       isEnding = true;
       const { reportEnd } = await import('./report-failure.js');
       const exitCode = 128 + constants.signals[signal];
-      const message = `interrupted by ${signal} before there was a verdict`;
+      const message = `interrupted by ${signal} before there was a verdict${finding}`;
       if (!hasResult) reportEnd(message, { exitCode, hasPrintedJson: hasPrintedJson() });
       process.off(signal, listener);
       process.kill(process.pid, signal);

@@ -18,6 +18,7 @@ export {
 } from '@synod/state-space/internal';
 export {
   type BehaviourStep,
+  type CausalReport,
   type CheckedTrace,
   type CoveredRange,
   checkTrace,

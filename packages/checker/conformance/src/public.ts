@@ -125,6 +125,7 @@ export {
 } from '@synod/tlc-comparison/internal';
 export {
   type BehaviourStep,
+  type CausalReport,
   type CheckedTrace,
   type CoveredRange,
   type Cut,

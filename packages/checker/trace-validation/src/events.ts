@@ -1,6 +1,7 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
 import { LazyParameters } from './pattern/plain-values.js';
+import { hasClocks } from './stamps.js';
 import type { EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
@@ -96,7 +97,7 @@ export function isMidRun(meta: unknown): boolean {
 export function gapReason(trace: Trace): string | undefined {
   const { gap, order } = trace.header;
   // Only events with vector clocks can have `midRun`. Scanning other traces could materialize all their events.
-  const place = gap ?? (order === 'clock' ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
+  const place = gap ?? (hasClocks(order) ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
   return place && gapText(place);
 }
 

@@ -12,7 +12,7 @@ export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';
 export type { LogSource } from './mapping/map-log.js';
 export { readMappedLog, streamMappedBatches, streamMappedLog } from './mapping/read-log.js';
-export { type EventOrder, orderEvents, orderWarnings, partitionPoint } from './order.js';
+export { type EventOrder, orderEvents, orderWarnings, partitionPoint, refuseCausal } from './order.js';
 export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
@@ -61,6 +61,7 @@ export { droppedChecks } from './report/dropped-values.js';
 export { type RecordCounts, sumRecords, unusedReason, unusedWarnings } from './report/record-counts.js';
 export type {
   BehaviourStep,
+  CausalReport,
   CoveredRange,
   DivergenceReport,
   EventReport,
@@ -82,7 +83,14 @@ export type {
   ViolationReport,
 } from './report/report.js';
 export { Activity } from './run/activity.js';
-export { type CheckedTrace, checkTrace, decideTrace, reportTrace } from './run/check-trace.js';
+export { createRunValidator } from './run/by-order.js';
+export {
+  type CheckedTrace,
+  checkTrace,
+  decideTrace,
+  reportInMemory,
+  reportTrace,
+} from './run/check-trace.js';
 export { invariantNames, planRun } from './run/plan.js';
 export {
   inconclusiveVerdict,
@@ -115,8 +123,9 @@ export { commutativity } from './search/partial/commutativity.js';
 export { maximalAmong, maximalCuts } from './search/partial/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
+export { hasClocks } from './stamps.js';
 export type { EventArchive } from './stream/history.js';
-export { RunValidator } from './stream/run-validator.js';
+export type { StreamValidator } from './stream/run-validator.js';
 export { maxUnstreamedEvents } from './stream/sizes.js';
 export * from './text-internal.js';
 export { narrowOrder } from './time-order.js';

@@ -16,8 +16,8 @@ export class LineOrderChecker {
   /** For each process, its own entry in its latest event. */
   readonly #ownEntries = new Map<string, number>();
 
-  constructor({ order, byTime }: TraceHeader) {
-    this.#applies = order === 'total' && byTime !== true;
+  constructor({ order, byTime, observer }: TraceHeader) {
+    this.#applies = order === 'total' && byTime !== true && observer === undefined;
   }
 
   add(event: TraceEvent): void {

@@ -6,7 +6,7 @@ import { lineOrderWarnings } from './line-order.js';
 import { assertSingleRun } from './partition/single-run.js';
 import { describeValue, printable } from './read/field-errors.js';
 import type { Cut } from './search/search.js';
-import { type Lanes, Stamps } from './stamps.js';
+import { hasClocks, type Lanes, Stamps } from './stamps.js';
 import { comparableTimes, compareDecimals, timeText } from './times.js';
 import type { EventList, Trace, TraceEvent } from './trace.js';
 
@@ -48,6 +48,16 @@ export function orderEvents(trace: Trace): EventOrder {
     };
   }
   return partialOrderOf(trace.header, trace.events, true);
+}
+
+/** For an engine that does not run the passes. Accepting any order that fits would be a false pass. */
+export function refuseCausal(
+  { order, place }: Pick<Trace['header'], 'order' | 'place'>,
+  engine: string,
+): void {
+  if (order !== 'causal') return;
+  const message = `order: ${engine} cannot check "causal". With "clock", the run conforms if any order of its events does.`;
+  throw new InputError('trace-order', message, place);
 }
 
 /** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
@@ -119,7 +129,7 @@ export function partialOrderOf(
   const decoded = new Map<number, TraceEvent>();
   const eventAtPosition = (position: number): TraceEvent =>
     getOrCreate(decoded, position, () => events.at(position) as TraceEvent);
-  const isClock = header.order === 'clock';
+  const isClock = hasClocks(header.order);
   if (isClock && isWhole) assertNoMissingEvents(header, events, stamps, processes, lanes);
   const countBefore = isClock
     ? clockPredecessors(stamps, processes, lanes)
@@ -176,24 +186,29 @@ function assertNoMissingEvents(
   const offenders = Array.from(stamps.clocks, ([name, entries]) =>
     entries.findIndex((count) => count > (latest.get(name) ?? 0)),
   );
-  for (const position of offenders.filter((found) => found >= 0).toSorted((a, b) => a - b)) {
-    const { clock = [], place } = events.at(position) as TraceEvent;
-    for (const [process, count] of clock) {
-      const last = latest.get(process);
-      if (count <= (last ?? 0)) continue;
-      // Process names are often short and similar, so only a difference in case is a likely typo.
-      const sameIgnoringCase = processes.filter((name) => name.toLowerCase() === process.toLowerCase());
-      const hint = didYouMean(
-        process,
-        sameIgnoringCase.map((name) => printable(name)),
-      );
-      const problem =
-        last === undefined
-          ? `but the trace has no events of that process${hint}. Correct the name, or pass the logs of all processes with --together`
-          : `but its last event in the trace is ${last}. Its log is truncated, or one of its files is missing`;
-      const message = `clock: this event depends on event ${count} of process ${describeValue(process)}, ${problem}.`;
-      throw new InputError('missing-events', message, place);
-    }
+  for (const position of offenders.filter((found) => found >= 0).toSorted((a, b) => a - b))
+    assertClockIsLogged(events.at(position) as TraceEvent, latest);
+}
+
+/** @param latest the last time that each process has logged */
+export function assertClockIsLogged({ clock, place }: TraceEvent, latest: ReadonlyMap<string, number>): void {
+  for (const [process, count] of clock ?? []) {
+    const last = latest.get(process);
+    if (count <= (last ?? 0)) continue;
+    // Process names are often short and similar, so only a difference in case is a likely typo.
+    const sameIgnoringCase = [...latest.keys()].filter(
+      (name) => name.toLowerCase() === process.toLowerCase(),
+    );
+    const hint = didYouMean(
+      process,
+      sameIgnoringCase.map((name) => printable(name)),
+    );
+    const problem =
+      last === undefined
+        ? `but the trace has no events of that process${hint}. Correct the name, or pass the logs of all processes with --together`
+        : `but its last event in the trace is ${last}. Its log is truncated, or one of its files is missing`;
+    const message = `clock: this event depends on event ${count} of process ${describeValue(process)}, ${problem}.`;
+    throw new InputError('missing-events', message, place);
   }
 }
 
@@ -202,8 +217,8 @@ function assertNoMissingEvents(
  * lines whose clocks refer to lines that are missing.
  */
 export function orderWarnings(trace: Trace): readonly string[] {
-  const { order, loggedClocks = [] } = trace.header;
-  if (order === 'total') return lineOrderWarnings(trace);
+  const { order, observer, loggedClocks = [] } = trace.header;
+  if (order === 'total' && observer === undefined) return lineOrderWarnings(trace);
   return [...loggedClocks].flatMap(([process, { logged, seen, place }]) => {
     if (seen <= logged) return [];
     const problem =
@@ -292,10 +307,12 @@ function assertAcyclic({ counts, event, needs: predecessorsOf }: EventOrder): vo
   if (process === -1) return;
   // A blocked process may only be waiting for the cycle. Following the blockers leads onto it.
   for (const seen = new Set<number>(); !seen.has(process); process = blockerOf(process)) seen.add(process);
-  const first = nextEventOf(process) as TraceEvent;
-  const other = describeEvent(nextEventOf(blockerOf(process)) as TraceEvent);
-  const message = `this event and ${other} each precede the other according to ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'}. Correct these fields.`;
-  throw new InputError('trace-order', message, first.place);
+  throw cycleError(nextEventOf(process) as TraceEvent, nextEventOf(blockerOf(process)) as TraceEvent);
+}
+
+export function cycleError(first: TraceEvent, other: TraceEvent): InputError {
+  const message = `this event and ${describeEvent(other)} each precede the other according to ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'}. Correct these fields.`;
+  return new InputError('trace-order', message, first.place);
 }
 
 function describeEvent({ process, seq }: TraceEvent): string {
@@ -309,7 +326,7 @@ function describeEvent({ process, seq }: TraceEvent): string {
  */
 export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   if (order === 'total') return;
-  const fields = order === 'clock' ? (['process', 'seq', 'clock'] as const) : intervalFields;
+  const fields = hasClocks(order) ? (['process', 'seq', 'clock'] as const) : intervalFields;
   const missing = fields.find((field) => event[field] === undefined);
   const fail = (message: string): never => {
     throw new InputError('trace-order', message, event.place);
@@ -317,7 +334,7 @@ export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   if (missing !== undefined)
     fail(`${missing}: with "order": "${order}", every event needs ${formatList(fields)}.`);
   const { process = '', clock } = event;
-  if (order === 'clock' && clock?.has(process) !== true) {
+  if (hasClocks(order) && clock?.has(process) !== true) {
     fail(`clock: missing the entry for ${describeValue(process)}, the process that logged the event.`);
   }
   if (order !== 'interval') return;

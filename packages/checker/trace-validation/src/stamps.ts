@@ -3,6 +3,10 @@ import type { TraceOrder } from '@synod/state-space/internal';
 import { compareTimes, type Interval } from './times.js';
 import type { TraceEvent } from './trace.js';
 
+export function hasClocks(order: TraceOrder | undefined): boolean {
+  return order === 'clock' || order === 'causal';
+}
+
 /** For each process, the positions of its events in a list. */
 export type Lanes = readonly (readonly number[])[];
 
@@ -32,7 +36,7 @@ export class Stamps {
     getOrCreate(this.#files, place.file, () => []).push(position);
     this.#lines.push(place.line ?? 0);
     this.#estimates.push(event[this.#estimateBy] ?? clockSum(event));
-    if (this.#order !== 'clock') this.intervals.push({ start, end, exact });
+    if (!hasClocks(this.#order)) this.intervals.push({ start, end, exact });
     else clock?.forEach((count, name) => void (getOrCreate(this.clocks, name, () => [])[position] = count));
   }
 
@@ -72,7 +76,7 @@ export function ownTime({ process = '', clock }: TraceEvent): number {
 
 /** Whether the stamps of two events of different processes put the first before the second. */
 export function precedes(a: TraceEvent, b: TraceEvent, order: TraceOrder): boolean {
-  if (order === 'clock') return ownTime(a) <= (b.clock?.get(a.process ?? '') ?? 0);
+  if (hasClocks(order)) return ownTime(a) <= (b.clock?.get(a.process ?? '') ?? 0);
   return compareTimes(a, 'end', b, 'start') < 0;
 }
 

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { causalText, suspicionText } from './text/causal.js';
 export {
   cutText,
   divergenceText,

@@ -23,6 +23,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'never-enabled',
   'unused-action',
   'unordered-processes',
+  'order-dependent',
   'skipped-evaluation',
   'caught-assertion',
   'not-interleaved',

@@ -251,6 +251,8 @@ export const waivers = {
   'unobserved-writes': 'no read could have observed a write',
   /** `validate`, `history`: The vector clocks order no event of one process with an event of another, or separate runs with several processes each overlap in time. */
   'unordered-processes': 'the clocks do not order the events of different processes',
+  /** `validate`: A run with `"order": "clock"` conforms, but not in the order in which one of its processes heard of the events. That is a bug, or communication without a clock. */
+  'order-dependent': 'the run conforms in only some of the orders that its clocks allow',
   /** `validate`, `history`: Files that hold different processes and overlap in time were checked as separate runs. */
   'separate-files': 'they overlap in time, but were checked as separate runs',
   /**

@@ -7,6 +7,8 @@ export type TraceOrder =
   | 'total'
   /** By vector clocks. */
   | 'clock'
+  /** By vector clocks that cover all communication, so that every order that they allow could have happened. */
+  | 'causal'
   /** By time intervals on a clock that all processes share. */
   | 'interval';
 
@@ -31,6 +33,8 @@ export interface TraceHeader {
   readonly order: TraceOrder;
   /** Set if the header says that the order is total, which is also the default. */
   readonly declaresTotalOrder?: true;
+  /** Set if the events of a run with vector clocks have been put in the order in which this process heard of them. */
+  readonly observer?: string;
   /** Set if a log mapping has sorted the events by their timestamps. */
   readonly byTime?: true | undefined;
   /**

@@ -39,7 +39,8 @@ export function divergenceHint(validation: RunValidation, triesOrder: boolean): 
       earlyStateHint(limited) ??
       lateStateHint(limited);
     if (hint !== undefined || !triesOrder || trace.header.order !== 'total') return hint;
-    return swappedLinesHint(limited, failure) ?? missingStepHint(limited, failure);
+    const swapped = trace.header.observer === undefined ? swappedLinesHint(limited, failure) : undefined;
+    return swapped ?? missingStepHint(limited, failure);
   } catch (error) {
     if (error instanceof BudgetExhausted) return undefined;
     throw error;

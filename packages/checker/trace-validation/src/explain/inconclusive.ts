@@ -282,7 +282,9 @@ export function corruptLineReason(
 ): string | undefined {
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
-  const isInLineOrder = header === undefined || (header.order === 'total' && header.byTime !== true);
+  const isInLineOrder =
+    header === undefined ||
+    (header.order === 'total' && header.byTime !== true && header.observer === undefined);
   const loss = earlierLoss(skippedLines, isInLineOrder ? first.place : {});
   if (loss === undefined) return undefined;
   const advice = loss.isCorrupt === true ? ' Repair that line, or remove it if it is not an event.' : '';

@@ -8,6 +8,7 @@ import { readEvent } from '../read/parse-line.js';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
 import { checkTraceSource } from '../read/source-options.js';
 import type { BatchedStream, TraceStream } from '../read/stream.js';
+import { hasClocks } from '../stamps.js';
 import { narrowOrder } from '../time-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
@@ -75,7 +76,7 @@ function headerOf({ header, rules }: Mapping): {
   readonly header: TraceHeader;
   readonly clocks?: ClockTally;
 } {
-  if (header.order !== 'clock') return { header };
+  if (!hasClocks(header.order)) return { header };
   const clocks = new ClockTally(rules);
   return { header: { ...header, loggedClocks: clocks.entries }, clocks };
 }

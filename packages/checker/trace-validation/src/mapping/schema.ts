@@ -49,7 +49,7 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
           'Actions whose events may repeat an earlier step without changing the state, as a retransmission does.',
         ),
       order: z
-        .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
+        .enum(['total', 'clock', 'causal', 'interval'], 'must be "total", "clock", "causal" or "interval"')
         .optional()
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
       ...partitionFields,

@@ -5,7 +5,7 @@ import {
   strictReasons,
   type TraceEvidence,
 } from '../report/conclude-trace.js';
-import { doubtsOf } from '../report/doubts.js';
+import { type Doubt, doubtsOf } from '../report/doubts.js';
 import type { InstanceKey, InstanceReport, InvariantReport, TraceReport } from '../report/report.js';
 import type { Activity } from '../run/activity.js';
 import type { ModelValidation, ReportedRun, ReportOptions } from '../run/report-run.js';
@@ -65,6 +65,7 @@ export class Summary {
   #omitsWarnings = false;
   #uncompared: string | undefined;
   #reordered: TraceEvidence['reordered'];
+  #orderDependence: Doubt | undefined;
   #space: TraceEvidence['space'];
   #safety: Omit<SafetyResult, 'problems'> | undefined;
 
@@ -83,7 +84,7 @@ export class Summary {
 
   /** Records the evidence of an instance that had a validation of its own. `count` adds it to the totals. */
   record(key: InstanceKey, rank: number, run: ReportedRun, afterFinal = false): InstanceOutcome {
-    const { report, result, evidence: { space, safety, reordered } = {} } = run;
+    const { report, result, evidence: { space, safety, reordered, doubts } = {} } = run;
     const { verdict, matched, invariants = [] } = report;
     if (this.lists(verdict, rank)) {
       const listed = this.#listed[verdict];
@@ -93,6 +94,7 @@ export class Summary {
     for (const warning of report.warnings)
       if (!invariants.some(({ message }) => message === warning)) this.#warn(warning);
     if (!(result instanceof InputError)) this.addUncompared(result.validation.warnings);
+    this.#orderDependence ??= doubts?.find(({ waiver }) => waiver === 'order-dependent');
     this.#space ??= space;
     this.#reordered ??= reordered;
     if (safety !== undefined && !(result instanceof InputError) && result.validation.outcome.conforms)
@@ -136,7 +138,9 @@ export class Summary {
     const evidence = {
       space: this.#space,
       actions: log.activity.actions,
-      doubts: isMatched ? doubtsOf(log.activity, log.header, sample.validation.space) : [],
+      doubts: isMatched
+        ? doubtsOf(log.activity, log.header, sample.validation.space).concat(this.#orderDependence ?? [])
+        : [],
       dropped: log.header.dropped,
       reordered: this.#reordered,
       safety: { held: [], ...this.#safety, problems },

@@ -11,15 +11,18 @@ import {
   type Vocabulary,
 } from '@synod/state-space/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
+import { type AuditRequest, auditWork } from '../causal/audit.js';
 import { lineOrderReason } from '../line-order.js';
 import { inBatches } from '../read/batches.js';
 import { concludeTrace } from '../report/conclude-trace.js';
 import { Activity } from '../run/activity.js';
+import { reportWhole } from '../run/by-order.js';
 import { planRun } from '../run/plan.js';
 import {
   engineOf,
   inconclusiveVerdict,
   type ReportedRun,
+  type ReportNeeds,
   type ReportOptions,
   reportRun,
   type TraceValidator,
@@ -44,7 +47,7 @@ import { type InstanceOutcome, Summary } from './summary.js';
 export type PartitionedLog = Pick<Trace, 'header' | 'warnings' | 'leftOut' | 'records'>;
 
 /** What to validate a partitioned log against, and how. */
-export interface InstanceRequest {
+export interface InstanceRequest extends Pick<AuditRequest, 'onSuspicion'> {
   readonly log: PartitionedLog;
   readonly model: Model<Vocabulary> | TraceValidator;
   readonly files: readonly string[];
@@ -54,9 +57,9 @@ export interface InstanceRequest {
   /** Whether the result must cover a whole instance, however long. */
   readonly needsStates?: boolean;
   /** Whether the caller displays the states of the listed instances. */
-  readonly showsStates?: boolean;
+  readonly showsStates?: boolean | undefined;
   /** By default, archived events stay as they are. */
-  readonly createArchive?: () => EventArchive;
+  readonly createArchive?: (() => EventArchive) | undefined;
   /**
    * Set while following a log. An instance is then checked as soon as it goes wrong, and not only when it ends. It
    * receives the first few violations of invariants that are not enforced.
@@ -98,6 +101,7 @@ export class InstanceValidator {
   /** Work that must precede the next event. It has its own time limits, so it runs outside the search's batch. */
   readonly #deferred: (() => void)[] = [];
   readonly #histories: Histories;
+  readonly #budget = { work: auditWork };
   #hasRejection = false;
   #earlyWarnings = 0;
 
@@ -390,11 +394,15 @@ export class InstanceValidator {
   }
 
   #validate(instance: OpenInstance, trace: Trace, explains: boolean): ReportedRun {
-    const { model, files, needsGraph } = this.#request;
+    const { model, files, needsGraph, onSuspicion } = this.#request;
     const { run, error, length, earlier } = instance;
     const reportWith = (options: ReportOptions): ReportedRun =>
       earlier?.report(options) ??
-      reportRun(trace, model, files, options, { needsGraph, explains, explainsViolations: false });
+      reportWhole(
+        trace,
+        { model, files, options, onSuspicion, budget: this.#budget },
+        { needsGraph, explains, explainsViolations: false },
+      );
     const invalid = Array.isArray(run) ? errorOf(() => checkSequence(this.#request.log.header, run)) : error;
     const reported =
       invalid === undefined ? reportWith(this.#options) : this.#inconclusive(trace, invalid, length);
@@ -454,12 +462,10 @@ function isSameAction(name: string, action: string | undefined): boolean {
 /** Validates every instance of a partitioned trace that is in memory. */
 export function reportInstances(
   trace: Trace,
-  model: Model<Vocabulary> | TraceValidator,
-  files: readonly string[],
-  options: ReportOptions,
-  { needsGraph = false, needsStates = true }: Pick<InstanceRequest, 'needsGraph' | 'needsStates'> = {},
+  request: Omit<InstanceRequest, 'log'>,
+  { needsGraph = false }: ReportNeeds = {},
 ): ReportedRun {
-  const validator = new InstanceValidator({ log: trace, model, files, options, needsGraph, needsStates });
+  const validator = new InstanceValidator({ needsStates: true, ...request, log: trace, needsGraph });
   const error = errorOf(() => {
     for (const batch of inBatches(trace.events)) validator.push(batch);
   });

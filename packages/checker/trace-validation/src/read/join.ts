@@ -1,9 +1,10 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
-import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
+import { formatError, InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
 import { readCompleteValue } from '../pattern/read.js';
 import { sumRecords } from '../report/record-counts.js';
+import { hasClocks } from '../stamps.js';
 import { narrowOrder, sortByTime } from '../time-order.js';
 import type { Trace } from '../trace.js';
 import { formatFieldPath, printable } from './field-errors.js';
@@ -65,10 +66,12 @@ export function joinLogs(traces: readonly Trace[]): Omit<Trace, 'events'> {
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
   const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];
+  const mixed = mixedOrderWarning(traces.map(({ header }) => header));
   // If the files name different models, none is used.
   return {
     header: {
       ...first.header,
+      ...(mixed !== undefined && { order: 'clock' }),
       ...joinLoggedClocks(traces),
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
@@ -77,10 +80,19 @@ export function joinLogs(traces: readonly Trace[]): Omit<Trace, 'events'> {
       ...(repeatable.length > 0 && { repeatable }),
       hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
     },
-    warnings: traces.flatMap((trace) => trace.warnings),
+    warnings: traces.flatMap((trace) => trace.warnings).concat(mixed ?? []),
     leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
     records: sumRecords(traces.map(({ records }) => records)),
   };
+}
+
+/** Says so if only some files of a run declare that their clocks cover all communication. */
+export function mixedOrderWarning(headers: readonly TraceHeader[]): string | undefined {
+  const clock = headers.find(({ order }) => order === 'clock');
+  const causal = headers.find(({ order }) => order === 'causal');
+  if (clock === undefined || causal === undefined) return undefined;
+  const message = `order: "clock" here, but "causal" in ${causal.place.file ?? 'another file'}, so the run counts as "clock": it conforms if any order of its events does.`;
+  return formatError(new InputError('together', message, clock.place));
 }
 
 function joinLoggedClocks(traces: readonly Trace[]): Pick<TraceHeader, 'loggedClocks'> {
@@ -124,7 +136,7 @@ function checkAgreement(first: TraceHeader, part: TraceHeader): void {
   const { place } = part;
   const firstFile = first.place.file ?? 'the other file';
   const agree = 'all files of one run must agree';
-  if (part.order !== first.order) {
+  if (part.order !== first.order && !(hasClocks(part.order) && hasClocks(first.order))) {
     throw disagreement(
       ['order'],
       `"${part.order}" here, but "${first.order}" in ${firstFile}; ${agree}`,

@@ -86,7 +86,7 @@ export function headerSchema(z: Zod, { complete, observed }: ValueSchemas): z.Zo
             'Actions whose events may repeat an earlier step without changing the state, as a retransmission does.',
           ),
         order: z
-          .enum(['total', 'clock', 'interval'], 'must be "total", "clock" or "interval"')
+          .enum(['total', 'clock', 'causal', 'interval'], 'must be "total", "clock", "causal" or "interval"')
           .optional()
           .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
         meta,
@@ -145,7 +145,7 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
         clock: z
           .record(z.string(), count, 'must be an object that maps process names to integers')
           .optional()
-          .describe('A vector clock, for "order": "clock". Missing entries are 0.'),
+          .describe('A vector clock, for "order": "clock" or "causal". Missing entries are 0.'),
         start: time.optional().describe('The time at which the step started, for "order": "interval".'),
         end: time.optional().describe('The time by which the step had ended.'),
         meta,

@@ -1,5 +1,5 @@
 import type { TraceOrder } from '@synod/state-space/internal';
-import { clockSum, precedes } from '../stamps.js';
+import { clockSum, hasClocks, precedes } from '../stamps.js';
 import type { TraceEvent } from '../trace.js';
 import { maxBatchEvents } from './batches.js';
 
@@ -33,7 +33,7 @@ export async function* mergeLogs(
   const enqueue = (cursor: Cursor): void => {
     const event = cursor.batch[cursor.index];
     if (event === undefined) return;
-    cursor.time = order === 'clock' ? clockSum(event) : (event.start ?? 0);
+    cursor.time = hasClocks(order) ? clockSum(event) : (event.start ?? 0);
     let slot = cursors.length;
     for (; slot > 0 && (cursors[slot - 1] as Cursor).time <= cursor.time; slot--)
       cursors[slot] = cursors[slot - 1] as Cursor;

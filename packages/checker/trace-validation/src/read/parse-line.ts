@@ -29,7 +29,7 @@ const headerFields: ReadonlyMap<string, Check> = new Map(
     init: isObject,
     hidden: (value) => Array.isArray(value) && value.every(isName),
     repeatable: (value) => Array.isArray(value) && value.every(isName),
-    order: (value) => value === 'total' || value === 'clock' || value === 'interval',
+    order: (value) => value === 'total' || value === 'clock' || value === 'causal' || value === 'interval',
     meta: isAnything,
   }),
 );

@@ -1,6 +1,7 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceOrder } from '@synod/state-space/internal';
 import { InputError, type Place } from '@synod/tla';
+import { hasClocks } from '../stamps.js';
 import type { TraceEvent } from '../trace.js';
 import { printable } from './field-errors.js';
 
@@ -68,7 +69,7 @@ interface ProcessSequence {
 }
 
 /** In a partial order, the lines of a process may come in any order. */
-function partialOrderChecker(order: 'clock' | 'interval', find: FindEvent): SequenceChecker {
+function partialOrderChecker(order: TraceOrder, find: FindEvent): SequenceChecker {
   const sequences = new Map<string, ProcessSequence>();
   return {
     add(event) {
@@ -85,7 +86,7 @@ function partialOrderChecker(order: 'clock' | 'interval', find: FindEvent): Sequ
           'duplicate',
           sequence.outOfOrder.get(seq)?.place ?? find(process, seq),
         );
-      const position = { ownClock: order === 'clock' ? clock?.get(process) : undefined, place };
+      const position = { ownClock: hasClocks(order) ? clock?.get(process) : undefined, place };
       if (seq > sequence.next) {
         sequence.outOfOrder.set(seq, position);
         return;

@@ -108,7 +108,7 @@ export function divergenceOf(
 }
 
 /** Returns a function that runs a search, and warns instead of throwing if it fails. */
-function attempter(
+export function attempter(
   { expired }: SearchOptions,
   warn: Warn,
 ): <T>(task: string, search: () => T) => T | undefined {

@@ -5,6 +5,7 @@ import { EvaluationError, InputError } from '@synod/tla';
 import { formatLocation } from '../explain/inconclusive.js';
 import type { Activity } from '../run/activity.js';
 import { Binder, satisfiesChecks } from '../search/bind.js';
+import { hasClocks } from '../stamps.js';
 
 /** Something that a conforming run does not show. */
 export interface Doubt {
@@ -27,12 +28,11 @@ export function doubtsOf(
       reason:
         'every event matches the initial state, so the specification takes no step. Log each "action", or a copy of the state after each step',
     });
-  if (header.order === 'clock' && activity.otherProcess !== undefined && !activity.hasMergedClock)
+  if (hasClocks(header.order) && activity.otherProcess !== undefined && !activity.hasMergedClock)
     doubts.push({
       name: `the order of the processes${formatLocation(activity.otherProcess)}`,
       waiver: 'unordered-processes',
-      reason:
-        'no clock counts an event of another process, so any interleaving is accepted. Merge the clock of each received message, or use "order": "interval"',
+      reason: `no clock counts an event of another process, so ${header.order === 'clock' ? 'any interleaving is accepted' : 'only a few interleavings were tried'}. Merge the clock of each received message, or use "order": "interval"`,
     });
   return doubts;
 }

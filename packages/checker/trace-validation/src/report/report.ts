@@ -20,10 +20,10 @@ export interface TraceReport {
   /** The largest ballot number of the model, if `engine` is `model`. */
   readonly ballots?: number;
   // How the events are ordered: totally, by vector clocks, or by time intervals.
-  readonly order: 'total' | 'clock' | 'interval';
+  readonly order: 'total' | 'clock' | 'causal' | 'interval';
   /** The number of events in the trace. */
   readonly events: number;
-  /** The largest number of events that any behaviour matches. */
+  /** The largest number of events that any behaviour matches; for a causal run, in the reported pass. */
   readonly matched: number;
   readonly warnings: readonly string[];
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
@@ -34,6 +34,8 @@ export interface TraceReport {
   readonly records?: RecordCounts;
   /** For a partitioned log, that of the first instance in `instances.reports`. */
   readonly divergence?: DivergenceReport;
+  /** With `"order": "clock"`, if the search for an order has no verdict: the report on one order that fails. */
+  readonly failedPass?: TraceReport;
   /** Set if the mapping has `partitionBy`. `events` and `matched` are then sums over all instances. */
   readonly instances?: InstancesReport;
   /** Invariants and safety properties that are violated along the trace, or that could not be decided. */
@@ -153,6 +155,18 @@ export interface ViolationReport {
   readonly state?: StateReport;
   /** Why `conjuncts` is empty. */
   readonly unexplained?: string;
+  /** For a causal run, what the process of `event` had heard. */
+  readonly causal?: CausalReport;
+}
+
+/** The order in which an event of a causal run fails. */
+export interface CausalReport {
+  /** The process whose pass fails. That order puts each of its events directly after its causal past. */
+  readonly observer: string;
+  /** The event's causal past, as the number of events of each process. */
+  readonly past: { readonly [process: string]: number };
+  /** Concurrent events after which the step is allowed, if some were found. It is not allowed before the last of them. */
+  readonly unheard?: readonly EventReport[];
 }
 
 /** A part of the state that a false conjunct reads, and its last change in one matching behaviour. */
@@ -182,6 +196,8 @@ export interface DivergenceReport {
   readonly first: EventReport;
   /** Of concurrent events, the earliest that no order matches, unless that is `first`, which may only be waiting for it. */
   readonly earliest?: EventReport;
+  /** For a causal run, what the process of `first` had heard. */
+  readonly causal?: CausalReport;
   /** For the Paxos and Raft kits, the rule that `first` violates. */
   readonly rule?: RuleReport;
   /** The longest (maximal) matching prefixes, largest first. With a partial order, there can be several, of different sizes. */

@@ -56,6 +56,9 @@ export class ScanTally {
   }
 }
 
+/** Its `cause` is the limit alone. */
+export class SlowFormulaError extends InputError {}
+
 /** Runs a search. If it reaches a limit, the error also names a formula that has made it slow. */
 export function namingSlowFormula<T>(space: StateSpace, search: () => T): T {
   try {
@@ -64,6 +67,6 @@ export function namingSlowFormula<T>(space: StateSpace, search: () => T): T {
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     const [slow] = new ScanTally().add(space).warnings(0, true);
     if (slow === undefined) throw error;
-    throw new InputError(error.code, `${error.message} (${slow})`, error.place, { cause: error });
+    throw new SlowFormulaError(error.code, `${error.message} (${slow})`, error.place, { cause: error });
   }
 }

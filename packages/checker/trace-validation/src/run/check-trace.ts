@@ -8,18 +8,19 @@ import {
 } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
+import type { AuditRequest } from '../causal/audit.js';
 import { eventCount } from '../events.js';
 import { reportInstances } from '../partition/validator.js';
 import { batchesOf } from '../read/parser.js';
 import { denyInReport } from '../report/conclude-trace.js';
 import type { TraceReport } from '../report/report.js';
 import type { InvariantOptions } from '../safety/invariants.js';
-import { reportOptionKinds } from '../search/options.js';
-import { RunValidator } from '../stream/run-validator.js';
+import { reportOptionKinds, searchOptionsOf } from '../search/options.js';
 import type { Trace } from '../trace.js';
+import { createRunValidator, reportWhole } from './by-order.js';
 import { planRun } from './plan.js';
-import { type ReportOptions, reportRun, type TraceValidator } from './report-run.js';
-import type { Validation } from './validate.js';
+import { type ReportOptions, type TraceValidator } from './report-run.js';
+import { asClockRun, type Validation, validateRun } from './validate.js';
 
 /** The result of validating a trace against a model. */
 export interface CheckedTrace {
@@ -47,7 +48,14 @@ export function checkTrace(
   checkOptions<object>(options, reportOptionKinds, 'checkTrace');
   // Callers compute coverage from the result, so it must have the graph's state IDs.
   const needsGraph = interruptible(options.expired, () => hasGraph(model));
-  return decideTrace(trace, withStableStateIds(model), files, options, needsGraph);
+  const checked = decideTrace(trace, withStableStateIds(model), files, options, needsGraph);
+  const { trace: pass, space, outcome } = checked.validation;
+  if (pass.header.observer === undefined || !outcome.conforms || trace.header.partition) return checked;
+  // The run need not have taken the transitions of that pass.
+  return {
+    ...checked,
+    validation: validateRun({ trace: asClockRun(trace), space }, searchOptionsOf(options)),
+  };
 }
 
 function hasGraph(model: Model<Vocabulary>): boolean {
@@ -64,7 +72,7 @@ export function decideTrace(
   options: ReportOptions,
   needsGraph = false,
 ): CheckedTrace {
-  const { report: found, result } = reporterOf(trace)(trace, model, files, options, { needsGraph });
+  const { report: found, result } = reporterOf(trace)(trace, { model, files, options }, { needsGraph });
   const report = denyInReport(found, options);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
@@ -87,20 +95,20 @@ export function reportTrace(
   options: ReportOptions = {},
 ): TraceReport {
   checkOptions<object>(options, reportOptionKinds, 'reportTrace');
+  return denyInReport(reportInMemory(trace, { model, files, options }), options);
+}
+
+/** Like `reportTrace`, without `deny`. */
+export function reportInMemory(trace: Trace, request: Omit<AuditRequest, 'log'>): TraceReport {
+  const { model, options } = request;
   const needsStates = options.onJudged !== undefined;
-  if (trace.header.partition !== undefined) {
-    const { report } = reportInstances(trace, model, files, options, { needsStates });
-    return denyInReport(report, options);
-  }
-  const plan = planRun(trace.header, model, { ...options, needsStates, events: eventCount(trace) });
-  if (plan.mode === 'stream') {
-    const validator = new RunValidator({ log: trace, model, files, options });
-    for (const batch of batchesOf(trace)) validator.push(batch);
-    return denyInReport(validator.finish().report, options);
-  }
-  return denyInReport(reportRun(trace, model, files, options).report, options);
+  if (planRun(trace.header, model, { ...options, needsStates, events: eventCount(trace) }).mode === 'whole')
+    return reporterOf(trace)(trace, { ...request, needsStates }).report;
+  const validator = createRunValidator({ ...request, log: trace });
+  for (const batch of batchesOf(trace)) validator.push(batch);
+  return validator.finish().report;
 }
 
 function reporterOf({ header }: Trace): typeof reportInstances {
-  return header.partition === undefined ? reportRun : reportInstances;
+  return header.partition === undefined ? reportWhole : reportInstances;
 }

@@ -279,7 +279,7 @@ export function traceReportFields(
   const base = {
     files,
     spec: header.spec ?? '',
-    order: summary?.order ?? header.order,
+    order: header.observer === undefined ? (summary?.order ?? header.order) : 'causal',
     events: summary?.events ?? eventCount(trace),
     ...(records && { records }),
   };

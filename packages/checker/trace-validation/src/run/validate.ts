@@ -1,7 +1,10 @@
 import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
+import { passHeader, passOf } from '../causal/passes.js';
+import { ProcessLogs } from '../causal/process-logs.js';
+import { traceOf } from '../events.js';
 import { LineOrderChecker } from '../line-order.js';
-import { type EventOrder, nextEvents, orderEvents, orderWarnings } from '../order.js';
+import { type EventOrder, nextEvents, orderEvents, orderWarnings, refuseCausal } from '../order.js';
 import { assertSingleRun } from '../partition/single-run.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from '../pattern/empty-objects.js';
 import {
@@ -12,7 +15,7 @@ import {
   spaceName,
 } from '../search/bind.js';
 import { Matcher } from '../search/matcher.js';
-import { checkSearchOptions } from '../search/options.js';
+import { checkSearchOptions, type WatchedOptions } from '../search/options.js';
 import { maximalCuts, searchPartial } from '../search/partial/partial-order.js';
 import type { PartiallyOrderedEvents } from '../search/partial/partial-order-successors.js';
 import {
@@ -66,7 +69,8 @@ export interface SearchContext {
 
 /**
  * Checks whether a trace is a behaviour of a specification. It considers every state and every consistent cut of the
- * trace, so the result does not depend on the search order.
+ * trace, so the result does not depend on the search order. If a causal trace diverges, the result is that of a
+ * totally ordered copy: the pass that fails.
  *
  * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the result depends on
  * transition labels that do not identify an action; `limit` if a limit is reached
@@ -83,6 +87,7 @@ export function validateRun(run: Run, options: SearchOptions): RunValidation {
   const { trace, space } = run;
   assertSingleRun(trace.header, 'validateTrace');
   assertSameSpec(trace, space);
+  if (trace.header.order === 'causal') return validatePasses(run, options);
   const exact = runValidation(run, options);
   const { coarse: ambiguous } = space;
   const namesActions = exact.search.binder.kinds.some(
@@ -98,6 +103,29 @@ export function validateRun(run: Run, options: SearchOptions): RunValidation {
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
   const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), ambiguous)}. ${labelledExportAdvice}.`;
   throw new InputError('no-actions', message, place);
+}
+
+/** The pass that diverges first or, because coverage needs it, the partial order. */
+function validatePasses(run: Run, options: SearchOptions): RunValidation {
+  const { trace } = run;
+  const logs = new ProcessLogs([]).add(trace.events);
+  logs.assertComplete(trace.header);
+  const warnings = new Set<string>();
+  let failed: RunValidation | undefined;
+  for (const observer of logs.processes) {
+    const header = passHeader(trace.header, observer, logs.gap);
+    const pass = validateRun(
+      { ...run, trace: traceOf({ ...trace, header }, [...passOf(logs.open(), observer)]) },
+      options,
+    );
+    for (const warning of pass.warnings) warnings.add(warning);
+    if (pass.outcome.matched < (failed?.outcome.matched ?? logs.length)) failed = pass;
+  }
+  return failed ?? { ...validateRun({ ...run, trace: asClockRun(trace) }, options), warnings: [...warnings] };
+}
+
+export function asClockRun(trace: Trace): Trace {
+  return { ...trace, header: { ...trace.header, order: 'clock' } };
 }
 
 /** A warning if a conforming trace relies on `{}` matching a non-empty function. */
@@ -201,7 +229,7 @@ function runValidation(
   const starts = from === undefined ? initial : loadStates(space, from.states);
   const taken = new Set<string>();
   const seen = from && {
-    has: (step: string) => taken.has(step) || from.hasTaken(step),
+    has: (step: string) => taken.has(step) || from.taken.isBefore(step, from.position),
     add: (step: string) => taken.add(step),
   };
   const kinds =
@@ -321,13 +349,16 @@ function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
 }
 
 function matchPartial(
-  { archive, progress = {} }: Run,
+  run: Run,
   events: PartiallyOrderedEvents,
   starts: readonly number[],
-  options: SearchOptions,
+  options: WatchedOptions,
 ): SearchResult {
+  const { space, archive, progress = {} } = run;
+  // The searches of an explanation have no progress, and are not watched.
+  const onPair = (isFurthest: boolean): void => run.progress && options.onPair?.(space, isFurthest);
   const isArchived = archive !== undefined;
-  progress.search = { events: { ...events, isArchived } };
+  progress.search = { events: { ...events, isArchived }, onPair };
   const { end, deadEnds, visited } = searchPartial(progress.search, starts, options);
   progress.search = undefined;
   const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
@@ -379,6 +410,7 @@ export function followTrace(
 ): IncrementalValidator {
   const ignored = checkSearchOptions(options, 'followTrace');
   assertSingleRun(header, 'followTrace');
+  refuseCausal(header, 'followTrace');
   assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalOrderSearch(matcher, starts, options);

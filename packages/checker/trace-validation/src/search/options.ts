@@ -1,6 +1,12 @@
 import { denyKind } from '@synod/checklist/internal';
+import type { StateSpace } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { SearchOptions } from './search.js';
+
+export interface WatchedOptions extends SearchOptions {
+  /** Called for each (cut, state) pair of a search for an order. It is an option so that it passes a custom validator. */
+  readonly onPair?: ((space: StateSpace, isFurthest: boolean) => void) | undefined;
+}
 
 export const searchOptionKinds: OptionKinds<SearchOptions> = {
   maxFrontier: 'number',
@@ -18,6 +24,7 @@ export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
   shrink: 'boolean',
   engine: 'string',
   onJudged: 'function',
+  onPair: 'function',
 };
 
 /**
@@ -34,8 +41,9 @@ export function checkSearchOptions(options: SearchOptions, owner: string): reado
 }
 
 /** Picks the options of a search from a wider object. */
-export function searchOptionsOf({ maxFrontier, patience, expired }: SearchOptions): SearchOptions {
+export function searchOptionsOf({ maxFrontier, patience, expired, onPair }: WatchedOptions): WatchedOptions {
   return {
+    ...(onPair && { onPair }),
     ...(maxFrontier === undefined ? {} : { maxFrontier }),
     ...(patience === undefined ? {} : { patience }),
     ...(expired === undefined ? {} : { expired }),

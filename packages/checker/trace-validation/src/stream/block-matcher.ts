@@ -77,12 +77,13 @@ export class BlockMatcher {
   readonly start: Checkpoint | undefined;
   /** The number of transitions that the last block generated. */
   cost = 0;
+  /** The event at which the last block failed. */
+  rejected: TraceEvent | undefined;
   readonly #header: TraceHeader;
   readonly #space: ExtendedSpace;
   readonly #options: InvariantOptions;
   readonly #prototype: Matcher;
   readonly #scans = new ScanTally();
-  readonly #taken = new TakenSteps();
   readonly #warnings = new Set<string>();
   #epoch: Epoch;
   /** The position from which memoizing is tried again, after the events did not repeat. */
@@ -128,7 +129,7 @@ export class BlockMatcher {
       violations: { inStates: violations, inSteps: violations },
       findings: evaluator.findings,
       firstWildcard: undefined,
-      hasTaken: this.#taken.before(0),
+      taken: new TakenSteps(),
     };
   }
 
@@ -170,6 +171,7 @@ export class BlockMatcher {
       if (reached === undefined || 'event' in reached) events.forEach((_, index) => block.kindAt(index));
     }
     this.cost = renewal.size() - before;
+    this.rejected = 'event' in reached ? reached.event : undefined;
     if ('event' in reached) return from.isExhaustive ? 'rejected' : 'undecided';
     return this.#checkpointAfter(block, reached, taken);
   }
@@ -210,7 +212,7 @@ export class BlockMatcher {
     const checked = this.#check(block, reached);
     if (checked === undefined) return 'undecided';
     const position = from.position + events.length;
-    this.#taken.record(from.position, taken);
+    from.taken.record(from.position, taken);
     return {
       ...checked,
       position,
@@ -219,7 +221,7 @@ export class BlockMatcher {
       hiddenBudget: reached.hiddenBudget,
       hasExcluded: from.hasExcluded || renewal.hasExcluded(),
       findings: from.findings,
-      hasTaken: this.#taken.before(position),
+      taken: from.taken,
     };
   }
 
@@ -272,7 +274,7 @@ export class BlockMatcher {
     }
     const epoch = this.#epoch;
     const markRepeat = epoch.binder.markRepeats(this.#header, {
-      has: (step) => taken.has(step) || from.hasTaken(step),
+      has: (step) => taken.has(step) || from.taken.isBefore(step, from.position),
       add: (step) => taken.add(step),
     });
     return (event) => {

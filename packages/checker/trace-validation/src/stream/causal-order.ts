@@ -2,7 +2,7 @@
 // precede earlier ones, so `extendPast` checks it independently.
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { TraceHeader } from '@synod/state-space/internal';
-import { ownTime } from '../stamps.js';
+import { hasClocks, ownTime } from '../stamps.js';
 import { compareTimes } from '../times.js';
 import type { TraceEvent } from '../trace.js';
 
@@ -24,7 +24,7 @@ export class CausalBuffer {
   readonly #duplicates: TraceEvent[] = [];
 
   constructor({ order }: TraceHeader) {
-    this.#usesClocks = order === 'clock';
+    this.#usesClocks = hasClocks(order);
   }
 
   /** The sorted names of the processes so far. */
@@ -103,7 +103,7 @@ export function extendPast(
   const clock = new Map(past.clock);
   let { lastToStart } = past;
   for (const event of events) {
-    if (order === 'clock') {
+    if (hasClocks(order)) {
       // A missing entry counts as 0.
       if (ownTime(event) <= (clock.get(event.process ?? '') ?? (clock.size === 0 ? -1 : 0))) return undefined;
       event.clock?.forEach((time, name) => clock.set(name, Math.max(time, clock.get(name) ?? 0)));

@@ -2,6 +2,7 @@ import type { SavedState } from '@synod/state-space/core/internal';
 import type { Place } from '@synod/tla';
 import type { Failure, Findings } from '../safety/safety-evaluator.js';
 import type { TraceEvent } from '../trace.js';
+import type { TakenSteps } from './taken-steps.js';
 
 /** All that the verdict on a run needs to know about its first events, so that they can be dropped. */
 export interface Checkpoint {
@@ -28,8 +29,8 @@ export interface Checkpoint {
   readonly findings: Findings;
   /** The first event that has a `{}`. */
   readonly firstWildcard: TraceEvent | undefined;
-  /** Whether a step of a repeatable action has been taken. */
-  readonly hasTaken: (step: string) => boolean;
+  /** Shared by the checkpoints of one order of the events. */
+  readonly taken: TakenSteps;
 }
 
 /** The first event that no behaviour matches in a restricted search. */

@@ -234,7 +234,7 @@ export class RunMatcher {
       order: this.request.log.header.order,
       activity: this.#activity,
       uncompared: this.#matcher?.warnings ?? [],
-      orderWarnings: this.causal ? orderWarnings(traceOf(this.request.log, [])) : this.#lineOrder.warnings,
+      orderWarnings: [...orderWarnings(traceOf(this.request.log, [])), ...this.#lineOrder.warnings],
     };
   }
 }

@@ -8,10 +8,11 @@ import type { History, Mark, Stretch } from './history.js';
 import { blockEvents, lookaheadEvents, windowEvents } from './sizes.js';
 
 /** Blocks get shorter if they generate more transitions, since nothing is reclaimed within one. */
-const maxBlockCost = 20_000;
+export const maxBlockCost = 20_000;
 
 /** The number of states that hidden steps may reach at one event: after a guess, and when the window is searched again. */
-const [maxGuessedStates, maxRevisedStates] = [2000, 100_000];
+export const maxGuessedStates = 2000;
+const maxRevisedStates = 100_000;
 
 /** A way to continue a run. */
 interface Continuation {

@@ -14,6 +14,9 @@ import { RunMatcher } from './run-matcher.js';
 import { maxExplainedEvents, maxUnstreamedEvents } from './sizes.js';
 import { reportError, reportWindow, type StreamedRun } from './window-report.js';
 
+/** What the reader of a long or growing run uses. */
+export type StreamValidator = Pick<RunValidator, keyof RunValidator>;
+
 /** Validates a run of any length. It leaves the verdict to `reportRun`, which continues where the matching has ended. */
 export class RunValidator extends RunMatcher {
   readonly #started = performance.now();

@@ -3,9 +3,9 @@ export class TakenSteps {
   readonly #positions = new Map<string, number>();
   readonly #inOrder: string[] = [];
 
-  /** Returns a test for the steps before a checkpoint. */
-  before(position: number): (step: string) => boolean {
-    return (step) => (this.#positions.get(step) ?? position) < position;
+  /** Whether a step was taken before a checkpoint. */
+  isBefore(step: string, position: number): boolean {
+    return (this.#positions.get(step) ?? position) < position;
   }
 
   /** Records the new steps of a block. It replaces those of any earlier attempt from there. */

@@ -11,6 +11,7 @@ import type {
   SuggestionReport,
   TraceReport,
 } from '../report/report.js';
+import { causalText } from './causal.js';
 import { conjunctsText } from './failure.js';
 import {
   contradictsInit,
@@ -81,6 +82,7 @@ export function violationText(
       ? []
       : [`  false conjunct unknown: ${shorten(unexplained, maxLineLength)}`]),
     ...conjunctsText(explanation, colours),
+    ...causalText(event, explanation.causal, colours),
     ...statesText({ states: state === undefined ? [] : [state], stateCount: 1 }, undefined),
   ];
 }
@@ -235,6 +237,7 @@ function prefixText(
   const isInit = contradictsInit(divergence);
   return [
     ...truncateList(explanations, maxMismatches, '  ', 'mismatches'),
+    ...(isInit ? [] : causalText(divergence.first, divergence.causal, colours)),
     ...(isInit ? [] : lanesText(divergence, prefix, colours)),
     ...(isInit ? [] : enabledText(prefix)),
     ...statesText(prefix, reference),

@@ -1,7 +1,7 @@
 import type { StepFormulas } from '@synod/compiler';
 import { entriesOf } from '@synod/state-space/core/internal';
 import { type Config, configValue, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
-import type { EventOrder } from '../order.js';
+import { type EventOrder, refuseCausal } from '../order.js';
 import type { Trace } from '../trace.js';
 import {
   type CallGenerator,
@@ -73,6 +73,7 @@ export function traceModule(
   traces: readonly OrderedTrace[],
   invariants: readonly string[] = [],
 ): TraceModule {
+  for (const { trace } of traces) refuseCausal(trace.header, 'the tlc engine');
   const { root, formulas, config } = model;
   const names = createNameAllocator(model.taken);
   const name = names.fresh(`${root}Traces`);

@@ -13,7 +13,7 @@ import {
   tupleReader,
 } from '@synod/tla';
 import { nonAsciiGuard } from '@synod/tla/internal';
-import { orderEvents } from '../order.js';
+import { orderEvents, refuseCausal } from '../order.js';
 import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
 import type { InvariantReport } from '../report/report.js';
 import { uncheckedInvariants } from '../safety/invariants.js';
@@ -87,6 +87,7 @@ export async function validateEachWithTlc(
   // Reject invalid traces before TLC starts, where possible.
   const ordered = request.traces.flatMap((trace) => {
     try {
+      refuseCausal(trace.header, 'the tlc engine');
       const orderedTrace = { trace, order: orderEvents(trace) };
       traceModule(model, [orderedTrace]);
       return [orderedTrace];

@@ -12,7 +12,7 @@ import { onStopRequest } from '../../terminal/stop-request.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
 import { raiseOptimisationThreshold, tuneHeapForStreaming } from '../optimisation-threshold.js';
 import type { ValidateOptions } from './command.js';
-import { printReports } from './print-reports.js';
+import { printReports, printSuspicion } from './print-reports.js';
 
 /**
  * `synod validate TRACE…`: checks that recorded executions are behaviours of a specification.
@@ -41,6 +41,10 @@ export async function validateCommand(
       beforeMatching: raiseOptimisationThreshold,
       onValidated:
         page && ((report, states) => void viewerTraces.push(page.toValidatedTrace(report, states))),
+      onSuspicion(failure) {
+        progress.done();
+        printSuspicion(failure, colours(options.color));
+      },
       onPaxosRun: page && ((report, view) => void viewerTraces.push({ report, start: undefined, ...view })),
     });
     progress.done();

@@ -1,7 +1,8 @@
 import { dirname } from 'node:path';
+import { parentPort } from 'node:worker_threads';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
-import { standardInput } from '@synod/conformance/internal';
+import { standardInput, suspicionText } from '@synod/conformance/internal';
 import {
   divergenceText,
   escapeInvisible,
@@ -14,6 +15,7 @@ import {
 import type { ValidatedTrace } from '@synod/page';
 import { thousands } from '@synod/tla';
 import { type ConcludedTraces, groupByDirectory, uncheckedOf } from '@synod/validate/internal';
+import type { ThreadMessage } from '../../run-in-thread.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { overriddenChecks } from '../../terminal/overridden.js';
@@ -86,6 +88,16 @@ export async function printReports(
     },
     html: () => reportsPage(reports, viewerTraces, options, [skippedText, shardLine, ...overridden]),
   });
+}
+
+/** Prints a failed pass while the search for another order goes on. A signal may end that at any time. */
+export function printSuspicion(failure: TraceReport, colours: Colours): void {
+  const text = escapeInvisible(suspicionText(failure));
+  const details = divergenceText(failure, colours) ?? violationsText(failure, colours).join('\n\n');
+  parentPort?.postMessage({ type: 'finding', text } satisfies ThreadMessage);
+  console.error(
+    `${details}\n\nsynod: warning: ${text} Searching for another order, which may take very long.`,
+  );
 }
 
 async function reportsPage(

@@ -26,6 +26,7 @@ export interface PartiallyOrderedEvents {
 /** How far the searches of some events have got. */
 export interface SearchProgress {
   readonly events: PartiallyOrderedEvents;
+  readonly onPair?: (isFurthest: boolean) => void;
   /** The first pair with the largest cut. */
   furthest?: { readonly size: number; readonly pair: Int32Array; readonly matcher: Matcher };
   /** The latest pair from which several events had to be tried. */
@@ -114,8 +115,9 @@ export class PartialOrderSuccessors {
   size(pair: Int32Array): number {
     let size = 0;
     for (let process = 0; process < this.processCount; process++) size += pair[process] as number;
-    if (size > (this.progress.furthest?.size ?? -1))
-      this.progress.furthest = { size, pair: pair.slice(), matcher: this.matcher };
+    const isFurthest = size > (this.progress.furthest?.size ?? -1);
+    this.progress.onPair?.(isFurthest);
+    if (isFurthest) this.progress.furthest = { size, pair: pair.slice(), matcher: this.matcher };
     return size;
   }
 

@@ -1,0 +1,94 @@
+import type { TraceHeader } from '@synod/state-space/internal';
+import { cycleError } from '../order.js';
+import type { Cut } from '../search/search.js';
+import { clockSum, ownTime } from '../stamps.js';
+import type { EventList, TraceEvent } from '../trace.js';
+
+/** The events of each process in the order of `seq`. The processes are sorted by name. */
+export type Logs = ReadonlyMap<string, EventList>;
+
+interface Cursor {
+  readonly process: string;
+  readonly log: EventList;
+  index: number;
+  event: TraceEvent | undefined;
+  /** The event's own clock entry, and the sum of all. Both are infinite at the end of the log. */
+  time: number;
+  sum: number;
+  /** The latest time of this process that the observer's next event has heard of. */
+  heard: number;
+}
+
+/**
+ * The pass of a process: the total order that puts each of its events directly after its causal past. Other concurrent
+ * events go by the sums of their clocks and then by process, so the order of lines and files does not matter.
+ *
+ * @param from the events to leave out
+ * @throws InputError if the clocks have a cycle
+ */
+export function* passOf(logs: Logs, observer: string, from: Cut = []): Generator<TraceEvent, undefined> {
+  const cursors = Array.from(logs, ([process, log], lane) =>
+    load({ process, log, index: from[lane] ?? 0, event: undefined, time: 0, sum: 0, heard: 0 }),
+  );
+  const byName = new Map(cursors.map((cursor) => [cursor.process, cursor]));
+  const own = byName.get(observer) as Cursor;
+  // A missing entry counts as 0, so an event at that time precedes all others.
+  const [origin, rival] = cursors.filter(({ time }) => time === 0);
+  const earlier = origin && (rival ?? blockerOf(origin, byName));
+  if (origin?.event && earlier?.event) throw cycleError(origin.event, earlier.event);
+  for (let next = own; ; load(next)) {
+    if (next === own)
+      for (const cursor of cursors)
+        cursor.heard = own.event === undefined ? Infinity : (own.event.clock?.get(cursor.process) ?? 0);
+    next = own;
+    for (const cursor of cursors)
+      if (cursor !== own && cursor.time <= cursor.heard && (next === own || cursor.sum < next.sum))
+        next = cursor;
+    next = unblocked(next, byName);
+    if (next.event === undefined) return;
+    yield next.event;
+    next.index += 1;
+  }
+}
+
+function load(cursor: Cursor): Cursor {
+  const event = cursor.index < cursor.log.length ? cursor.log.at(cursor.index) : undefined;
+  cursor.event = event;
+  cursor.time = event === undefined ? Infinity : ownTime(event);
+  cursor.sum = event === undefined ? Infinity : clockSum(event);
+  return cursor;
+}
+
+/** A clock need not repeat the entries of the clocks that it counts, so the smallest sum may still have to wait. */
+function unblocked(start: Cursor, byName: ReadonlyMap<string, Cursor>): Cursor {
+  for (let cursor = start, hops = 0; ; hops++) {
+    const blocker = blockerOf(cursor, byName);
+    if (blocker === undefined) return cursor;
+    if (hops > byName.size) throw cycleError(cursor.event as TraceEvent, blocker.event as TraceEvent);
+    cursor = blocker;
+  }
+}
+
+function blockerOf(cursor: Cursor, byName: ReadonlyMap<string, Cursor>): Cursor | undefined {
+  for (const [process, count] of cursor.event?.clock ?? []) {
+    const other = byName.get(process);
+    if (other !== undefined && other !== cursor && other.time <= count) return other;
+  }
+  return undefined;
+}
+
+/** The next events of a pass. */
+export function take(pass: Iterator<TraceEvent, undefined>, count: number): TraceEvent[] {
+  const events: TraceEvent[] = [];
+  while (events.length < count) {
+    const { value } = pass.next();
+    if (value === undefined) break;
+    events.push(value);
+  }
+  return events;
+}
+
+/** The header under which a pass is validated. */
+export function passHeader(header: TraceHeader, observer: string, gap: TraceHeader['gap']): TraceHeader {
+  return { ...header, order: 'total', observer, gap: header.gap ?? gap };
+}

@@ -1,0 +1,160 @@
+import { headerCheckOf, interruptible, onDemandOf } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import { traceOf } from '../events.js';
+import { orderWarnings } from '../order.js';
+import type { InvariantReport, TraceReport } from '../report/report.js';
+import { Activity } from '../run/activity.js';
+import { canStream, planRun } from '../run/plan.js';
+import { assertSameSpec } from '../run/validate.js';
+import { timeoutError } from '../search/search.js';
+import { BlockMatcher } from '../stream/block-matcher.js';
+import { CausalBuffer } from '../stream/causal-order.js';
+import type { StreamValidator } from '../stream/run-validator.js';
+import { maxExplainedEvents } from '../stream/sizes.js';
+import { reportError, reportWindow, type StreamedRun } from '../stream/window-report.js';
+import type { TraceEvent } from '../trace.js';
+import { ProcessLogs } from './process-logs.js';
+import { type PassRequest, reportPass } from './report-pass.js';
+import { type PassEnd, screenPasses } from './screen.js';
+
+/** Validates a run whose clocks cover all communication. It conforms if the pass of every process does. */
+export class CausalValidator implements StreamValidator {
+  events = 0;
+  // Nothing is matched while the run is read.
+  readonly isOver = false;
+  readonly isViolated = false;
+  readonly violatedInvariants: readonly InvariantReport[] = [];
+  readonly slowFormula: undefined;
+  readonly #request: PassRequest;
+  readonly #started = performance.now();
+  readonly #logs: ProcessLogs;
+  readonly #activity = new Activity();
+  /** While following, holds back the events whose past has not arrived. */
+  readonly #buffer: CausalBuffer | undefined;
+  #reviewed: StreamedRun | undefined;
+
+  constructor(request: PassRequest) {
+    this.#request = request;
+    this.#logs = new ProcessLogs(request.files, request.createArchive);
+    this.#buffer = request.isFollowed === true ? new CausalBuffer(request.log.header) : undefined;
+  }
+
+  isAhead(): boolean {
+    return false;
+  }
+
+  throwIfFailed(): void {}
+
+  push(events: readonly TraceEvent[]): void {
+    this.events += events.length;
+    this.#activity.add(events);
+    const released: TraceEvent[] = [];
+    for (const event of events) this.#buffer?.add(event, released);
+    this.#logs.add(this.#buffer === undefined ? events : released);
+  }
+
+  review(): TraceReport | undefined {
+    const released: TraceEvent[] = [];
+    this.#buffer?.release(released, this.#request.log.header.loggedClocks);
+    if (this.#logs.add(released).length > 0) this.#reviewed = this.#report();
+    return this.#reviewed?.report;
+  }
+
+  finish(): StreamedRun {
+    this.#logs.add(this.#buffer?.waiting ?? []);
+    const run = this.#report();
+    return { ...run, report: { ...run.report, seconds: (performance.now() - this.#started) / 1000 } };
+  }
+
+  #report(): StreamedRun {
+    // Later events may change the passes, but the clocks still allow the order that has failed.
+    if (this.#reviewed?.report.verdict === 'diverges') return this.#reviewed;
+    const { log, options } = this.#request;
+    let worst: StreamedRun | undefined;
+    try {
+      if (options.expired?.() === true) throw timeoutError(0, undefined);
+      this.#logs.assertComplete(log.header);
+      const matcher = interruptible(options.expired, () => this.#openMatcher());
+      const ends = matcher
+        ? screenPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
+        : this.#logs.processes.map((observer): PassEnd => ({ observer, status: 'undecided' }));
+      for (const end of ends) {
+        const run = this.#reportEnd(end, matcher);
+        worst = worst === undefined ? run : combine(worst, run);
+        const hasFailed = end.status === 'failed' && run.report.verdict === 'diverges';
+        if (hasFailed || isErrorOfEveryPass(run)) break;
+      }
+      return worst as StreamedRun;
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      return worst?.report.verdict === 'diverges' ? worst : reportError(this.#request, this.events, error);
+    }
+  }
+
+  #openMatcher(): BlockMatcher | undefined {
+    const { log, model, options } = this.#request;
+    if (!canStream(model)) return undefined;
+    const { space } = onDemandOf(model) ?? model;
+    headerCheckOf(model)?.(log);
+    assertSameSpec(log, space);
+    return new BlockMatcher({ ...log.header, order: 'total' }, space, options);
+  }
+
+  #reportEnd({ observer, clean }: PassEnd, matcher: BlockMatcher | undefined): StreamedRun {
+    const request = this.#request;
+    const { log, model } = request;
+    const { length: events } = this.#logs;
+    const needsStates =
+      request.needsStates === true || (request.showsStates === true && events <= maxExplainedEvents);
+    if (!clean || !matcher || planRun(log.header, model, { events, needsStates }).mode === 'whole')
+      return reportPass(request, this.#logs, observer);
+    const summary = {
+      events,
+      order: log.header.order,
+      activity: this.#activity,
+      uncompared: matcher.warnings,
+      orderWarnings: orderWarnings(traceOf(log, [])),
+    };
+    const run = reportWindow(request, { checkpoint: clean, events: [], summary });
+    const slow = matcher.scans.warnings(events * this.#logs.processes.length);
+    return { ...run, report: { ...run.report, warnings: [...run.report.warnings, ...slow] } };
+  }
+}
+
+/** A step may be undefined in one order and rejected in another. */
+function isErrorOfEveryPass({ result }: StreamedRun): boolean {
+  return result instanceof InputError && result.code !== 'evaluation';
+}
+
+/** The worse of two passes. If both conform, it also lists what the other has found. */
+function combine(...runs: [StreamedRun, StreamedRun]): StreamedRun {
+  const rank = ({ verdict }: TraceReport): number =>
+    ['diverges', 'could not tell', 'conforms'].indexOf(verdict);
+  const isForeign = ({ divergence }: TraceReport): number =>
+    Number(divergence?.first.process !== divergence?.causal?.observer);
+  const [worse] = runs.toSorted(
+    ({ report: a }, { report: b }) =>
+      rank(a) - rank(b) || a.matched - b.matched || isForeign(a) - isForeign(b),
+  ) as typeof runs;
+  if (worse.report.verdict !== 'conforms') return worse;
+  const union = <T>(
+    list: (report: TraceReport) => readonly T[] | undefined,
+    keyOf: (item: T) => string,
+  ): readonly T[] =>
+    runs
+      .flatMap(({ report }) => list(report) ?? [])
+      .filter((item, index, all) => all.findIndex((other) => keyOf(other) === keyOf(item)) === index);
+  const invariants = union(
+    (report) => report.invariants,
+    ({ status, names }) => `${status} ${names.join()}`,
+  );
+  const warnings = union((report) => report.warnings, String);
+  const unchecked = union(
+    (report) => report.unchecked,
+    ({ kind, name, waiver }) => `${kind} ${kind === 'comparison' ? waiver : name}`,
+  );
+  return {
+    ...worse,
+    report: { ...worse.report, warnings, unchecked, ...(invariants.length > 0 && { invariants }) },
+  };
+}
