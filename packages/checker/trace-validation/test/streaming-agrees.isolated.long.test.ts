@@ -93,7 +93,10 @@ function generate(order: Draft['order'], rng: Random): TraceLines {
 function answerOf(report: TraceReport): object {
   const { verdict, reason, events, matched, divergence, invariants, warnings } = report;
   // Beside a problem, a check counts as undecided if it failed on any step that the search happened to generate.
-  const unchecked = invariants === undefined ? report.unchecked : undefined;
+  const unchecked =
+    invariants === undefined
+      ? report.unchecked?.filter(({ waiver }) => waiver !== 'order-dependent')
+      : undefined;
   // An inconclusive check may cite any of its failures.
   const vague = new Set(
     (invariants ?? []).filter(({ status }) => status === 'unknown').map(({ message }) => message),

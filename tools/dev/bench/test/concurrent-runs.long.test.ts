@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { type ValidateTracesOptions, validateTraces } from '@synod/validate';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { jobs, pipe, splitByProcess } from '../src/inputs/concurrent-runs.js';
+import { broadcasts, jobs, pipe, splitByProcess } from '../src/inputs/concurrent-runs.js';
 import { type Workload, writeModel, writeTrace } from '../src/inputs/long-traces.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-concurrent-'));
@@ -77,6 +77,23 @@ describe('a streamed run of sixteen workers', () => {
     expect(report?.invariants).toMatchObject([
       { status: 'violated', line: 11_002, explanation: { event: { line: 11_002 } } },
     ]);
+  });
+});
+
+describe.each(['Channels', 'MessageBag'] as const)('causal broadcasts in %s', (module) => {
+  it('conform', async () => {
+    expect(await reportOf(broadcasts(module, 'causal'), 400, plain)).toMatchObject({
+      verdict: 'conforms',
+      unchecked: [],
+    });
+  });
+
+  it('diverge at a wrong version, with no search for an order', async () => {
+    const report = await reportOf(broadcasts(module, 'causal', 299), 400, plain, { maxFrontier: 1 });
+    expect(report?.divergence).toMatchObject({
+      first: { line: 301 },
+      prefixes: [{ next: [{ kind: 'observation' }] }],
+    });
   });
 });
 

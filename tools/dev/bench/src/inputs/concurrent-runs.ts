@@ -72,6 +72,32 @@ export const pipe: Workload = {
   },
 };
 
+/** @param wrongAt the index of an event that logs a wrong version */
+export function broadcasts(module: 'Channels' | 'MessageBag', order: string, wrongAt?: number): Workload {
+  function* events(below: Random): Generator<Event> {
+    const log = recorder();
+    const sites = Array.from({ length: 8 }, () => ({
+      version: 0,
+      inbox: [] as { from: number; value: number; sent: Event }[],
+    }));
+    for (let index = 0; ; index++) {
+      const site = 1 + below(sites.length);
+      const own = sites[site - 1] as (typeof sites)[number];
+      const [message] =
+        below(10) > 0 ? own.inbox.splice(module === 'Channels' ? 0 : below(own.inbox.length), 1) : [];
+      own.version = message ? Math.max(own.version, message.value) : own.version + 1;
+      const event = message
+        ? log(`s${site}`, 'Receive', { site, from: message.from, value: message.value }, [message.sent])
+        : log(`s${site}`, 'Publish', { site });
+      for (const other of message ? [] : sites)
+        if (other !== own) other.inbox.push({ from: site, value: own.version, sent: event });
+      yield { ...event, state: { version: { [site]: own.version + Number(index === wrongAt) } } };
+    }
+  }
+  const description = `8 sites broadcast, with ${module === 'Channels' ? 'FIFO channels' : 'a bag of messages'}`;
+  return { description, module, header: { order }, events };
+}
+
 /** Replaces a directory by one with a file for each process or node of a trace. */
 export function splitByProcess(trace: string, directory: string): void {
   const [header = '', ...lines] = readFileSync(trace, 'utf8').trimEnd().split('\n');

@@ -1,37 +1,37 @@
 import { join } from 'node:path';
 import { thousands } from '@synod/tla';
-import { type JobFault, jobs, pipe, splitByProcess } from '../inputs/concurrent-runs.js';
+import { broadcasts, type JobFault, jobs, pipe, splitByProcess } from '../inputs/concurrent-runs.js';
 import { type Workload, workloads, writeModel, writeTrace } from '../inputs/long-traces.js';
 import type { BenchContext, Benchmark, Goal } from './row.js';
 import { synodCommand } from './variants.js';
 
-/** The same run with a wrong event, and what its report must say. */
-interface Faulty {
+/** The same run with a wrong event or another order, and what its report must say. */
+interface Variant {
   readonly workload: Workload;
   readonly work: string;
   readonly expected: string;
   readonly goal: Goal;
 }
 
-/** Compares a correct run in one file with the same run with a wrong event, or in a file per process. */
+/** Compares a correct run in one file with a variant of it, or with the same run in a file per process. */
 export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext): readonly Benchmark[] {
   const correct = join(scratch, 'correct.ndjson');
-  const row = (id: string, workload: Workload, events: number, faulty?: Faulty): Benchmark => {
+  const row = (id: string, workload: Workload, events: number, variant?: Variant): Benchmark => {
     const options = [...writeModel(join(scratch, `${id}.cfg`), workload, events), '--strict', '--invariants'];
-    const input = join(scratch, faulty ? 'faulty.ndjson' : 'parts');
-    const args = ['validate', ...(faulty ? [] : ['--together']), input, ...options];
+    const input = join(scratch, variant ? 'variant.ndjson' : 'parts');
+    const args = ['validate', ...(variant ? [] : ['--together']), input, ...options];
     const command = {
-      ...synodCommand(root, args, [faulty?.expected ?? 'conforms']),
-      exitCode: faulty ? 1 : 0,
+      ...synodCommand(root, args, [variant?.expected ?? 'conforms']),
+      exitCode: variant && variant.expected !== 'conforms' ? 1 : 0,
     };
     return {
       id,
       group: 'concurrent',
       task: `${id}: ${thousands(events)} events`,
-      work: `${workload.description}; ${faulty?.work ?? 'a file per process'}`,
+      work: `${workload.description}; ${variant?.work ?? 'a file per process'}`,
       prepare() {
         writeTrace(correct, workload, events);
-        if (faulty) writeTrace(input, faulty.workload, events);
+        if (variant) writeTrace(input, variant.workload, events);
         else splitByProcess(correct, input);
       },
       subject: { name: 'synod', command },
@@ -39,7 +39,7 @@ export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext)
         name: 'correct, one file',
         command: synodCommand(root, ['validate', correct, ...options], ['conforms']),
       },
-      goal: faulty?.goal ?? { type: 'cpu', max: 1.3 },
+      goal: variant?.goal ?? { type: 'cpu', max: 1.3 },
     };
   };
   const short = Math.ceil(10_000 * scale);
@@ -57,7 +57,29 @@ export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext)
       goal: { type: 'cpu', max: 5 },
     });
   };
+  const causal = (id: string, module: 'Channels' | 'MessageBag'): readonly Benchmark[] => {
+    const events = Math.ceil(100_000 * scale);
+    const workload = broadcasts(module, 'causal');
+    const wrong = (percent: number): Benchmark => {
+      const index = Math.floor((events * percent) / 100);
+      return row(`${id}-bad${percent}`, workload, events, {
+        workload: broadcasts(module, 'causal', index),
+        work: `causal, a wrong version at ${percent}%`,
+        expected: `ndjson:${index + 2}: .* does not lead to the logged state`,
+        goal: { type: 'cpu', max: 2, maxPeakBytes: 400e6 },
+      });
+    };
+    const goal = { type: 'cpu', max: 6, maxPeakBytes: 400e6 } as const;
+    const work = 'causal, against total order';
+    return [
+      row(id, broadcasts(module, 'total'), events, { workload, work, expected: 'conforms', goal }),
+      wrong(5),
+      wrong(99),
+    ];
+  };
   return [
+    ...causal('causal-fifo', 'Channels'),
+    ...causal('causal-bag', 'MessageBag'),
     wrongJob('jobs-early', 'Finish', 5),
     wrongJob('jobs-middle', 'Finish', 50),
     wrongJob('jobs-late', 'Finish', 99),

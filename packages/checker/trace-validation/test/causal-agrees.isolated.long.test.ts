@@ -1,0 +1,129 @@
+import { onDemandOf } from '@synod/state-space/internal';
+import { expect, it, vi } from 'vitest';
+import { random, runs } from '../../tla/fuzz/random.js';
+import type { TraceReport } from '../src/report/report.js';
+import { reportTrace } from '../src/run/check-trace.js';
+import { reportRun } from '../src/run/report-run.js';
+import { validateTrace } from '../src/run/validate.js';
+import type { TraceEvent } from '../src/trace.js';
+import { randomRun, randomSpecification } from './oracle/generated-runs.js';
+import { chance } from './oracle/random.js';
+import { modelOfText, traceOfLines } from './text-model.js';
+
+// Short runs then take the paths of long ones, unless `onJudged` keeps them whole.
+vi.hoisted(() => {
+  vi.stubEnv('SYNOD_TEST_STRESS', '1');
+  vi.resetModules();
+});
+
+type Events = readonly TraceEvent[];
+
+const timeOf = ({ clock }: TraceEvent, process = '') => clock?.get(process) ?? 0;
+const hasHeard = (event: TraceEvent, of: TraceEvent) => timeOf(event, of.process) >= timeOf(of, of.process);
+
+function* everyOrder(events: Events): Generator<Events> {
+  if (events.length === 0) yield [];
+  for (const first of events) {
+    const rest = events.filter((event) => event !== first);
+    if (rest.some((other) => hasHeard(first, other))) continue;
+    for (const order of everyOrder(rest)) yield [first, ...order];
+  }
+}
+
+/** The passes by their definition. */
+function passesOf(events: Events): readonly Events[] {
+  const sum = ({ clock }: TraceEvent) => [...(clock?.values() ?? [])].reduce((a, b) => a + b);
+  return [...new Set(events.map(({ process }) => process))].map((observer) => {
+    const rank = (event: TraceEvent) =>
+      events.filter((own) => own.process === observer && !hasHeard(own, event)).length;
+    return events.toSorted(
+      (a, b) => rank(a) - rank(b) || sum(a) - sum(b) || String(a.process).localeCompare(String(b.process)),
+    );
+  });
+}
+
+const violated = (reports: readonly TraceReport[]) =>
+  new Set(
+    reports.flatMap(({ invariants = [] }) =>
+      invariants.flatMap(({ status, names }) => (status === 'violated' ? names : [])),
+    ),
+  );
+
+it('gives the verdict of the plain passes, and a search of every order confirms each violation', async () => {
+  const seen = new Set<string>();
+  for (let seed = 0; seed < runs(30); seed++) {
+    const rng = random(120, seed);
+    const specification = randomSpecification(rng);
+    const model = await modelOfText(specification.text, specification.config);
+    const { space } = onDemandOf(model) ?? model;
+    for (let run = 0; run < 8; run++) {
+      const { header, events } = randomRun(space, rng);
+      if (!events.every((event) => 'clock' in event)) continue;
+      const trace = traceOfLines({ ...header, order: 'causal' }, events);
+      const options = {
+        invariants: chance(rng, 70) || undefined,
+        onJudged: chance(rng, 30) ? () => {} : undefined,
+      };
+      const context = [
+        seed,
+        ...Object.values(specification),
+        JSON.stringify([options, header, ...events]),
+      ].join('\n');
+      const inOrder = (order: Events) =>
+        reportRun(
+          { header: { ...trace.header, order: 'total' }, events: order, warnings: [] },
+          model,
+          ['run'],
+          options,
+          { explains: false },
+        ).report;
+      const passes = passesOf(trace.events).map(inOrder);
+      const report = reportTrace(trace, model, ['run'], options);
+      const verdicts: string[] = passes.map(({ verdict }) => verdict);
+      expect(report.verdict, context).toBe(
+        ['diverges', 'could not tell', 'conforms'].find((verdict) => verdicts.includes(verdict)),
+      );
+      seen.add(report.verdict);
+      if (report.verdict === 'conforms') expect(violated([report]), context).toEqual(violated(passes));
+      if (!verdicts.includes('could not tell'))
+        expect(validateTrace(trace, space).outcome.conforms, context).toBe(
+          passes.every(({ matched }) => matched === events.length),
+        );
+      if (report.verdict === 'diverges') {
+        const { first, causal } = report.divergence ?? {};
+        const fails = (order: Events) => {
+          const { verdict, matched } = inOrder(order);
+          return (
+            verdict === 'diverges' && (first === undefined || order[matched] === trace.events[first.index])
+          );
+        };
+        expect([...everyOrder(trace.events)].some(fails), context).toBe(true);
+        for (const { index } of causal?.unheard ?? []) {
+          const pair = [trace.events[index], trace.events[first?.index ?? -1]] as [TraceEvent, TraceEvent];
+          expect([hasHeard(...pair), hasHeard(pair[1], pair[0])], context).toEqual([false, false]);
+          seen.add('unheard');
+        }
+      }
+      const clock = traceOfLines(header, events);
+      const searched = reportTrace(clock, model, ['run'], options);
+      expect(searched.verdict, context).toBe(reportRun(clock, model, ['run'], options).report.verdict);
+      if (
+        searched.verdict !== 'conforms' ||
+        searched.invariants !== undefined ||
+        verdicts.includes('could not tell')
+      )
+        continue;
+      const isListed = searched.unchecked?.some(({ waiver }) => waiver === 'order-dependent');
+      expect(isListed, context).toBe(report.verdict === 'diverges' || violated(passes).size > 0);
+      seen.add(`listed ${isListed}`);
+    }
+  }
+  expect([...seen].toSorted()).toEqual([
+    'conforms',
+    'could not tell',
+    'diverges',
+    'listed false',
+    'listed true',
+    'unheard',
+  ]);
+});
