@@ -116,6 +116,7 @@ it('names the unmatched event, its guard and a race if the search reaches a limi
     text.replace(String.raw`job \in running`, String.raw`Cardinality(running \cap {job}) = 1`);
   const report = await reportOf(jobs(12, { action: 'Finish', index: 110 }), 120, opaque, { maxFrontier: 50 });
   expect(report?.verdict).toBe('could not tell');
+  expect(report?.failedPass?.divergence?.first.line).toBe(112);
   expect(report?.reason).toMatch(
     /Finish\(99999999\) at \S+:112 \(false: Cardinality.*both orders of \w+\(\d+\) .* and \w+\(\d+\)/,
   );

@@ -5,6 +5,7 @@ import {
   interruptible,
   isArraySample,
   limitError,
+  once,
   onDemandOf,
   renewalOf,
   type StateSpace,
@@ -35,6 +36,12 @@ const workPerEvent = 20;
 
 const momentMs = 1000;
 
+const timedOut = {
+  name: 'the order of concurrent events',
+  waiver: 'order-dependent',
+  reason: 'time ran out before the orders in which the processes heard of them were tried',
+} as const;
+
 export interface AuditRequest extends RunRequest {
   /** Receives the report of a failed pass, if the search for another order is slow. */
   readonly onSuspicion?: ((failure: TraceReport) => void) | undefined;
@@ -49,16 +56,24 @@ export function audited<Found extends StreamedRun>(
   search: (options: ReportOptions & WatchedOptions) => Found,
 ): Found {
   const { options, budget = { work: auditWork } } = request;
+  let searched: StateSpace | undefined;
   let failure: TraceReport | undefined;
-  const onPair = whenSlow(options, (space) => {
+  const auditAll = once(() => {
     const logs = logsOf(Infinity);
-    failure = failedPass(request, logs, space, {
-      work: auditWork + workPerEvent * logs.length * logs.processes.length,
-    });
+    const work = auditWork + workPerEvent * logs.length * logs.processes.length;
+    failure = failedPass(request, logs, searched as StateSpace, { work });
     if (failure !== undefined) request.onSuspicion?.(failure);
+    return true;
   });
+  const isSlow = stallDetector(options);
+  const onPair: WatchedOptions['onPair'] = (space, isFurthest) => {
+    searched = space;
+    if (isSlow(isFurthest)) auditAll();
+  };
   const run = search({ ...options, onPair });
   const result = run.result ?? run.windowResult;
+  const isAtLimit = result instanceof InputError && result.code === 'limit';
+  if (isAtLimit && searched !== undefined && options.expired?.() !== true) auditAll();
   if (run.report.verdict === 'could not tell' && failure !== undefined) return withSuspicion(run, failure);
   if (run.report.verdict !== 'conforms' || result === undefined || result instanceof InputError) return run;
   // A check that fails in every order is reported as such.
@@ -70,9 +85,10 @@ export function audited<Found extends StreamedRun>(
       result.validation.space,
       budget,
     );
-  if (failure === undefined) return run;
+  const hasTimedOut = budget.work > 0 && options.expired?.() === true;
+  if (failure === undefined && !hasTimedOut) return run;
   budget.work = 0;
-  const doubt = orderDependence(failure);
+  const doubt = failure === undefined ? timedOut : orderDependence(failure);
   const checklist = new Checklist();
   checklist.add({ kind: 'comparison', name: doubt.name });
   checklist.waive({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
@@ -81,24 +97,19 @@ export function audited<Found extends StreamedRun>(
   return { ...run, report: { ...run.report, unchecked }, evidence: { ...run.evidence, doubts } };
 }
 
-/** Calls back once, when a search has spent a moment, and most of its time, on pairs that got it no further. */
-function whenSlow(
-  { expired }: ReportOptions,
-  callback: (space: StateSpace) => void,
-): WatchedOptions['onPair'] {
+/** Tells when a search has spent a moment, and most of its time, on pairs that got it no further. */
+function stallDetector({ expired }: ReportOptions): (isFurthest: boolean) => boolean {
   const { at = Infinity } = (expired ?? {}) as Partial<Deadline>;
   const started = performance.now();
   // A failure cannot be explained after the deadline.
-  let patienceMs = Math.min(momentMs, (at - started) / 4);
+  const patienceMs = Math.min(momentMs, (at - started) / 4);
   let latest = started;
   let stalledMs = 0;
-  return (space, isFurthest) => {
+  return (isFurthest) => {
     const now = performance.now();
     if (!isFurthest) stalledMs += now - latest;
     latest = now;
-    if (stalledMs < Math.max(patienceMs, (now - started) / 2)) return;
-    patienceMs = Infinity;
-    callback(space);
+    return stalledMs > Math.max(patienceMs, (now - started) / 2);
   };
 }
 
