@@ -5,7 +5,6 @@ import {
   interruptible,
   isArraySample,
   limitError,
-  once,
   onDemandOf,
   renewalOf,
   type StateSpace,
@@ -56,35 +55,30 @@ export function audited<Found extends StreamedRun>(
   search: (options: ReportOptions & WatchedOptions) => Found,
 ): Found {
   const { options, budget = { work: auditWork } } = request;
-  let searched: StateSpace | undefined;
   let failure: TraceReport | undefined;
-  const auditAll = once(() => {
+  function* auditAll(space: StateSpace): Generator<void> {
     const logs = logsOf(Infinity);
     const work = auditWork + workPerEvent * logs.length * logs.processes.length;
-    failure = failedPass(request, logs, searched as StateSpace, { work });
+    failure = yield* failedPass(request, logs, space, { work });
     if (failure !== undefined) request.onSuspicion?.(failure);
-    return true;
+  }
+  let passes: Generator<void> | undefined;
+  const share = timeSharer(options);
+  const run = search({
+    ...options,
+    onPair: (space, isFurthest) => share((passes ??= auditAll(space)), isFurthest),
   });
-  const isSlow = stallDetector(options);
-  const onPair: WatchedOptions['onPair'] = (space, isFurthest) => {
-    searched = space;
-    if (isSlow(isFurthest)) auditAll();
-  };
-  const run = search({ ...options, onPair });
   const result = run.result ?? run.windowResult;
   const isAtLimit = result instanceof InputError && result.code === 'limit';
-  if (isAtLimit && searched !== undefined && options.expired?.() !== true) auditAll();
+  if (isAtLimit && passes !== undefined && options.expired?.() !== true) finish(passes);
   if (run.report.verdict === 'could not tell' && failure !== undefined) return withSuspicion(run, failure);
   if (run.report.verdict !== 'conforms' || result === undefined || result instanceof InputError) return run;
   // A check that fails in every order is reported as such.
   const invariants = run.report.invariants === undefined ? options.invariants : false;
-  if (budget.work > 0 && (failure === undefined || invariants === false))
-    failure = failedPass(
-      { ...request, options: { ...options, invariants } },
-      logsOf(budget.work / 4),
-      result.validation.space,
-      budget,
-    );
+  if (budget.work > 0 && (failure === undefined || invariants === false)) {
+    const rest = { ...request, options: { ...options, invariants } };
+    failure = finish(failedPass(rest, logsOf(budget.work / 4), result.validation.space, budget));
+  }
   const hasTimedOut = budget.work > 0 && options.expired?.() === true;
   if (failure === undefined && !hasTimedOut) return run;
   budget.work = 0;
@@ -97,20 +91,33 @@ export function audited<Found extends StreamedRun>(
   return { ...run, report: { ...run.report, unchecked }, evidence: { ...run.evidence, doubts } };
 }
 
-/** Tells when a search has spent a moment, and most of its time, on pairs that got it no further. */
-function stallDetector({ expired }: ReportOptions): (isFurthest: boolean) => boolean {
+/**
+ * Once a search has spent a moment, and most of its time, on pairs that got it no further, other work gets as much time
+ * as those pairs. The search may be about to decide, so it must not wait for the passes of a long run.
+ */
+function timeSharer({ expired }: ReportOptions): (work: Iterator<void>, isFurthest: boolean) => void {
   const { at = Infinity } = (expired ?? {}) as Partial<Deadline>;
   const started = performance.now();
   // A failure cannot be explained after the deadline.
   const patienceMs = Math.min(momentMs, (at - started) / 4);
   let latest = started;
   let stalledMs = 0;
-  return (isFurthest) => {
+  let sharedMs = 0;
+  return (work, isFurthest) => {
     const now = performance.now();
     if (!isFurthest) stalledMs += now - latest;
     latest = now;
-    return stalledMs > Math.max(patienceMs, (now - started) / 2);
+    if (stalledMs < Math.max(patienceMs, (now - started - sharedMs) / 2)) return;
+    while (sharedMs + latest - now < momentMs + stalledMs && work.next().done !== true)
+      latest = performance.now();
+    sharedMs += latest - now;
   };
+}
+
+function finish<Result>(work: Iterator<void, Result>): Result {
+  let step = work.next();
+  while (step.done !== true) step = work.next();
+  return step.value;
 }
 
 function withSuspicion<Found extends StreamedRun>(run: Found, failure: TraceReport): Found {
@@ -124,12 +131,12 @@ function withSuspicion<Found extends StreamedRun>(run: Found, failure: TraceRepo
 }
 
 /** @param searched the space of the search, for a model that has none of its own */
-function failedPass(
+function* failedPass(
   request: RunRequest,
   logs: ProcessLogs,
   searched: StateSpace,
   budget: Budget,
-): TraceReport | undefined {
+): Generator<void, TraceReport | undefined> {
   const { log, model } = request;
   if (logs.processes.length < 2) return undefined;
   const invariants = 'judge' in model ? request.options.invariants === true : request.options.invariants;
@@ -140,13 +147,14 @@ function failedPass(
       const space = 'judge' in model ? searched : (onDemandOf(model) ?? model).space;
       return new BlockMatcher({ ...log.header, order: 'total' }, budgeted(space, budget), options);
     });
-    for (const { observer, status } of screenPasses(logs, matcher, {
+    for (const end of screenPasses(logs, matcher, {
       ...options,
       endsAtViolation: true,
       mayContinue,
     })) {
-      if (status !== 'failed') continue;
-      const { report, result } = reportPass({ ...request, options, showsStates: false }, logs, observer);
+      if (end === 'paused') yield;
+      if (end === 'paused' || end.status !== 'failed') continue;
+      const { report, result } = reportPass({ ...request, options, showsStates: false }, logs, end.observer);
       const isUndefined = result instanceof InputError && result.code === 'evaluation';
       const isViolated = report.invariants?.some((problem) => problem.status === 'violated') === true;
       if (report.verdict === 'diverges' || isViolated || isUndefined) return report;

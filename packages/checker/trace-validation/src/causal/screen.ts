@@ -36,7 +36,7 @@ interface ScreenOptions extends SearchOptions {
 }
 
 /**
- * Yields each pass that does not match, and then one pass for each combination of failed checks.
+ * Yields each pass that does not match, and then one pass for each combination of failed checks. It pauses after each turn.
  *
  * @throws InputError on a timeout, or if the clocks have a cycle
  */
@@ -44,7 +44,7 @@ export function* screenPasses(
   logs: ProcessLogs,
   matcher: BlockMatcher,
   options: ScreenOptions,
-): Generator<PassEnd> {
+): Generator<PassEnd | 'paused'> {
   const { start } = matcher;
   if (start === undefined) return yield { observer: logs.processes[0] as string, status: 'failed' };
   const passes = new Set(
@@ -70,6 +70,7 @@ export function* screenPasses(
       passes.delete(pass);
     }
     yield* ends.toSorted(byCause);
+    yield 'paused';
     position += length;
     length = Math.min(blockEvents, Math.ceil(length * (cost > maxBlockCost ? 0.5 : 2)));
   }

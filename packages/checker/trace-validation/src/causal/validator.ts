@@ -79,6 +79,7 @@ export class CausalValidator implements StreamValidator {
         ? screenPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
         : this.#logs.processes.map((observer): PassEnd => ({ observer, status: 'undecided' }));
       for (const end of ends) {
+        if (end === 'paused') continue;
         const run = this.#reportEnd(end, matcher);
         worst = worst === undefined ? run : combine(worst, run);
         const hasFailed = end.status === 'failed' && run.report.verdict === 'diverges';
