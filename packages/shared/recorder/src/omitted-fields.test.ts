@@ -29,4 +29,5 @@ it.each([
 it('notes an order that it replaces', () => {
   expect(noted({}, { order: 'total' })).toEqual(['order']);
   expect(noted({}, { order: 'clock' })).toEqual([]);
+  expect(noted({}, { order: 'causal' })).toEqual([]);
 });

@@ -27,8 +27,8 @@ export interface WrittenEvent extends RecordedEvent {
 }
 
 /**
- * The first line of a trace. It has at least the format version and the module name. `order` is always `"clock"`, and
- * may be omitted.
+ * The first line of a trace. It has at least the format version and the module name. `order` is `"clock"` by default,
+ * or `"causal"` if the clocks cover all communication (docs/reference/trace-format.md#causal-order).
  */
 export interface RecordedHeader {
   readonly trace: 1;
@@ -128,7 +128,11 @@ export function recorder(options: RecorderOptions): Recorder {
   let seq = resume?.seq ?? 0;
   let pendingHeader = resume?.header === undefined ? serializeHeader(header) : '';
   let pendingLines = '';
+  const storedOrder = orderOf(resume?.header ?? header);
+  // A sink keeps its header, so the next event tells validation that the program now declares another order.
+  let notes = storedOrder === 'clock' && orderOf(header) === 'causal' ? ['header.order'] : undefined;
   let gap: 'pending' | 'marked' | undefined;
+  if (storedOrder === 'causal' && orderOf(header) === 'clock') gap = 'pending';
   let failure: { readonly error: unknown } | undefined;
   const flush = (): void => {
     if (failure !== undefined) throw failure.error;
@@ -149,7 +153,8 @@ export function recorder(options: RecorderOptions): Recorder {
     on: true,
     record(event) {
       if (failure !== undefined) return;
-      const fields = serializeFields(gap === 'pending' ? withGapMark(event) : event);
+      const fields = serializeFields(gap === 'pending' ? withGapMark(event) : event, notes);
+      notes = undefined;
       if (gap === 'pending') gap = 'marked';
       processClock.tick();
       pendingLines += `${linePrefix}${seq},"clock":${JSON.stringify(processClock.now())},${fields}\n`;
@@ -182,10 +187,15 @@ function isRecord(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]';
 }
 
+/** The order that the recorder writes for a header, which JavaScript callers may omit. */
+function orderOf(header: RecordedHeader | undefined): 'clock' | 'causal' {
+  return header?.['order'] === 'causal' ? 'causal' : 'clock';
+}
+
 function serializeHeader(header: RecordedHeader): string {
-  // JavaScript callers may omit the header.
-  const omitted = (Object(header).order ?? 'clock') === 'clock' ? [] : ['order'];
-  return `${JSON.stringify(encodeNotedLine({ ...header, order: 'clock' }, omitted))}\n`;
+  const order = orderOf(header);
+  const omitted = (Object(header).order ?? order) === order ? [] : ['order'];
+  return `${JSON.stringify(encodeNotedLine({ ...header, order }, omitted))}\n`;
 }
 
 /** The fields that the recorder does not write. An event from another trace loses nothing by being numbered anew. */
@@ -196,7 +206,8 @@ function omittedFields(others: Readonly<Record<string, unknown>>): readonly stri
 }
 
 /** Serializes the fields of an event as the rest of a JSON object, without the opening brace. */
-function serializeFields({ action, params, step, state, derived, meta, ...others }: RecordedEvent): string {
+function serializeFields(event: RecordedEvent, notes?: readonly string[]): string {
+  const { action, params, step, state, derived, meta, ...others } = event;
   if (action === undefined && isEmpty(state) && isEmpty(derived)) {
     const message = 'the event is empty: it needs at least one of action, state and derived.';
     throw new RecorderError('event', message);
@@ -204,7 +215,7 @@ function serializeFields({ action, params, step, state, derived, meta, ...others
   try {
     const line = { action, params, step: step === false ? step : undefined, state, derived, meta };
     const omitted = omittedFields({ ...others, step: typeof step === 'boolean' ? undefined : step });
-    return JSON.stringify(encodeNotedLine(line, omitted)).slice(1);
+    return JSON.stringify(encodeNotedLine(line, notes?.concat(omitted) ?? omitted)).slice(1);
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new RecorderError('event', `cannot serialize the event as JSON: ${reason}.`, { cause });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { openRecorder } from '@synod/recorder';
 import { assertSchedules } from '@synod/schedules';
 import { writeFiles } from '@synod/testing';
 import { modelValue } from '@synod/tla';
@@ -171,6 +172,22 @@ it.each([
     { process: 'p', seq: 0, clock: { p: 1 }, ...unlocked, meta: { '#dropped': event } },
   ]);
   expect(await deniedBy(file)).toEqual(denying);
+});
+
+it.each([
+  ['clock', 'causal', asField],
+  ['causal', 'causal', []],
+  ['causal', 'clock', []],
+])('a trace that is begun with %s and resumed with %s is denied by %j', async (begun, resumed, denying) => {
+  const file = writeLines([]);
+  for (const [i, order] of [begun, resumed].entries()) {
+    const { recorder } = openRecorder(file, { process: 'p', header: { trace: 1, spec: 'Subject', order } });
+    recorder.record({ action: cycle(i), params: { who: 'a' }, state: { door: ['open', 'locked'][i] } });
+    recorder.close();
+  }
+  expect(await deniedBy(file)).toEqual(denying);
+  const { stdout } = await synod(['validate', file, '--spec', door()]);
+  expect(stdout.includes('counts as "clock"')).toBe(begun === 'clock');
 });
 
 it('takes a note for a value in a line that no recorder wrote', async () => {

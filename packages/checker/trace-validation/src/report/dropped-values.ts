@@ -42,6 +42,8 @@ function checkName(key: string, index: number): string {
 
 function whyDropped(key: string): string {
   if (!isExtra(key)) return waivers['dropped-value'];
-  if (key === `${extraFieldPrefix} order`) return 'the recorder always writes "clock"';
+  if (key === `${extraFieldPrefix} order`) return 'the recorder writes only "clock" or "causal"';
+  if (key === `${extraFieldPrefix} header.order`)
+    return 'the file was begun with "clock", so the run counts as "clock". Start new files to use "causal"';
   return 'the recorder does not write it. Put parameters in "params", and data that is not to be compared in "meta"';
 }
