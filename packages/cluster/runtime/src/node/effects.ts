@@ -37,7 +37,11 @@ function recordInTraces(
     written.add(instance.name);
   }
   const start = performance.now();
-  for (const name of written) traces?.recorderFor(name).flush();
+  for (const name of written) {
+    traces?.recorderFor(name).flush();
+    // The last event's clock includes those of the steps that still wait for a sync.
+    traces?.pendingClocks?.clear(name);
+  }
   const milliseconds = Math.round(performance.now() - start);
   if (milliseconds > slowTraceMs) log({ level: 'warn', event: 'slow-traces', fields: { milliseconds } });
   return written.size > 0;

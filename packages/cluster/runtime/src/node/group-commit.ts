@@ -24,12 +24,14 @@ export interface GroupCommit {
  * @param fail called when the disk or an effect has failed. No effect runs afterwards
  */
 export function createGroupCommit(context: NodeContext, fail: (error: unknown) => void): GroupCommit {
-  const { ledger, metrics, handshake, reached: onCrashPoint } = context;
+  const { ledger, metrics, handshake, traces, reached: onCrashPoint } = context;
   const counts = { appended: 0, durable: 0 };
   let hasFailed = false;
   let isRunning = false;
   let done: Promise<void> = Promise.resolve();
   const queue: EffectQueue<Instance> = effectQueue((instance, record) => {
+    const clock = traces?.clock(instance.name);
+    if (clock !== undefined) traces?.pendingClocks?.add(instance.name, clock);
     ledger.append({ instance: instance.name, record });
     counts.appended += 1;
   });

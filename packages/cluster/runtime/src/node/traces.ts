@@ -1,6 +1,7 @@
-import { readdirSync, statSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  isVectorClock,
   openRecorder,
   type RecordedEvent,
   type RecordedHeader,
@@ -33,6 +34,15 @@ export interface TraceStore {
    * @throws RecorderError if the trace cannot be opened or is corrupt
    */
   open(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
+  /**
+   * Keeps the vector clocks of the steps that are on their way to the WAL and not yet in the trace. Without it, a step
+   * that is traced after a crash is not ordered after the message that caused it.
+   */
+  readonly pendingClocks?: {
+    add(instance: string, clock: VectorClock): void;
+    read(instance: string): readonly VectorClock[];
+    clear(instance: string): void;
+  };
 }
 
 /**
@@ -44,6 +54,7 @@ export interface TraceStore {
 export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStore {
   const header: RecordedHeader = { ...traceHeader(cluster) };
   const file = (instance: string): string => join(dir, instance, `${id}.ndjson`);
+  const clockFile = (instance: string): string => join(dir, instance, `.${id}.clocks`);
   withTraceErrors(dir, () => makeFolder(dir));
   return {
     instances: () =>
@@ -55,7 +66,25 @@ export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStor
       const options = { process: id, header, ...(onEvent === undefined ? {} : { onEvent }) };
       return openRecorder(file(instance), options).recorder;
     },
+    pendingClocks: {
+      add: (instance, clock) =>
+        withTraceErrors(dir, () => appendFileSync(clockFile(instance), `\n${JSON.stringify(clock)}`)),
+      read: (instance) => withTraceErrors(dir, () => readClocks(clockFile(instance))),
+      clear: (instance) => withTraceErrors(dir, () => rmSync(clockFile(instance), { force: true })),
+    },
   };
+}
+
+function readClocks(file: string): readonly VectorClock[] {
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  return lines.flatMap((line) => {
+    try {
+      return [JSON.parse(line) as unknown].filter(isVectorClock);
+    } catch {
+      // The step of a torn line never reached the WAL.
+      return [];
+    }
+  });
 }
 
 function withTraceErrors<T>(dir: string, work: () => T): T {
@@ -77,6 +106,7 @@ export interface OpenTraces {
   recorderFor(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
   /** This node's vector clock in an instance, or undefined if the instance has no trace yet. Never creates a trace. */
   clock(instance: string): VectorClock | undefined;
+  readonly pendingClocks: TraceStore['pendingClocks'];
   close(): void;
 }
 
@@ -84,27 +114,30 @@ export interface OpenTraces {
 export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
   // A Map preserves insertion order, so the first recorder is the least recently used.
   const open = new Map<string, Recorder>();
-  const existing = new Set<string>();
-  const traces: OpenTraces = {
+  // A reopened trace resumes from its last event, which lacks the clocks that were received since.
+  const evicted = new Map<string, VectorClock | undefined>();
+  return {
+    pendingClocks: store.pendingClocks,
     recorderFor(instance, onEvent) {
-      existing.add(instance);
       const recorder = open.get(instance) ?? store.open(instance, onEvent);
+      if (evicted.has(instance)) recorder.receive(evicted.get(instance));
+      evicted.delete(instance);
       open.delete(instance);
       open.set(instance, recorder);
       const [oldest] = open.keys();
       if (open.size > maxOpen && oldest !== undefined) {
+        evicted.set(oldest, open.get(oldest)?.stamp());
         open.get(oldest)?.close();
         open.delete(oldest);
       }
       return recorder;
     },
-    clock: (instance) => (existing.has(instance) ? traces.recorderFor(instance).stamp() : undefined),
+    clock: (instance) => open.get(instance)?.stamp() ?? evicted.get(instance),
     close() {
       for (const recorder of open.values()) recorder.close();
       open.clear();
     },
   };
-  return traces;
 }
 
 /**
@@ -136,8 +169,11 @@ function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], 
   // node ran with tracing off, so the trace has a gap where it received the proposal.
   if (records.some(({ type, bal }) => type === 'vote' && bal > trace.maxBal)) recorder.markGap?.();
   const missing = missingActions(id, records, trace);
+  if (missing.length > 0)
+    for (const clock of traces.pendingClocks?.read(instance) ?? []) recorder.receive(clock);
   for (const action of missing) recorder.record(actionEvent(action));
   recorder.flush();
+  traces.pendingClocks?.clear(instance);
   return missing.length;
 }
 

@@ -54,8 +54,8 @@ export class PaxosNode extends SimulatedNode {
   private durable = 0;
   private timers: Partial<Record<'proposer' | 'learner', number>> = {};
   private clock: Clock = {};
-  /** The vector clock of the last trace event. After a restart, `clock` resumes from this value. */
-  private tracedClock: Clock = {};
+  /** The vector clock of the last trace event or WAL record. After a restart, `clock` resumes from this value. */
+  private savedClock: Clock = {};
   private seq = 0;
   /** The ballots of the actions traced so far. A restart uses them to find durable actions that the trace lacks. */
   private traced: TracedBallots = noTracedBallots;
@@ -151,7 +151,7 @@ export class PaxosNode extends SimulatedNode {
     this.written = 0;
     this.durable = 0;
     this.timers = {};
-    this.clock = this.tracedClock;
+    this.clock = this.savedClock;
   }
 
   restart(): void {
@@ -188,6 +188,7 @@ export class PaxosNode extends SimulatedNode {
   private newQueue(): EffectQueue<undefined> {
     return this.protocol.effectQueue<undefined>((_, record) => {
       this.disk.write(() => this.protocol.encodeEntry({ record }));
+      this.savedClock = this.clock;
       this.written += 1;
       this.env.onWrite(this.id, record);
     });
@@ -234,7 +235,7 @@ export class PaxosNode extends SimulatedNode {
     const { id: process, seq } = this;
     this.seq += 1;
     this.clock = { ...this.clock, [process]: this.seq };
-    this.tracedClock = this.clock;
+    this.savedClock = this.clock;
     return { process, seq, clock: this.clock };
   }
 }

@@ -107,14 +107,15 @@ export function outcomeOf({
 /**
  * Serializes the trace of a run (docs/reference/trace-format.md) as lines, starting with the header.
  *
- * @param options `order` is `total` (the default) for the order in which events happened, or `clock` for the partial
- * order of the vector clocks. `clock` is not valid if events include the whole state.
+ * @param options `order` is `total` (the default) for the order in which events happened, or `clock` or `causal` for
+ * the partial order of the vector clocks. Those two are not valid if events include the whole state.
  */
 export function traceOf(
   { header, events }: Pick<Run, 'header' | 'events'>,
-  { order = 'total' }: { readonly order?: 'total' | 'clock' | undefined } = {},
+  { order = 'total' }: { readonly order?: 'total' | 'clock' | 'causal' | undefined } = {},
 ): string[] {
-  if (order === 'clock') return [{ ...header, order }, ...events].map((line) => JSON.stringify(line));
+  if (order === 'clock' || order === 'causal')
+    return [{ ...header, order }, ...events].map((line) => JSON.stringify(line));
   const lines = events.map(({ clock: _, ...event }) => event);
   return [header, ...lines].map((line) => JSON.stringify(line));
 }
