@@ -14,7 +14,7 @@ HEADER = {
         "Quorum": [["a1", "a2"], ["a1", "a3"], ["a2", "a3"]],
         "Ballot": [0, 1],
     },
-    "order": "clock",
+    "order": "causal",
 }
 
 

@@ -40,7 +40,9 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
             if (message.type === 'decision' && message.is === params.d)
               participantActors[params.p].receive(message);
           }
-          if (params.d === 'abort') participantActors[params.p].onTimeout();
+
+          // A timeout that leads to the other decision is a different step.
+          if (['wait', params.d].includes(rules.onTimeout)) participantActors[params.p].onTimeout();
       }
       return recordedSteps.some(
         (step) => step.action === action && includesParams(step.params ?? {}, params),

@@ -45,7 +45,7 @@ export function participant(
       else if (state === 'working') vote();
     },
     onTimeout() {
-      if (state === 'prepared' && !rules.waitsForDecision) finish('abort');
+      if (state === 'prepared' && rules.onTimeout !== 'wait') finish(rules.onTimeout);
     },
   };
 }

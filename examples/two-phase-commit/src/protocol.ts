@@ -12,14 +12,14 @@ export interface Rules {
   readonly isYes: (vote: Vote) => boolean;
   /** Whether there are enough yes votes to commit. */
   readonly mayCommit: (yes: number, participants: number) => boolean;
-  /** Whether a participant that voted yes waits for the decision. */
-  readonly waitsForDecision: boolean;
+  /** What a participant that voted yes does when the decision is late. */
+  readonly onTimeout: 'wait' | Decision;
 }
 
 export const rules: Rules = {
   isYes: ({ type }) => type === 'yes',
   mayCommit: (yes, participants) => yes === participants,
-  waitsForDecision: true,
+  onTimeout: 'wait',
 };
 
 /** Variants of the protocol with one bug each. */
@@ -29,7 +29,9 @@ export const broken: Readonly<Record<string, Rules>> = {
   /** Counts every vote as a yes. */
   'deaf-coordinator': { ...rules, isYes: () => true },
   /** Aborts unilaterally after voting yes, to release its locks. */
-  'impatient-participant': { ...rules, waitsForDecision: false },
+  'impatient-participant': { ...rules, onTimeout: 'abort' },
+  /** Commits after voting yes, without being told to. */
+  'optimistic-participant': { ...rules, onTimeout: 'commit' },
 };
 
 /** Options for a run. */

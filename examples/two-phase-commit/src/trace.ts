@@ -25,7 +25,7 @@ export interface Tracer {
 
 /** Writes a separate file for one process. Vector clocks give the causal order across files. */
 export function processTracer(file: string, process: string): Tracer {
-  writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase', order: 'clock' }));
+  writeFileSync(file, line({ trace: 1, spec: 'TwoPhase', model: 'MCTwoPhase', order: 'causal' }));
   let clock: Clock = {};
   let seq = 0;
   return {

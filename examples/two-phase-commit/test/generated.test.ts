@@ -21,6 +21,7 @@ it.each([
   ['hasty-coordinator', 'Decide("commit")', 'd = "commit" => yes = Participant  (left is {p1, p2}'],
   ['deaf-coordinator', 'CountYes(p2)', '[type |-> "yes", from |-> p] \\in mail'],
   ['impatient-participant', 'Finish(p1, "abort")', '[type |-> "decision", is |-> d] \\in mail'],
+  ['optimistic-participant', 'Finish(p1, "commit")', '[type |-> "decision", is |-> d] \\in mail'],
 ])('detects the %s', async (bug, step, conjunct) => {
   const { failure } = await driveBehaviours(model, adapter(broken[bug] ?? rules), behaviours);
   expect(failure?.kind).toBe('not-allowed');

@@ -50,6 +50,7 @@ describe('two-phase commit as separate processes', () => {
   }
 
   it.each([
+    ['all participants vote yes', []],
     ['one participant votes no', ['--unable', 'p2']],
     ['all participants vote no', ['--unable', 'p1', '--unable', 'p2', '--unable', 'p3']],
   ])('conforms when %s', async (_, options) => {
@@ -59,6 +60,12 @@ describe('two-phase commit as separate processes', () => {
   });
 
   it.each([
+    [
+      'optimistic-participant',
+      [],
+      'does not allow Finish(',
+      'false: [type |-> "decision", is |-> d] \\in mail ',
+    ],
     ['hasty-coordinator', [], 'Decide(commit)', 'false: d = "commit" => yes = Participant '],
     [
       'deaf-coordinator',
