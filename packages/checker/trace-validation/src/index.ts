@@ -5,6 +5,8 @@
  * @packageDocumentation
  */
 
+export { type Logs, passOf } from './causal/passes.js';
+export { findUnheard } from './causal/unheard.js';
 export * from './core-internal.js';
 export { parametersJson, payloadJson } from './events.js';
 export { explainViolation } from './explain/violation.js';
@@ -30,7 +32,7 @@ export { inBatches } from './read/batches.js';
 export { counterexampleLines, type SavedViolation, savedViolationOf } from './read/counterexample.js';
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
-export { assertJoinable, joinLogs, joinParts } from './read/join.js';
+export { assertJoinable, joinLogs, joinParts, mixedOrderWarning } from './read/join.js';
 export { TraceLineReader } from './read/line-reader.js';
 export { mergeLogs, type OpenLog } from './read/merge.js';
 export { readTrace } from './read/parser.js';
@@ -123,7 +125,7 @@ export { commutativity } from './search/partial/commutativity.js';
 export { maximalAmong, maximalCuts } from './search/partial/partial-order.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
 export { timeoutError } from './search/search.js';
-export { hasClocks } from './stamps.js';
+export { clockSum, hasClocks } from './stamps.js';
 export type { EventArchive } from './stream/history.js';
 export type { StreamValidator } from './stream/run-validator.js';
 export { maxUnstreamedEvents } from './stream/sizes.js';

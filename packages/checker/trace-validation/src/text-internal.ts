@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 
-export { causalText, suspicionText } from './text/causal.js';
+export { causalText, orderDependence, suspicionText } from './text/causal.js';
 export {
   cutText,
   divergenceText,
