@@ -167,6 +167,19 @@ describe('the order of the lines', () => {
     );
   });
 
+  it('refuses "causal", unless another file of the run says "clock"', async () => {
+    const file = (server: string, order: string) =>
+      trace([], { ...three, order }) +
+      ndjson([{ ...eventOf(['Enter', server, 1]), process: server, seq: 0, clock: { [server]: 1 } }]);
+    const files = (order: string) => ({ 'a.ndjson': file('a', 'causal'), 'b.ndjson': file('b', order) });
+    const refused = inconclusive('cannot check "causal"');
+    expect(await check({ 'a.ndjson': file('a', 'causal') })).toMatchObject(refused);
+    expect(await check(files('causal'), together)).toMatchObject(refused);
+    const mixed = await check(files('clock'), together);
+    expect(mixed).toMatchObject({ verdict: 'conforms', order: 'clock' });
+    expect(mixed.warnings).toContainEqual(expect.stringContaining('counts as "clock"'));
+  });
+
   it('follows vector clocks, and notices a truncated file by them', async () => {
     const clocks = [{ a: 1 }, { a: 1, b: 1 }, { c: 1 }, { a: 2, b: 1 }, { a: 3, b: 1 }, { a: 3, b: 2 }];
     const files = (lines: Line[], list: object[]) => {

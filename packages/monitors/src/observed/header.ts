@@ -2,7 +2,7 @@
 
 import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
 import { fromJson, InputError } from '@synod/tla';
-import { joinTraces } from '@synod/trace-validation/internal';
+import { joinTraces, refuseCausal } from '@synod/trace-validation/internal';
 import type { Constants } from './monitor.js';
 import { readQuorums } from './quorums.js';
 import { serversOf } from './steps.js';
@@ -40,12 +40,13 @@ export function declaredConstants(header: TraceHeader): DeclaredConstants {
   return { voters, firstIndex: firstIndex as number, quorums };
 }
 
-/** @throws InputError unless the files agree on the specification, the constants and the order */
+/** @throws InputError unless the files agree on the specification, the constants and an order that is supported */
 export function assertSameRun(headers: readonly TraceHeader[]): void {
   // Unlike other specifications, these need no clock to merge files.
   const orderOf = ({ order }: TraceHeader): TraceHeader['order'] =>
     headers.every((header) => header.order === 'total') ? 'clock' : order;
-  joinTraces(
+  const joined = joinTraces(
     headers.map((header) => ({ header: { ...header, order: orderOf(header) }, events: [], warnings: [] })),
   );
+  refuseCausal(joined.header, `the monitor of ${joined.header.spec}`);
 }

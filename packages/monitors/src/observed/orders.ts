@@ -1,7 +1,7 @@
 // Decides how much of the order of a run's lines to trust, and checks the run in that order.
 
 import { formatError, InputError } from '@synod/tla';
-import type { TraceEvent, TraceReport } from '@synod/trace-validation/internal';
+import { hasClocks, type TraceEvent, type TraceReport } from '@synod/trace-validation/internal';
 import { EntryTable } from './entry-table.js';
 import { fileLane, serverLanes } from './lanes.js';
 import { machineRules } from './machine/rules.js';
@@ -46,7 +46,7 @@ export async function checkInOrder(run: Run, together: boolean): Promise<Attempt
   if (survey === undefined || (isDeclared && sources.length === 1))
     return { ...(await attempt(run, [fileLane(run)], 'total')), isRealTime: true };
   if (header.order === 'total' && sources.length === 1 && !together) return inLineOrderByDefault(run, survey);
-  if (header.order === 'clock' || !survey.hasTimestamps) return inCausalOrder(run, survey);
+  if (hasClocks(header.order) || !survey.hasTimestamps) return inCausalOrder(run, survey);
   return inTimeOrder(run, survey, header.order === 'interval' && header.byTime !== true);
 }
 

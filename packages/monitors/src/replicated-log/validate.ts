@@ -9,6 +9,7 @@ import {
   concludeTrace,
   gapText,
   joinTraces,
+  mixedOrderWarning,
   strictReasons,
   type TraceReport,
   uncheckedInvariants,
@@ -69,6 +70,11 @@ export async function validateLog(
     for (const input of inputs) traces.push(await openTrace(input, inputs.length > 1, isFollowed));
     const { header } = commonHeader(traces);
     report = { ...report, order: header.order };
+    if (header.order === 'causal') {
+      const message =
+        'order: the window engine cannot check "causal". For a short run, list Command and Slot in the constants, and pass --engine model. With "clock", the run conforms if any order of its events does.';
+      throw new InputError('trace-order', message, header.place);
+    }
     const onProgress = (events: number): void => {
       progress(`${files.join(', ')}: ${events} events match`);
       if (!expired()) return;
@@ -87,7 +93,7 @@ export async function validateLog(
       ...report,
       events: result.events,
       matched: result.matched,
-      warnings,
+      warnings: warnings.concat(mixedOrderWarning(traces.map((trace) => trace.header)) ?? []),
       ...(leftOut.length === 0 ? {} : { skippedLines: leftOut }),
     };
     report = { ...report, ...(await verdictOf(result, traces, openProject)) };

@@ -65,6 +65,19 @@ describe('a run of the replicated log', () => {
     expect({ ...irregular, seconds: 0 }).toEqual({ ...clean, seconds: 0 });
   });
 
+  it('is refused as "causal", unless another file says "clock"', async () => {
+    const causal = (lines: string[]) => lines.with(0, JSON.stringify({ ...header, order: 'causal' }));
+    expect(await validateChanged(causal)).toMatchObject({
+      verdict: 'could not tell',
+      reason: expect.stringMatching(/cannot check "causal".*--engine/),
+    });
+    expect(await validateChanged(forProcess('a1', causal), { strict: true })).toMatchObject({
+      verdict: 'conforms',
+      order: 'clock',
+      warnings: [expect.stringContaining('counts as "clock"')],
+    });
+  });
+
   it.each<[string, Change, string]>([
     [
       'a missing line',
