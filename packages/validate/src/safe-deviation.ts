@@ -23,10 +23,14 @@ export async function withSafeDeviation(
 ): Promise<TraceReport> {
   const { divergence, spec, files } = report;
   if (divergence === undefined || !isPaxos(spec)) return report;
+  // The kit would miss a promise whose prepare was not heard, because it has no prepares.
+  if (divergence.causal?.unheard !== undefined) return report;
   const defaults = Object.entries(result?.constants ?? {}).map(
     ([name, value]) => [name, toJson(value)] as const,
   );
-  const header = { ...trace.header, constants: new Map([...defaults, ...trace.header.constants]) };
+  // The trace of a followed run is only its failed pass, and the kit must check them all.
+  const order = trace.header.observer === undefined ? trace.header.order : 'causal';
+  const header = { ...trace.header, order, constants: new Map([...defaults, ...trace.header.constants]) };
   try {
     const { stepChecker } = await import('./paxos/from-steps.js');
     const check = await stepChecker(await host.openProject(), host.cacheFor?.('ObservedPaxos'));

@@ -5,6 +5,7 @@ import {
   concludeTrace,
   inconclusiveVerdict,
   type MatchReport,
+  orderDependence,
   orderWarnings,
   strictReasons,
   type Trace,
@@ -16,8 +17,10 @@ import { History } from './history.js';
 import { placeText } from './line-text.js';
 import type { Line } from './lines.js';
 import { LineMatcher, type MatcherSettings, type Violation } from './matcher.js';
-import { type Merge, merge, nodeLanes, recordedLanes } from './merge.js';
+import { type Lane, type Merge, merge, nodeLanes, recordedLanes } from './merge.js';
+import { failedPass } from './passes.js';
 import { type OpenedRun, rejection } from './rejection.js';
+import { divergenceReport } from './report.js';
 import { RunLines } from './run-lines.js';
 import { countSituations } from './situations.js';
 import { uncheckedProperties } from './unchecked.js';
@@ -85,10 +88,13 @@ function checkLines(
   const match: OpenedRun['match'] = (order, excused) =>
     merge(lines, order, new LineMatcher(lines, { ...options, allowsLuck: true }), excused);
   const lanes = lines.isUnordered ? nodeLanes(lines) : recordedLanes(trace, lines);
-  // Trying the stricter rule first lists a proposal as lucky only if no order of the lines satisfies it.
-  const strict = merge(lines, lanes, new LineMatcher(lines, options));
+  const attempt = (settings: MatcherSettings): Merge =>
+    (trace.header.order === 'causal' ? failedPass(lines, lanes, settings) : undefined) ??
+    merge(lines, lanes, new LineMatcher(lines, settings));
+  // Trying the stricter rule first lists a proposal as lucky only if the run does not conform with it.
+  const strict = attempt(options);
   const lucky = strict.violations.find(({ rule }) => rule === 'AdoptsHighestVote');
-  const merged = lucky === undefined ? strict : match(lanes);
+  const merged = lucky === undefined ? strict : attempt({ ...options, allowsLuck: true });
   const rejected =
     merged.violations.length === 0 ? undefined : rejection({ trace, lines, match }, merged, options.strict);
   const misordered = trace.header.order === 'total' ? lines.lineOrder.warnings : orderWarnings(trace);
@@ -102,7 +108,10 @@ function checkLines(
     seconds: 0,
   };
   const uncompared = [...strictReasons(trace), ...misordered];
-  let report = concludeTrace(found, { uncompared, dropped: trace.header.dropped }, options);
+  const isAudited = trace.header.order === 'clock' && rejected === undefined;
+  const divergence = isAudited ? audit(lines, lanes, options) : undefined;
+  const doubts = divergence && [orderDependence({ divergence })];
+  let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped }, options);
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
     const luck =
@@ -113,4 +122,25 @@ function checkLines(
   }
   options.onChecked?.(report, { lines, merged, cause: rejected?.cause, evidence: rejected?.evidence });
   return report;
+}
+
+const auditWork = 20_000;
+
+/** With "clock", a failed pass is only listed, and a timeout does not cost the verdict. */
+function audit(
+  lines: RunLines,
+  lanes: readonly Lane[],
+  settings: MatcherSettings,
+): TraceReport['divergence'] {
+  try {
+    const pass = failedPass(lines, lanes, settings, auditWork);
+    if (pass === undefined) return undefined;
+    const [cause] = pass.violations as [Violation];
+    if (cause.rule === 'AdoptsHighestVote') return audit(lines, lanes, { ...settings, allowsLuck: true });
+    const history = new History(lines, pass);
+    return divergenceReport(pass, cause, explain(cause, history), history, undefined);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
 }

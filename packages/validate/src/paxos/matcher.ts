@@ -63,6 +63,10 @@ export class LineMatcher {
     for (const value of lines.constants.noOps) this.#stored.set(lines.texts.idOf(value), 1);
   }
 
+  get work(): number {
+    return this.#model.work;
+  }
+
   /** Takes the line's step. If that is disabled, returns false and changes nothing. */
   take(line: Line): boolean {
     if (this.#settings.search.expired?.() === true) throw timeoutError(this.#matched, line.logged);

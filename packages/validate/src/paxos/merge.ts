@@ -3,7 +3,7 @@
 // So taking any enabled line is never a mistake. `untriedOrder` has the exceptions.
 
 import { InputError } from '@synod/tla';
-import { type Cut, orderEvents, type Trace } from '@synod/trace-validation/internal';
+import { type CausalReport, type Cut, orderEvents, type Trace } from '@synod/trace-validation/internal';
 import type { Line } from './lines.js';
 import type { LineMatcher, Violation } from './matcher.js';
 import type { RunLines } from './run-lines.js';
@@ -29,6 +29,8 @@ export interface Merge {
   readonly taken: () => Iterable<Line>;
   /** The next lines that the order allows and the module does not. Empty if all lines were taken. */
   readonly violations: readonly Violation[];
+  /** Present if the order is the pass of a process. */
+  readonly causal?: CausalReport;
 }
 
 /** The order that the trace records: that of its lines, its vector clocks or its timestamps. */

@@ -31,7 +31,8 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
   const { message, evidence } = explain(cause, new History(lines, merged));
   const doubt =
     tornLine(run, merged, cause) ??
-    missingLines(lines, cause) ??
+    // The clocks show that a process without a file was not heard.
+    (merged.causal === undefined ? missingLines(lines, cause) : undefined) ??
     untriedOrder(history, merged, cause, evidence);
   const header = lines.isUnordered ? ({ ...trace.header, order: 'clock' } as const) : trace.header;
   const reason =

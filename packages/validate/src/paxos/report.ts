@@ -13,7 +13,7 @@ import { rules } from './rules.js';
 const recentLines = 6;
 
 export function divergenceReport(
-  { lanes, cut, matched: total, stepOf }: Merge,
+  { lanes, cut, matched: total, stepOf, causal }: Merge,
   violation: Violation,
   { message, evidence }: Explanation,
   run: History,
@@ -42,6 +42,7 @@ export function divergenceReport(
   const omitted = total - behaviour.length;
   return {
     ...divergence,
+    ...(causal && { causal }),
     prefixes: divergence.prefixes.map((prefix) => ({
       ...prefix,
       behaviour,
@@ -63,7 +64,7 @@ export function divergenceReport(
   };
 }
 
-function lineReport(line: Line, process: string | undefined): EventReport {
+export function lineReport(line: Line, process: string | undefined): EventReport {
   const { index, action, logged } = line;
   return { index, text: callText(line), action, ...logged, ...(process !== undefined && { process }) };
 }

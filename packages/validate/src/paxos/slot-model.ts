@@ -70,6 +70,8 @@ export async function loadObservedPaxos({ specs }: Project, cache?: ResultCache)
 
 export class SlotModel {
   engine: Engine;
+  /** The steps so far. One that is not memoized counts as several. */
+  work = 0;
   readonly #spec: OpenedEngine['spec'];
   #initial: readonly TlaValue[] = [];
   /** By their first word, and by their text. */
@@ -99,7 +101,9 @@ export class SlotModel {
 
   /** Returns false if the step is disabled. */
   next(state: SlotState, step: Step): SlotState | false {
+    this.work += 1;
     return getOrCreate(state.successors, JSON.stringify(step), () => {
+      this.work += 8;
       this.#reclaim();
       let next: SlotState | false = false;
       this.engine.next(this.#encode(state, step), 0, () => {
