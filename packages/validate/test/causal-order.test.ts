@@ -114,6 +114,11 @@ describe('a causal run', () => {
   });
 
   it.each([
+    [
+      'too many processes',
+      Array.from({ length: 1001 }, (_, i) => first(`p${i}`, 'Issue', {})),
+      'at most 1000',
+    ],
     ['a missing log', [first('b', 'Use', { a: 1 })], 'no events of that process'],
     ['a cycle', [first('a', 'Issue', { b: 1 }), first('b', 'Issue', { a: 1 })], 'each precede the other'],
     [

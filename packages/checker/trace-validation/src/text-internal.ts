@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 
-export { causalText, orderDependence, suspicionText } from './text/causal.js';
+export { causalText, orderDependence, suspicionText, untriedPasses } from './text/causal.js';
 export {
   cutText,
   divergenceText,

@@ -11,6 +11,7 @@ import {
   type Trace,
   type TraceReport,
   traceReportFields,
+  untriedPasses,
 } from '@synod/trace-validation/internal';
 import { explain } from './explain.js';
 import { History } from './history.js';
@@ -109,8 +110,7 @@ function checkLines(
   };
   const uncompared = [...strictReasons(trace), ...misordered];
   const isAudited = trace.header.order === 'clock' && rejected === undefined;
-  const divergence = isAudited ? audit(lines, lanes, options) : undefined;
-  const doubts = divergence && [orderDependence({ divergence })];
+  const doubts = isAudited ? audit(lines, lanes, options) : [];
   let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped }, options);
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
@@ -131,16 +131,17 @@ function audit(
   lines: RunLines,
   lanes: readonly Lane[],
   settings: MatcherSettings,
-): TraceReport['divergence'] {
+): readonly (typeof untriedPasses)[] {
   try {
     const pass = failedPass(lines, lanes, settings, auditWork);
-    if (pass === undefined) return undefined;
+    if (pass === undefined) return [];
     const [cause] = pass.violations as [Violation];
     if (cause.rule === 'AdoptsHighestVote') return audit(lines, lanes, { ...settings, allowsLuck: true });
     const history = new History(lines, pass);
-    return divergenceReport(pass, cause, explain(cause, history), history, undefined);
+    const divergence = divergenceReport(pass, cause, explain(cause, history), history, undefined);
+    return [orderDependence({ divergence })];
   } catch (error) {
-    if (error instanceof InputError) return undefined;
+    if (error instanceof InputError) return [untriedPasses];
     throw error;
   }
 }

@@ -22,7 +22,7 @@ interface Failure {
 /** Each attempt to find the unheard lines replays the pass. None starts after this many lines. */
 const maxReplayed = 100_000;
 const maxClientLines = 1000;
-const maxAudited = 16;
+const maxAudited = 64;
 
 /**
  * The pass with the earliest line that fails, preferably in its own process's pass.

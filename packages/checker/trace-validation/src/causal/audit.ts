@@ -18,7 +18,7 @@ import type { WatchedOptions } from '../search/options.js';
 import { BlockMatcher } from '../stream/block-matcher.js';
 import type { RunRequest } from '../stream/run-matcher.js';
 import type { StreamedRun } from '../stream/window-report.js';
-import { orderDependence, suspicionText } from '../text/causal.js';
+import { orderDependence, suspicionText, untriedPasses } from '../text/causal.js';
 import type { ProcessLogs } from './process-logs.js';
 import { reportPass } from './report-pass.js';
 import { screenPasses } from './screen.js';
@@ -34,12 +34,6 @@ export const auditWork = 40_000;
 const workPerEvent = 20;
 
 const momentMs = 1000;
-
-const timedOut = {
-  name: 'the order of concurrent events',
-  waiver: 'order-dependent',
-  reason: 'time ran out before the orders in which the processes heard of them were tried',
-} as const;
 
 export interface AuditRequest extends RunRequest {
   /** Receives the report of a failed pass, if the search for another order is slow. */
@@ -82,7 +76,7 @@ export function audited<Found extends StreamedRun>(
   const hasTimedOut = budget.work > 0 && options.expired?.() === true;
   if (failure === undefined && !hasTimedOut) return run;
   budget.work = 0;
-  const doubt = failure === undefined ? timedOut : orderDependence(failure);
+  const doubt = failure === undefined ? untriedPasses : orderDependence(failure);
   const checklist = new Checklist();
   checklist.add({ kind: 'comparison', name: doubt.name });
   checklist.waive({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
@@ -141,7 +135,9 @@ function* failedPass(
   if (logs.processes.length < 2) return undefined;
   const invariants = 'judge' in model ? request.options.invariants === true : request.options.invariants;
   const options = { ...request.options, invariants, strict: false, shrink: false, suggestHidden: false };
-  const mayContinue = (events: number): boolean => (budget.work -= events) > 0;
+  // An event takes longer to order among more processes.
+  const weight = Math.ceil(logs.processes.length / 32);
+  const mayContinue = (events: number): boolean => (budget.work -= weight * events) > 0;
   try {
     const matcher = interruptible(options.expired, () => {
       const space = 'judge' in model ? searched : (onDemandOf(model) ?? model).space;

@@ -25,7 +25,7 @@ export interface PassEnd {
 
 interface Pass {
   readonly observer: string;
-  readonly events: Iterator<TraceEvent, undefined>;
+  events?: Iterator<TraceEvent, undefined>;
   checkpoint: Checkpoint;
 }
 
@@ -51,7 +51,6 @@ export function* screenPasses(
     logs.processes.map(
       (observer): Pass => ({
         observer,
-        events: passOf(logs.open(), observer),
         checkpoint: { ...start, taken: new TakenSteps() },
       }),
     ),
@@ -61,7 +60,7 @@ export function* screenPasses(
     const ends: PassEnd[] = [];
     let cost = 0;
     for (const pass of passes) {
-      const block = take(pass.events, length);
+      const block = take((pass.events ??= passOf(logs.open(), pass.observer)), length);
       if (options.mayContinue?.(block.length) === false) return yield* ends.toSorted(byCause);
       const end = advance(pass, block, matcher, options);
       cost = Math.max(cost, matcher.cost);

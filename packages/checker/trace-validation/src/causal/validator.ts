@@ -1,4 +1,4 @@
-import { headerCheckOf, interruptible, onDemandOf } from '@synod/state-space/internal';
+import { headerCheckOf, interruptible, limitError, onDemandOf } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { traceOf } from '../events.js';
 import { orderWarnings } from '../order.js';
@@ -16,6 +16,9 @@ import type { TraceEvent } from '../trace.js';
 import { ProcessLogs } from './process-logs.js';
 import { type PassRequest, reportPass } from './report-pass.js';
 import { type PassEnd, screenPasses } from './screen.js';
+
+/** Each pass has a cursor in the log of each process. */
+const maxProcesses = 1000;
 
 /** Validates a run whose clocks cover all communication. It conforms if the pass of every process does. */
 export class CausalValidator implements StreamValidator {
@@ -74,6 +77,11 @@ export class CausalValidator implements StreamValidator {
     try {
       if (options.expired?.() === true) throw timeoutError(0, undefined);
       this.#logs.assertComplete(log.header);
+      if (this.#logs.processes.length > maxProcesses)
+        throw limitError(
+          `a causal run may have at most ${maxProcesses} processes. Reuse their names, or set "order": "clock".`,
+          log.header.place,
+        );
       const matcher = interruptible(options.expired, () => this.#openMatcher());
       const ends = matcher
         ? screenPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })

@@ -44,6 +44,12 @@ export function causalText(
   ];
 }
 
+export const untriedPasses: Doubt = {
+  name: 'the order of concurrent events',
+  waiver: 'order-dependent',
+  reason: 'time ran out before the orders in which the processes heard of them were tried',
+};
+
 type Failure = Pick<TraceReport, 'divergence' | 'invariants' | 'reason'>;
 
 /** The waiver of a run that conforms, although one of its passes fails. */
@@ -57,11 +63,7 @@ export function orderDependence({ divergence, invariants = [], reason }: Failure
   const causal = divergence?.causal ?? explanation?.causal;
   const waiver = 'order-dependent';
   if (event === undefined || causal === undefined)
-    return {
-      name: 'the order of concurrent events',
-      waiver,
-      reason: `an order that the clocks allow fails (${message}). ${readings}`,
-    };
+    return { ...untriedPasses, reason: `an order that the clocks allow fails (${message}). ${readings}` };
   const failure = divergence === undefined ? `violates ${names.join(' or ')}` : 'is not allowed';
   const finding =
     unheardText(event, causal) ?? `this step ${failure} in ${orderText(causal)}, but another order fits`;
