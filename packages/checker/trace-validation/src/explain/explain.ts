@@ -19,9 +19,9 @@ import { sampledStepsQuery } from '../search/matcher.js';
 import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type MaximalCut, type SearchOptions } from '../search/search.js';
 import { contextEvents, maxListedEvents } from '../stream/sizes.js';
-import { compareTimes } from '../times.js';
 import { type TraceEvent } from '../trace.js';
 import { behaviourOf, kindAt } from './behaviour.js';
+import { chronology } from './earliest.js';
 import { explainMismatch, isTruncated, labelsOf, type ReadReporter } from './mismatch.js';
 import { readReports } from './reads.js';
 import { literalType, mistypedInit } from './type-mismatch.js';
@@ -109,7 +109,6 @@ function firstReport({ outcome, order }: Validation, report: EventReporter): Eve
   throw new Error('the first unmatched event does not follow any longest prefix');
 }
 
-/** A wrong event also blocks the processes that wait for its own, as for a lock. Timestamps or one file show which came first. */
 function earliestReport(
   { outcome: { maximal, first }, order, trace }: Validation,
   report: EventReporter,
@@ -121,10 +120,8 @@ function earliestReport(
     .flatMap(({ cut, states }) => (states.length === 0 ? [] : nextEvents(order, cut)))
     .filter(({ process, index }) => index === reached[process])
     .map((at) => ({ ...at, event: order.event(at.process, at.index) as TraceEvent }));
-  const isByTime = trace.header.order === 'interval';
-  if (!isByTime && blocked.some(({ event }) => event.place.file !== first?.place.file)) return {};
-  const compare = (a: TraceEvent, b: TraceEvent): number =>
-    isByTime ? compareTimes(a, 'end', b, 'end') : (a.place.line ?? 0) - (b.place.line ?? 0);
+  const compare = chronology(trace, [first as TraceEvent, ...blocked.map(({ event }) => event)]);
+  if (compare === undefined) return {};
   const [earliest] = blocked.toSorted((a, b) => compare(a.event, b.event));
   const isEarlier = earliest !== undefined && compare(earliest.event, first as TraceEvent) < 0;
   return isEarlier ? { earliest: report(earliest.process, earliest.index) } : {};

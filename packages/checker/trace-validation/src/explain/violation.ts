@@ -10,6 +10,7 @@ import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import { type Cut, cutSize, type Walk } from '../search/search.js';
 import { type Restriction, violationOf } from '../stream/checkpoint.js';
 import { behaviourOf, type MatchedBehaviour } from './behaviour.js';
+import { earliestFailure } from './earliest.js';
 import { createEventReporter, graceMs, stateReport } from './explain.js';
 import { latestValues, readReports } from './reads.js';
 
@@ -121,16 +122,19 @@ function* candidates(
     search.starts.filter((state) => !evaluator.failuresAtStart(state).some(excludes));
   const matcher = search.matcher.restricted(evaluator.restrict(space, excludes));
   const safe = 'event' in starts ? undefined : searchAgain(validation, matcher, starts, options);
+  const earliest = earliestFailure(validation, safe?.maximal ?? []);
   const ends = (safe?.maximal ?? []).flatMap(({ cut, states }) =>
     nextEvents(order, cut).map(({ process, index }) => {
       const place = order.event(process, index)?.place;
-      return { cut, states, process, index, isReported: place?.line === line && place?.file === file };
+      const isReported = place?.line === line && place?.file === file;
+      // In another cut, a process that was only waiting may have gone first.
+      return { cut, states, process, index, rank: 2 * Number(isReported) + Number(cut === earliest?.cut) };
     }),
   );
   const whole = outcome.maximal[0]?.cut ?? order.counts;
   const matching = search.walk(whole);
   let tries = 0;
-  for (const { cut, states, process, index } of ends.toSorted((a, b) => +b.isReported - +a.isReported)) {
+  for (const { cut, states, process, index } of ends.toSorted((a, b) => b.rank - a.rank)) {
     const next = cut.with(process, index + 1);
     const later = matching === undefined ? [] : kindsAfter(validation, next, matching);
     for (const end of states)

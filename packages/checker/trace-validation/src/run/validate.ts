@@ -3,6 +3,7 @@ import { InputError } from '@synod/tla';
 import { passHeader, passOf } from '../causal/passes.js';
 import { ProcessLogs } from '../causal/process-logs.js';
 import { traceOf } from '../events.js';
+import { earliestFailure } from '../explain/earliest.js';
 import { LineOrderChecker } from '../line-order.js';
 import { type EventOrder, nextEvents, orderEvents, orderWarnings, refuseCausal } from '../order.js';
 import { assertSingleRun } from '../partition/single-run.js';
@@ -141,8 +142,8 @@ function wildcardWarnings(validation: RunValidation, options: SearchOptions): re
     resumedStarts(validation, exactMatching) ??
     search.starts.filter((state) => satisfiesChecks(initial, state));
   try {
-    const failure = rematch(validation, search.matcher.restricted(space, exact), starts, options);
-    return failure === undefined ? [] : [wildcardWarning(trace, failure.event, checkpoint?.firstWildcard)];
+    const result = rematch(validation, search.matcher.restricted(space, exact), starts, options);
+    return 'event' in result ? [wildcardWarning(trace, result.event, checkpoint?.firstWildcard)] : [];
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit') throw error;
     return [`could not determine whether each {} in the trace denotes an empty value: ${error.message}`];
@@ -154,25 +155,26 @@ function wildcardWarnings(validation: RunValidation, options: SearchOptions): re
  * totally ordered. If it diverges, only its matched prefix is used.
  *
  * @param starts a failure if the restricted search ended before the checkpoint from which the trace resumes
- * @returns undefined if some behaviour still matches
+ * @returns if some behaviour still matches, the validation with the events in its order
  * @throws InputError with the code `limit` if a search limit is reached
  */
 export function rematch(
-  validation: Validation,
+  validation: RunValidation,
   matcher: Matcher,
   starts: readonly number[] | MatchFailure,
   options: SearchOptions,
-): MatchFailure | undefined {
+): MatchFailure | RunValidation {
   if ('event' in starts) return starts;
   if (starts.length === 0) return { event: undefined };
   const { trace, order } = validation;
   // The order that the first search found usually still works, and is much cheaper to try than all orders.
   const kinds = linearization(validation)?.kinds;
   const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
-  if (kinds !== undefined && matched === kinds.length) return undefined;
+  if (kinds !== undefined && matched === kinds.length) return validation;
   if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
-  const { maximal } = searchAgain(validation, matcher, starts, options);
-  return maximal && { event: firstUnmatched(order, maximal) };
+  const { maximal, walk } = searchAgain(validation, matcher, starts, options);
+  if (maximal === undefined) return { ...validation, search: { ...validation.search, walk } };
+  return { event: earliestFailure(validation, maximal)?.event ?? firstUnmatched(order, maximal) };
 }
 
 /** Like `rematch`, but returns the longest prefixes and their behaviours. */

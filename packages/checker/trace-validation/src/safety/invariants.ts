@@ -148,7 +148,7 @@ function findProblems(
   filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, space, search } = validation;
-  const rematchWithout = ({ key, excludes }: Restriction): MatchFailure | undefined => {
+  const rematchWithout = ({ key, excludes }: Restriction): MatchFailure | RunValidation => {
     const starts =
       resumedStarts(validation, key) ??
       search.starts.filter((state) => !evaluator.failuresAtStart(state).some(excludes));
@@ -160,17 +160,22 @@ function findProblems(
     );
   };
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
-  const failure = rematchWithout(anyFailure);
+  const safe = rematchWithout(anyFailure);
   if (evaluator.findings.failedNames.size === 0) return [];
-  if (failure === undefined) return ambiguousProblems(validation, evaluator, filePlace);
+  if (!('event' in safe)) return ambiguousProblems(safe, evaluator, filePlace);
   const locate = (names: readonly string[]): ViolationPlace | undefined => {
-    const mismatch = rematchWithout(violationOf(names.length === 1 ? names[0] : undefined));
-    return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
+    const { failedNames, lastError: error } = evaluator.findings;
+    const isSameSearch = names.length === failedNames.size && error === undefined;
+    const mismatch = isSameSearch
+      ? safe
+      : rematchWithout(violationOf(names.length === 1 ? names[0] : undefined));
+    if (!('event' in mismatch)) return undefined;
+    return { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
   };
   const violated = violations([...evaluator.findings.failedNames], locate, evaluator.propertyNames);
   if (violated.length > 0) return violated;
   const { lastError } = evaluator.findings;
-  return [undecidedReport(lastError ? [lastError] : [], placeOf(failure), evaluator)];
+  return [undecidedReport(lastError ? [lastError] : [], placeOf(safe), evaluator)];
 }
 
 /**

@@ -108,10 +108,15 @@ export interface Walk {
   readonly steps: readonly { readonly process: number; readonly state: number }[];
 }
 
+/** The processes of some events, from the last to the first. */
+export type Trail = { readonly process: number; readonly previous: Trail } | undefined;
+
 /** A (cut, state) pair. */
 export interface SearchNode {
   readonly cut: Cut;
   readonly state: number;
+  /** An order that leads here, if only that was stored. */
+  readonly trail?: Trail;
   /** Returns the path to this pair, if it was stored. `maxSteps` limits the path to its last events. */
   walk(maxSteps?: number): Walk | undefined;
 }

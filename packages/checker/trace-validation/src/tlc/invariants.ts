@@ -1,3 +1,4 @@
+import { earliestFailure } from '../explain/earliest.js';
 import { unexplained } from '../explain/violation.js';
 import type { InvariantReport } from '../report/report.js';
 import { possibleViolation, violations } from '../safety/invariants.js';
@@ -29,12 +30,12 @@ export function invariantReports(
   const definiteViolations = violations(possiblyViolated, (subset) => {
     const satisfying = paths.filter(({ violated }) => !violated.some((name) => subset.includes(name)));
     const cuts = maximalAmong(Array.from(new Set(satisfying.map(({ cut }) => cut)), cutOf));
-    const { conforms, first } = tlcOutcome(
-      order,
-      cuts.map((cut) => ({ cut, states: [] })),
-    );
-    const event = cuts.length === 0 ? undefined : first;
-    return conforms ? undefined : { place: (event ?? trace.header).place, isInitial: event === undefined };
+    const maximal = cuts.map((cut) => ({ cut, states: [] }));
+    const { conforms, first } = tlcOutcome(order, maximal);
+    if (conforms) return undefined;
+    const event =
+      cuts.length === 0 ? undefined : (earliestFailure({ trace, order }, maximal)?.event ?? first);
+    return { place: (event ?? trace.header).place, isInitial: event === undefined };
   });
   const explanation = unexplained(
     'TLC reports only which invariants fail. Validate with --engine spec to see why',

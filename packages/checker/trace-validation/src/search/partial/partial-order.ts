@@ -15,8 +15,10 @@ import {
   type SearchNode,
   type SearchOptions,
   timeoutError,
+  type Walk,
   withLimitLocation,
 } from '../search.js';
+import { TotalOrderSearch } from '../total/total-order.js';
 import { AccessIndex } from './access-index.js';
 import { commutativity, enumeratedDependence } from './commutativity.js';
 import { searchInCone } from './cone-of-influence.js';
@@ -185,9 +187,32 @@ export class PartialOrderSearch {
     const result = searchByLevels(successors, this.#exhaustivePairs(dependences[0]), options, filter);
     const deadEnds = result.deadEnds.map((node): SearchNode => {
       const twin = once(() => this.#withPath(node));
-      return { ...node, walk: (maxSteps) => twin()?.walk(maxSteps) };
+      return {
+        ...node,
+        walk: (maxSteps) => twin()?.walk(maxSteps) ?? this.#replay(node, maxSteps, node.state),
+      };
     });
-    return { ...result, deadEnds: result.end ? [] : [...this.#guessed, ...deadEnds] };
+    const { end } = result;
+    if (end === undefined) return { ...result, deadEnds: [...this.#guessed, ...deadEnds] };
+    return { ...result, end: { ...end, walk: (maxSteps) => this.#replay(end, maxSteps) } };
+  }
+
+  /** Recovers the states along a node's trail. */
+  #replay({ cut, trail }: SearchNode, maxSteps?: number, end?: number): Walk | undefined {
+    const { matcher, kinds } = this.#progress.events;
+    const processes: number[] = [];
+    for (let link = trail; link !== undefined; link = link.previous) processes.push(link.process);
+    if (processes.length < cutSize(cut)) return undefined;
+    const search = new TotalOrderSearch(matcher, this.#starts, this.#options);
+    const lanes = kinds.map((lane) => lane.values());
+    for (const process of processes.toReversed())
+      if (!search.push(lanes[process]?.next().value as number, { place: {} })) return undefined;
+    if (end !== undefined && !search.states.includes(end)) return undefined;
+    const { start, steps } = search.walk(maxSteps, end) as Walk;
+    return {
+      start,
+      steps: steps.map(({ state }, i) => ({ process: processes[steps.length - 1 - i] as number, state })),
+    };
   }
 
   /** A breadth-first search keeps no paths, so this looks for one among the events of the node's cut. */
