@@ -18,6 +18,7 @@ export {
   type SideNames,
 } from '@synod/tlc-comparison/text/internal';
 export {
+  causalText,
   contradictsInit,
   cutText,
   divergencePlace,

@@ -3,6 +3,7 @@ import { isAbsolute, relative, sep } from 'node:path';
 import { uncheckedLines } from '@synod/checklist/internal';
 import type { Conjunct, TraceReport } from '@synod/conformance/internal';
 import {
+  causalText,
   divergencePlace,
   divergenceText,
   escapeInvisible,
@@ -108,6 +109,7 @@ function divergenceAnnotation(report: TraceReport): readonly Annotation[] {
   const text = [
     message,
     ...(mismatch === undefined ? [] : mismatchText(mismatch, noColours)),
+    ...causalText(divergence?.first, divergence?.causal, noColours),
     ...(violation === undefined ? [] : violationText(violation, noColours)),
     ...remediesText(report, noColours),
   ].join('\n');

@@ -141,3 +141,16 @@ describe('GitHub annotations', () => {
     expect(lines.join('')).not.toMatch(/\p{Cc}|##\[/u);
   });
 });
+
+it('names the event that was not heard, in annotations and in JUnit', () => {
+  const divergence = reports.action.divergence ?? expect.unreachable();
+  const causal = {
+    observer: 'a',
+    past: {},
+    unheard: [{ index: 9, file: 'b.log', line: 4, text: 'Tell(b)' }],
+  };
+  const report = { ...reports.action, divergence: { ...divergence, causal } };
+  for (const text of [annotations([report])[0], reportsJunit([report])])
+    expect(text).toMatch(/not heard: .*Tell\(b\) at b.log:4/);
+  expect(annotations([reports.action])[0]).not.toContain('not heard');
+});
