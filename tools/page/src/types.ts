@@ -177,6 +177,7 @@ export interface TraceStep {
   /** The step's label, such as `Phase1b(a1)`, with only the parts that the trace records. */
   readonly text: string;
   readonly process?: string;
+  readonly seq?: number;
   /**
    * Set for a step that the trace does not record, but that must have happened for the recorded steps to be allowed.
    */
@@ -194,7 +195,7 @@ export interface ValidatedTrace {
   readonly report: TraceReport;
   readonly start: StateText | undefined;
   readonly steps: readonly TraceStep[];
-  /** The number of steps that the specification allows. The next step, if any, is the divergence. */
+  /** The number of steps that the specification allows. The next step, if any, is the divergence, or follows a violated invariant. */
   readonly allowed: number;
   /** If the trace was converted from an application log by a mapping, the original text of the diverging line. */
   readonly loggedLine?: string;

@@ -17,6 +17,7 @@ export type { PaxosStep, PaxosView } from './report/paxos-view.js';
 export {
   followTrace,
   type IncrementalValidator,
+  type RunValidation,
   type SearchContext,
   type Validation,
   validateTrace,

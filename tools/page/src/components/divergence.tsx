@@ -17,6 +17,7 @@ import {
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
+import { CausalNote } from './failure.js';
 import { lineText, type RunRow } from './run-list.js';
 
 interface DivergenceProps {
@@ -132,6 +133,7 @@ function RulePanel({ divergence }: { divergence: DivergenceReport }): JSX.Elemen
   return (
     <Panel title="Violated rule">
       <p class="violation">{firstMismatch(divergence)?.mismatch.message}</p>
+      <CausalNote event={divergence.first} causal={divergence.causal} />
       <p>
         <b>{name}:</b> {requirement}
       </p>

@@ -1,5 +1,12 @@
-import type { Conjunct, InvariantReport, ReadReport, TraceReport } from '@synod/conformance/internal';
-import { lastChangeText, placeText } from '@synod/conformance/text';
+import type {
+  CausalReport,
+  Conjunct,
+  EventReport,
+  InvariantReport,
+  ReadReport,
+  TraceReport,
+} from '@synod/conformance/internal';
+import { causalText, lastChangeText, noColours, placeText } from '@synod/conformance/text';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
 
@@ -26,6 +33,26 @@ export function FalseConjuncts(props: {
           ))}
         </ul>
       )}
+    </>
+  );
+}
+
+/** Says what the process of a failing event had not heard. */
+export function CausalNote({
+  event,
+  causal,
+}: {
+  event: EventReport | undefined;
+  causal: CausalReport | undefined;
+}): JSX.Element {
+  const lines = causalText(event, causal, noColours);
+  return (
+    <>
+      {lines.map((line) => (
+        <p class="culprit" key={line}>
+          {line.trim().replace(/^./, (first) => first.toUpperCase())}.
+        </p>
+      ))}
     </>
   );
 }
@@ -58,6 +85,7 @@ function ViolationPanel({
       )}
       {unexplained !== undefined && <p class="culprit muted">False conjunct unknown: {unexplained}.</p>}
       <FalseConjuncts {...{ conjuncts, reads }} />
+      <CausalNote event={event} causal={explanation.causal} />
     </Panel>
   );
 }

@@ -20,6 +20,8 @@ export interface RunRow {
   readonly reads: readonly number[];
   /** If this step breaks a Paxos promise, the index of the row in which that promise was made. */
   readonly brokenPromiseRow?: number | undefined;
+  /** `heard`: in the causal past of the failing step. `not heard`: concurrent, and would have allowed it. */
+  readonly causality?: 'heard' | 'not heard';
 }
 
 interface RunProps {
@@ -61,7 +63,8 @@ function longest(rows: readonly RunRow[], textOf: (row: RunRow) => string): numb
 
 /** Estimates the width at which no row is cut, in rem. */
 export function runWidth(rows: readonly RunRow[]): number {
-  const characters = longest(rows, placeOf) + longest(rows, ({ description }) => description);
+  const characters =
+    longest(rows, placeOf) + longest(rows, ({ description, causality = '' }) => causality + description);
   return characters / 2 + (defaultLanes(rows).length * laneWidth) / 16 + 3;
 }
 
@@ -153,7 +156,7 @@ interface ItemProps extends Pick<RunProps, 'position' | 'goTo'> {
 }
 
 function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.Element {
-  const { marker, description, label } = row;
+  const { marker, description, label, causality } = row;
   const kind =
     marker === 'rejected' ? 'failing' : rowIndex >= position || marker === 'unchecked' ? 'future' : '';
   return (
@@ -165,6 +168,9 @@ function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.E
       <button type="button" onClick={() => goTo(rowIndex + 1)}>
         <span class="number">{placeOf(row)}</span>
         <span class="description" title={description}>
+          {causality !== undefined && (
+            <span class={causality === 'heard' ? 'heard' : 'unheard'}>{causality}</span>
+          )}
           {description}
         </span>
         {label !== description && !description.includes(label) && <code>{label.replace(/\(.*/, '')}</code>}

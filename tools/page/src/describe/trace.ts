@@ -204,6 +204,24 @@ export function paxosRows({ steps, allowed }: PaxosView, { divergence }: TraceRe
   });
 }
 
+/** Marks what the process of the failing event of a causal run had heard, and what it lacked. */
+export function withCausality(rows: readonly RunRow[], result: ValidatedTrace): readonly RunRow[] {
+  const { divergence } = result.report;
+  const violation = violatedInvariant(result.report)?.explanation;
+  const { causal } = divergence ?? violation ?? {};
+  if (causal === undefined) return rows;
+  const failing = divergence ? result.allowed : violatingStep(result);
+  // In its own pass, an event directly follows its past. That serves the Paxos kit, whose steps have no seq.
+  const isOwnPass = (divergence?.first ?? violation?.event)?.process === causal.observer;
+  return rows.map((row, index) => {
+    const { file, line, process = '', seq = Infinity, isHidden } = result.steps[index] as TraceStep;
+    if (causal.unheard?.some((event) => event.file === file && event.line === line))
+      return { ...row, causality: 'not heard' };
+    const isPast = isOwnPass ? index < failing : seq < (causal.past[process] ?? 0);
+    return isPast && isHidden !== true ? { ...row, causality: 'heard' } : row;
+  });
+}
+
 function lineNumber(step: TraceStep | undefined, index: number): number {
   return step?.line ?? index + 1;
 }
@@ -234,6 +252,7 @@ export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): rea
   const visible = new Set([allowed, rows[allowed]?.brokenPromiseRow ?? allowed, ...causeIndexes(result)]);
   for (const index of visible) for (const read of rows[index]?.reads ?? []) visible.add(read);
   for (let index = allowed - contextBefore; index <= allowed + contextAfter; index++) visible.add(index);
+  for (const [index, { causality }] of rows.entries()) if (causality === 'not heard') visible.add(index);
   return foldsBetween(visible, rows.length);
 }
 

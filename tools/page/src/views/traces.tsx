@@ -8,7 +8,7 @@ import type { BundledContent } from '../bundled-files.js';
 import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
-import { FalseConjuncts, ViolationPanels } from '../components/failure.js';
+import { CausalNote, FalseConjuncts, ViolationPanels } from '../components/failure.js';
 import { InstanceTable } from '../components/instance-table.js';
 import { lineText, maxUnscrolledRows, RunList, type RunRow, runWidth } from '../components/run-list.js';
 import { SlotPanel } from '../components/slot-panel.js';
@@ -29,6 +29,7 @@ import {
   verdictText,
   violatedInvariant,
   violatingStep,
+  withCausality,
 } from '../describe/trace.js';
 import { groupFiles } from '../opened-files.js';
 import { diagramExtent, toBallotState } from '../state/ballot-state.js';
@@ -244,19 +245,19 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
   const { divergence } = report;
   const view = paxosViewOf(result);
-  const end =
-    divergence === undefined ? Math.min(steps.length, (view?.allowed ?? steps.length) + 1) : allowed + 1;
+  const end = divergence === undefined ? Math.min(steps.length, view ? allowed + 1 : allowed) : allowed + 1;
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
     const last = stateAfter(result, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
-    const rows = view === undefined ? traceRows(result, explanation) : paxosRows(view, report);
+    const rows = withCausality(view ? paxosRows(view, report) : traceRows(result, explanation), result);
     const folds =
       rows.length > maxUnscrolledRows || divergence?.rule !== undefined ? traceFolds(result, rows) : [];
     return {
       explanation,
       rows,
       folds,
+      lastLine: steps.reduce((last, { line = 0 }) => Math.max(last, line), 0) || steps.length,
       width: runWidth(rows),
       causes: causeIndexes(result),
       ...diagramExtent(last === undefined ? [] : [last]),
@@ -286,13 +287,19 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
             <Stepper
               position={position}
               lastPosition={end}
-              label={positionText(rows, position, view?.lastLine)}
+              label={positionText(rows, position, view?.lastLine ?? derived.lastLine)}
               goTo={setPosition}
             />
           }
         >
           <RunList {...{ rows, folds, position, values }} goTo={(next) => setPosition(Math.min(next, end))} />
-          {steps.length > end && <p class="muted small">Events after the divergence were not checked.</p>}
+          {steps.length > end && (
+            <p class="muted small">
+              {divergence || view
+                ? 'Events after the divergence were not checked.'
+                : 'Events after the violation are listed by process.'}
+            </p>
+          )}
         </Panel>
         <CurrentState {...{ result, position }} {...derived} />
         {divergence !== undefined && (
@@ -315,7 +322,7 @@ function layoutOf({ report, start }: ValidatedTrace, widthRem: number): string {
 }
 
 /** Formats the position in a trace as a line number rather than a step number. */
-function positionText(rows: readonly RunRow[], position: number, lastLine = rows.at(-1)?.number): string {
+function positionText(rows: readonly RunRow[], position: number, lastLine: number): string {
   const row = rows[position - 1];
   if (row === undefined) return 'start';
   return row.file === undefined ? `${lineText(row)} of ${lastLine}` : lineText(row);
@@ -349,7 +356,8 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const stepCount = Math.min(position, allowed);
   const state = stateAfter(result, stepCount);
   const ballotState = state && toBallotState(state, result.steps.find((step) => step.state === state)?.marks);
-  const conditions = isAtDivergence && divergence.rule === undefined ? falseConjuncts(report) : [];
+  const explainsStep = isAtDivergence && divergence.rule === undefined;
+  const conditions = explainsStep ? falseConjuncts(report) : [];
   const view = paxosViewOf(result);
   const title = position === 0 ? 'Before the first line' : `After ${lineText(rows[position - 1])}`;
   return (
@@ -365,9 +373,10 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
           <BallotLegend hasChosen={ballotState.chosen !== undefined} />
         </Panel>
       )}
-      {conditions.length > 0 && (
+      {explainsStep && (conditions.length > 0 || divergence.causal !== undefined) && (
         <Panel title={conditions.length === 1 ? 'Failed condition' : 'Failed conditions'}>
           <FalseConjuncts conjuncts={conditions} reads={divergenceReads(report)} />
+          <CausalNote event={divergence.first} causal={divergence.causal} />
           {spec === 'Paxos' && (
             <a href={`#code/${divergence?.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
               Show this condition in the code

@@ -14,6 +14,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
+import type { RunValidation } from '@synod/conformance/internal';
 import { escapeInvisible, laneRows, listedRuns, orderedPrefixes, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { toBallotState } from '../state/ballot-state.js';
@@ -158,10 +159,13 @@ export function toValidatedTrace(
   }
   if (validationResult === undefined || report.verdict === 'could not tell')
     return { report, start: undefined, ...listedSteps(report) };
-  const { order, outcome, search, space } = validationResult.validation;
+  const validation: RunValidation = validationResult.validation;
+  const { order, outcome, search, progress: { witness } = {} } = validation;
+  const { space } = witness ?? validation;
   // The number of matched events per process.
-  const cut = outcome.maximal[0]?.cut ?? order.counts;
-  const walk = (divergence && reconstructBehaviour(search, cut)) ?? search.walk(cut, retainedStates);
+  const cut = witness?.cut ?? outcome.maximal[0]?.cut ?? order.counts;
+  const walk =
+    (divergence && reconstructBehaviour(search, cut)) ?? (witness ?? search).walk(cut, retainedStates);
   const { start, steps: walkSteps = [] } = walk ?? {};
   const causes =
     divergence && walk && findCauses(divergence, space, [walk.start, ...walkSteps.map(({ state }) => state)]);
@@ -237,12 +241,13 @@ function listedSteps({ divergence, matched }: TraceReport): Pick<ValidatedTrace,
   return { steps: [...earlier, first, ...later].map(toTraceStep), allowed: earlier.length };
 }
 
-function toTraceStep({ text, file, line, process }: EventReport): TraceStep {
+function toTraceStep({ text, file, line, process, seq }: EventReport): TraceStep {
   return {
     text,
     ...(file === undefined ? {} : { file }),
     ...(line === undefined ? {} : { line }),
     ...(process === undefined ? {} : { process }),
+    ...(seq === undefined ? {} : { seq }),
   };
 }
 

@@ -3,7 +3,7 @@ import { type ExtendedSpace, explainCheck, interruptible, namedValues } from '@s
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import { nextEvents } from '../order.js';
 import type { InvariantReport, ViolationReport } from '../report/report.js';
-import { resumedStarts } from '../run/run.js';
+import { resumedStarts, type Witness } from '../run/run.js';
 import { type RunValidation, searchAgain, searchTotal } from '../run/validate.js';
 import { type InvariantOptions, monitoredValidation, safetyEvaluatorOf } from '../safety/invariants.js';
 import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
@@ -87,17 +87,25 @@ function violatingBehaviour(
   problem: InvariantReport,
   options: InvariantOptions,
 ): { readonly name: string; readonly behaviour: MatchedBehaviour } | undefined {
-  const { space } = validation;
+  const { trace, space, progress } = validation;
   const evaluator = safetyEvaluatorOf(space, options);
   const restriction = violationOf(problem.names.length === 1 ? problem.names[0] : undefined);
-  for (const { behaviour, from } of candidates(validation, problem, evaluator, restriction, options)) {
+  for (const { behaviour, from, witness } of candidates(
+    validation,
+    problem,
+    evaluator,
+    restriction,
+    options,
+  )) {
     const { start, steps } = behaviour;
     const atStart = behaviour.isFromStart ? evaluator.failuresAtStart(start) : evaluator.failuresIn(start);
     for (let length = from; length <= steps.length; length++) {
       const step = steps[length - 1];
       const failures = step ? evaluator.failuresOn(steps[length - 2]?.to ?? start, step.to) : atStart;
       const name = failures.find(restriction.excludes)?.name;
-      if (name !== undefined) return { name, behaviour: { ...behaviour, steps: steps.slice(0, length) } };
+      if (name === undefined) continue;
+      if (witness && progress && trace.header.order !== 'total') progress.witness ??= witness;
+      return { name, behaviour: { ...behaviour, steps: steps.slice(0, length) } };
     }
   }
   return undefined;
@@ -115,7 +123,7 @@ function* candidates(
   evaluator: SafetyEvaluator,
   { key, excludes }: Restriction,
   options: InvariantOptions,
-): Iterable<{ readonly behaviour: MatchedBehaviour; readonly from: number }> {
+): Iterable<{ readonly behaviour: MatchedBehaviour; readonly from: number; readonly witness?: Witness }> {
   const { trace, space, search, order, outcome } = validation;
   const starts =
     resumedStarts(validation, key) ??
@@ -144,12 +152,10 @@ function* candidates(
         if (searchTotal(trace, later, search.matcher, [state], options).matched < later.length) continue;
         const walk = safe?.walk(cut, cutSize(cut), end);
         if (walk === undefined) continue;
-        const behaviour = behaviourOf(validation, next, {
-          ...walk,
-          steps: [...walk.steps, { process, state }],
-        });
+        const extended = { ...walk, steps: [...walk.steps, { process, state }] };
+        const behaviour = behaviourOf(validation, next, extended);
         const from = 1 + behaviour.steps.findIndex((at) => at.process === process && at.index === index);
-        yield { behaviour, from };
+        yield { behaviour, from, witness: { space, cut: next, walk: () => extended } };
       }
   }
   if (matching !== undefined) yield { behaviour: behaviourOf(validation, whole, matching), from: 0 };

@@ -1,6 +1,7 @@
 import { renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { StateSpace, TraceOrder } from '@synod/state-space/internal';
 import type { SearchProgress } from '../search/partial/partial-order-successors.js';
+import type { Cut, Walk } from '../search/search.js';
 import type { Checkpoint, MatchFailure } from '../stream/checkpoint.js';
 import type { EventList, Trace } from '../trace.js';
 import type { Activity } from './activity.js';
@@ -10,7 +11,14 @@ export interface Run extends RunPart {
   readonly trace: Trace;
   readonly space: StateSpace;
   /** Holds the unfinished search. An error cannot carry it, because an interrupted search throws none. */
-  readonly progress?: { search?: SearchProgress | undefined };
+  readonly progress?: { search?: SearchProgress | undefined; witness?: Witness };
+}
+
+/** For display, a behaviour that keeps the invariants as long as it can. The first matching order ignores them. */
+export interface Witness {
+  readonly space: StateSpace;
+  readonly cut: Cut;
+  readonly walk: (cut: Cut, maxSteps?: number) => Walk | undefined;
 }
 
 /** How a trace relates to a longer run. */

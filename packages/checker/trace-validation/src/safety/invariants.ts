@@ -215,10 +215,12 @@ function ambiguousProblems(
   evaluator: SafetyEvaluator,
   filePlace: Place,
 ): readonly InvariantReport[] {
-  const { trace, search, from: checkpoint } = validation;
+  const { trace, space, order, outcome, search, progress, from: checkpoint } = validation;
   const events = linearization(validation);
   if (events === undefined)
     return [possibleViolation([...evaluator.findings.failedNames], filePlace, evaluator.propertyNames)];
+  if (progress && outcome.conforms)
+    progress.witness = { space, cut: order.counts, walk: (...args) => search.walk(...args) };
   const { hasStepFailures } = evaluator.findings;
   const starts = search.starts.map((state, index): [number, Violation] => [
     state,
