@@ -127,8 +127,14 @@ export class PartialOrderSearch {
       const result = search(footprintDependence(accesses));
       return result.isDecided ? result : undefined;
     };
+    // An invariant such as a lock's leaves about one order per process. Trying those is cheaper than any reduction.
+    const exhaust = (): Attempt | undefined => {
+      if ((this.respected ?? 0) === 0) return undefined;
+      const result = this.#narrow([], allowance, 2 * events.kinds.length, bounded);
+      return result.isDecided ? result : undefined;
+    };
     const isolate = (): PartialResult | undefined =>
-      this.#settled(guess) ?? searchInCone(events, accesses, search);
+      this.#settled(guess) ?? exhaust() ?? searchInCone(events, accesses, search);
     try {
       // Only a reduction finds every state of a maximal cut, but that is not worth reading an archive again.
       return events.isArchived === true ? (isolate() ?? reduce()) : (reduce() ?? isolate());
