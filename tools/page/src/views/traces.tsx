@@ -10,6 +10,7 @@ import { ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../component
 import { DivergencePanels } from '../components/divergence.js';
 import { CausalNote, FalseConjuncts, ViolationPanels } from '../components/failure.js';
 import { InstanceTable } from '../components/instance-table.js';
+import type { Fold } from '../components/run-folds.js';
 import { lineText, maxUnscrolledRows, RunList, type RunRow, runWidth } from '../components/run-list.js';
 import { SlotPanel } from '../components/slot-panel.js';
 import { StateTables } from '../components/state-tables.js';
@@ -241,28 +242,40 @@ interface TracePosition {
   readonly ballots: number;
 }
 
+interface Listing extends Omit<TracePosition, 'result' | 'position'> {
+  readonly folds: readonly Fold[];
+  readonly causes: readonly number[];
+  readonly lastLine: number;
+  readonly width: number;
+}
+
+function listingOf(result: ValidatedTrace): Listing {
+  const { report, steps, allowed } = result;
+  const { divergence } = report;
+  const view = paxosViewOf(result);
+  const last = stateAfter(result, allowed);
+  const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
+  const rows = withCausality(view ? paxosRows(view, report) : traceRows(result, explanation), result);
+  const folds =
+    rows.length > maxUnscrolledRows || divergence?.rule !== undefined ? traceFolds(result, rows) : [];
+  return {
+    explanation,
+    rows,
+    folds,
+    lastLine: steps.reduce((max, { line = 0 }) => Math.max(max, line), 0) || steps.length,
+    width: runWidth(rows),
+    causes: causeIndexes(result),
+    ...diagramExtent(last === undefined ? [] : [last]),
+  };
+}
+
 function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
   const { divergence } = report;
   const view = paxosViewOf(result);
   const end = divergence === undefined ? Math.min(steps.length, view ? allowed + 1 : allowed) : allowed + 1;
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
-  const derived = useMemo(() => {
-    const last = stateAfter(result, allowed);
-    const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
-    const rows = withCausality(view ? paxosRows(view, report) : traceRows(result, explanation), result);
-    const folds =
-      rows.length > maxUnscrolledRows || divergence?.rule !== undefined ? traceFolds(result, rows) : [];
-    return {
-      explanation,
-      rows,
-      folds,
-      lastLine: steps.reduce((last, { line = 0 }) => Math.max(last, line), 0) || steps.length,
-      width: runWidth(rows),
-      causes: causeIndexes(result),
-      ...diagramExtent(last === undefined ? [] : [last]),
-    };
-  }, [result]);
+  const derived = useMemo(() => listingOf(result), [result]);
   const { explanation, rows, folds, causes, values } = derived;
   const path = (): string[] => steps.slice(0, Math.min(position, allowed)).map(({ text }) => text);
   return (
@@ -378,7 +391,7 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
           <FalseConjuncts conjuncts={conditions} reads={divergenceReads(report)} />
           <CausalNote event={divergence.first} causal={divergence.causal} />
           {spec === 'Paxos' && (
-            <a href={`#code/${divergence?.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
+            <a href={`#code/${divergence.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
               Show this condition in the code
             </a>
           )}

@@ -143,7 +143,7 @@ describe('GitHub annotations', () => {
 });
 
 it('names the event that was not heard, in annotations and in JUnit', () => {
-  const divergence = reports.action.divergence ?? expect.unreachable();
+  const divergence = reports.action.divergence as NonNullable<TraceReport['divergence']>;
   const causal = {
     observer: 'a',
     past: {},
