@@ -1,7 +1,6 @@
 // In a total order, timestamps and vector clocks order nothing, but they can show that the lines are out of order.
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError } from '@synod/tla';
-import type { Run } from './run/run.js';
 import { compareTimes } from './times.js';
 import type { Trace, TraceEvent } from './trace.js';
 
@@ -60,7 +59,10 @@ export function lineOrderWarnings(trace: Trace): readonly string[] {
 
 /** Under `--strict`, why a divergence is inconclusive: it may be due to the order of the lines. */
 export function lineOrderReason(
-  { trace, summary }: Pick<Run, 'trace' | 'summary'>,
+  {
+    trace,
+    summary,
+  }: { readonly trace: Trace; readonly summary?: { readonly orderWarnings: readonly string[] } | undefined },
   { strict }: { readonly strict?: boolean | undefined },
 ): string | undefined {
   return strict === true ? (summary?.orderWarnings ?? lineOrderWarnings(trace))[0] : undefined;

@@ -31,6 +31,7 @@ export function paxosView(run: CheckedRun): PaxosView {
     line: line.logged.line,
     text: sentence(line),
     process: line.node,
+    ...(line.logged.seq !== undefined && line.logged.process === line.node && { seq: line.logged.seq }),
     action: line.action,
     group: line.group,
     ...(isSlotLine(line) && { slot: line.slot ?? null }),

@@ -211,7 +211,7 @@ export function withCausality(rows: readonly RunRow[], result: ValidatedTrace): 
   const { causal } = divergence ?? violation ?? {};
   if (causal === undefined) return rows;
   const failing = divergence ? result.allowed : violatingStep(result);
-  // In its own pass, an event directly follows its past. That serves the Paxos kit, whose steps have no seq.
+  // In its own pass, an event directly follows its past. That serves the Paxos kit, whose steps may have no seq.
   const isOwnPass = (divergence?.first ?? violation?.event)?.process === causal.observer;
   return rows.map((row, index) => {
     const { file, line, process = '', seq = Infinity, isHidden } = result.steps[index] as TraceStep;

@@ -65,7 +65,8 @@ export function audited<Found extends StreamedRun>(
   const result = run.result ?? run.windowResult;
   const isAtLimit = result instanceof InputError && result.code === 'limit';
   if (isAtLimit && passes !== undefined && options.expired?.() !== true) finish(passes);
-  if (run.report.verdict === 'could not tell' && failure !== undefined) return withSuspicion(run, failure);
+  const isCutShort = run.report.verdict === 'could not tell' && (isAtLimit || options.expired?.() === true);
+  if (isCutShort && failure !== undefined) return withSuspicion(run, failure);
   if (run.report.verdict !== 'conforms' || result === undefined || result instanceof InputError) return run;
   // A check that fails in every order is reported as such.
   const invariants = run.report.invariants === undefined ? options.invariants : false;

@@ -14,6 +14,8 @@ export interface PaxosStep {
   readonly line: number;
   readonly text: string;
   readonly process: string;
+  /** Absent unless the node is the process that logged the line. */
+  readonly seq?: number;
   readonly action: string;
   readonly group: string | undefined;
   /** Absent if the line is not about one slot, and null for a single decree. */

@@ -77,7 +77,7 @@ export function suspicionText(failure: TraceReport): string {
   const details = mismatch ? mismatchText({ ...mismatch, reads: [], possible: [] }, noColours).slice(1) : [];
   const parts = [
     headline(failure) ?? reason ?? invariants[0]?.message,
-    ...details.map((line) => line.trim()),
+    ...details.map((line) => line.trim().replaceAll(/\n\s*/g, ', ')),
   ];
   return `${parts.join('; ')}. That is in one order that the clocks allow. ${readings}.`;
 }

@@ -42,7 +42,14 @@ const read = z.strictObject({
   difference: z.string().optional(),
 });
 
+const causal = z.strictObject({
+  observer: z.string(),
+  past: z.record(z.string(), z.int().nonnegative()),
+  unheard: z.array(event).optional(),
+});
+
 const explanation = z.strictObject({
+  causal: causal.optional(),
   event: event.optional(),
   hiddenStep: z.string().optional(),
   conjuncts: z.array(conjunct),
@@ -119,6 +126,7 @@ const recordCounts = z.strictObject({
 const divergence = z
   .strictObject({
     first: event,
+    causal: causal.optional(),
     earliest: event.optional(),
     rule: z
       .strictObject({
@@ -192,7 +200,8 @@ const execution = z.strictObject({
   verdict,
   reason: z.string().optional(),
   ballots: z.int().nonnegative().optional(),
-  order: z.enum(['total', 'clock', 'interval']),
+  failedPass: z.json().optional(),
+  order: z.enum(['total', 'clock', 'causal', 'interval']),
   events: z.int().nonnegative(),
   matched: z.int().nonnegative(),
   warnings: z.array(z.string()),
