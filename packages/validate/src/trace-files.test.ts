@@ -30,7 +30,7 @@ describe('expanding a directory', () => {
     'notes.md',
     'b/run.csv',
   );
-  write('b/c/used.json', '.git/x.json', 'node_modules/x/package.json', '.DS_Store');
+  write('b/c/used.json', '.git/x.json', 'node_modules/x/package.json', '.DS_Store', 'a/.a1.clocks');
   writeFileSync(join(dir, 'a/report.json'), '{"format":1}');
   symlinkSync('..', join(dir, 'b/up'));
   symlinkSync('../b', join(dir, 'a/link'));

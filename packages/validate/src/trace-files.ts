@@ -29,8 +29,9 @@ export function hasTraceExtension(file: string): boolean {
   return traceExtension.test(file);
 }
 
-/** Metadata files of operating systems and tools, which are ignored silently. */
-const ignoredFiles = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
+/** Metadata files of operating systems and tools, and the pending clocks of a node, which are ignored silently. */
+const ignoredFiles =
+  /^(?:\.DS_Store|\._.*|\..+\.clocks|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
 
 /** Hidden directories and node_modules. They are reported as skipped and are not traversed. */
 const toolDirectories = /^(?:\..+|node_modules)$/;

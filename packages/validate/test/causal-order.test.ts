@@ -25,7 +25,7 @@ function tickets(count: number, isEarly: boolean, action = 'Use') {
 
 async function check(files: Parameters<typeof validateRoom>[0], options: RoomOptions = {}) {
   const { executions } = await validateRoom(files, { module, sections: 'INVARIANT Paid', ...options });
-  return executions[0] ?? expect.unreachable();
+  return executions[0] as (typeof executions)[number];
 }
 
 describe.each([2, 5100])('a causal run with %i tickets', (count) => {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { onDemandOf } from '@synod/state-space/internal';
 import { expect, it, vi } from 'vitest';
 import { random, runs } from '../../tla/fuzz/random.js';
@@ -79,38 +80,41 @@ it('gives the verdict of the plain passes, and a search of every order confirms 
         ).report;
       const passes = passesOf(trace.events).map(inOrder);
       const report = reportTrace(trace, model, ['run'], options);
-      const verdicts: string[] = passes.map(({ verdict }) => verdict);
+      const verdicts = new Set<string>(passes.map(({ verdict }) => verdict));
       expect(report.verdict, context).toBe(
-        ['diverges', 'could not tell', 'conforms'].find((verdict) => verdicts.includes(verdict)),
+        ['diverges', 'could not tell', 'conforms'].find((verdict) => verdicts.has(verdict)),
       );
       seen.add(report.verdict);
-      if (report.verdict === 'conforms') expect(violated([report]), context).toEqual(violated(passes));
-      if (!verdicts.includes('could not tell'))
-        expect(validateTrace(trace, space).outcome.conforms, context).toBe(
-          passes.every(({ matched }) => matched === events.length),
-        );
-      if (report.verdict === 'diverges') {
-        const { first, causal } = report.divergence ?? {};
-        const fails = (order: Events) => {
-          const { verdict, matched } = inOrder(order);
-          return (
-            verdict === 'diverges' && (first === undefined || order[matched] === trace.events[first.index])
-          );
-        };
-        expect([...everyOrder(trace.events)].some(fails), context).toBe(true);
-        for (const { index } of causal?.unheard ?? []) {
-          const pair = [trace.events[index], trace.events[first?.index ?? -1]] as [TraceEvent, TraceEvent];
-          expect([hasHeard(...pair), hasHeard(pair[1], pair[0])], context).toEqual([false, false]);
-          seen.add('unheard');
-        }
-      }
+      const { first, causal } = report.divergence ?? {};
+      const rejected = trace.events[first?.index ?? -1];
+      const fails = (order: Events) => {
+        const { verdict, matched } = inOrder(order);
+        return verdict === 'diverges' && (rejected === undefined || order[matched] === rejected);
+      };
+      const unheard = (causal?.unheard ?? []).map(({ index }) => trace.events[index]);
+      const allMatch = passes.every(({ matched }) => matched === events.length);
+      const claims = {
+        confirmed: report.verdict !== 'diverges' || [...everyOrder(trace.events)].some(fails),
+        sameWarnings:
+          report.verdict !== 'conforms' || isDeepStrictEqual(violated([report]), violated(passes)),
+        sameSteps:
+          verdicts.has('could not tell') || validateTrace(trace, space).outcome.conforms === allMatch,
+        concurrent: unheard.every(
+          (event) => event && rejected && !hasHeard(event, rejected) && !hasHeard(rejected, event),
+        ),
+      };
+      expect(
+        Object.entries(claims).filter(([, holds]) => !holds),
+        context,
+      ).toEqual([]);
+      if (unheard.length > 0) seen.add('unheard');
       const clock = traceOfLines(header, events);
       const searched = reportTrace(clock, model, ['run'], options);
       expect(searched.verdict, context).toBe(reportRun(clock, model, ['run'], options).report.verdict);
       if (
         searched.verdict !== 'conforms' ||
         searched.invariants !== undefined ||
-        verdicts.includes('could not tell')
+        verdicts.has('could not tell')
       )
         continue;
       const isListed = searched.unchecked?.some(({ waiver }) => waiver === 'order-dependent');

@@ -115,7 +115,7 @@ function placeDivergence(
   );
   const lanes = Array.from(logs, ([process, { length }], lane) => {
     const own = listed.filter((event) => event.process === process);
-    const earlier = own[0]?.seq ?? (cut[lane] as number);
+    const earlier = own[0]?.seq ?? cut[lane] ?? 0;
     const later = length - earlier - own.length;
     return { process, ...(earlier > 0 && { earlier }), events: own, ...(later > 0 && { later }) };
   });

@@ -135,16 +135,19 @@ function isErrorOfEveryPass({ result }: StreamedRun): boolean {
   return result instanceof InputError && result.code !== 'evaluation';
 }
 
+function bySeverity(a: TraceReport, b: TraceReport): number {
+  const verdicts = ['diverges', 'could not tell', 'conforms'];
+  const byVerdict = verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict);
+  return byVerdict || a.matched - b.matched || Number(isOwnPass(b)) - Number(isOwnPass(a));
+}
+
+function isOwnPass({ divergence }: TraceReport): boolean {
+  return divergence?.first.process === divergence?.causal?.observer;
+}
+
 /** The worse of two passes. If both conform, it also lists what the other has found. */
 function combine(...runs: [StreamedRun, StreamedRun]): StreamedRun {
-  const rank = ({ verdict }: TraceReport): number =>
-    ['diverges', 'could not tell', 'conforms'].indexOf(verdict);
-  const isForeign = ({ divergence }: TraceReport): number =>
-    Number(divergence?.first.process !== divergence?.causal?.observer);
-  const [worse] = runs.toSorted(
-    ({ report: a }, { report: b }) =>
-      rank(a) - rank(b) || a.matched - b.matched || isForeign(a) - isForeign(b),
-  ) as typeof runs;
+  const [worse] = runs.toSorted((a, b) => bySeverity(a.report, b.report)) as typeof runs;
   if (worse.report.verdict !== 'conforms') return worse;
   const union = <T>(
     list: (report: TraceReport) => readonly T[] | undefined,

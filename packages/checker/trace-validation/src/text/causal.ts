@@ -18,10 +18,7 @@ function orderText({ observer }: CausalReport): string {
 }
 
 /** Says which concurrent event would have allowed a step, if one would. */
-export function unheardText(
-  { process = '' }: EventReport,
-  { unheard = [] }: CausalReport,
-): string | undefined {
+function unheardText({ process = '' }: EventReport, { unheard = [] }: CausalReport): string | undefined {
   const last = unheard.at(-1);
   const others = unheard.length > 1 ? ` and ${counted(unheard.length - 1, 'other concurrent event')}` : '';
   return (

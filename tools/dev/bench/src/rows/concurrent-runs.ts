@@ -57,29 +57,9 @@ export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext)
       goal: { type: 'cpu', max: 5 },
     });
   };
-  const causal = (id: string, module: 'Channels' | 'MessageBag'): readonly Benchmark[] => {
-    const events = Math.ceil(100_000 * scale);
-    const workload = broadcasts(module, 'causal');
-    const wrong = (percent: number): Benchmark => {
-      const index = Math.floor((events * percent) / 100);
-      return row(`${id}-bad${percent}`, workload, events, {
-        workload: broadcasts(module, 'causal', index),
-        work: `causal, a wrong version at ${percent}%`,
-        expected: `ndjson:${index + 2}: .* does not lead to the logged state`,
-        goal: { type: 'cpu', max: 2, maxPeakBytes: 400e6 },
-      });
-    };
-    const goal = { type: 'cpu', max: 6, maxPeakBytes: 400e6 } as const;
-    const work = 'causal, against total order';
-    return [
-      row(id, broadcasts(module, 'total'), events, { workload, work, expected: 'conforms', goal }),
-      wrong(5),
-      wrong(99),
-    ];
-  };
   return [
-    ...causal('causal-fifo', 'Channels'),
-    ...causal('causal-bag', 'MessageBag'),
+    ...causalRows(row, scale, 'causal-fifo', 'Channels'),
+    ...causalRows(row, scale, 'causal-bag', 'MessageBag'),
     wrongJob('jobs-early', 'Finish', 5),
     wrongJob('jobs-middle', 'Finish', 50),
     wrongJob('jobs-late', 'Finish', 99),
@@ -95,5 +75,33 @@ export function concurrentBenchmarks({ root, scratch, scale = 1 }: BenchContext)
     row('clocks-files', workloads.clocks, long),
     row('jobs-files', jobs(16), long),
     row('pipe-files', pipe, long),
+  ];
+}
+
+type Row = (id: string, workload: Workload, events: number, variant: Variant) => Benchmark;
+
+function causalRows(
+  row: Row,
+  scale: number,
+  id: string,
+  module: 'Channels' | 'MessageBag',
+): readonly Benchmark[] {
+  const events = Math.ceil(100_000 * scale);
+  const workload = broadcasts(module, 'causal');
+  const wrong = (percent: number): Benchmark => {
+    const index = Math.floor((events * percent) / 100);
+    return row(`${id}-bad${percent}`, workload, events, {
+      workload: broadcasts(module, 'causal', index),
+      work: `causal, a wrong version at ${percent}%`,
+      expected: `ndjson:${index + 2}: .* does not lead to the logged state`,
+      goal: { type: 'cpu', max: 2, maxPeakBytes: 400e6 },
+    });
+  };
+  const goal = { type: 'cpu', max: 6, maxPeakBytes: 400e6 } as const;
+  const work = 'causal, against total order';
+  return [
+    row(id, broadcasts(module, 'total'), events, { workload, work, expected: 'conforms', goal }),
+    wrong(5),
+    wrong(99),
   ];
 }

@@ -71,7 +71,7 @@ Next == \E s \in Site : Publish(s) \/ \E from \in Site : Read(s, from)
       inbox: [],
     }));
     const events = Array.from({ length: 400 }, (_, index) => {
-      const site = sites[below(8)] ?? expect.unreachable();
+      const site = sites[below(8)] as (typeof sites)[number];
       const { id } = site;
       const message = below(10) > 0 ? site.inbox.shift() : undefined;
       const seq = site.clock[id] ?? 0;
