@@ -178,3 +178,45 @@ it.each([undefined, '$.id'])('reads the order from a mapping (partitionBy: %s)',
   });
   expect((await mapped('clock', true)).unchecked).toMatchObject([{ waiver: 'order-dependent' }]);
 });
+
+describe('two critical sections', () => {
+  const options = {
+    module: String.raw`---- MODULE Room ----
+VARIABLE inside
+Init == inside = {}
+Enter(p) == inside' = inside \cup {p}
+Leave(p) == inside' = inside \ {p}
+Next == \E p \in {"a", "b"} : Enter(p) \/ Leave(p)
+Mutex == inside # {"a", "b"}
+====`,
+    sections: 'INVARIANT Mutex',
+  };
+  const section = (process: string, heard = {}) =>
+    ['Enter', 'Leave'].map((action, seq) => ({
+      process,
+      seq,
+      clock: { ...heard, [process]: seq + 1 },
+      action,
+      params: [process],
+    }));
+
+  it.each([false, true])(
+    'must not overlap, although no process sees that (together: %s)',
+    async (together) => {
+      const run = (order: string, heard = {}) => {
+        const lines = [...section('a'), ...section('b', heard)].toSorted((x, y) => x.seq - y.seq);
+        const files = { a: [header(order), ...section('a')], b: [header(order), ...section('b', heard)] };
+        return check(together ? files : { run: [header(order), ...lines] }, { ...options, together });
+      };
+      expect(await run('causal')).toMatchObject({
+        verdict: 'diverges',
+        invariants: [{ explanation: { causal: { observer: null } } }],
+      });
+      expect((await run('clock')).unchecked).toContainEqual(
+        expect.objectContaining({ waiver: 'order-dependent' }),
+      );
+      expect(await run('causal', { a: 2 })).toMatchObject({ verdict: 'conforms', unchecked: [] });
+      expect(await run('clock', { a: 2 })).toMatchObject({ verdict: 'conforms', unchecked: [] });
+    },
+  );
+});

@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
-import { isGitHub, reportRequest } from './checker/reports/request.js';
+import { type EarlyFinding, isGitHub, reportRequest } from './checker/reports/request.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 import { onStopRequest, stopEvent } from './terminal/stop-request.js';
 import { notifySupervisor } from './terminal/supervisor.js';
@@ -19,7 +19,7 @@ export type ForwardedSignal = NodeJS.Signals | typeof stopEvent;
 /** A message from the command thread: add or remove a signal listener, or report a printed JSON result or an early finding. */
 export type ThreadMessage =
   | { readonly type: 'add-listener' | 'remove-listener'; readonly signal: ForwardedSignal }
-  | { readonly type: 'finding'; readonly text: string }
+  | EarlyFinding
   | { readonly type: 'printed' };
 
 /**

@@ -31,16 +31,17 @@ function* everyOrder(events: Events): Generator<Events> {
   }
 }
 
-/** The passes by their definition. */
+/** The passes by their definition, for lines in an order that the clocks allow. */
 function passesOf(events: Events): readonly Events[] {
   const sum = ({ clock }: TraceEvent) => [...(clock?.values() ?? [])].reduce((a, b) => a + b);
-  return [...new Set(events.map(({ process }) => process))].map((observer) => {
+  const own = [...new Set(events.map(({ process }) => process))].map((observer) => {
     const rank = (event: TraceEvent) =>
-      events.filter((own) => own.process === observer && !hasHeard(own, event)).length;
+      events.filter((next) => next.process === observer && !hasHeard(next, event)).length;
     return events.toSorted(
       (a, b) => rank(a) - rank(b) || sum(a) - sum(b) || String(a.process).localeCompare(String(b.process)),
     );
   });
+  return [...own, events];
 }
 
 const violated = (reports: readonly TraceReport[]) =>
@@ -61,6 +62,8 @@ it('gives the verdict of the plain passes, and a search of every order confirms 
       const { header, events } = randomRun(space, rng);
       if (!events.every((event) => 'clock' in event)) continue;
       const trace = traceOfLines({ ...header, order: 'causal' }, events);
+      if (trace.events.some((event, i) => trace.events.slice(i + 1).some((later) => hasHeard(event, later))))
+        continue;
       const options = {
         invariants: chance(rng, 70) || undefined,
         onJudged: chance(rng, 30) ? () => {} : undefined,

@@ -99,36 +99,36 @@ describe('a recorder on a file', () => {
     expect(readFileSync(path, 'utf8')).toBe(before);
     writeFileSync(path, before.replace('"clock"', '"total"'));
     expect(() => runOnce('B')).toThrow(
-      'order: the trace was started with "total", but the recorder writes "clock" or "causal".',
+      'order: the trace was started with "total", but the recorder writes "clock".',
     );
   });
 
   it.each([
     ['causal', 'causal', 'causal', undefined],
     ['clock', 'causal', 'clock', { '#dropped': ['header.order'] }],
-    ['causal', 'clock', 'clock', undefined],
-    ['causal', undefined, 'clock', undefined],
   ])('resumes a trace that was begun with %s, given %s, as %s', (begun, given, order, meta) => {
-    const lookalike = { ...header, meta: { é: 'a "causal', order: 'causal' } };
-    runOnce('A', 'a', { ...lookalike, order: begun });
+    runOnce('A', 'a', { ...header, order: begun });
     const { recorder } = openRecorder(path, { process: 'a', header: { ...header, order: given } });
     recorder.record({ action: 'B' });
     recorder.record({ action: 'C' });
     recorder.close();
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
     expect(lines.map((line): unknown => JSON.parse(line))).toEqual([
-      { ...lookalike, order },
+      { ...header, order },
       { process: 'a', seq: 0, clock: { a: 1 }, action: 'A' },
       { process: 'a', seq: 1, clock: { a: 2 }, action: 'B', meta },
       { process: 'a', seq: 2, clock: { a: 3 }, action: 'C' },
     ]);
-    expect(runOnce('D').map((event) => event.meta)).toEqual([undefined, undefined, undefined]);
+    expect(runOnce('D', 'a', { ...header, order: given }).map((event) => event.meta)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 
-  it('marks a gap if it cannot take "causal" out of the header', () => {
-    runOnce('A', 'a', { ...header, meta: 'x'.repeat(2 ** 20), order: 'causal' });
-    runOnce('B');
-    expect(runOnce('C').map(({ meta }) => meta)).toEqual([undefined, { midRun: true }]);
+  it('refuses to continue a causal trace with "clock"', () => {
+    runOnce('A', 'a', { ...header, order: 'causal' });
+    expect(() => runOnce('B')).toThrow(expect.objectContaining({ code: 'other-header' }));
   });
 
   it('fails immediately if the file cannot be read or written', () => {

@@ -1,4 +1,4 @@
-import { accessSync, closeSync, constants, openSync, readSync, truncateSync, writeSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, readSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { namesOf } from '@synod/options';
 import { encodeLine } from '@synod/options/internal';
@@ -35,7 +35,7 @@ const chunkBytes = 1024 * 1024;
  * Records the trace of a process in a file, and resumes it if the file exists.
  *
  * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
- * (`meta` and `order` may differ), or is not writable. The file is then left unchanged.
+ * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {
   if (((options as unknown) ?? null) === null)
@@ -44,11 +44,8 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
   const { process, header, onEvent = () => undefined, slow, sync = false } = options;
   const existing = readExisting(path, process, onEvent);
   if (existing?.header !== undefined) checkHeader(path, existing.header, header);
-  let resume = existing;
   try {
     accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
-    if (existing?.header?.['order'] === 'causal' && header['order'] !== 'causal' && relaxOrder(path))
-      resume = { ...existing, header: { ...existing.header, order: 'clock' } };
     // Keep the complete lines (`kept` bytes), and drop a torn last line (`cut` bytes).
     if (existing !== undefined && sync) rewriteAtomically(path, existing.kept);
     else if (existing !== undefined && existing.cut > 0) truncateSync(path, existing.kept);
@@ -56,28 +53,8 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
     throw writeError(path, cause);
   }
   const sink = fileSink(path, { sync });
-  const optional = { ...(resume && { resume }), ...(slow && { slow }) };
+  const optional = { ...(existing && { resume: existing }), ...(slow && { slow }) };
   return { recorder: recorder({ process, header, sink, ...optional }), found: existing };
-}
-
-/** Changes a file's order from "causal" to "clock" in place. Returns whether it found the field. */
-function relaxOrder(path: string): boolean {
-  const file = openSync(path, 'r+');
-  try {
-    const chunk = Buffer.alloc(chunkBytes);
-    readSync(file, chunk);
-    // In Latin-1, an index is a byte offset.
-    const line = chunk.toString('latin1', 0, chunk.indexOf('\n'));
-    const padded = '"clock" ';
-    // A constant or `meta` may have the same text.
-    const field = [...line.matchAll(/"causal"/gu)].find(({ index }) => {
-      const changed = line.slice(line.indexOf('{'), index) + padded + line.slice(index + padded.length);
-      return (JSON.parse(changed) as RecordedHeader)['order'] === 'clock';
-    });
-    return field !== undefined && writeSync(file, padded, field.index) > 0;
-  } finally {
-    closeSync(file);
-  }
 }
 
 function readExisting(
@@ -120,7 +97,7 @@ function readError(path: string, cause: unknown): RecorderError {
   return new RecorderError('read-failed', message, { cause });
 }
 
-/** Rejects a trace with a different header. Only `meta` and `order` may differ. */
+/** Rejects a trace with a different header. Only `meta` may differ, and a file with "clock" takes any order. */
 function checkHeader(file: string, storedHeader: RecordedHeader, header: RecordedHeader): void {
   const expected = encodeLine(header).json;
   // Version 1.1.0 did not write model values.
@@ -133,8 +110,9 @@ function checkHeader(file: string, storedHeader: RecordedHeader, header: Recorde
     const message = `${formatLocation(file, 1)}: ${field}: the trace was started with ${abbreviate(stored)}, but the value is now ${abbreviate(current)}. Restore the original value, or use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
-  if (storedHeader['order'] !== 'clock' && storedHeader['order'] !== 'causal') {
-    const message = `${formatLocation(file, 1)}: order: the trace was started with ${abbreviate(canonical(storedHeader['order']))}, but the recorder writes "clock" or "causal". Use a new trace file.`;
+  const order = header['order'] === 'causal' ? 'causal' : 'clock';
+  if (storedHeader['order'] !== 'clock' && storedHeader['order'] !== order) {
+    const message = `${formatLocation(file, 1)}: order: the trace was started with ${abbreviate(canonical(storedHeader['order']))}, but the recorder writes "${order}". Use a new trace file.`;
     throw new RecorderError('other-header', message);
   }
 }

@@ -177,7 +177,6 @@ it.each([
 it.each([
   ['clock', 'causal', asField],
   ['causal', 'causal', []],
-  ['causal', 'clock', []],
 ])('a trace that is begun with %s and resumed with %s is denied by %j', async (begun, resumed, denying) => {
   const file = writeLines([]);
   for (const [i, order] of [begun, resumed].entries()) {

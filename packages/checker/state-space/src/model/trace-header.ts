@@ -33,8 +33,8 @@ export interface TraceHeader {
   readonly order: TraceOrder;
   /** Set if the header says that the order is total, which is also the default. */
   readonly declaresTotalOrder?: true;
-  /** Set if the events of a run with vector clocks have been put in the order in which this process heard of them. */
-  readonly observer?: string;
+  /** Set if the events of a run with vector clocks have been put in the order of one pass. See `CausalReport`. */
+  readonly observer?: string | null;
   /** Set if a log mapping has sorted the events by their timestamps. */
   readonly byTime?: true | undefined;
   /**

@@ -1,32 +1,17 @@
 // With "order": "clock", the search for an order decides the verdict. The passes only add to its report.
 import { Checklist } from '@synod/checklist/internal';
-import {
-  type Deadline,
-  interruptible,
-  isArraySample,
-  limitError,
-  onDemandOf,
-  renewalOf,
-  type StateSpace,
-  withRenewal,
-} from '@synod/state-space/internal';
+import { type Deadline, type StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { TraceReport } from '../report/report.js';
 import { SlowFormulaError } from '../report/slow-formula.js';
 import type { ReportOptions } from '../run/report-run.js';
+import type { Run } from '../run/run.js';
 import type { WatchedOptions } from '../search/options.js';
-import { BlockMatcher } from '../stream/block-matcher.js';
 import type { RunRequest } from '../stream/run-matcher.js';
 import type { StreamedRun } from '../stream/window-report.js';
-import { orderDependence, suspicionText, untriedPasses } from '../text/causal.js';
+import { orderDependence, reorderedFor, suspicionText, untriedPasses } from '../text/causal.js';
+import { type Budget, failedPass } from './failed-pass.js';
 import type { ProcessLogs } from './process-logs.js';
-import { reportPass } from './report-pass.js';
-import { screenPasses } from './screen.js';
-
-/** The work that is left for the passes. Each event of each pass counts, and so does each transition. */
-export interface Budget {
-  work: number;
-}
 
 export const auditWork = 40_000;
 
@@ -34,6 +19,7 @@ export const auditWork = 40_000;
 const workPerEvent = 20;
 
 const momentMs = 1000;
+const maxAuditMs = 2000;
 
 export interface AuditRequest extends RunRequest {
   /** Receives the report of a failed pass, if the search for another order is slow. */
@@ -72,12 +58,20 @@ export function audited<Found extends StreamedRun>(
   const invariants = run.report.invariants === undefined ? options.invariants : false;
   if (budget.work > 0 && (failure === undefined || invariants === false)) {
     const rest = { ...request, options: { ...options, invariants } };
-    failure = finish(failedPass(rest, logsOf(budget.work / 4), result.validation.space, budget));
+    // One long instance must leave some work for the others.
+    const allowance = request.budget === undefined ? budget.work : Math.ceil(budget.work / 4);
+    const own = { work: allowance, until: performance.now() + maxAuditMs };
+    failure = finish(failedPass(rest, logsOf(allowance / 4), result.validation.space, own));
+    budget.work -= performance.now() > own.until ? budget.work : allowance - own.work;
   }
   const hasTimedOut = budget.work > 0 && options.expired?.() === true;
-  if (failure === undefined && !hasTimedOut) return run;
+  const checks = invariants === false ? undefined : (result.validation as Run).progress?.reorderedFor;
+  const doubt =
+    (failure && orderDependence(failure)) ??
+    (checks && reorderedFor(checks)) ??
+    (hasTimedOut ? untriedPasses : undefined);
+  if (doubt === undefined) return run;
   budget.work = 0;
-  const doubt = failure === undefined ? untriedPasses : orderDependence(failure);
   const checklist = new Checklist();
   checklist.add({ kind: 'comparison', name: doubt.name });
   checklist.waive({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);
@@ -123,53 +117,4 @@ function withSuspicion<Found extends StreamedRun>(run: Found, failure: TraceRepo
   const result =
     error instanceof InputError ? new InputError(error.code, reason, {}, { cause: error }) : run.result;
   return { ...run, result, report: { ...run.report, reason, failedPass: failure } };
-}
-
-/** @param searched the space of the search, for a model that has none of its own */
-function* failedPass(
-  request: RunRequest,
-  logs: ProcessLogs,
-  searched: StateSpace,
-  budget: Budget,
-): Generator<void, TraceReport | undefined> {
-  const { log, model } = request;
-  if (logs.processes.length < 2) return undefined;
-  const invariants = 'judge' in model ? request.options.invariants === true : request.options.invariants;
-  const options = { ...request.options, invariants, strict: false, shrink: false, suggestHidden: false };
-  // An event takes longer to order among more processes.
-  const weight = Math.ceil(logs.processes.length / 32);
-  const mayContinue = (events: number): boolean => (budget.work -= weight * events) > 0;
-  try {
-    const matcher = interruptible(options.expired, () => {
-      const space = 'judge' in model ? searched : (onDemandOf(model) ?? model).space;
-      return new BlockMatcher({ ...log.header, order: 'total' }, budgeted(space, budget), options);
-    });
-    for (const end of screenPasses(logs, matcher, {
-      ...options,
-      endsAtViolation: true,
-      mayContinue,
-    })) {
-      if (end === 'paused') yield;
-      if (end === 'paused' || end.status !== 'failed') continue;
-      const { report, result } = reportPass({ ...request, options, showsStates: false }, logs, end.observer);
-      const isUndefined = result instanceof InputError && result.code === 'evaluation';
-      const isViolated = report.invariants?.some((problem) => problem.status === 'violated') === true;
-      if (report.verdict === 'diverges' || isViolated || isUndefined) return report;
-      if (!mayContinue(logs.length)) break;
-    }
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-  }
-  return undefined;
-}
-
-function budgeted(space: StateSpace, budget: Budget): StateSpace {
-  const steps: StateSpace['steps'] = (state, query) => {
-    const found = [...space.steps(state, query)];
-    if (!isArraySample(query)) budget.work -= Math.max(1, found.length);
-    if (budget.work < 0) throw limitError('the passes take too much work', undefined);
-    return found;
-  };
-  const renewal = renewalOf(space);
-  return withRenewal({ ...space, steps }, { ...renewal, renew: () => budgeted(renewal.renew(), budget) });
 }

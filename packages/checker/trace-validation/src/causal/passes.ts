@@ -7,14 +7,17 @@ import type { EventList, TraceEvent } from '../trace.js';
 /** The events of each process in the order of `seq`. The processes are sorted by name. */
 export type Logs = ReadonlyMap<string, EventList>;
 
+/** A process, or null for the pass that interleaves them all, in which critical sections can overlap. */
+export type Observer = string | null;
+
 interface Cursor {
   readonly process: string;
   readonly log: EventList;
   index: number;
   event: TraceEvent | undefined;
-  /** The event's own clock entry, and the sum of all. Both are infinite at the end of the log. */
+  /** The event's own clock entry, and its rank among concurrent events. Both are infinite at the end of the log. */
   time: number;
-  sum: number;
+  rank: number;
   /** The latest time of this process that the observer's next event has heard of. */
   heard: number;
 }
@@ -22,27 +25,31 @@ interface Cursor {
 /**
  * The pass of a process: the total order that puts each of its events directly after its causal past. Other concurrent
  * events go by the sums of their clocks and then by process, so the order of lines and files does not matter.
+ * Without an observer, all events go by those sums or, in a single file, by their lines.
  *
  * @param from the events to leave out
  * @throws InputError if the clocks have a cycle
  */
-export function* passOf(logs: Logs, observer: string, from: Cut = []): Generator<TraceEvent, undefined> {
-  const cursors = Array.from(logs, ([process, log], lane) =>
-    load({ process, log, index: from[lane] ?? 0, event: undefined, time: 0, sum: 0, heard: 0 }),
-  );
+export function* passOf(logs: Logs, observer: Observer, from: Cut = []): Generator<TraceEvent, undefined> {
+  const places = observer === null ? Array.from(logs.values(), (log) => log.at(0)?.place) : [];
+  const isOneFile = new Set(places.map((place) => place?.file)).size === 1;
+  const rankOf = isOneFile ? ({ place }: TraceEvent): number => place.line ?? 0 : clockSum;
+  const open = (process: string, log: EventList, index = 0): Cursor =>
+    load({ process, log, index, event: undefined, time: 0, rank: 0, heard: 0 }, rankOf);
+  const cursors = Array.from(logs, ([process, log], lane) => open(process, log, from[lane]));
   const byName = new Map(cursors.map((cursor) => [cursor.process, cursor]));
-  const own = byName.get(observer) as Cursor;
+  const own = observer === null ? open('', []) : (byName.get(observer) as Cursor);
   // A missing entry counts as 0, so an event at that time precedes all others.
   const [origin, rival] = cursors.filter(({ time }) => time === 0);
   const earlier = origin && (rival ?? blockerOf(origin, byName));
   if (origin?.event && earlier?.event) throw cycleError(origin.event, earlier.event);
-  for (let next = own; ; load(next)) {
+  for (let next = own; ; load(next, rankOf)) {
     if (next === own)
       for (const cursor of cursors)
         cursor.heard = own.event === undefined ? Infinity : (own.event.clock?.get(cursor.process) ?? 0);
     next = own;
     for (const cursor of cursors)
-      if (cursor !== own && cursor.time <= cursor.heard && (next === own || cursor.sum < next.sum))
+      if (cursor !== own && cursor.time <= cursor.heard && (next === own || cursor.rank < next.rank))
         next = cursor;
     next = unblocked(next, byName);
     if (next.event === undefined) return;
@@ -51,15 +58,15 @@ export function* passOf(logs: Logs, observer: string, from: Cut = []): Generator
   }
 }
 
-function load(cursor: Cursor): Cursor {
+function load(cursor: Cursor, rankOf: (event: TraceEvent) => number): Cursor {
   const event = cursor.index < cursor.log.length ? cursor.log.at(cursor.index) : undefined;
   cursor.event = event;
   cursor.time = event === undefined ? Infinity : ownTime(event);
-  cursor.sum = event === undefined ? Infinity : clockSum(event);
+  cursor.rank = event === undefined ? Infinity : Math.sign(cursor.time) * (1 + rankOf(event));
   return cursor;
 }
 
-/** A clock need not repeat the entries of the clocks that it counts, so the smallest sum may still have to wait. */
+/** A clock need not repeat the entries of the clocks that it counts, so the lowest rank may still have to wait. */
 function unblocked(start: Cursor, byName: ReadonlyMap<string, Cursor>): Cursor {
   for (let cursor = start, hops = 0; ; hops++) {
     const blocker = blockerOf(cursor, byName);
@@ -89,6 +96,6 @@ export function take(pass: Iterator<TraceEvent, undefined>, count: number): Trac
 }
 
 /** The header under which a pass is validated. */
-export function passHeader(header: TraceHeader, observer: string, gap: TraceHeader['gap']): TraceHeader {
+export function passHeader(header: TraceHeader, observer: Observer, gap: TraceHeader['gap']): TraceHeader {
   return { ...header, order: 'total', observer, gap: header.gap ?? gap };
 }

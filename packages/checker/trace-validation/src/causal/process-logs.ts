@@ -6,7 +6,7 @@ import { ownTime } from '../stamps.js';
 import { arrayArchive, type EventArchive } from '../stream/history.js';
 import { blockEvents } from '../stream/sizes.js';
 import type { EventList, TraceEvent } from '../trace.js';
-import type { Logs } from './passes.js';
+import type { Logs, Observer } from './passes.js';
 
 interface ProcessLog {
   readonly events: EventArchive;
@@ -36,6 +36,10 @@ export class ProcessLogs {
 
   get processes(): readonly string[] {
     return [...this.#logs.keys()].toSorted();
+  }
+
+  get observers(): readonly Observer[] {
+    return this.#logs.size > 1 ? [null, ...this.processes] : this.processes;
   }
 
   add(events: readonly TraceEvent[]): this {

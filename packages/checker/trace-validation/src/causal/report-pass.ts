@@ -13,20 +13,27 @@ import type { RunRequest } from '../stream/run-matcher.js';
 import { RunValidator } from '../stream/run-validator.js';
 import { blockEvents } from '../stream/sizes.js';
 import type { StreamedRun } from '../stream/window-report.js';
+import { orderText } from '../text/causal.js';
 import type { TraceEvent } from '../trace.js';
-import { type Logs, passHeader, passOf, take } from './passes.js';
+import { type Logs, type Observer, passHeader, passOf, take } from './passes.js';
 import type { ProcessLogs } from './process-logs.js';
 import { findUnheard } from './unheard.js';
 
 export interface PassRequest extends RunRequest, Pick<ReportNeeds, 'needsGraph'> {
   /** Whether the result must cover the whole pass, however long. */
   readonly needsStates?: boolean;
+  /** Limits the validation to the start of a pass that is known to fail there. */
+  readonly length?: number | undefined;
 }
 
-export function reportPass(request: PassRequest, logs: ProcessLogs, observer: string): StreamedRun {
+export function reportPass(request: PassRequest, logs: ProcessLogs, observer: Observer): StreamedRun {
   const run = validatePass(request, logs, observer);
   const { divergence, invariants } = run.report;
   const result = run.result ?? run.windowResult;
+  if (result?.code === 'beyond-model' || result?.code === 'evaluation') {
+    const reason = `${run.report.reason} (checked in ${orderText({ observer })})`;
+    return { ...run, report: { ...run.report, reason } };
+  }
   if (result === undefined || result instanceof InputError || (divergence ?? invariants) === undefined)
     return run;
   const indexOf = logs.lineOrder();
@@ -45,21 +52,21 @@ export function reportPass(request: PassRequest, logs: ProcessLogs, observer: st
   };
 }
 
-function validatePass(request: PassRequest, logs: ProcessLogs, observer: string): StreamedRun {
-  const { model, files, needsStates, needsGraph } = request;
+function validatePass(request: PassRequest, logs: ProcessLogs, observer: Observer): StreamedRun {
+  const { model, files, needsStates, needsGraph, length = logs.length } = request;
   const options = { ...request.options, onJudged: undefined };
   const log = { ...traceOf(request.log, []), header: passHeader(request.log.header, observer, logs.gap) };
   const events = passOf(logs.open(), observer);
-  if (planRun(log.header, model, { events: logs.length, needsStates }).mode === 'whole')
-    return reportRun({ ...log, events: [...events] }, model, files, options, { needsGraph });
+  if (planRun(log.header, model, { events: length, needsStates }).mode === 'whole')
+    return reportRun({ ...log, events: take(events, length) }, model, files, options, { needsGraph });
   const validator = new RunValidator({ ...request, log, options, isFollowed: false });
-  for (let taken = 0; taken < logs.length; taken += blockEvents) validator.push(take(events, blockEvents));
+  for (let taken = 0; taken < length; taken += blockEvents) validator.push(take(events, blockEvents));
   return validator.finish();
 }
 
 interface Pass {
   readonly logs: Logs;
-  readonly observer: string;
+  readonly observer: Observer;
   /** Replaces an event's position in the pass by its index in line order. */
   readonly place: (event: EventReport) => EventReport;
 }

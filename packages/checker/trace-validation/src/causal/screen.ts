@@ -10,21 +10,23 @@ import { maxBlockCost, maxGuessedStates } from '../stream/run-search.js';
 import { blockEvents } from '../stream/sizes.js';
 import { TakenSteps } from '../stream/taken-steps.js';
 import type { TraceEvent } from '../trace.js';
-import { passOf, take } from './passes.js';
+import { type Observer, passOf, take } from './passes.js';
 import type { ProcessLogs } from './process-logs.js';
 
 export interface PassEnd {
-  readonly observer: string;
+  readonly observer: Observer;
   /** `undecided`: only a validation of its own can tell. */
   readonly status: 'matched' | 'failed' | 'undecided';
   /** The event that was rejected, or that violated a check. */
   readonly event?: TraceEvent | undefined;
+  /** The number of events that show the failure. */
+  readonly length?: number;
   /** Set if it matched, and there is nothing to report. */
   readonly clean?: Checkpoint;
 }
 
 interface Pass {
-  readonly observer: string;
+  readonly observer: Observer;
   events?: Iterator<TraceEvent, undefined>;
   checkpoint: Checkpoint;
 }
@@ -48,7 +50,7 @@ export function* screenPasses(
   const { start } = matcher;
   if (start === undefined) return yield { observer: logs.processes[0] as string, status: 'failed' };
   const passes = new Set(
-    logs.processes.map(
+    logs.observers.map(
       (observer): Pass => ({
         observer,
         checkpoint: { ...start, taken: new TakenSteps() },
@@ -65,7 +67,7 @@ export function* screenPasses(
       const end = advance(pass, block, matcher, options);
       cost = Math.max(cost, matcher.cost);
       if (end === undefined) continue;
-      ends.push(end);
+      ends.push({ ...end, length: position + block.length });
       passes.delete(pass);
     }
     yield* ends.toSorted(byCause);

@@ -73,6 +73,7 @@ export class CausalValidator implements StreamValidator {
     // Later events may change the passes, but the clocks still allow the order that has failed.
     if (this.#reviewed?.report.verdict === 'diverges') return this.#reviewed;
     const { log, options } = this.#request;
+    let matcher: BlockMatcher | undefined;
     let worst: StreamedRun | undefined;
     try {
       if (options.expired?.() === true) throw timeoutError(0, undefined);
@@ -82,10 +83,10 @@ export class CausalValidator implements StreamValidator {
           `a causal run may have at most ${maxProcesses} processes. Reuse their names, or set "order": "clock".`,
           log.header.place,
         );
-      const matcher = interruptible(options.expired, () => this.#openMatcher());
+      matcher = interruptible(options.expired, () => this.#openMatcher());
       const ends = matcher
         ? screenPasses(this.#logs, matcher, { ...options, endsAtViolation: options.invariants === true })
-        : this.#logs.processes.map((observer): PassEnd => ({ observer, status: 'undecided' }));
+        : this.#logs.observers.map((observer): PassEnd => ({ observer, status: 'undecided' }));
       for (const end of ends) {
         if (end === 'paused') continue;
         const run = this.#reportEnd(end, matcher);
@@ -96,7 +97,9 @@ export class CausalValidator implements StreamValidator {
       return worst as StreamedRun;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      return worst?.report.verdict === 'diverges' ? worst : reportError(this.#request, this.events, error);
+      if (worst?.report.verdict === 'diverges') return worst;
+      const run = reportError(this.#request, this.events, error);
+      return withWarnings(run, matcher?.scans.warnings(0, error.code === 'limit') ?? []);
     }
   }
 
@@ -125,9 +128,12 @@ export class CausalValidator implements StreamValidator {
       orderWarnings: orderWarnings(traceOf(log, [])),
     };
     const run = reportWindow(request, { checkpoint: clean, events: [], summary });
-    const slow = matcher.scans.warnings(events * this.#logs.processes.length);
-    return { ...run, report: { ...run.report, warnings: [...run.report.warnings, ...slow] } };
+    return withWarnings(run, matcher.scans.warnings(events * this.#logs.processes.length));
   }
+}
+
+function withWarnings(run: StreamedRun, warnings: readonly string[]): StreamedRun {
+  return { ...run, report: { ...run.report, warnings: [...run.report.warnings, ...warnings] } };
 }
 
 /** A step may be undefined in one order and rejected in another. */

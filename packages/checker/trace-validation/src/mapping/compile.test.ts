@@ -89,7 +89,7 @@ describe('a mapping file', () => {
     [
       'an unknown order',
       { order: 'partial' },
-      'order: must be "total", "clock" or "interval", but is "partial".',
+      'order: must be "total", "clock", "causal" or "interval", but is "partial".',
     ],
     [
       'hidden actions that are not a list',

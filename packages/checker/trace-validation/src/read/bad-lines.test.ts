@@ -67,8 +67,8 @@ describe('a file that is not a trace is rejected', () => {
     ],
     [
       'an unknown order',
-      header('"order":"causal"'),
-      'log:1: order must be "total", "clock" or "interval", but is "causal".',
+      header('"order":"partial"'),
+      'log:1: order must be "total", "clock", "causal" or "interval", but is "partial".',
     ],
     [
       'invalid hidden actions',

@@ -161,8 +161,11 @@ export interface ViolationReport {
 
 /** The order in which an event of a causal run fails. */
 export interface CausalReport {
-  /** The process whose pass fails. That order puts each of its events directly after its causal past. */
-  readonly observer: string;
+  /**
+   * The process whose pass fails. That order puts each of its events directly after its causal past. Null for the pass
+   * that interleaves all processes.
+   */
+  readonly observer: string | null;
   /** The event's causal past, as the number of events of each process. */
   readonly past: { readonly [process: string]: number };
   /** Concurrent events after which the step is allowed, if some were found. It is not allowed before the last of them. */

@@ -11,7 +11,12 @@ export interface Run extends RunPart {
   readonly trace: Trace;
   readonly space: StateSpace;
   /** Holds the unfinished search. An error cannot carry it, because an interrupted search throws none. */
-  readonly progress?: { search?: SearchProgress | undefined; witness?: Witness };
+  readonly progress?: {
+    search?: SearchProgress | undefined;
+    witness?: Witness;
+    /** The checks that only another order than the first has kept. */
+    reorderedFor?: readonly string[];
+  };
 }
 
 /** For display, a behaviour that keeps the invariants as long as it can. The first matching order ignores them. */

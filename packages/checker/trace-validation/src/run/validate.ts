@@ -113,7 +113,7 @@ function validatePasses(run: Run, options: SearchOptions): RunValidation {
   logs.assertComplete(trace.header);
   const warnings = new Set<string>();
   let failed: RunValidation | undefined;
-  for (const observer of logs.processes) {
+  for (const observer of logs.observers) {
     const header = passHeader(trace.header, observer, logs.gap);
     const pass = validateRun(
       { ...run, trace: traceOf({ ...trace, header }, [...passOf(logs.open(), observer)]) },

@@ -162,7 +162,11 @@ function findProblems(
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
   const safe = rematchWithout(anyFailure);
   if (evaluator.findings.failedNames.size === 0) return [];
-  if (!('event' in safe)) return ambiguousProblems(safe, evaluator, filePlace);
+  if (!('event' in safe)) {
+    if (safe !== validation && safe.progress)
+      safe.progress.reorderedFor = [...evaluator.findings.failedNames];
+    return ambiguousProblems(safe, evaluator, filePlace);
+  }
   const locate = (names: readonly string[]): ViolationPlace | undefined => {
     const { failedNames, lastError: error } = evaluator.findings;
     const isSameSearch = names.length === failedNames.size && error === undefined;

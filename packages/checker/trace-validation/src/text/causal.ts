@@ -13,7 +13,8 @@ function located(event: EventReport): string {
   return `${eventText(event)} at ${placeText(event)}`;
 }
 
-function orderText({ observer }: CausalReport): string {
+export function orderText({ observer }: Pick<CausalReport, 'observer'>): string {
+  if (observer === null) return 'an interleaving that the clocks allow';
   return `the order in which ${shorten(observer, 30)} heard of the events`;
 }
 
@@ -46,6 +47,13 @@ export const untriedPasses: Doubt = {
   waiver: 'order-dependent',
   reason: 'time ran out before the orders in which the processes heard of them were tried',
 };
+
+export function reorderedFor(checks: readonly string[]): Doubt {
+  return {
+    ...untriedPasses,
+    reason: `an order that the clocks allow violates ${checks.join(' or ')}, but another fits. ${readings}`,
+  };
+}
 
 type Failure = Pick<TraceReport, 'divergence' | 'invariants' | 'reason'>;
 

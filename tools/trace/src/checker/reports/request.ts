@@ -49,3 +49,9 @@ function valuesOf(flag: string, words: readonly string[]): readonly string[] {
     return word === flag && next !== undefined && !/^--|^-.$/.test(next) ? [next] : [];
   });
 }
+
+/** Tells the main thread what to add to the reports if a signal ends the command. */
+export interface EarlyFinding {
+  readonly type: 'finding';
+  readonly text: string;
+}

@@ -15,13 +15,13 @@ import {
 import type { ValidatedTrace } from '@synod/page';
 import { thousands } from '@synod/tla';
 import { type ConcludedTraces, groupByDirectory, uncheckedOf } from '@synod/validate/internal';
-import type { ThreadMessage } from '../../run-in-thread.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { overriddenChecks } from '../../terminal/overridden.js';
 import { shardText } from '../../terminal/shard.js';
 import { plainTable } from '../../terminal/table.js';
 import { publishResult } from '../reports/publish.js';
+import type { EarlyFinding } from '../reports/request.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
 import { recordLines, skippedFilesText, skippedLinesText } from './skipped-text.js';
@@ -94,7 +94,7 @@ export async function printReports(
 export function printSuspicion(failure: TraceReport, colours: Colours): void {
   const text = escapeInvisible(suspicionText(failure));
   const details = divergenceText(failure, colours) ?? violationsText(failure, colours).join('\n\n');
-  parentPort?.postMessage({ type: 'finding', text } satisfies ThreadMessage);
+  parentPort?.postMessage({ type: 'finding', text } satisfies EarlyFinding);
   console.error(
     `${details}\n\nsynod: warning: ${text} Searching for another order, which may take very long.`,
   );

@@ -43,7 +43,7 @@ const read = z.strictObject({
 });
 
 const causal = z.strictObject({
-  observer: z.string(),
+  observer: z.string().nullable(),
   past: z.record(z.string(), z.int().nonnegative()),
   unheard: z.array(event).optional(),
 });

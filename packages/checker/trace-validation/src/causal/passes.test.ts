@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { traceOfLines } from '../../test/text-model.js';
+import { passOf } from './passes.js';
+import { ProcessLogs } from './process-logs.js';
+
+const { events } = traceOfLines({ trace: 1, spec: 'S', order: 'causal' }, [
+  { process: 'b', seq: 0, clock: { a: 1, b: 1 }, action: 'Receive' },
+  { process: 'a', seq: 0, clock: { a: 1 }, action: 'Send' },
+  { process: 'c', seq: 0, clock: { c: 1 }, action: 'Other' },
+  { process: 'a', seq: 1, clock: { a: 2 }, action: 'Later' },
+]);
+
+it.each([
+  ['a', 'Send Later Other Receive'],
+  ['b', 'Send Receive Other Later'],
+  ['c', 'Other Send Later Receive'],
+  [null, 'Send Receive Other Later'],
+])('the pass of %s is %s', (observer, order) => {
+  const pass = passOf(new ProcessLogs([]).add(events).open(), observer);
+  expect(Array.from(pass, ({ action }) => action).join(' ')).toBe(order);
+});
