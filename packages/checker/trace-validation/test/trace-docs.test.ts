@@ -37,7 +37,7 @@ describe('the trace format reference', () => {
     const orders = await Promise.all(
       blocksOf('ndjson').map(async ({ text }) => (await read(text)).header.order),
     );
-    expect(new Set(orders)).toEqual(new Set(['total', 'clock', 'interval']));
+    expect(new Set(orders)).toEqual(new Set(['total', 'causal', 'interval']));
   });
 
   const wrong = blocks.flatMap(({ kind, text }, index) =>
@@ -90,7 +90,7 @@ it.skipIf(!hasPython)('the Python logger on the page writes two traces of one ex
       readTrace({ chunks: [readFileSync(join(dir, file))], file, part: true }),
     );
     const { header, events } = joinTraces(await Promise.all(parts));
-    expect([header.spec, header.order]).toEqual(['Paxos', 'clock']);
+    expect([header.spec, header.order]).toEqual(['Paxos', 'causal']);
     expect(
       events.map(({ action, clock, state }) => [
         action,
