@@ -68,7 +68,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect(run('npx tsc -p .')).toEqual({ status: 0, output: '' });
     // example-pages.full.test.ts runs all of the example's tests.
     const { status, output } = run('npx vitest run test/coverage.test.ts test/property.test.ts');
-    expect(output).toMatch(/^ +Tests {2}5 passed \(5\)$/m);
+    expect(output).toMatch(/^ +Tests {2}6 passed \(6\)$/m);
     expect(status).toBe(0);
   });
 
