@@ -22,6 +22,7 @@ it('moves all members with their data, before and after their addresses are stor
     names: readonly string[],
     first: number,
     work: () => Promise<unknown>,
+    remaining = names,
   ): Promise<string> => {
     const members = Object.fromEntries(names.map((id, i) => [id, addresses[first + i]]));
     writeFileSync(join(cwd, 'synod.json'), JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
@@ -29,16 +30,21 @@ it('moves all members with their data, before and after their addresses are stor
     await Promise.all(servers.map(({ firstLine }) => firstLine));
     await settled(names.map((id) => memberAt(members[id] as string)));
     await work();
-    await settled(ids.map((id) => memberAt(members[id] as string)));
+    await settled(remaining.map((id) => memberAt(members[id] as string)));
     for (const { child } of servers) child.kill();
     return (await Promise.all(servers.map(({ exited }) => exited))).map(({ stderr }) => stderr).join('');
   };
 
   await serve([...ids, 'a4'], 0, () => run('kv', 'put', 'first', 'kept'));
-  await serve([...ids, 'a4'], 4, async () => {
-    await expect.poll(() => run('member', 'remove', 'a4'), { timeout: 60_000 }).toContain('a1, a2, a3.');
-    await run('kv', 'put', 'second', 'kept');
-  });
+  await serve(
+    [...ids, 'a4'],
+    4,
+    async () => {
+      await expect.poll(() => run('member', 'remove', 'a4'), { timeout: 60_000 }).toContain('a1, a2, a3.');
+      await run('kv', 'put', 'second', 'kept');
+    },
+    ids,
+  );
   // a3 takes over the stored address of a1.
   const logs = await serve(ids, 2, async () => {
     for (const [i, id] of ids.entries()) await run('member', 'replace', id, addresses[2 + i] as string);
