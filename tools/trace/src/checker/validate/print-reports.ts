@@ -95,9 +95,7 @@ export function printSuspicion(failure: TraceReport, colours: Colours): void {
   const text = escapeInvisible(suspicionText(failure));
   const details = divergenceText(failure, colours) ?? violationsText(failure, colours).join('\n\n');
   parentPort?.postMessage({ type: 'finding', text } satisfies EarlyFinding);
-  console.error(
-    `${details}\n\nsynod: warning: ${text} Searching for another order, which may take very long.`,
-  );
+  console.error(`${details}\n\nsynod: warning: ${text} A search for another order may take very long.`);
 }
 
 async function reportsPage(

@@ -47,7 +47,7 @@ describe('--max-frontier', () => {
     ]);
     const { status, stderr } = await validate([trace, '--max-frontier', '1']);
     expect(stderr).toMatch(
-      /^synod: partial\.ndjson:2: the search frontier exceeds 1 .* after 1 of 4 events\. Increase --max-frontier/,
+      /^synod: partial\.ndjson:2: Voting does not allow .* the search frontier exceeds 1 .* after 1 of 4 events\. Increase --max-frontier/m,
     );
     expect(status).toBe(2);
   });
