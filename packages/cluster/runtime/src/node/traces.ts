@@ -34,15 +34,23 @@ export interface TraceStore {
    * @throws RecorderError if the trace cannot be opened or is corrupt
    */
   open(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
-  /**
-   * Keeps the vector clocks of the steps that are on their way to the WAL and not yet in the trace. Without it, a step
-   * that is traced after a crash is not ordered after the message that caused it.
-   */
-  readonly pendingClocks?: {
-    add(instance: string, clock: VectorClock): void;
-    read(instance: string): readonly VectorClock[];
-    clear(instance: string): void;
-  };
+}
+
+/**
+ * Keeps the vector clocks of the steps that are on their way to the WAL and not yet in the trace. Without it, a step
+ * that is traced after a crash is not ordered after the message that caused it.
+ */
+interface PendingClocks {
+  add(instance: string, clock: VectorClock): void;
+  read(instance: string): readonly VectorClock[];
+  clear(instance: string): void;
+}
+
+/** A named member could collide with one of a user's own store. */
+const pendingClocks = Symbol('pendingClocks');
+
+interface FileTraceStore extends TraceStore {
+  readonly [pendingClocks]?: PendingClocks;
 }
 
 /**
@@ -56,7 +64,7 @@ export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStor
   const file = (instance: string): string => join(dir, instance, `${id}.ndjson`);
   const clockFile = (instance: string): string => join(dir, instance, `.${id}.clocks`);
   withTraceErrors(dir, () => makeFolder(dir));
-  return {
+  const store: FileTraceStore = {
     instances: () =>
       withTraceErrors(dir, () =>
         readdirSync(dir).filter((name) => statSync(file(name), { throwIfNoEntry: false })?.isFile()),
@@ -66,13 +74,14 @@ export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStor
       const options = { process: id, header, ...(onEvent === undefined ? {} : { onEvent }) };
       return openRecorder(file(instance), options).recorder;
     },
-    pendingClocks: {
+    [pendingClocks]: {
       add: (instance, clock) =>
         withTraceErrors(dir, () => appendFileSync(clockFile(instance), `\n${JSON.stringify(clock)}`)),
       read: (instance) => withTraceErrors(dir, () => readClocks(clockFile(instance))),
       clear: (instance) => withTraceErrors(dir, () => rmSync(clockFile(instance), { force: true })),
     },
   };
+  return store;
 }
 
 function readClocks(file: string): readonly VectorClock[] {
@@ -106,7 +115,7 @@ export interface OpenTraces {
   recorderFor(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
   /** This node's vector clock in an instance, or undefined if the instance has no trace yet. Never creates a trace. */
   clock(instance: string): VectorClock | undefined;
-  readonly pendingClocks: TraceStore['pendingClocks'];
+  readonly pendingClocks: PendingClocks | undefined;
   close(): void;
 }
 
@@ -117,7 +126,7 @@ export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
   // A reopened trace resumes from its last event, which lacks the clocks that were received since.
   const evicted = new Map<string, VectorClock | undefined>();
   return {
-    pendingClocks: store.pendingClocks,
+    pendingClocks: (store as FileTraceStore)[pendingClocks],
     recorderFor(instance, onEvent) {
       const recorder = open.get(instance) ?? store.open(instance, onEvent);
       if (evicted.has(instance)) recorder.receive(evicted.get(instance));
