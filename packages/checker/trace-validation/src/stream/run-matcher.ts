@@ -172,7 +172,7 @@ export class RunMatcher {
 
   #add(events: readonly TraceEvent[]): void {
     const { log, isFollowed } = this.request;
-    const [queue, causal] = [this.queue, this.causal];
+    const { queue, causal } = this;
     if (isFollowed === true && this.isOver && queue.length > 0) return;
     for (const event of events) this.#lineOrder.add(event);
     if (this.failure === 'rejected') {
@@ -202,7 +202,7 @@ export class RunMatcher {
   /** Matches the queue, until at most `reserve` events are left. */
   protected match(reserve: number): void {
     const { log, options, isFollowed = false } = this.request;
-    const [search, queue] = [this.search, this.queue];
+    const { search, queue } = this;
     if (search === undefined) return;
     while (this.failure === undefined && queue.length > reserve) {
       if (this.causal === undefined) {

@@ -37,7 +37,7 @@ export interface TraceStore {
 }
 
 /**
- * Keeps the vector clocks of the steps that are on their way to the WAL and not yet in the trace. Without it, a step
+ * Keeps the vector clocks of the steps that are appended to the WAL but not yet traced. Without it, a step
  * that is traced after a crash is not ordered after the message that caused it.
  */
 interface PendingClocks {

@@ -90,7 +90,7 @@ export async function printReports(
   });
 }
 
-/** Prints a failed pass while the search for another order goes on. A signal may end that at any time. */
+/** Prints a failed pass before the verdict, because a signal may interrupt the search for another order. */
 export function printSuspicion(failure: TraceReport, colours: Colours): void {
   const text = escapeInvisible(suspicionText(failure));
   const details = divergenceText(failure, colours) ?? violationsText(failure, colours).join('\n\n');
