@@ -692,6 +692,9 @@ importers:
       '@opentelemetry/sdk-trace-base':
         specifier: 2.12.2
         version: 2.12.2(@opentelemetry/api@1.9.0)
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
       '@synod/testing':
         specifier: workspace:*
         version: link:../shared/testing

@@ -18,8 +18,10 @@ export { constantTexts, type Model, openModel } from './model.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
+export { fitToTlc, openFitting } from './open/fitting.js';
 export { loggedAcceptors } from './open/infer-constants.js';
 export { raftTarget } from './open/raft-target.js';
+export { renamingTarget } from './open/renaming-target.js';
 export {
   type ModelCatalogue,
   noSpecificationError,

@@ -2,17 +2,20 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
   chooseModels,
+  fitToTlc,
   folderOf,
   type ModelEntry,
   noSpecificationError,
   openBundled,
+  openFitting,
   openSelected,
   type Project,
+  renamingTarget,
   restrictToBundled,
   traceConstants,
 } from '@synod/models/internal';
 import { getOrCreate, type Model } from '@synod/state-space/internal';
-import { InputError, key } from '@synod/tla';
+import { type Config, InputError, key } from '@synod/tla';
 import type { Trace, TraceValidator } from '@synod/trace-validation/internal';
 import type { TlcModel } from '@synod/trace-validation/node/internal';
 import type { ValidationContext } from './context.js';
@@ -27,12 +30,16 @@ export type Target = Model | TraceValidator;
  */
 export type EngineChoice =
   | { readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target }
-  | {
-      readonly engine: 'tlc';
-      readonly model: TlcModel;
-      /** If available, a target with which another engine can explain a divergence found by TLC. */
-      readonly target: Target | undefined;
-    };
+  | TlcChoice;
+
+export interface TlcChoice {
+  readonly engine: 'tlc';
+  readonly model: TlcModel;
+  /** If available, a target with which another engine can explain a divergence found by TLC. */
+  readonly target: Target | undefined;
+  /** Set if the model's constants were replaced by those of the run. */
+  readonly fitted?: ReturnType<typeof fitToTlc>;
+}
 
 /** Returns a function that selects the engine and target for a trace. Opened targets are shared between traces. */
 export function createTargetChooser({
@@ -41,6 +48,7 @@ export function createTargetChooser({
   host,
 }: ValidationContext): (trace: Trace) => Promise<EngineChoice> {
   const targets = new Map<string, Promise<Target>>();
+  const graphs = new Map<string, Promise<Model>>();
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
@@ -48,21 +56,8 @@ export function createTargetChooser({
     // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
-    if ((graph ?? spec) !== undefined) {
-      const selectedEngine = engine ?? (graph === undefined ? 'spec' : 'graph');
-      if (graph === undefined && (selectedEngine === 'graph' || selectedEngine === 'model')) {
-        const message = `--engine ${selectedEngine} cannot be used with --spec alone; omit --engine to compile the specification`;
-        throw new InputError('options', message);
-      }
-      const target = (): Promise<Target> => once('user', () => openSelected(host, options, expired));
-      if (selectedEngine !== 'tlc')
-        return { engine: selectedEngine, target: withDisplayName(await target(), selectedEngine) };
-      return {
-        engine: selectedEngine,
-        model: userTlcModel(options),
-        target: graph === undefined ? undefined : await target(),
-      };
-    }
+    if ((graph ?? spec) !== undefined)
+      return chooseForUserFiles(options, () => once('user', () => openSelected(host, options, expired)));
     const project = await host.openProject();
     const name = currentModelName(options.model ?? trace.header.model, trace);
     const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
@@ -71,16 +66,20 @@ export function createTargetChooser({
     };
     if (isUnboundedRaft(project, trace, options))
       return { engine: 'spec', target: await once('Raft', () => openRaft(project, options)) };
+    const openGraph = (model: string): Promise<Model> =>
+      getOrCreate(graphs, model, () => openBundled(project, model, host));
+    const fitted = await chooseFitted(project, trace, engine, name, openGraph);
+    if (fitted !== undefined) return fitted;
     if (name === undefined) {
       const module = await bundledModuleOf(trace, engine);
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
-    const openGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, host));
     const hasExportedGraph = existsSync(join(project.traces, name, 'manifest.json'));
     if (engine === 'tlc') {
-      const model = await bundledTlcModel(project, entry, trace);
-      return { engine, model, target: hasExportedGraph ? await openGraph() : undefined };
+      const { constantNames } = (await importTranscriptions()).transcriptionOf(entry.module).specification;
+      const model = bundledTlcModel(project, entry, traceConstants(trace, constantNames));
+      return { engine, model, target: hasExportedGraph ? await openGraph(name) : undefined };
     }
     // A transcribed model without an exported state graph is too large to check exhaustively. It only supplies default
     // constants.
@@ -88,7 +87,7 @@ export function createTargetChooser({
       options.ballots === undefined &&
       (hasExportedGraph || !(await importTranscriptions()).isTranscribed(entry));
     const selectedEngine = engine ?? (isBounded ? 'spec' : 'model');
-    if (selectedEngine === 'graph') return { engine: selectedEngine, target: await openGraph() };
+    if (selectedEngine === 'graph') return { engine: selectedEngine, target: await openGraph(name) };
     if (selectedEngine === 'model')
       return {
         engine: selectedEngine,
@@ -102,6 +101,39 @@ export function createTargetChooser({
       ),
     );
     return { engine: selectedEngine, target: withDisplayName(target, selectedEngine) };
+  };
+}
+
+async function chooseForUserFiles(options: Settings, open: () => Promise<Target>): Promise<EngineChoice> {
+  const { graph, engine = graph === undefined ? 'spec' : 'graph' } = options;
+  if (engine === 'tlc')
+    return { engine, model: userTlcModel(options), target: graph === undefined ? undefined : await open() };
+  if (engine === 'window' || (graph === undefined && engine !== 'spec')) {
+    const message = `--engine ${engine} cannot be used with --spec alone; omit --engine to compile the specification`;
+    throw new InputError('options', message);
+  }
+  return { engine, target: withDisplayName(await open(), engine) };
+}
+
+/** Lets TLC or its export validate a run whose constants are not those of a bundled model. */
+async function chooseFitted(
+  project: Project,
+  trace: Trace,
+  engine: Settings['engine'],
+  model: string | undefined,
+  openGraph: (model: string) => Promise<Model>,
+): Promise<EngineChoice | undefined> {
+  if (engine !== 'graph' && engine !== 'tlc') return undefined;
+  const fitting = await openFitting(project, trace, model);
+  if (fitting === undefined) return undefined;
+  const { entry } = fitting.model;
+  if (engine === 'graph') return { engine, target: renamingTarget(await openGraph(entry.name), fitting) };
+  const fitted = fitToTlc(trace, fitting);
+  return {
+    engine,
+    model: bundledTlcModel(project, entry, fitted.constants),
+    target: fitting.unbounded,
+    fitted,
   };
 }
 
@@ -150,17 +182,13 @@ async function importTranscriptions() {
   return { isTranscribed, transcribedModules, transcriptionOf };
 }
 
-async function bundledTlcModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
-  const { constantNames } = (await importTranscriptions()).transcriptionOf(entry.module).specification;
-  const constants = Object.entries(traceConstants(trace, constantNames)).map(
-    ([name, value]) => [name, key(value)] as const,
-  );
+function bundledTlcModel(project: Project, entry: ModelEntry, constants: Config['constants']): TlcModel {
   return {
     dir: folderOf(project, entry),
     module: entry.name,
     cfg: join(folderOf(project, entry), `${entry.name}.cfg`),
     spec: entry.module,
-    constants: new Map(constants),
+    constants: new Map(Object.entries(constants).map(([name, value]) => [name, key(value)])),
   };
 }
 

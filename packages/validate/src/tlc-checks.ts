@@ -1,9 +1,9 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
 
 import { join } from 'node:path';
-import { checkHeader, type ExtendedSpace, once } from '@synod/state-space/internal';
+import { checkHeader, type ExtendedSpace, modulesModel, once } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
-import { formatError, InputError } from '@synod/tla';
+import { formatError, InputError, parseValue } from '@synod/tla';
 import {
   Activity,
   checkSafety,
@@ -46,7 +46,12 @@ export async function openTlcChecks(
   const opened = await openModule(spec, cfg, library, undefined, search.expired);
   const { modules, config, events, formulas } = opened;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
-  const compiled = once(() => openSpecification({ spec, cfg, library, expired: search.expired }));
+  const compiled = once(async () => {
+    if (!config || !constants?.size)
+      return openSpecification({ spec, cfg, library, expired: search.expired });
+    const own = Object.fromEntries(Array.from(constants, ([name, text]) => [name, parseValue(text)]));
+    return modulesModel(modules, module, { ...config, constants: { ...config.constants, ...own } });
+  });
   /** Returns the result of the compiled specification, or why there is none. */
   const validate = async (trace: Trace): Promise<ModelValidation | string> => {
     try {

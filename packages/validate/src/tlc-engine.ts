@@ -20,22 +20,18 @@ import {
 } from '@synod/trace-validation/internal';
 import {
   explainWithTlc,
-  type TlcModel,
   type TlcRunner,
   type TlcTraceOutcome,
   validateEachWithTlc,
 } from '@synod/trace-validation/node/internal';
-import type { Target } from './choose-target.js';
+import type { Target, TlcChoice } from './choose-target.js';
 import { reportOptions, type ValidationContext } from './context.js';
 import type { Execution } from './executions.js';
 import { openTlcChecks, type TlcChecks } from './tlc-checks.js';
 
 /** An execution to validate with TLC. */
-export interface TlcCase {
+export interface TlcCase extends TlcChoice {
   readonly execution: Execution;
-  readonly model: TlcModel;
-  /** The same model for a built-in engine, if available. It is used to explain a divergence that TLC finds. */
-  readonly target: Target | undefined;
 }
 
 /**
@@ -62,10 +58,11 @@ export async function validateWithTlcEngine(
       const {
         execution: { files, trace },
         model,
+        fitted,
       } = tlcCase;
       const common = {
         ...traceReportFields(files, trace),
-        against: model.module,
+        against: (fitted && model.spec) ?? model.module,
         engine: 'tlc',
         seconds,
       } as const;
@@ -78,11 +75,11 @@ export async function validateWithTlcEngine(
       }
       checks ??= await openTlcChecks(model, context.search);
       const uncompared = [...outcome.warnings, ...checks.constantWarnings(trace)];
-      const warnings = [...trace.warnings, ...uncompared];
+      const warnings = [...trace.warnings, ...uncompared, ...(fitted?.assumptions ?? [])];
       const match = await matchOutcome(tlcCase, outcome, { ...context, tlc, checks }, (warning) =>
         warnings.push(warning),
       );
-      const safety = await checks.safety(trace, outcome, options);
+      const safety = await checks.safety(fitted?.ranked ?? trace, outcome, options);
       const evidence = {
         space: checks,
         safety,
@@ -90,7 +87,7 @@ export async function validateWithTlcEngine(
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
         actions: loggedActions(trace),
-        doubts: outcome.conforms ? await checks.doubts(trace) : [],
+        doubts: outcome.conforms ? await checks.doubts(fitted?.ranked ?? trace) : [],
         dropped: trace.header.dropped,
       };
       reports.set(
@@ -118,7 +115,7 @@ async function validateGroup(
   tlc: TlcRunner,
   { options: { invariants = true }, search, progress }: ValidationContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
-  const traces = cases.map(({ execution }) => execution.trace);
+  const traces = cases.map(({ execution, fitted }) => fitted?.ranked ?? execution.trace);
   const { model } = cases[0] as TlcCase;
   const timeout = remainingSeconds(search.expired);
   return validateEachWithTlc({ ...model, traces, tlc, timeout, invariants, onProgress: progress }).catch(
@@ -135,7 +132,7 @@ function remainingSeconds({ at }: Deadline): number | undefined {
 }
 
 async function matchOutcome(
-  { execution, model, target }: TlcCase,
+  { execution, model, target, fitted }: TlcCase,
   outcome: TlcTraceOutcome,
   context: ValidationContext & { readonly tlc: TlcRunner; readonly checks: TlcChecks },
   warn: (warning: string) => void,
@@ -147,7 +144,8 @@ async function matchOutcome(
     corruptLineReason({ outcome }, trace) ?? gapReason(trace) ?? lineOrderReason({ trace }, options);
   if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
-  if (result === undefined) {
+  if (result instanceof InputError && fitted !== undefined) return inconclusiveVerdict(result);
+  if (result === undefined || result instanceof InputError) {
     const { reason, warning } = await checks.constraintCause(trace);
     if (reason !== undefined) return { verdict: 'could not tell', reason };
     if (warning !== undefined) warn(warning);
@@ -155,7 +153,11 @@ async function matchOutcome(
     return { verdict: 'diverges', divergence: await explainWithTlc(trace, outcome, request, warn) };
   }
   if (!enginesAgree(result, outcome)) {
-    const reason = `TLC matched ${outcome.matched} of ${trace.events.length} events, but the exported graph matched ${result.validation.outcome.matched}: either the graph belongs to another module, or one of the engines has a bug`;
+    const { matched } = result.validation.outcome;
+    const other = fitted
+      ? `the model engine matched ${matched} with other ballots: log the ballot of each step, or list them all in constants.Ballot`
+      : `the exported graph matched ${matched}: either the graph belongs to another module, or one of the engines has a bug`;
+    const reason = `TLC matched ${outcome.matched} of ${trace.events.length} events, but ${other}`;
     return { verdict: 'could not tell', reason };
   }
   if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
@@ -163,25 +165,25 @@ async function matchOutcome(
 }
 
 /**
- * Validates with a built-in engine instead of TLC. Returns undefined if that engine cannot handle the trace, for example
+ * Validates with a built-in engine instead of TLC. Returns the error if that engine cannot handle the trace, for example
  * because the trace and the model have different constants.
  */
 function tryBuiltInEngine(
   target: Target,
   { trace }: Execution,
   { search }: ValidationContext,
-): ModelValidation | undefined {
+): ModelValidation | InputError {
   try {
     return validateAgainstModel(target, trace, search);
   } catch (error) {
-    if (error instanceof InputError) return undefined;
+    if (error instanceof InputError) return error;
     throw error;
   }
 }
 
 function enginesAgree({ validation }: ModelValidation, outcome: TlcTraceOutcome): boolean {
   return (
-    validation.outcome.first === outcome.first &&
+    validation.outcome.first?.place === outcome.first?.place &&
     cutsText(validation.outcome.maximal) === cutsText(outcome.maximal)
   );
 }

@@ -101,6 +101,7 @@ export {
 } from './operators/table.js';
 export { compiledSpace, type EngineSpaceOptions } from './space/compiled.js';
 export { type ExplainGuards, type Guards, guardsOf, type StatePart } from './space/guards.js';
+export { matchesQuery } from './space/query.js';
 export type {
   ActionSignature,
   CoarseLabels,

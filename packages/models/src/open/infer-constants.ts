@@ -1,5 +1,5 @@
-import type { Trace } from '@synod/conformance/internal';
-import { InputError, type Json } from '@synod/tla';
+import { readPattern, type Trace } from '@synod/conformance/internal';
+import { InputError, type Json, type TlaValue } from '@synod/tla';
 import { majorities } from '../majorities.js';
 
 /** The values that occur in a trace of Consensus, Voting or Paxos, grouped by the CONSTANT that they belong to. */
@@ -116,6 +116,12 @@ export function loggedAcceptors(trace: Trace): readonly Json[] {
   return [...findMentions(trace).Acceptor].filter(
     (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
   );
+}
+
+/** The logged values in line order, except those that are only described in part. */
+export function loggedValues(trace: Trace): readonly TlaValue[] {
+  const patterns = Array.from(findMentions(trace).Value, (json) => readPattern(json, '', {}));
+  return patterns.flatMap((pattern) => (pattern.type === 'whole' ? [pattern.value] : []));
 }
 
 function isSameName(a: Json, b: Json): boolean {

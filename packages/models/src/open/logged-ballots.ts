@@ -8,14 +8,16 @@ import { ballotFields, baseName, voteFields } from './ranked-space.js';
 
 /** The ballots of a trace. */
 export interface LoggedBallots {
-  /** The ballots that the trace names, and 0, in ascending order. */
+  /** The ballots that the trace names, in ascending order. */
+  readonly logged: readonly bigint[];
+  /** The same, and 0. */
   readonly named: readonly bigint[];
   /** If any behaviour matches the trace, so does one with at most this many other ballots. Infinite if unknown. */
   readonly unnamed: number;
 }
 
 export function loggedBallots(trace: Trace, specification: Specification): LoggedBallots {
-  const named = new Set([0n]);
+  const named = new Set<bigint>();
   const add = (name: string, { json }: Pattern): void => collect(json, baseName(name), named);
   for (const [name, pattern] of trace.header.init) add(name, pattern);
   // For a long trace, `log.said` holds the distinct event payloads.
@@ -24,10 +26,8 @@ export function loggedBallots(trace: Trace, specification: Specification): Logge
     if (ballot !== undefined) add('bal', ballot);
     for (const [name, pattern] of [...event.state, ...event.derived]) add(name, pattern);
   }
-  return {
-    named: [...named].filter((ballot) => ballot >= 0n).toSorted((a, b) => (a < b ? -1 : 1)),
-    unnamed: maxUnnamed(trace, specification),
-  };
+  const logged = [...named].filter((ballot) => ballot >= 0n).toSorted((a, b) => (a < b ? -1 : 1));
+  return { logged, named: [...new Set([0n, ...logged])], unnamed: maxUnnamed(trace, specification) };
 }
 
 /** If a rejected event has a tuple or a record as its ballot, says that it could not be compared, and what to do. */

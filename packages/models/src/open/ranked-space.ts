@@ -15,6 +15,10 @@ export function baseName(name: string): string {
   return name.replace(/^.*!/, '').replace(/\(.*/, '');
 }
 
+export function ballotValue(ballot: bigint): TlaValue {
+  return ballot <= Number.MAX_SAFE_INTEGER ? Number(ballot) : ballot;
+}
+
 /** A specification's state space for a set of ballots. */
 export interface RankedSpace {
   readonly space: StateSpace;
@@ -39,7 +43,7 @@ export function rankedSpace(
   others: Constants,
   ballots: readonly bigint[],
 ): RankedSpace {
-  const values = ballots.map((ballot) => (ballot <= Number.MAX_SAFE_INTEGER ? Number(ballot) : ballot));
+  const values = ballots.map(ballotValue);
   const rankConstants = { ...others, Ballot: interval(0, values.length - 1) };
   const system = instantiate(withRanges(specification), rankConstants);
   if (values.at(-1) === values.length - 1) return { space: modelSpace(system), constants: rankConstants };

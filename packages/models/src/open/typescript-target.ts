@@ -16,11 +16,10 @@ import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
 import { guardExplainerFactory } from './explain-bundled.js';
-import { inferConstants, inferredConstantsText } from './infer-constants.js';
 import { compoundBallotReason } from './logged-ballots.js';
 import { type RankedSpace, rankedSpace } from './ranked-space.js';
+import { type RunConstants, runConstants } from './run-constants.js';
 import { searchBallots } from './search-ballots.js';
-import { traceConstants } from './trace-constants.js';
 
 /**
  * Creates a trace validator from the TypeScript port of a specification. Each constant is taken from the trace's
@@ -41,11 +40,8 @@ export async function typeScriptTarget(
   const validateWithBallots = (
     trace: Trace,
     options: SearchOptions,
-    inferred: Constants,
+    { constants: bounds, bound }: RunConstants,
   ): ModelValidation => {
-    const fromHeader = traceConstants(trace, constantNames);
-    // The ballots are chosen to fit the trace, so `Ballot` is not reported as one of the model's bounds.
-    const { Ballot: _, ...bounds } = { ...inferred, ...model?.constants, ...fromHeader };
     const validateIn = (open: () => RankedSpace): ModelValidation => {
       const opened = interruptible(options.expired, open);
       const target = {
@@ -59,16 +55,12 @@ export async function typeScriptTarget(
     };
     if (!constantNames.includes('Ballot'))
       return validateIn(() => ({ space: modelSpace(instantiate(specification, bounds)), constants: bounds }));
-    const declared = fromHeader['Ballot'];
-    // Reports a set that is not 0..n as the specification does.
-    if (declared !== undefined && !isBallotRange(declared))
-      specification.constants({ ...bounds, Ballot: declared });
     const result = searchBallots({
       trace,
       specification,
       constants: bounds,
-      bound: declared instanceof TlaSet ? declared.size - 1 : ballots,
-      isDeclared: declared !== undefined,
+      bound: bound ?? ballots,
+      isDeclared: bound !== undefined,
       validate: (trimmed, chosen) => validateIn(() => rankedSpace(trimmed, bounds, chosen)),
     });
     const reason = compoundBallotReason(result.validation.outcome.first, specification);
@@ -78,15 +70,8 @@ export async function typeScriptTarget(
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const specified = { ...model?.constants, ...traceConstants(trace, constantNames) };
-      const missing = constantNames.filter((name) => name !== 'Ballot' && specified[name] === undefined);
-      const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
-      if (inferred === undefined) return validateWithBallots(trace, options, {});
-      const constants = traceConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
-      return {
-        ...validateWithBallots(trace, options, constants),
-        assumptions: [inferredConstantsText(inferred)],
-      };
+      const run = runConstants(trace, specification, model?.constants);
+      return { ...validateWithBallots(trace, options, run), assumptions: run.assumptions };
     },
   };
 }
@@ -129,8 +114,4 @@ function headerAdvice(module: string, constants: Constants, incomplete: string, 
     return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? `${key(value)},` : ''}...]`] : [];
   });
   return `Specify the run's constants in the trace header: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
-}
-
-function isBallotRange(ballots: TlaValue): boolean {
-  return ballots instanceof TlaSet && ballots.elements.every((ballot, i) => ballot === i);
 }

@@ -1,0 +1,107 @@
+// Consensus, Voting and Paxos treat all names alike and only compare ballots. So a bounded model of them can validate a
+// run that has other constants.
+import { type Trace, type TraceValidator, traceKey } from '@synod/conformance/internal';
+import type { Constants } from '@synod/spec';
+import { interval, TlaSet, type TlaValue } from '@synod/tla';
+import { type Model, openModel } from '../model.js';
+import type { Project } from '../project.js';
+import { chooseModels } from './bundled.js';
+import { chooseBallots, loggedBallots } from './logged-ballots.js';
+import { ballotValue } from './ranked-space.js';
+import { rankedTrace } from './rename.js';
+import { type RunConstants, runConstants } from './run-constants.js';
+import { traceConstants } from './trace-constants.js';
+import { typeScriptTarget } from './typescript-target.js';
+
+/** A bundled model for runs whose constants are not its own. */
+export interface Fitting {
+  readonly model: Model;
+  /** The model's constants, if the user chose it and the run has its acceptors. */
+  readonly defaults: Constants | undefined;
+  /** Confirms that no bound causes a rejection, and explains it in the run's own terms. */
+  readonly unbounded: TraceValidator;
+}
+
+const modules = new Set(['Consensus', 'Voting', 'Paxos']);
+
+/**
+ * @param name the model. Default: the smallest bundled export with enough acceptors
+ * @returns undefined if the model takes the trace as it is, or cannot be fitted to one
+ */
+export async function openFitting(
+  project: Project,
+  trace: Trace,
+  name: string | undefined,
+): Promise<Fitting | undefined> {
+  const { spec, format, constants } = trace.header;
+  const entries = chooseModels(
+    project,
+    name ? [name] : [],
+    (entry) => entry.committed && entry.module === spec,
+  )
+    .filter(({ module }) => modules.has(module) && (spec ?? module) === module && format === 'synod')
+    .toSorted((a, b) => a.distinct - b.distinct);
+  const opened = await Promise.all(entries.map((entry) => openModel(project, entry)));
+  const models = opened.filter(({ hasCustomInit }) => !hasCustomInit);
+  if (models.length === 0) return undefined;
+  const declared = traceConstants(trace, [...constants.keys()]);
+  const acceptors = membersOf(declared, 'Acceptor').length;
+  const large = models.find((candidate) => membersOf(candidate.constants, 'Acceptor').length >= acceptors);
+  const model = large ?? (models.at(-1) as Model);
+  const differing = Object.entries(declared)
+    .filter(([constant, value]) => traceKey(value) !== traceKey(model.constants[constant] ?? ''))
+    .map(([constant]) => constant);
+  if (name !== undefined && differing.length === 0 && hasBallotsOf(model, trace)) return undefined;
+  const base = name === undefined || differing.includes('Acceptor') ? undefined : model;
+  const unbounded = await typeScriptTarget(project, model.entry.module, base, undefined);
+  return { model, defaults: base?.constants, unbounded };
+}
+
+export function membersOf(constants: Constants, name: string): readonly TlaValue[] {
+  const value = constants[name];
+  return value instanceof TlaSet ? value.elements : [];
+}
+
+function hasBallotsOf({ constants, transcription }: Model, trace: Trace): boolean {
+  const { length } = membersOf(constants, 'Ballot');
+  return loggedBallots(trace, transcription.specification).logged.every((ballot) => ballot < length);
+}
+
+/** The ballots that a trace names, and up to `perGap` others around each if it leaves some open. Both ascend. */
+export function ballotsOf(
+  trace: Trace,
+  { transcription }: Model,
+  perGap: number,
+  bound: number | undefined,
+): { readonly logged: readonly TlaValue[]; readonly all: readonly TlaValue[] } {
+  const { logged, named, unnamed } = loggedBallots(trace, transcription.specification);
+  const highest = BigInt(bound ?? (named.at(-1) as bigint) + BigInt(perGap));
+  const allowed = logged.filter((ballot) => ballot <= highest);
+  const all = unnamed === 0 ? allowed : (chooseBallots(named, highest, perGap, Infinity) ?? []);
+  return { logged: allowed.map(ballotValue), all: all.map(ballotValue) };
+}
+
+/**
+ * The constants and the trace for TLC, which needs the ballots to be 0..n.
+ *
+ * @throws InputError if a constant is unknown or cannot be inferred
+ */
+export function fitToTlc(
+  trace: Trace,
+  { model, defaults }: Fitting,
+): RunConstants & { readonly ranked?: Trace } {
+  const { specification } = model.transcription;
+  const run = runConstants(trace, specification, defaults);
+  const upTo = (highest: number): Constants => ({ ...run.constants, Ballot: interval(0, highest) });
+  if (run.bound !== undefined) return { ...run, constants: upTo(run.bound) };
+  if (hasBallotsOf(model, trace)) return run;
+  // Each unnamed ballot doubles the states of hidden steps.
+  const { all } = ballotsOf(trace, model, 1, undefined);
+  const assumptions = [...run.assumptions, `ranked for TLC: the ballots as 0..${all.length - 1}`];
+  return {
+    ...run,
+    constants: upTo(all.length - 1),
+    assumptions,
+    ranked: rankedTrace(trace, specification, all),
+  };
+}

@@ -1,0 +1,114 @@
+// Renames the states and events of Consensus, Voting and Paxos. An integer may be a ballot, an acceptor or a value, so
+// only its position tells which.
+import {
+  type ExtendedSpace,
+  matchesQuery,
+  memoize,
+  type Observation,
+  type Pattern,
+  type Trace,
+  type TraceEvent,
+} from '@synod/conformance/internal';
+import { type Label, labelKey, type Specification } from '@synod/spec';
+import { isTuple, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { ballotFields, baseName } from './ranked-space.js';
+
+type Rename = (scalar: TlaValue, isBallot: boolean) => TlaValue;
+
+/** What the components of a tuple hold. */
+const components = new Map([
+  ['vote', ['bal', 'val']],
+  ['vars', ['maxBal', 'maxVBal', 'maxVal', 'msgs']],
+]);
+
+/** What a function holds at an argument. The elements of a set have the field of the set. */
+function fieldAt(field: string, argument: TlaValue): string {
+  const name = typeof argument === 'string' ? argument : key(argument);
+  if (field === 'msgs' || field === 'Message') return name;
+  return field === 'votes' ? 'vote' : (components.get(field)?.[Number(name) - 1] ?? field);
+}
+
+function renameValue(value: TlaValue, field: string, rename: Rename): TlaValue {
+  if (typeof value !== 'object') return rename(value, field === 'b' || ballotFields.has(field));
+  if (value instanceof TlaSet) return set(value.elements.map((part) => renameValue(part, field, rename)));
+  const at = (argument: TlaValue, part: TlaValue): TlaValue =>
+    renameValue(part, fieldAt(field, argument), rename);
+  if (value instanceof TlaFunction)
+    return mapping(value.domain.map((x, i) => [rename(x, false), at(x, value.values[i] as TlaValue)]));
+  if (isTuple(value)) return value.map((part, i) => at(i + 1, part));
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, at(name, part)]));
+}
+
+/**
+ * A model's graph under a run's names. States keep their IDs, so the invariants and properties still apply.
+ *
+ * @param names the run's name for each model value and ballot. Steps that use any other are left out.
+ */
+export function renamedSpace(space: ExtendedSpace, names: ReadonlyMap<TlaValue, TlaValue>): ExtendedSpace {
+  const rename: Rename = (scalar) => names.get(scalar) ?? scalar;
+  const areNamed = (scalars: readonly TlaValue[]): boolean => scalars.every((scalar) => names.has(scalar));
+  const renameAll = (scalars: readonly TlaValue[]): TlaValue[] => scalars.map((x) => rename(x, false));
+  const renameLabel = memoize(({ action, parameters }: Label): Label => {
+    const renamed = renameAll(parameters);
+    return { action, parameters: renamed, key: labelKey(action, renamed) };
+  });
+  const anyStep = { action: undefined, parameters: [] };
+  return {
+    ...space,
+    values: memoize((state: number) => space.values(state).map((value) => renameValue(value, '', rename))),
+    *steps(state, query) {
+      for (const { label, to } of space.steps(state, anyStep)) {
+        // The one action of Consensus has no parameter for the value that it chooses.
+        const used = label.action === 'Next' ? (space.values(to)[0] as TlaSet).elements : label.parameters;
+        if (areNamed(used) && matchesQuery(renameLabel(label), query))
+          yield { label: renameLabel(label), to };
+      }
+    },
+    parameters: (query) =>
+      [...space.parameters({ ...anyStep, action: query.action })]
+        .filter(areNamed)
+        .map(renameAll)
+        .filter((parameters) => matchesQuery({ action: query.action ?? '', parameters }, query)),
+    operator(name) {
+      const value = space.operator(name);
+      return value && ((state) => renameValue(value(state), '', rename));
+    },
+  };
+}
+
+/** Replaces each ballot of a trace by its index in `ballots`. Any other ballot gets a rank that matches nothing. */
+export function rankedTrace(trace: Trace, { actions }: Specification, ballots: readonly TlaValue[]): Trace {
+  const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
+  const rename: Rename = (scalar, isBallot) => {
+    const isInteger = typeof scalar === 'number' || typeof scalar === 'bigint';
+    return isBallot && isInteger && scalar !== -1 ? (ranks.get(scalar) ?? ranks.size) : scalar;
+  };
+  const rankAll = (values: Observation): Observation =>
+    new Map(Array.from(values, ([name, pattern]) => [name, renamePattern(pattern, baseName(name), rename)]));
+  const events = trace.events.map((event): TraceEvent => {
+    const { action = '', parameters, state, derived } = event;
+    const ranked = { ...event, state: rankAll(state), derived: rankAll(derived) };
+    if (parameters?.by !== 'position')
+      return { ...ranked, parameters: parameters && { by: 'name', values: rankAll(parameters.values) } };
+    const formals = Object.keys(actions[action]?.formals ?? {});
+    const values = parameters.values.map((pattern, i) => renamePattern(pattern, formals[i] ?? '', rename));
+    return { ...ranked, parameters: { by: 'position', values } };
+  });
+  return { ...trace, header: { ...trace.header, init: rankAll(trace.header.init) }, events, log: undefined };
+}
+
+/** The pattern keeps its JSON, which is what messages quote. */
+function renamePattern(pattern: Pattern, field: string, rename: Rename): Pattern {
+  if (pattern.type === 'resembles') throw new Error("expected a trace in Synod's format");
+  if (pattern.type === 'contains')
+    return { ...pattern, elements: pattern.elements.map((part) => renamePattern(part, field, rename)) };
+  if (pattern.type === 'whole') {
+    const value = renameValue(pattern.value, field, rename);
+    return { ...pattern, value, key: key(value) };
+  }
+  const entries = pattern.entries.map((entry) => ({
+    ...entry,
+    pattern: renamePattern(entry.pattern, fieldAt(field, entry.argument), rename),
+  }));
+  return { ...pattern, entries };
+}

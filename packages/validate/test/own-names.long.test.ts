@@ -1,0 +1,32 @@
+import { randomNumbers } from '@synod/spec';
+import { describe, expect, it } from 'vitest';
+import { namings, randomRun, reportsOf, round, verdictsOf } from './own-names.js';
+
+describe("TLC, with a run's own constants", { timeout: 300_000 }, () => {
+  it.each([
+    ['Voting', namings[1]],
+    ['Paxos', namings[0]],
+    ['Paxos', namings[1]],
+  ])('gives the verdicts and lines of the model engine for %s', async (spec, naming) => {
+    const random = randomNumbers(2);
+    const runs = Array.from({ length: 20 }, () => randomRun(spec, naming!, 4, random));
+    const expected = await verdictsOf(runs, { engine: 'model' });
+    expect(new Set(expected.map(({ verdict }) => verdict))).toEqual(new Set(['conforms', 'diverges']));
+    expect(await verdictsOf(runs, { engine: 'tlc' })).toEqual(expected);
+  });
+
+  it('rejects a proposer that adopts the lower of two votes, whichever model is named', async () => {
+    const run = (value: string) => [
+      { constants: { Acceptor: ['x', 'y', 'z'] } },
+      ...round(11, 'tea', ['x', 'y']).slice(0, -1),
+      ...round(22, 'milk', ['y', 'z']),
+      ...round(33, value, ['x', 'z']),
+    ];
+    const [right, wrong] = await reportsOf([run('milk'), run('tea')], {
+      engine: 'tlc',
+      model: 'MCPaxosTiny',
+    });
+    expect([right?.verdict, right?.invariants]).toEqual(['conforms', undefined]);
+    expect(wrong?.divergence?.first).toMatchObject({ line: 16, text: expect.stringMatching(/33.*tea/) });
+  });
+});
