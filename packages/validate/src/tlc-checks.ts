@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { checkHeader, type ExtendedSpace, modulesModel, once } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
-import { formatError, InputError, parseValue } from '@synod/tla';
+import { type Config, formatError, InputError, parseValue } from '@synod/tla';
 import {
   Activity,
   checkSafety,
@@ -47,10 +47,8 @@ export async function openTlcChecks(
   const { modules, config, events, formulas } = opened;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(async () => {
-    if (!config || !constants?.size)
-      return openSpecification({ spec, cfg, library, expired: search.expired });
-    const own = Object.fromEntries(Array.from(constants, ([name, text]) => [name, parseValue(text)]));
-    return modulesModel(modules, module, { ...config, constants: { ...config.constants, ...own } });
+    if (config && constants?.size) return modulesModel(modules, module, withConstants(config, constants));
+    return openSpecification({ spec, cfg, library, expired: search.expired });
   });
   /** Returns the result of the compiled specification, or why there is none. */
   const validate = async (trace: Trace): Promise<ModelValidation | string> => {
@@ -109,6 +107,11 @@ export async function openTlcChecks(
       return { problems: [...outcome.invariants, ...problems], held: [...held, ...rest.held] };
     },
   };
+}
+
+function withConstants(config: Config, texts: ReadonlyMap<string, string>): Config {
+  const values = Array.from(texts, ([name, text]) => [name, parseValue(text)] as const);
+  return { ...config, constants: { ...config.constants, ...Object.fromEntries(values) } };
 }
 
 async function findDoubts(

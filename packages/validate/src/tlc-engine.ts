@@ -79,7 +79,7 @@ export async function validateWithTlcEngine(
       const match = await matchOutcome(tlcCase, outcome, { ...context, tlc, checks }, (warning) =>
         warnings.push(warning),
       );
-      const safety = await checks.safety(fitted?.ranked ?? trace, outcome, options);
+      const safety = await checks.safety(fitted?.trace ?? trace, outcome, options);
       const evidence = {
         space: checks,
         safety,
@@ -87,7 +87,7 @@ export async function validateWithTlcEngine(
         reordered: reorderedAt(trace, tlcCase.target, options, true),
         byTime: trace.header.byTime,
         actions: loggedActions(trace),
-        doubts: outcome.conforms ? await checks.doubts(fitted?.ranked ?? trace) : [],
+        doubts: outcome.conforms ? await checks.doubts(fitted?.trace ?? trace) : [],
         dropped: trace.header.dropped,
       };
       reports.set(
@@ -115,7 +115,7 @@ async function validateGroup(
   tlc: TlcRunner,
   { options: { invariants = true }, search, progress }: ValidationContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
-  const traces = cases.map(({ execution, fitted }) => fitted?.ranked ?? execution.trace);
+  const traces = cases.map(({ execution, fitted }) => fitted?.trace ?? execution.trace);
   const { model } = cases[0] as TlcCase;
   const timeout = remainingSeconds(search.expired);
   return validateEachWithTlc({ ...model, traces, tlc, timeout, invariants, onProgress: progress }).catch(

@@ -4,15 +4,26 @@ import { namings, randomRun, reportsOf, round, verdictsOf } from './own-names.js
 
 describe("TLC, with a run's own constants", { timeout: 300_000 }, () => {
   it.each([
+    ['Consensus', namings[2]],
     ['Voting', namings[1]],
     ['Paxos', namings[0]],
     ['Paxos', namings[1]],
   ])('gives the verdicts and lines of the model engine for %s', async (spec, naming) => {
     const random = randomNumbers(2);
-    const runs = Array.from({ length: 20 }, () => randomRun(spec, naming!, 4, random));
+    const runs = Array.from({ length: 20 }, () => randomRun(spec, naming, 4, random));
     const expected = await verdictsOf(runs, { engine: 'model' });
     expect(new Set(expected.map(({ verdict }) => verdict))).toEqual(new Set(['conforms', 'diverges']));
     expect(await verdictsOf(runs, { engine: 'tlc' })).toEqual(expected);
+  });
+
+  it('passes no value or ballot that only the renaming has', async () => {
+    const constants = { Acceptor: ['x'], Value: ['tea'], Ballot: [0, 1] };
+    const runs = [round(1, 'tea', ['x']), round(1, 'v1', ['x']), round(2, 'tea', ['x'])];
+    const found = await verdictsOf(
+      runs.map((events) => [{ constants }, ...events]),
+      { engine: 'tlc' },
+    );
+    expect(found.map(({ verdict }) => verdict)).toEqual(['conforms', 'could not tell', 'could not tell']);
   });
 
   it('rejects a proposer that adopts the lower of two votes, whichever model is named', async () => {

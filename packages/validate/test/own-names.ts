@@ -37,7 +37,7 @@ export async function verdictsOf(runs: object[][], options: Partial<ValidateTrac
 }
 
 export const namings = [
-  { acceptors: ['node-3', 'node-1', 'bal'], values: ['pear tree', 'apple'] },
+  { acceptors: ['node-3', 'node-1', 'bal'], values: ['日本', 2 ** 40] },
   { acceptors: [1, 2, 3], values: [1, 11] },
   { acceptors: ['a3', 'a4', 'v1'], values: ['v2', 'a1'] },
 ];

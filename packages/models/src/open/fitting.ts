@@ -2,14 +2,12 @@
 // run that has other constants.
 import { type Trace, type TraceValidator, traceKey } from '@synod/conformance/internal';
 import type { Constants } from '@synod/spec';
-import { interval, TlaSet, type TlaValue } from '@synod/tla';
+import { TlaSet, type TlaValue } from '@synod/tla';
 import { type Model, openModel } from '../model.js';
 import type { Project } from '../project.js';
 import { chooseModels } from './bundled.js';
 import { chooseBallots, loggedBallots } from './logged-ballots.js';
 import { ballotValue } from './ranked-space.js';
-import { rankedTrace } from './rename.js';
-import { type RunConstants, runConstants } from './run-constants.js';
 import { traceConstants } from './trace-constants.js';
 import { typeScriptTarget } from './typescript-target.js';
 
@@ -43,11 +41,15 @@ export async function openFitting(
     .toSorted((a, b) => a.distinct - b.distinct);
   const opened = await Promise.all(entries.map((entry) => openModel(project, entry)));
   const models = opened.filter(({ hasCustomInit }) => !hasCustomInit);
-  if (models.length === 0) return undefined;
+  const largest = models.at(-1);
+  if (largest === undefined) return undefined;
   const declared = traceConstants(trace, [...constants.keys()]);
+  // TLC also takes values that the transcription refuses, such as records.
+  const hasOtherValues = membersOf(declared, 'Value').some((v) => ['object', 'boolean'].includes(typeof v));
+  if (name !== undefined && hasOtherValues) return undefined;
   const acceptors = membersOf(declared, 'Acceptor').length;
   const large = models.find((candidate) => membersOf(candidate.constants, 'Acceptor').length >= acceptors);
-  const model = large ?? (models.at(-1) as Model);
+  const model = large ?? largest;
   const differing = Object.entries(declared)
     .filter(([constant, value]) => traceKey(value) !== traceKey(model.constants[constant] ?? ''))
     .map(([constant]) => constant);
@@ -62,7 +64,7 @@ export function membersOf(constants: Constants, name: string): readonly TlaValue
   return value instanceof TlaSet ? value.elements : [];
 }
 
-function hasBallotsOf({ constants, transcription }: Model, trace: Trace): boolean {
+export function hasBallotsOf({ constants, transcription }: Model, trace: Trace): boolean {
   const { length } = membersOf(constants, 'Ballot');
   return loggedBallots(trace, transcription.specification).logged.every((ballot) => ballot < length);
 }
@@ -79,29 +81,4 @@ export function ballotsOf(
   const allowed = logged.filter((ballot) => ballot <= highest);
   const all = unnamed === 0 ? allowed : (chooseBallots(named, highest, perGap, Infinity) ?? []);
   return { logged: allowed.map(ballotValue), all: all.map(ballotValue) };
-}
-
-/**
- * The constants and the trace for TLC, which needs the ballots to be 0..n.
- *
- * @throws InputError if a constant is unknown or cannot be inferred
- */
-export function fitToTlc(
-  trace: Trace,
-  { model, defaults }: Fitting,
-): RunConstants & { readonly ranked?: Trace } {
-  const { specification } = model.transcription;
-  const run = runConstants(trace, specification, defaults);
-  const upTo = (highest: number): Constants => ({ ...run.constants, Ballot: interval(0, highest) });
-  if (run.bound !== undefined) return { ...run, constants: upTo(run.bound) };
-  if (hasBallotsOf(model, trace)) return run;
-  // Each unnamed ballot doubles the states of hidden steps.
-  const { all } = ballotsOf(trace, model, 1, undefined);
-  const assumptions = [...run.assumptions, `ranked for TLC: the ballots as 0..${all.length - 1}`];
-  return {
-    ...run,
-    constants: upTo(all.length - 1),
-    assumptions,
-    ranked: rankedTrace(trace, specification, all),
-  };
 }

@@ -11,9 +11,10 @@ import {
 } from '@synod/conformance/internal';
 import { type Label, labelKey, type Specification } from '@synod/spec';
 import { isTuple, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { ballotFields, baseName } from './ranked-space.js';
+import { baseName } from './ranked-space.js';
 
-type Rename = (scalar: TlaValue, isBallot: boolean) => TlaValue;
+/** @param field the variable, parameter or field that holds the scalar */
+export type Rename = (scalar: TlaValue, field: string) => TlaValue;
 
 /** What the components of a tuple hold. */
 const components = new Map([
@@ -29,12 +30,12 @@ function fieldAt(field: string, argument: TlaValue): string {
 }
 
 function renameValue(value: TlaValue, field: string, rename: Rename): TlaValue {
-  if (typeof value !== 'object') return rename(value, field === 'b' || ballotFields.has(field));
+  if (typeof value !== 'object') return rename(value, field);
   if (value instanceof TlaSet) return set(value.elements.map((part) => renameValue(part, field, rename)));
   const at = (argument: TlaValue, part: TlaValue): TlaValue =>
     renameValue(part, fieldAt(field, argument), rename);
   if (value instanceof TlaFunction)
-    return mapping(value.domain.map((x, i) => [rename(x, false), at(x, value.values[i] as TlaValue)]));
+    return mapping(value.domain.map((x, i) => [rename(x, ''), at(x, value.values[i] as TlaValue)]));
   if (isTuple(value)) return value.map((part, i) => at(i + 1, part));
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, at(name, part)]));
 }
@@ -45,11 +46,10 @@ function renameValue(value: TlaValue, field: string, rename: Rename): TlaValue {
  * @param names the run's name for each model value and ballot. Steps that use any other are left out.
  */
 export function renamedSpace(space: ExtendedSpace, names: ReadonlyMap<TlaValue, TlaValue>): ExtendedSpace {
-  const rename: Rename = (scalar) => names.get(scalar) ?? scalar;
+  const rename = (scalar: TlaValue): TlaValue => names.get(scalar) ?? scalar;
   const areNamed = (scalars: readonly TlaValue[]): boolean => scalars.every((scalar) => names.has(scalar));
-  const renameAll = (scalars: readonly TlaValue[]): TlaValue[] => scalars.map((x) => rename(x, false));
   const renameLabel = memoize(({ action, parameters }: Label): Label => {
-    const renamed = renameAll(parameters);
+    const renamed = parameters.map(rename);
     return { action, parameters: renamed, key: labelKey(action, renamed) };
   });
   const anyStep = { action: undefined, parameters: [] };
@@ -67,7 +67,7 @@ export function renamedSpace(space: ExtendedSpace, names: ReadonlyMap<TlaValue, 
     parameters: (query) =>
       [...space.parameters({ ...anyStep, action: query.action })]
         .filter(areNamed)
-        .map(renameAll)
+        .map((parameters) => parameters.map(rename))
         .filter((parameters) => matchesQuery({ action: query.action ?? '', parameters }, query)),
     operator(name) {
       const value = space.operator(name);
@@ -76,25 +76,21 @@ export function renamedSpace(space: ExtendedSpace, names: ReadonlyMap<TlaValue, 
   };
 }
 
-/** Replaces each ballot of a trace by its index in `ballots`. Any other ballot gets a rank that matches nothing. */
-export function rankedTrace(trace: Trace, { actions }: Specification, ballots: readonly TlaValue[]): Trace {
-  const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
-  const rename: Rename = (scalar, isBallot) => {
-    const isInteger = typeof scalar === 'number' || typeof scalar === 'bigint';
-    return isBallot && isInteger && scalar !== -1 ? (ranks.get(scalar) ?? ranks.size) : scalar;
-  };
-  const rankAll = (values: Observation): Observation =>
+/** Renames what a trace logs. Its header loses the constants, which have the old names. */
+export function renamedTrace(trace: Trace, { actions }: Specification, rename: Rename): Trace {
+  const renameAll = (values: Observation): Observation =>
     new Map(Array.from(values, ([name, pattern]) => [name, renamePattern(pattern, baseName(name), rename)]));
   const events = trace.events.map((event): TraceEvent => {
     const { action = '', parameters, state, derived } = event;
-    const ranked = { ...event, state: rankAll(state), derived: rankAll(derived) };
+    const renamed = { ...event, state: renameAll(state), derived: renameAll(derived) };
     if (parameters?.by !== 'position')
-      return { ...ranked, parameters: parameters && { by: 'name', values: rankAll(parameters.values) } };
+      return { ...renamed, parameters: parameters && { by: 'name', values: renameAll(parameters.values) } };
     const formals = Object.keys(actions[action]?.formals ?? {});
     const values = parameters.values.map((pattern, i) => renamePattern(pattern, formals[i] ?? '', rename));
-    return { ...ranked, parameters: { by: 'position', values } };
+    return { ...renamed, parameters: { by: 'position', values } };
   });
-  return { ...trace, header: { ...trace.header, init: rankAll(trace.header.init) }, events, log: undefined };
+  const header = { ...trace.header, constants: new Map(), init: renameAll(trace.header.init) };
+  return { ...trace, header, events, log: undefined };
 }
 
 /** The pattern keeps its JSON, which is what messages quote. */

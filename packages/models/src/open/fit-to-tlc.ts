@@ -1,0 +1,44 @@
+import { type Trace, traceKey } from '@synod/conformance/internal';
+import type { Constants } from '@synod/spec';
+import { interval, modelValue, set } from '@synod/tla';
+import { ballotsOf, type Fitting, hasBallotsOf, membersOf } from './fitting.js';
+import { ballotFields } from './ranked-space.js';
+import { type Rename, renamedTrace } from './rename.js';
+import { runConstants } from './run-constants.js';
+
+const valueFields = new Set(['v', 'val', 'mval', 'maxVal', 'chosen']);
+
+/**
+ * The constants and the trace for TLC. The modules need the ballots to be 0..n. Values are renamed because TLC lacks
+ * large integers and some characters, and so that runs of one size share a process.
+ *
+ * @throws InputError if a constant is unknown or invalid, or cannot be inferred
+ */
+export function fitToTlc(
+  trace: Trace,
+  { model, defaults }: Fitting,
+): { readonly trace: Trace; readonly constants: Constants; readonly assumptions: readonly string[] } {
+  const { specification } = model.transcription;
+  const { constants, bound, assumptions } = runConstants(trace, specification, defaults);
+  specification.constants({ ...model.constants, ...constants });
+  const declared = bound === undefined ? undefined : interval(0, bound).elements;
+  const ofModel = hasBallotsOf(model, trace) ? membersOf(model.constants, 'Ballot') : undefined;
+  // Each unnamed ballot doubles the states of hidden steps, so a gap gets only one.
+  const ballots = declared ?? ofModel ?? ballotsOf(trace, model, 1, undefined).all;
+  const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
+  const values = new Map(membersOf(constants, 'Value').map((value, i) => [traceKey(value), `v${i + 1}`]));
+  const Value = set(Array.from(values.values(), (name) => modelValue(name)));
+  const { None, ...others } = constants;
+  if (None !== undefined) values.set(traceKey(None), 'None');
+  // What is not in the constants must not be mistaken for a new name.
+  const rename: Rename = (scalar, field) => {
+    if (valueFields.has(field)) return values.get(traceKey(scalar)) ?? 'unknown';
+    const isBallot = field === 'b' || ballotFields.has(field);
+    return isBallot && scalar !== -1 ? (ranks.get(scalar) ?? ranks.size) : scalar;
+  };
+  return {
+    trace: renamedTrace(trace, specification, rename),
+    constants: { ...others, Value, ...('Ballot' in model.constants && { Ballot: set(ranks.values()) }) },
+    assumptions,
+  };
+}
