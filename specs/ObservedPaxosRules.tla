@@ -43,7 +43,7 @@ EmptySlot ==
     voted    |-> [a \in Acceptor |-> {}],        \* <<ballot, value>> pairs
     proposed |-> {},  \* <<ballot, value, the proposer's configuration>>
     chosen   |-> {},  \* values
-    behind   |-> {}]  \* the nodes that decided in another configuration
+    behind   |-> {}]  \* always empty; existing refinement mappings set it
 
 At(s) == slots[s]
 With(s, record) == [slots EXCEPT ![s] = record]
@@ -64,13 +64,6 @@ View(n, s) ==
    LET own == {c \in configured : c[1] = n /\ c[2] <= s}
    IN  IF own = {} THEN {Initial}
        ELSE {c[3] : c \in {d \in own : Covers(d[2], s, own)}}
-
-\* Node n has another configuration for slot s, and N for the next slot.
-\* One that was no member need not know the earlier configurations, so it is
-\* wrong only if it starts the right one late, and does not join with it.
-Disagrees(n, s, N) ==
-   \E M \in View(n, s) : /\ M # members[s]
-                         /\ IsMember(n, M) \/ (N = members[s] /\ ~IsMember(n, N))
 
 MaxBal(a, s) == Higher(floor[a], At(s).maxBal[a])
 
@@ -169,14 +162,7 @@ NoOverwrite(a, s, b) ==
           p[3] # members[s] /\ IsAccepted(p) => \A q \in At(s).proposed :
              q[3] = members[s] /\ Below(q[1], p[1]) /\ q[2] # p[2] => ~IsAccepted(q)
 
-\* A learner may be behind too, but not in the last slot before a change
-\* that it knows. These two check that, whichever line comes second.
-AgreesOnStart(n, start, M) ==
-   /\ \A c \in configured : c[2] = start => c[3] = M
-   /\ \A s \in Slot : s + 1 = start /\ n \in At(s).behind => ~Disagrees(n, s, M)
-
-AgreesOnEnd(n, s) ==
-   \A c \in configured : c[1] = n /\ c[2] = s + 1 => ~Disagrees(n, s, c[3])
+AgreesOnStart(n, start, M) == \A c \in configured : c[2] = start => c[3] = M
 
 VotesIncrease(a, s, b, v) ==
    HasVoted(a, s, b, v) \/ ~Below(b, At(s).maxVBal[a])
@@ -239,11 +225,7 @@ Accept(node, slot, ballot, value) ==
 Decide(node, slot, value) ==
    /\ Rule("ChosenByQuorum", ChosenByQuorum(slot, value))
    /\ Rule("WasRequested", WasRequested(value))
-   /\ Rule("ConfigurationAgreement", AgreesOnEnd(node, slot))
-   /\ slots' = With(slot, [At(slot) EXCEPT
-                             !.behind = IF members[slot] \notin View(node, slot)
-                                        THEN @ \cup {node} ELSE @])
-   /\ UNCHANGED <<floor, promisedAll, requested, configured, members>>
+   /\ UNCHANGED vars
 
 \* Only this action needs the slots to be integers.
 Configure(node, slot, acceptors) ==

@@ -93,17 +93,9 @@ function ignoredVote(line: Line, before: History, rivals: readonly Line[]): Retu
   ];
 }
 
-const otherConfiguration: FindConflict = (line, before, slotKey) => {
-  const all = before.configurations.of(line);
-  const own = before.configurations.of(line, line.node);
-  const isChange = line.action === 'Configure';
-  const slot = Number(line.slot) - Number(isChange);
-  const rival = all.after(slot);
-  if (isChange && rival?.start === slot + 1 && rival.line.value !== line.value)
-    return [`in an earlier line, ${sentence(rival.line)}`, [rival.line]];
-  const decisions = before.lines('Decide', slotKey).filter(({ node }) => node === line.node);
-  const conflict = `it uses ${acceptorsText(own.at(slot), before)} for slot ${slot}, where ${all.at(slot)?.line.node} uses ${acceptorsText(all.at(slot), before)}`;
-  return [conflict, withChanges(decisions, all.at(slot), own.at(slot), own.after(slot))];
+const otherConfiguration: FindConflict = (line, before) => {
+  const rival = before.configurations.of(line).at(Number(line.slot)) as Change;
+  return [`in an earlier line, ${sentence(rival.line)}`, [rival.line]];
 };
 
 const conflicts: Readonly<Record<RuleName, FindConflict>> = {

@@ -113,20 +113,20 @@ export class LineMatcher {
     return [this.#slot(line.key, this.#lines.actions.has('Configure') ? Number(line.slot) : Number.NaN)];
   }
 
-  /** The slot before a change and, if no other line has made that change, the slots in use that it covers. */
+  /** The first slot of a change and, if no other line has made that change, the slots in use that it covers. */
   *#reconfigured(line: Line): Generator<Slot> {
     const start = Number(line.slot);
     const slotAt = (number: number): Slot =>
       this.#slot(this.#lines.slotKey(line.groupId, String(number)), number);
     const timeline = this.#configurations.of(line);
-    yield slotAt(start - 1);
+    yield slotAt(start);
     if (timeline.at(start)?.start === start) return;
     const end = Math.min(this.#lastSlot(line) + 1, timeline.after(start)?.start ?? Number.POSITIVE_INFINITY);
     const isDense = end - start < this.#lines.length;
-    if (isDense) for (let number = start; number < end; number++) yield slotAt(number);
+    if (isDense) for (let number = start + 1; number < end; number++) yield slotAt(number);
     for (const first of isDense ? [] : this.#lines.firstLines()) {
       const number = Number(first.slot);
-      if (first.groupId === line.groupId && start <= number && number < end) yield slotAt(number);
+      if (first.groupId === line.groupId && start < number && number < end) yield slotAt(number);
     }
   }
 
@@ -165,39 +165,22 @@ export class LineMatcher {
     if (this.#acceptors.size < lines.acceptors.size)
       this.#acceptors = new Map(Array.from(lines.acceptors, (name, index) => [name, index + 1]));
     // 0 is any other node.
-    const numberOf = (name: string): number =>
-      this.#acceptors.get(name) ?? (Number.isNaN(number) ? -1 : -lines.texts.idOf(name));
+    const numberOf = (name: string): number => this.#acceptors.get(name) ?? -1;
     const acceptorsOf = (change: Change | undefined): readonly number[] =>
       change?.acceptors.map(numberOf) ?? [];
     const own = this.#configurations.of(line, node);
     const all = this.#configurations.of(line);
-    // The slot is number 1. Earlier changes are moved to 0, and only one at the very next slot can matter.
-    const configured = (all.changes.length === 0 ? [] : [own, all]).flatMap((timeline) =>
-      [timeline.at(number), timeline.after(number)]
-        .filter((change): change is Change => change !== undefined && change.start <= number + 1)
-        .map(
-          (change) =>
-            [
-              timeline === own ? numberOf(node) : 0,
-              change.start > number ? 2 : 0,
-              acceptorsOf(change),
-            ] as const,
-        ),
-    );
+    // The slot is number 1, where a Configure and its rivals start. Earlier changes are moved to 0.
+    const configured = (all.changes.length === 0 ? [] : [own, all]).flatMap((timeline) => {
+      const change = timeline.at(number);
+      if (change === undefined) return [];
+      const start = action === 'Configure' && change.start === number ? 1 : 0;
+      return [[timeline === own ? numberOf(node) : 0, start, acceptorsOf(change)] as const];
+    });
     const members = acceptorsOf(all.at(number));
     if (action === 'Configure') {
-      const change = changeOf(line, lines.constants);
-      return [
-        action,
-        numberOf(node),
-        change.start > number ? 2 : 1,
-        [],
-        acceptorsOf(change),
-        false,
-        [],
-        configured,
-        members,
-      ];
+      const acceptors = acceptorsOf(changeOf(line, lines.constants));
+      return [action, numberOf(node), [], acceptors, false, [], configured, members];
     }
     const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
     const promises = (isAcceptorLine(line) ? [node] : voters).map((acceptor) => {
@@ -211,7 +194,6 @@ export class LineMatcher {
     return [
       action,
       numberOf(node),
-      1,
       ballot.key === '' ? [] : encode(ballot),
       value,
       isRequested,

@@ -33,7 +33,6 @@ type Numbers = readonly number[];
 export type Step = readonly [
   action: Action,
   node: number,
-  slot: number,
   ballot: Numbers,
   valueOrAcceptors: number | Numbers,
   isRequested: boolean,
@@ -137,7 +136,7 @@ export class SlotModel {
 
   #encode(state: SlotState, step: Step): Int32Array {
     const { words } = state.engine === this.engine ? state : this.load(this.save(state));
-    const [action, , , ballot, value, isRequested, promises, changes, members] = step;
+    const [action, , ballot, value, isRequested, promises, changes, members] = step;
     const floor = [...(this.#initial[1] as readonly TlaValue[])];
     const promisedAll = [...(this.#initial[2] as readonly TlaValue[])];
     for (const [acceptor, highest, hasPromised] of promises) {
@@ -166,7 +165,7 @@ export class SlotModel {
   }
 }
 
-function parametersOf([action, node, slot, ballot, value]: Step): readonly TlaValue[] {
-  const values = { node, slot, ballot, value, acceptors: set([value].flat()) };
+function parametersOf([action, node, ballot, value]: Step): readonly TlaValue[] {
+  const values = { node, slot: 1, ballot, value, acceptors: set([value].flat()) };
   return signatures[action].map((name) => values[name]);
 }

@@ -102,14 +102,6 @@ const faults: readonly [string, string, string, string, readonly number[], objec
     'Accept d 7 1 x',
     [4, 5, 6],
   ],
-  ['ConfigurationAgreement', `${inNew}; Decide a 7 x`, 'Configure a 8 a,d,e', 'Configure a 7 a,d,e', [2, 8]],
-  [
-    'ConfigurationAgreement',
-    `${inNew}; Configure a 8 a,d,e; Configure e 8 a,d,e`,
-    'Decide a 7 x',
-    'Decide e 7 x',
-    [2, 8],
-  ],
   ['ConfigurationAgreement', 'Configure a 7 a,d,e', 'Configure b 7 a,b,e', 'Configure b 7 e,d,a', [2]],
   ['KeepsAcceptors', inOld, 'Configure b 5 a,d,e', 'Configure b 5 a,b,c', [5, 6]],
   [
@@ -206,6 +198,8 @@ describe('the rules of ObservedPaxos', () => {
     ],
     ['a vote of a node that never joins', `${inNew}; Accept z 7 1 x`],
     ['a learner that has skipped a configuration', `${inNew}; Decide z 7 x; Configure z 8 a,b`],
+    ['a snapshot after an early decision', `${inNew}; Decide a 7 x; Configure a 8 a,d,e`],
+    ['a decision below a snapshot', `${inNew}; Configure a 8 a,d,e; Decide a 7 x`],
     ['cached replies', `${chosen}; Promise a 2; Promise a 1; Accept a 1 x`],
     ['a value learned from a rejection', `${twoVotes}; Promise a 3; Promise c 3; Propose p 3 y`],
   ])('allow %s', async (_, text) => {
