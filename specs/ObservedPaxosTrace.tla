@@ -42,6 +42,18 @@ TraceBelow(b, c) ==
          /\ i > Len(b) \/ b[i] < c[i]
          /\ \A j \in 1..(i - 1) : j <= Len(b) /\ b[j] = c[j]
 -----------------------------------------------------------------------------
+(***************************************************************************)
+(* With "OneLog" in the header, the groups continue one log, and a Decide  *)
+(* line is this action. The validator supplies the values that any group   *)
+(* has decided in the slot. Chosen values are not compared, because a      *)
+(* group may choose one after its stop sign, and discard it.               *)
+(***************************************************************************)
+GroupsAgree(v, decided) == decided \subseteq {v}
+
+DecideInOneLog(node, slot, value, decided) ==
+   /\ Decide(node, slot, value)
+   /\ Rule("GroupsAgree", GroupsAgree(value, decided))
+-----------------------------------------------------------------------------
 VARIABLES action, params
 
 TraceInit == Init /\ action = "" /\ params = <<>>
@@ -54,5 +66,7 @@ TraceNext ==
         [] action = "Accept"     -> Accept(params[1], params[2], params[3], params[4])
         [] action = "Decide"     -> Decide(params[1], params[2], params[3])
         [] action = "Configure"  -> Configure(params[1], params[2], params[3])
+        [] action = "DecideInOneLog" ->
+              DecideInOneLog(params[1], params[2], params[3], params[4])
    /\ UNCHANGED <<action, params>>
 =============================================================================

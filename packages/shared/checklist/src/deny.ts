@@ -30,6 +30,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'ordered-replies',
   'stopped-timer',
   'overridden-option',
+  'separate-groups',
 ];
 
 /** Starts the name of a `dropped-value` check that is only suspicious. Unlike a flag, a name survives in stored reports. */

@@ -162,6 +162,11 @@ export const waivers = {
    * A leader that adopts whole logs does this by design; any other has ignored a vote.
    */
   'safe-by-luck': 'a proposal is safe, but its own quorum does not show that',
+  /**
+   * `validate`: A Paxos group starts at a slot that another has reached, as after a stop sign. Set the constant `OneLog`
+   * to `true` to compare their decisions, or to `false` if they are independent.
+   */
+  'separate-groups': 'the groups may continue one log, but their decisions were not compared',
   /** `prove`: A conjunct of a theorem is pure liveness. */
   liveness: 'liveness is not proved',
   /** `prove` without a file: A bundled theorem has no proof yet. */

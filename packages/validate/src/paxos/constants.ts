@@ -19,9 +19,11 @@ export interface PaxosConstants {
   readonly firstBallot: Ballot | undefined;
   readonly noOps: readonly string[];
   readonly waived: readonly string[];
+  /** Whether the groups continue one log. Undefined if the header does not say. */
+  readonly isOneLog: boolean | undefined;
 }
 
-const constantNames = ['Acceptor', 'Quorum', 'Quorum1', 'Quorum2', 'FirstBallot', 'NoOp', 'Waived'];
+const constantNames = ['Acceptor', 'Quorum', 'Quorum1', 'Quorum2', 'FirstBallot', 'NoOp', 'Waived', 'OneLog'];
 
 type Fail = (name: string, problem: string) => never;
 
@@ -52,8 +54,11 @@ export function readConstants(header: TraceHeader): PaxosConstants {
     if (!waivable.includes(name))
       fail('Waived', `${name} cannot be waived; expected one of ${waivable.join(', ')}`);
   const first = constants.get('FirstBallot');
+  const isOneLog = constants.get('OneLog');
+  if (isOneLog !== undefined && typeof isOneLog !== 'boolean') fail('OneLog', 'expected true or false');
   return {
     acceptors,
+    isOneLog,
     ...readQuorums(constants, acceptors, fail),
     firstBallot:
       first === undefined

@@ -100,6 +100,10 @@ const otherConfiguration: FindConflict = (line, before) => {
 
 const conflicts: Readonly<Record<RuleName, FindConflict>> = {
   Agreement: otherChoice,
+  GroupsAgree(line, before) {
+    for (const other of before.all('Decide')) if (other.slot === line.slot) return [sentence(other), [other]];
+    throw new Error('expected an earlier decision in the slot');
+  },
   ChosenByQuorum(line, before, slotKey) {
     if (before.chosen(line.key).length > 0) return otherChoice(line, before, slotKey);
     const votes = before.lines('Accept', line.key).filter(({ value }) => value === line.value);

@@ -47,7 +47,7 @@ export class LineMatcher {
   readonly #settings: MatcherSettings;
   readonly #model: SlotModel;
   #acceptors: ReadonlyMap<string, number> = new Map();
-  /** By key: the text of a slot's state, the ballot of a floor, or 1 for any other line that was taken. */
+  /** By key: the text of a slot's state, the ballot of a floor, the value at a position, or 1 for any other line taken. */
   readonly #stored: PagedArray;
   readonly #active = new Map<number, Slot>();
   /** The highest slot with a line, for each group of a run with Configure. */
@@ -78,6 +78,7 @@ export class LineMatcher {
         this.#lastSlots.set(line.groupId, slot.number);
     }
     if (!isSlotLine(line)) this.#stored.set(line.key, 1);
+    if (this.#decidesInOneLog(line)) this.#stored.set(this.#lines.positionKey(line), line.valueId);
     if (line.action === 'Configure') this.#configurations.add(changeOf(line, this.#lines.constants));
     if (
       line.action === 'PromiseAll' &&
@@ -95,6 +96,10 @@ export class LineMatcher {
         return { line, slotKey: slot.key, ...this.#model.explain(slot.state, step) };
     }
     throw new Error('expected the line to be disabled');
+  }
+
+  #decidesInOneLog({ action }: Line): boolean {
+    return action === 'Decide' && this.#lines.constants.isOneLog === true;
   }
 
   #lastSlot({ groupId }: Line): number {
@@ -191,16 +196,14 @@ export class LineMatcher {
     });
     const value = getOrCreate(values, valueId, () => values.size);
     const isRequested = this.#stored.get(valueId) > 0;
-    return [
-      action,
-      numberOf(node),
-      ballot.key === '' ? [] : encode(ballot),
-      value,
-      isRequested,
-      promises,
-      configured,
-      members,
-    ];
+    if (this.#decidesInOneLog(line)) {
+      const earlier = this.#stored.get(lines.positionKey(line));
+      // -1 is any value that this group has not logged in the slot.
+      const decided = earlier === 0 ? [] : [values.get(earlier) ?? -1];
+      return ['DecideInOneLog', numberOf(node), [], value, isRequested, [], configured, members, decided];
+    }
+    const code = ballot.key === '' ? [] : encode(ballot);
+    return [action, numberOf(node), code, value, isRequested, promises, configured, members];
   }
 }
 

@@ -9,7 +9,7 @@ import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import { type Lane, type Merge, nodeLanes, precedes } from './merge.js';
 import { disagreement, divergenceReport } from './report.js';
-import { rules } from './rules.js';
+import { quorumRules, rules } from './rules.js';
 import type { RunLines } from './run-lines.js';
 
 export interface OpenedRun {
@@ -47,7 +47,8 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
   if (reason !== undefined && conflict === undefined)
     return { cause, evidence, outcome: { verdict: 'could not tell', reason } };
   const advice = orderAdvice(run, cause) ?? silenceAdvice(lines, cause);
-  const explanation = { message: advice === undefined ? message : `${message}. ${advice}`, evidence };
+  const limit = conflict?.isCertain === true ? undefined : unsupportedDesigns(history, cause);
+  const explanation = { message: [message, advice, limit].filter(Boolean).join('. '), evidence };
   const divergence = divergenceReport(merged, cause, explanation, history, conflict);
   return { cause, evidence, outcome: { verdict: 'diverges', divergence } };
 }
@@ -126,6 +127,13 @@ function hasUnorderedViews({ run, constants, configurations }: History): boolean
     constants.waived.includes('WasProposed') ||
     nodes.some((node) => node !== undefined && run.byNode.get(node)?.size !== 1)
   );
+}
+
+/** The lines do not show when a change takes effect, so such a design looks like a bug. */
+function unsupportedDesigns({ configurations }: History, { line, rule }: Violation): string | undefined {
+  const hasChange = configurations.of(line).changes.some(({ acceptors }) => acceptors.length > 0);
+  if (!hasChange || !(quorumRules.has(rule) || rule === 'ConfigurationAgreement')) return undefined;
+  return 'Changes that take effect when accepted, and joint quorums, are not supported: with either, a safe run can break this rule';
 }
 
 /** An empty file does not say whose it is, so that of a client may stand in for an acceptor's. */

@@ -12,12 +12,19 @@ import { rules } from './rules.js';
 
 const recentLines = 6;
 
+/** Two values in one slot. */
+interface Conflict {
+  readonly text: string;
+  /** False if it rests on counting votes while the members change, which the program may do with other quorums. */
+  readonly isCertain: boolean;
+}
+
 export function divergenceReport(
   { lanes, cut, matched: total, stepOf, causal }: Merge,
   violation: Violation,
   { message, evidence }: Explanation,
   run: History,
-  conflict: string | undefined,
+  conflict: Conflict | undefined,
 ): DivergenceReport {
   const { line, rule, conjunct } = violation;
   const shown = lanes.map((lane, i) => {
@@ -72,10 +79,13 @@ export function lineReport(line: Line, process: string | undefined): EventReport
 function assessSafety(
   rule: Violation['rule'],
   run: History,
-  conflict: string | undefined,
+  conflict: Conflict | undefined,
 ): NonNullable<RuleReport['safety']> {
-  if (conflict !== undefined) return { property: 'agreement', lost: true, reason: conflict };
-  const kept = 'no two values were chosen or decided in the lines that were read';
+  if (conflict?.isCertain === true) return { property: 'agreement', lost: true, reason: conflict.text };
+  const kept =
+    conflict === undefined
+      ? 'no two values were chosen or decided in the lines that were read'
+      : `no two decisions differ, although ${conflict.text}, counted among the acceptors that its proposer uses`;
   const invalid = unrequestedDecision(run);
   if (invalid !== undefined)
     return {
@@ -99,18 +109,25 @@ function unrequestedDecision(run: History): Line | undefined {
   return undefined;
 }
 
-/** Two values in one slot, preferably two decisions. No order of the lines, and no missing line, could excuse them. */
-export function disagreement(run: History): string | undefined {
-  let choice: string | undefined;
-  for (const slot of run.slots()) {
-    const outcomes = [...run.lines('Decide', slot), ...run.chosen(slot)];
+/** Prefers two decisions. No order of the lines, and no missing line, could excuse a certain conflict. */
+export function disagreement(history: History): Conflict | undefined {
+  const { run } = history;
+  /** The first decision at each position of one log, counting from 1. */
+  const decided = run.createArray();
+  let choice: Conflict | undefined;
+  for (const slot of history.slots()) {
+    const decisions = history.lines('Decide', slot);
+    const outcomes = [...decisions, ...history.chosen(slot)];
+    if (run.constants.isOneLog === true && decisions[0] !== undefined) {
+      const position = run.positionKey(decisions[0]);
+      if (decided.get(position) === 0) decided.set(position, decisions[0].index + 1);
+      outcomes.unshift(run.at(decided.get(position) - 1));
+    }
     const other = outcomes.find(({ valueId }) => valueId !== outcomes[0]?.valueId);
     if (other === undefined) continue;
     const text = `${outcomeText(outcomes[0] as Line)}, and ${outcomeText(other)}`;
-    if (other.action === 'Decide') return text;
-    choice ??= run.run.actions.has('Configure')
-      ? `${text}, counted among the acceptors that its proposer uses`
-      : text;
+    if (other.action === 'Decide') return { text, isCertain: true };
+    choice ??= { text, isCertain: !run.actions.has('Configure') };
   }
   return choice;
 }

@@ -1,4 +1,4 @@
-// What reports say about the rules. Only ObservedPaxosRules.tla decides whether one holds.
+// What reports say about the rules. Only the TLA+ modules decide whether one holds.
 
 interface RuleDescription {
   readonly requirement: string;
@@ -12,6 +12,7 @@ interface RuleDescription {
 
 export type RuleName =
   | 'Agreement'
+  | 'GroupsAgree'
   | 'ChosenByQuorum'
   | 'WasRequested'
   | 'FirstBallotIsLowest'
@@ -42,6 +43,13 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
   Agreement: {
     requirement: 'at most one value is chosen (Paxos Made Simple, section 2.1)',
     loggingHint: 'several slots or runs are logged as one; equal values are serialized differently',
+    dependsOn: 'nothing',
+    isWaivable: false,
+  },
+  GroupsAgree: {
+    requirement: 'groups that continue one log decide the same value in a slot',
+    loggingHint:
+      'the groups are shards, or each numbers its slots anew (remove "OneLog"); a value that is discarded after a stop sign is logged as Decide',
     dependsOn: 'nothing',
     isWaivable: false,
   },
@@ -119,3 +127,14 @@ export const rules: Readonly<Record<RuleName, RuleDescription>> = {
   NoOutdatedQuorum: configurationRule('only the acceptors of a slot choose its value'),
   KeepsAcceptors: configurationRule('the acceptors of a slot do not change once its value is chosen'),
 };
+
+/** The rules whose outcome depends on which acceptors a slot or a proposer has. */
+export const quorumRules: ReadonlySet<RuleName> = new Set([
+  'Agreement',
+  'ChosenByQuorum',
+  'PromisedByQuorum',
+  'KeepsEarlierValue',
+  'OneConfigurationPerBallot',
+  'NoOutdatedQuorum',
+  'KeepsAcceptors',
+]);

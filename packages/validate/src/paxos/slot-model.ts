@@ -31,7 +31,7 @@ type Numbers = readonly number[];
 
 /** A line, and what it can read of the variables that all slots share. Acceptors are numbered from 1. */
 export type Step = readonly [
-  action: Action,
+  action: Action | 'DecideInOneLog',
   node: number,
   ballot: Numbers,
   valueOrAcceptors: number | Numbers,
@@ -39,6 +39,7 @@ export type Step = readonly [
   promises: readonly (readonly [acceptor: number, floor: Numbers, hasPromisedBallot: boolean])[],
   configured: readonly (readonly [node: number, start: number, acceptors: Numbers])[],
   members: Numbers,
+  decided?: Numbers,
 ];
 
 /** A value of `slots`, which is the first variable. */
@@ -165,7 +166,9 @@ export class SlotModel {
   }
 }
 
-function parametersOf([action, node, ballot, value]: Step): readonly TlaValue[] {
+function parametersOf(step: Step): readonly TlaValue[] {
+  const [action, node, ballot, value, , , , , decided = []] = step;
+  if (action === 'DecideInOneLog') return [node, 1, value, set(decided)];
   const values = { node, slot: 1, ballot, value, acceptors: set([value].flat()) };
   return signatures[action].map((name) => values[name]);
 }

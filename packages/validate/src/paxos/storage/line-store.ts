@@ -44,6 +44,11 @@ export class LineStore {
     return this.texts.idOf(slot === undefined ? `s${groupId}` : `s${groupId} ${slot}`);
   }
 
+  /** The same for a slot in every group. */
+  positionKey({ slot = '' }: Line): number {
+    return this.texts.idOf(`l ${slot}`);
+  }
+
   acceptorKey(groupId: number, node: string): number {
     return this.texts.idOf(`a${groupId} ${node}`);
   }
