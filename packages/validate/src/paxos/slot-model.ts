@@ -115,6 +115,9 @@ export class SlotModel {
 
   /** The first false guard of a disabled step. */
   explain(state: SlotState, step: Step): { readonly rule: RuleName; readonly conjunct: Conjunct } {
+    const [action, ...rest] = step;
+    if (action === 'DecideInOneLog' && this.next(state, ['Decide', ...rest]) === false)
+      return this.explain(state, ['Decide', ...rest]);
     const values = namedValues(this.engine.variables, this.engine.decode(this.#encode(state, step), 0));
     const [guard] = this.#spec.text?.explainGuards(step[0], parametersOf(step), values).conjuncts ?? [];
     const rule = /^Rule\("(\w+)"/.exec(guard?.text ?? '')?.[1] ?? '';

@@ -42,7 +42,7 @@ export function uncheckedProperties(
   const late = lateStart(history);
   if (late !== undefined) list('the first slot of a configuration', 'not-recorded', late);
   const handover = constants.isOneLog === undefined ? likelyHandover(history) : undefined;
-  if (handover !== undefined) list('agreement between the groups', 'separate-groups', handover);
+  if (handover !== undefined) list('the agreement between the groups', 'separate-groups', handover);
   return checklist.conclude().unchecked;
 }
 

@@ -126,6 +126,14 @@ const faults: readonly [string, string, string, string, readonly number[], objec
     [4, 5],
     { Acceptor: ['a', 'b', 'c', 'd', 'e'], FirstBallot: 1 },
   ],
+  [
+    'GroupsAgree',
+    'Accept a 7 1 x g; Accept b 7 1 x g; Decide a 7 x g',
+    'Accept a 7 1 y h; Accept b 7 1 y h; Decide b 7 y h',
+    'Accept a 8 1 y h; Accept b 8 1 y h; Decide b 8 y h',
+    [4],
+    { OneLog: true, Waived: ['WasProposed'] },
+  ],
   // Groups share nothing but requests.
   ['PromisesIncrease', 'PromiseAll a 5 g', 'PromiseAll a 2 g', 'PromiseAll a 2 h', [2]],
   [

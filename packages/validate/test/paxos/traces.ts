@@ -42,6 +42,20 @@ export function split(lines: readonly Line[], constants = {}): Record<string, st
   );
 }
 
+/** One file in which each node has heard all earlier lines. The clocks do not count a line marked `Torn`. */
+export const clocked =
+  (order: string) =>
+  (lines: readonly Line[], constants = {}) => {
+    const clock: Record<string, number> = {};
+    const events = lines.map((line) => {
+      const process = String(line[1]);
+      const seq = clock[process] ?? 0;
+      if (!line[0].startsWith('Torn')) clock[process] = seq + 1;
+      return { ...eventOf(line), process, seq, clock: { ...clock } };
+    });
+    return trace([], constants, { order }) + ndjson(events);
+  };
+
 function parseWord(word: string) {
   if (word.includes(',')) return word.split(',');
   return /^\d+$/.test(word) ? Number(word) : word;
