@@ -33,6 +33,7 @@ export { counterexampleLines, type SavedViolation, savedViolationOf } from './re
 export { longNumberText } from './read/exact-numbers.js';
 export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
 export { assertJoinable, joinLogs, joinParts, mixedOrderWarning } from './read/join.js';
+export { tryParse } from './read/json-values.js';
 export { TraceLineReader } from './read/line-reader.js';
 export { mergeLogs, type OpenLog } from './read/merge.js';
 export { readTrace } from './read/parser.js';

@@ -58,6 +58,8 @@ export interface SkippedLines {
   readonly isCorrupt?: true;
   /** Set if the writer stopped in the middle of the line. Only in ObservedPaxos can other lines follow it. */
   readonly isTruncated?: true;
+  /** For a torn line of ObservedPaxos, the start of its event. Empty if more may be lost, as at the end of a file. */
+  readonly fragment?: string;
 }
 
 /** A recorded execution, from one file or several joined files. */

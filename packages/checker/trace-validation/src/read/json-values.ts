@@ -20,6 +20,8 @@ export interface NonJsonLine {
   readonly isCorrupt: boolean;
   /** Whether the writer was stopped in the middle of the value. */
   readonly isTruncated: boolean;
+  /** Set if later lines are skipped with it. */
+  readonly isMultiline?: true;
   /** Set if the writer appended to the file after that. */
   readonly isRestarted?: true;
   /** Why it is not JSON, if the cause is recognized. */
@@ -241,8 +243,9 @@ function invalidValueLine({ lines, parts }: PendingValue, isAtEndOfFile: boolean
   const index = syntaxError?.cause === undefined ? 0 : text.slice(0, syntaxError.at).split('\n').length - 1;
   const line = (lines[index] ?? lines[0]) as Line;
   const isTruncated = isAtEndOfFile && syntaxError?.cut === true;
+  const extent = lines.length > 1 && ({ isMultiline: true } as const);
   const isCorrupt = looksLikeJson(text.slice(0, syntaxError?.at));
-  return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: syntaxError?.cause };
+  return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: syntaxError?.cause, ...extent };
 }
 
 /** Reports a line in which no value starts. */

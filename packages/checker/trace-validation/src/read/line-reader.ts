@@ -12,6 +12,7 @@ import type { JsonPath } from './repeated-keys.js';
 import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
 import { SilentLogError } from './silent-log.js';
 import { encodingError, type Line } from './split-lines.js';
+import { fragmentOfTornLine, hidesEvent } from './torn-lines.js';
 
 /** The fields of a `TraceSource` that do not depend on how its bytes arrive. */
 export interface LineSource {
@@ -119,7 +120,7 @@ export class TraceLineReader {
   }
 
   /** Rejects a line that is not JSON, unless it is still being written or its writer was stopped. */
-  #skipLine({ place, text, isTruncated, isRestarted, cause: knownCause }: NonJsonLine): void {
+  #skipLine({ place, text, isTruncated, isRestarted, isMultiline, cause: knownCause }: NonJsonLine): void {
     if (!isTruncated || this.header === undefined) {
       const cause = knownCause ?? missingPunctuation(text);
       const reason = cause ?? 'or it is truncated; expected one JSON object per line';
@@ -135,12 +136,15 @@ export class TraceLineReader {
         : 'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
     this.warnings.push(formatError(new InputError('json', message, place)));
     const { file = this.#file, line = 0 } = place;
+    const isTorn =
+      isMultiline !== true && this.#scanner.isTorn(text) && !hidesEvent(text, isRestarted === true);
     this.leftOut.push({
       file,
       count: 1,
       lines: [line],
       reason: 'truncated by an incomplete write',
       isTruncated: true,
+      ...(isTorn && { fragment: isRestarted === true ? fragmentOfTornLine(text) : '' }),
     });
   }
 }

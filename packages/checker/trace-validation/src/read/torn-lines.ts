@@ -4,6 +4,7 @@ const eventStart = /\{\s*"(?:action|params|process|seq|clock|start|end|meta)"/g;
 const kitActions = new Set(['Request', 'Promise', 'PromiseAll', 'Propose', 'Accept', 'Decide', 'Configure']);
 /** Each possible start of an event costs a scan of the line. */
 const maxStarts = 1000;
+const maxFragmentLength = 300;
 
 /** The complete events in a line of ObservedPaxos that crashes have torn. Undefined for any other line. */
 export function eventsOfTornLine(line: string): readonly string[] | undefined {
@@ -14,10 +15,30 @@ export function eventsOfTornLine(line: string): readonly string[] | undefined {
   return isTorn(rest.trim()) ? events.map(({ from, to }) => line.slice(from, to)) : undefined;
 }
 
+/** The start of the incomplete event in a torn line. Empty if the line may have several. */
+export function fragmentOfTornLine(line: string): string {
+  const [text = '', ...others] = (eventsOfTornLine(line) ?? [])
+    .reduce((rest, event) => rest.replace(event, '\n'), line)
+    .trim()
+    .split('\n');
+  const isSingle = others.length === 0 && text.slice(1).search(eventStart) < 0;
+  return isSingle && findJsonSyntaxError(text)?.cut === true ? text.slice(0, maxFragmentLength) : '';
+}
+
+/** Whether a torn line has a complete event that is not read, because it looks like a nested value. */
+export function hidesEvent(line: string, isRestarted: boolean): boolean {
+  const events = [...line.matchAll(eventStart)].filter(({ index }) => eventAt(line, index, /^/));
+  return events.length > (isRestarted ? (eventsOfTornLine(line) ?? []).length : 0);
+}
+
 /** A nested value may have an "action" too, but hardly one of the kit's, and a comma or bracket follows it. */
-function eventAt(line: string, from: number): { from: number; to: number } | undefined {
+function eventAt(
+  line: string,
+  from: number,
+  next: RegExp = /^\s*(?:\{|$)/,
+): { from: number; to: number } | undefined {
   const end = new JsonScanner().scan(line, from);
-  if (end.type !== 'end' || !/^\s*(?:\{|$)/.test(line.slice(end.at))) return undefined;
+  if (end.type !== 'end' || !next.test(line.slice(end.at))) return undefined;
   const json = JSON.parse(line.slice(from, end.at)) as { action: string };
   return kitActions.has(json.action) && 'params' in json ? { from, to: end.at } : undefined;
 }

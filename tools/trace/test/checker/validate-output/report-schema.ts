@@ -106,6 +106,8 @@ const skippedLines = z
       reason: z.string(),
       damaged: z.int().positive().optional(),
       isGap: z.literal(true).optional(),
+      isTruncated: z.literal(true).optional(),
+      fragment: z.string().optional(),
     }),
   )
   .optional();
