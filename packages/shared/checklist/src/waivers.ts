@@ -19,7 +19,7 @@ export const waivers = {
   'needs-search': 'requires a search of all states ("synod explore")',
   /**
    * `validate`, `coverage`, `drive`: Lines or files were skipped, values were not compared, or timestamps or clocks show
-   * that lines are out of order or missing. `validate --strict` makes this inconclusive.
+   * that lines are out of order or missing. `validate --strict` makes this inconclusive, except for a torn line of the Paxos kit.
    */
   'not-strict': 'allowed without --strict',
   /**

@@ -108,9 +108,10 @@ function checkLines(
     ...(rejected?.outcome ?? { verdict: 'conforms' }),
     seconds: 0,
   };
-  const uncompared = [...strictReasons(trace), ...misordered];
+  const leftOut = trace.leftOut?.filter(({ fragment }) => fragment === undefined);
+  const uncompared = [...strictReasons({ leftOut }), ...misordered];
   const isAudited = trace.header.order === 'clock' && rejected === undefined;
-  const doubts = isAudited ? audit(lines, lanes, options) : [];
+  const doubts = [...tornLines(trace), ...(isAudited ? audit(lines, lanes, options) : [])];
   let report = concludeTrace(found, { uncompared, doubts, dropped: trace.header.dropped }, options);
   if (report.verdict === 'conforms') {
     const history = new History(lines, merged);
@@ -122,6 +123,14 @@ function checkLines(
   }
   options.onChecked?.(report, { lines, merged, cause: rejected?.cause, evidence: rejected?.evidence });
   return report;
+}
+
+/** A node flushes a line before it acts on it, so a run that conforms without its torn lines passes even if strict. */
+function tornLines({ leftOut = [] }: Trace): readonly (typeof untriedPasses)[] {
+  const [first, ...others] = leftOut.filter(({ fragment }) => fragment !== undefined);
+  if (first === undefined) return [];
+  const name = `the torn line ${first.file}:${first.lines[0]}${others.length > 0 ? ` and ${others.length} more` : ''}`;
+  return [{ name, waiver: 'not-strict', reason: 'skipped, and the rest of the run conforms' }];
 }
 
 const auditWork = 20_000;

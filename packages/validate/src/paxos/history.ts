@@ -9,6 +9,7 @@ import { cached } from './storage/cached.js';
 
 /** The distinct lines with one key, and the number of repeats. */
 type Index = ReadonlyMap<Action, { readonly lines: Line[]; repeats: number }>;
+type Voter = Pick<Line, 'node'>;
 
 /** An index of lines, from which reports quote. It has no part in accepting a line. */
 export class History {
@@ -102,7 +103,7 @@ export class History {
   }
 
   /** Whether the nodes of some lines are a quorum for the ballot of a line. */
-  isQuorum(kind: 'phase1' | 'phase2' | 'blocking', lines: readonly Line[], line: Line): boolean {
+  isQuorum(kind: 'phase1' | 'phase2' | 'blocking', lines: readonly Voter[], line: Line): boolean {
     const acceptors = this.acceptorsOf(line);
     const members = nodesOf(lines).filter((node) => acceptors.includes(node));
     if (acceptors === this.constants.acceptors)
@@ -151,7 +152,7 @@ export function isSameBallot(a: Line, b: Line): boolean {
   return a.ballot.key === b.ballot.key;
 }
 
-export function nodesOf(lines: readonly Line[]): readonly string[] {
+export function nodesOf(lines: readonly Voter[]): readonly string[] {
   return [...new Set(lines.map(({ node }) => node))];
 }
 

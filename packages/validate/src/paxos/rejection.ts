@@ -8,6 +8,7 @@ import { placeText } from './line-text.js';
 import type { Line } from './lines.js';
 import type { Violation } from './matcher.js';
 import { type Lane, type Merge, nodeLanes, precedes } from './merge.js';
+import { tornStep } from './missing-step.js';
 import { disagreement, divergenceReport } from './report.js';
 import { quorumRules, rules } from './rules.js';
 import type { RunLines } from './run-lines.js';
@@ -28,9 +29,11 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
   const { trace, lines } = run;
   const history = new History(lines);
   const cause = rootCause(merged, history, (line) => run.match(merged.lanes, line));
-  const { message, evidence } = explain(cause, new History(lines, merged));
+  const before = new History(lines, merged);
+  const { message, evidence } = explain(cause, before);
+  const torn = tornLine(trace, before, merged, cause);
   const doubt =
-    tornLine(run, merged, cause) ??
+    torn ??
     // The clocks show that a process without a file was not heard.
     (merged.causal === undefined ? missingLines(lines, cause) : undefined) ??
     untriedOrder(history, merged, cause, evidence);
@@ -44,7 +47,9 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
     (isStrict === true ? lines.lineOrder.warnings[0] : undefined) ??
     (doubt && `${placeText(cause.line)}: ${cause.rule}: ${message}. ${doubt}.`);
   const conflict = disagreement(history);
-  if (reason !== undefined && conflict === undefined)
+  // A torn Configure changes which votes are a quorum.
+  const isExcusable = conflict === undefined || (!conflict.isCertain && torn !== undefined);
+  if (reason !== undefined && isExcusable)
     return { cause, evidence, outcome: { verdict: 'could not tell', reason } };
   const advice = orderAdvice(run, cause) ?? silenceAdvice(lines, cause);
   const limit = conflict?.isCertain === true ? undefined : unsupportedDesigns(history, cause);
@@ -53,23 +58,15 @@ export function rejection(run: OpenedRun, merged: Merge, isStrict: boolean | und
   return { cause, evidence, outcome: { verdict: 'diverges', divergence } };
 }
 
-/** A torn line may be one that the rejected line waits for, or an earlier one that it repeats, or a Configure. */
-function tornLine(
-  { trace, lines }: OpenedRun,
-  { lanes }: Merge,
-  { line, rule }: Violation,
-): string | undefined {
-  const { dependsOn } = rules[rule];
-  const { logged } = line;
-  const needsOthers = dependsOn === 'other nodes' || dependsOn === 'configurations';
-  const torn = trace.leftOut?.find(({ isTruncated, file, lines: [number = 0] }) => {
-    const isEarlier = file === logged.file && number <= logged.line;
-    const isConcurrent = needsOthers && (lanes.length > 1 || lines.logs.length > 1);
-    return isTruncated === true && dependsOn !== 'nothing' && (isEarlier || isConcurrent);
-  });
+function tornLine(trace: Trace, before: History, merged: Merge, cause: Violation): string | undefined {
+  // The cause may only be waiting for another node, which is stuck for want of the torn line.
+  const mayWait = rules[cause.rule].dependsOn === 'other nodes' || quorumRules.has(cause.rule);
+  const torn = (mayWait ? merged.violations : [cause])
+    .map((stuck) => tornStep(trace, before, stuck))
+    .find(Boolean);
   return (
     torn &&
-    `But ${torn.file} is truncated in line ${torn.lines[0]}. Flush each line before sending a message that depends on it, and after a restart, log the recovered state again`
+    `But ${torn.file} is truncated in line ${torn.lines[0]}, which may be the missing step. Flush each line before sending a message that depends on it, and after a restart, log the recovered state again`
   );
 }
 

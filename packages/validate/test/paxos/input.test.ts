@@ -130,7 +130,6 @@ describe('an input that cannot be checked', () => {
 
   it.each([
     ['hidden steps', trace(parse(chosen), {}, { hidden: ['Accept'] })],
-    ['a truncated line', `${trace(parse(chosen))}{"action":"Dec`],
     ['a number that overflows', trace([]) + event('Request', '"k",1e400')],
     ['no events', trace([])],
     ['a gap before a rejected line', trace(parse('Decide p x'), {}, { meta: { midRun: true } })],
