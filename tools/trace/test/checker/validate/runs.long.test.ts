@@ -85,10 +85,13 @@ describe('a process that took no step', () => {
       expect(executions[0]?.warnings).toContainEqual(expect.stringContaining('a.log: no events'));
     });
 
-    it.each(['panic: oh\n', '{"action":"Vo'])('does not pass with the line %j', async (line) => {
+    it.each(['panic: oh\n', '{"action":"Vo'])('does not overlook the line %j', async (line) => {
       const start = typeof silent === 'string' ? silent : `${JSON.stringify(silent[0])}\n`;
-      for (const content of [line, start + line])
-        expect((await check({ ...others, 'a.log': content })).verdict).toBe('could not tell');
+      expect((await check({ ...others, 'a.log': line })).verdict).toBe('could not tell');
+      const { verdict, executions } = await check({ ...others, 'a.log': start + line });
+      const isTornKitLine = others === promises && line.startsWith('{');
+      const isListed = executions[0]?.unchecked?.some(({ waiver }) => waiver === 'not-strict') === true;
+      expect([verdict, isListed]).toEqual(isTornKitLine ? ['conforms', true] : ['could not tell', false]);
     });
 
     it('does not pass with a line that matches no rule, or with another header', async () => {
