@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { InputError } from '@synod/tla';
+import { bundledFile } from '@synod/tla/node/internal';
 
 /** An entry of `specs/models.json`: a bounded model and the counts that TLC must report for it. */
 export interface ModelEntry {
@@ -54,17 +53,11 @@ export async function openProject(root: string | undefined): Promise<Project> {
 }
 
 function bundledRoot(): string {
-  let dir = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(dir, 'specs', 'models.json'))) {
-    const parent = dirname(dir);
-    if (parent === dir) {
-      const message =
-        'cannot find the bundled specifications; use --project with a directory that contains specs/models.json';
-      throw new InputError('no-project', message);
-    }
-    dir = parent;
-  }
-  return dir;
+  const list = bundledFile('models.json');
+  if (list !== undefined) return dirname(dirname(list));
+  const message =
+    'cannot find the bundled specifications; use --project with a directory that contains specs/models.json';
+  throw new InputError('no-project', message);
 }
 
 async function readModels(file: string): Promise<readonly ModelEntry[]> {

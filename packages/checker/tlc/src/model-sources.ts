@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { decodeText, InputError } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
+import { bundledFile } from '@synod/tla/node/internal';
 import { normalizeWhitespace, withoutComments } from './spec-text.js';
 
 /** A snapshot of one of a model's source files. */
@@ -29,7 +30,7 @@ export function referencedModules(text: string): readonly string[] {
 
 /**
  * Reads a model's files: its cfg file, its module, and its transitive dependencies through EXTENDS and INSTANCE. A
- * module that `specFile` cannot find is assumed to be a standard module; if it is not, TLC reports the error.
+ * module that is neither found nor bundled is assumed to be a standard module; if it is not, TLC reports the error.
  *
  * @param cfgFile the path of the cfg file; by default, the model's name with `.cfg` in `dir`
  * @returns the files, sorted by name
@@ -43,11 +44,15 @@ export async function sourcesOf(
   const cfgName = cfgFile === undefined ? `${model}.cfg` : relative(dir, cfgFile).replaceAll(sep, '/');
   const sources = new Map<string, SourceFile>();
   const pending = [`${model}.tla`];
+  const declared = new Set(pending);
   for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
     if (sources.has(name)) continue;
-    const file = await readSource(dir, name);
+    // A module that is nested in a file, or follows the first one there, takes precedence over a bundled one.
+    const bundled = declared.has(name) ? undefined : bundledFile(name);
+    const file = (await readSource(dir, name)) ?? (await readSource(dir, name, bundled));
     if (file === undefined) continue;
     sources.set(name, file);
+    for (const [, module] of file.text.matchAll(/-{4}\s*MODULE\s+(\w+)/g)) declared.add(`${module}.tla`);
     pending.push(...referencedModules(file.text).map((module) => `${module}.tla`));
   }
   const cfg = await readSource(dir, cfgName);
@@ -61,9 +66,9 @@ export async function sourcesOf(
 }
 
 /** Reads one source file. Resolves to undefined if it does not exist. */
-async function readSource(dir: string, name: string): Promise<SourceFile | undefined> {
+async function readSource(dir: string, name: string, path?: string): Promise<SourceFile | undefined> {
   try {
-    const file = specFile(dir, name);
+    const file = path ?? specFile(dir, name);
     const bytes = await readFile(file);
     const text = decodeText(bytes, { file });
     const content = Buffer.from(name.endsWith('.cfg') ? normalizeWhitespace(text) : text);

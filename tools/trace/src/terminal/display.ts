@@ -48,3 +48,5 @@ export function colours(enabled: boolean): Colours {
   if (!enabled || !process.stdout.isTTY || NO_COLOR || TERM === 'dumb') return pc.createColors(false);
   return pc.createColors(true);
 }
+
+export const warn = (warning: string): void => console.error(`synod: warning: ${warning}`);

@@ -4,6 +4,7 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
+import { bundledFile } from '@synod/tla/node/internal';
 import { starterConfig } from '../diagnose/names.js';
 import type { parseModule } from '../parse/module.js';
 import {
@@ -26,6 +27,8 @@ export interface LoadOptions extends TranslateOptions {
   readonly searchForRoot?: boolean | undefined;
   /** Called before a module is looked up, even if it then turns out to be missing or invalid. */
   readonly onLookUp?: ((name: string) => void) | undefined;
+  /** Called when a module is taken from the bundled specifications. The module also carries the warning. */
+  readonly onBundled?: ((warning: string, file: string) => void) | undefined;
   /** Replaces `parseModule`, for example to cache syntax trees. */
   readonly parse?: typeof parseModule | undefined;
 }
@@ -77,7 +80,17 @@ export async function loadSpecification(
     files.set(name, source?.file);
     return source;
   };
-  const load = (parseSource: ParseSource): Promise<Modules> => loadModulesWith(root, read, read, parseSource);
+  const load = (parseSource: ParseSource): Promise<Modules> =>
+    loadModulesWith(root, read, read, parseSource, async (name) => {
+      const path = bundledFile(`${name}.tla`);
+      if (path === undefined) return undefined;
+      const text = await readInput(path, 'the module');
+      texts.set(name, text);
+      // A user who forgot their own Log.tla must not get ours unawares.
+      const warning = `using Synod's bundled module ${name}, because you have no ${name}.tla`;
+      options.onBundled?.(warning, path);
+      return { ...(await parseSource({ text, file: path }, name)), warnings: [warning] };
+    });
   const parse = cachedParser(options.parse);
   const modules =
     options.translate === true

@@ -241,7 +241,7 @@ export interface Module {
   readonly lines: readonly string[];
   /** The same lines, with comments replaced by spaces. */
   readonly code: readonly string[];
-  /** Likely mistakes that are valid TLA+, such as a misaligned bullet. */
+  /** Likely mistakes that are valid TLA+, such as a misaligned bullet, or a missing file that this module replaces. */
   readonly warnings?: readonly string[];
   /** How its PlusCal algorithm compares with its translation. Set only if the module was loaded from a file. */
   readonly translation?: TranslationStatus;
@@ -258,7 +258,7 @@ export type TranslationStatus =
       readonly reason: string;
     };
 
-/** The parser's warnings about all modules of a specification. */
+/** The parser's and the loader's warnings about all modules of a specification. */
 export function syntaxWarnings(modules: ReadonlyMap<string, Module>): readonly string[] {
   return [...modules.values()].flatMap((module) => module.warnings ?? []);
 }

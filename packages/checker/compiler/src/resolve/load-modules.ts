@@ -58,6 +58,7 @@ export async function loadModulesWith(
   read: ReadModule,
   readStandard: ReadModule,
   parse: ParseSource,
+  lastResort?: (name: string) => Promise<Module | undefined>,
 ): Promise<Modules> {
   const modules = new Map<string, Module>();
   let rootText: SourceFile | undefined;
@@ -71,7 +72,7 @@ export async function loadModulesWith(
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
     const text = sourceFile ?? (rootText && findInFile(rootText, name));
-    return text === undefined ? undefined : parse(text, name);
+    return text === undefined ? lastResort?.(name) : parse(text, name);
   };
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describeFileError, InputError } from '../error.js';
 import { decodeText } from '../text/encoding.js';
 import { readTextSync } from './read-file.js';
@@ -87,12 +88,19 @@ function archiveFinder(file: string): FindModule {
 export function specFile(dir: string, name: string): string {
   const local = join(dir, name);
   if (existsSync(local)) return local;
-  for (let ancestor = resolve(dir); dirname(ancestor) !== ancestor; ancestor = dirname(ancestor)) {
-    if (!existsSync(join(ancestor, 'models.json'))) continue;
-    const shared = join(ancestor, name);
-    return existsSync(shared) ? shared : local;
-  }
-  return local;
+  const specs = ancestorWith('models.json', resolve(dir));
+  return specs !== undefined && existsSync(join(specs, name)) ? join(specs, name) : local;
+}
+
+function ancestorWith(path: string, dir: string): string | undefined {
+  if (existsSync(join(dir, path))) return dir;
+  return dirname(dir) === dir ? undefined : ancestorWith(path, dirname(dir));
+}
+
+/** The path of a file in Synod's own `specs/` directory, which is the last place where EXTENDS and INSTANCE look. */
+export function bundledFile(name: string): string | undefined {
+  const root = ancestorWith(join('specs', 'models.json'), dirname(fileURLToPath(import.meta.url)));
+  return root !== undefined && existsSync(join(root, 'specs', name)) ? join(root, 'specs', name) : undefined;
 }
 
 /**

@@ -3,6 +3,7 @@ import { evaluator, loadModules } from '@synod/compiler';
 import { defineExpression } from '@synod/compiler/internal';
 import { type LoadedModel, loadModel, loadSpecification } from '@synod/compiler/node/internal';
 import { InputError, key, parseConfig } from '@synod/tla';
+import { warn } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
 
 export interface EvalFlags {
@@ -36,7 +37,7 @@ async function loadScope(flags: EvalFlags): Promise<Pick<LoadedModel, 'modules' 
     const modules = await loadModules('Eval', () => Promise.resolve(standardScope));
     return { modules, root: 'Eval', config };
   }
-  const options = { cfg, libraries, translate: true };
+  const options = { cfg, libraries, translate: true, onBundled: warn };
   if (cfg !== undefined || existsSync(spec.replace(/\.tla$/, '.cfg'))) return loadModel(spec, options);
   return { ...(await loadSpecification(spec, options)), config };
 }

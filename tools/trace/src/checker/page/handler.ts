@@ -8,6 +8,7 @@ import { type PageContent, pageModels, pageText } from '@synod/page';
 import { storyModels } from '@synod/page/internal';
 import { logStories, stories } from '@synod/simulator';
 import { decodeText, InputError } from '@synod/tla';
+import { warn } from '../../terminal/display.js';
 import { paxosContent } from './paxos-run.js';
 
 /** Options of `synod page`. */
@@ -24,9 +25,10 @@ export interface PageOptions {
 export async function pageCommand(args: readonly string[], { out }: PageOptions): Promise<0> {
   const paths = expandFolders(args);
   const validated = await paxosContent(args, paths);
-  const text = pageText(validated ?? contentOf(args));
+  const dependencies: string[] = [];
   for (const file of validated === undefined ? withTraceSpecification(paths) : [])
-    if (file.endsWith('.tla')) await rejectJavaOverrides(file);
+    if (file.endsWith('.tla')) dependencies.push(...(await moduleFiles(file)));
+  const text = pageText(validated ?? contentOf(args, dependencies));
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
   console.log(`${file}${out === undefined ? ': open this file if no browser starts' : ''}`);
@@ -35,7 +37,7 @@ export async function pageCommand(args: readonly string[], { out }: PageOptions)
 }
 
 /** Returns the page's initial content: a story (narrated scenario), a bundled model, or files and their dependencies. */
-export function contentOf(args: readonly string[]): PageContent {
+export function contentOf(args: readonly string[], dependencies: readonly string[] = []): PageContent {
   const [first] = args;
   if (first === undefined) return {};
   if (args.length === 1 && !existsSync(first)) {
@@ -59,6 +61,8 @@ export function contentOf(args: readonly string[]): PageContent {
     const cfg = file.replace(/tla$/, 'cfg');
     if (!hasCfg && files.includes(file) && existsSync(cfg)) texts.set(cfg, readTextFile(cfg));
   }
+  const names = new Set([...texts.keys()].map((file) => basename(file)));
+  for (const file of dependencies) if (!names.has(basename(file))) texts.set(file, readTextFile(file));
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
 }
 
@@ -88,13 +92,16 @@ function expandFolders(args: readonly string[]): readonly string[] {
   );
 }
 
-/** The page cannot see class files, so it would check the definitions that they replace. It shows any other error itself. */
-async function rejectJavaOverrides(file: string): Promise<void> {
+/** The files of a specification's modules, which include those of the user's that only a bundled module names. */
+async function moduleFiles(file: string): Promise<readonly string[]> {
   try {
     // The deadline skips the PlusCal translator, whose result the page does not receive.
-    await loadSpecification(file, { deadline: 0 });
+    const { modules } = await loadSpecification(file, { deadline: 0, onBundled: warn });
+    return [...modules.values()].flatMap((module) => (module.isBuiltIn === true ? [] : [module.file]));
   } catch (error) {
+    // The page cannot see class files, so it would check the definitions that they replace. It shows other errors itself.
     if (!(error instanceof InputError) || error.code === 'java-override') throw error;
+    return [];
   }
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { InputError } from '../../error.js';
-import { specFile } from '../find-modules.js';
+import { bundledFile, specFile } from '../find-modules.js';
 import { fileError } from '../read-file.js';
 import { type LineEnding, matchesSourceHash, withLineEnding } from './line-endings.js';
 import { type ExportFile, exportFiles, type FileDigest, type Manifest, readManifest } from './manifest.js';
@@ -26,7 +26,9 @@ export async function verifySources(
   for (const [name, expected] of Object.entries(manifest.sources)) {
     const file = specFile(specsDir, name);
     const bytes = readIfExists(file);
-    if (bytes !== undefined && matchesSourceHash(bytes, expected)) continue;
+    const isDependency = name.endsWith('.tla') && name !== `${manifest.model}.tla`;
+    const used = bytes ?? (isDependency ? readIfExists(bundledFile(name) ?? file) : undefined);
+    if (used !== undefined && matchesSourceHash(used, expected)) continue;
     const problem = bytes === undefined ? 'has been removed' : 'has changed';
     const message = `${problem} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
     throw new InputError('stale-export', message, { file });
