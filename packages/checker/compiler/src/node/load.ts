@@ -1,6 +1,6 @@
 // The loader through which every front end reads a specification from files.
 
-import { basename, dirname } from 'node:path';
+import { basename, dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
@@ -89,7 +89,7 @@ export async function loadSpecification(
       // A user who forgot their own Log.tla must not get ours unawares.
       const warning = `using Synod's bundled module ${name}, because you have no ${name}.tla`;
       options.onBundled?.(warning, path);
-      return { ...(await parseSource({ text, file: path }, name)), warnings: [warning] };
+      return { ...(await parseSource({ text, file: relative('.', path) }, name)), warnings: [warning] };
     });
   const parse = cachedParser(options.parse);
   const modules =

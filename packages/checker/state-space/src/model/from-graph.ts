@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { librariesOf, type SpecificationOptions } from '@synod/compiler/internal';
+import { librariesOf, type SpecificationOptions, syntaxWarnings } from '@synod/compiler/internal';
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
@@ -100,6 +100,7 @@ export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
     constants: spec?.constants,
     warnings: [
       ...exported.warnings,
+      ...(spec === undefined ? [] : syntaxWarnings(spec.modules)),
       ...(known.complete ? [] : [incompleteWarning]),
       ...(isCfgUnused ? [otherModuleWarning(cfg, spec.root)] : []),
     ],

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Checklist, Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
+import { syntaxWarnings } from '@synod/compiler/internal';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { didYouMean, stateLimitError } from '@synod/state-space/internal';
 import { type FileReference, openSpecification, pathOf } from '@synod/state-space/node/internal';
@@ -144,6 +145,7 @@ async function compare(
     conclusion: checklist.conclude({ deny: options.deny }),
     omissions,
     tlc: withTlc,
+    warnings: syntaxWarnings(sides.spec.modules),
   };
 }
 

@@ -29,6 +29,7 @@ export interface ComparisonResult {
   readonly differences: readonly ExplainedDivergence[];
   readonly conclusion: Conclusion;
   readonly omissions: readonly Omission[];
+  readonly warnings: readonly string[];
   /** The comparison of the module with a state graph exported by TLC, if such a graph was given. */
   readonly tlc: TlcComparison | undefined;
 }
@@ -68,9 +69,8 @@ export function createReport(name: string, file: string, result: ComparisonResul
     ],
     passed: () => [`${name} in TypeScript conforms to ${file}: ${counts}`],
   }[conclusion.verdict]();
-  const text = [...lines, ...uncheckedLines(unchecked.filter(({ status }) => status === 'waived'))].join(
-    '\n',
-  );
+  const waived = uncheckedLines(unchecked.filter(({ status }) => status === 'waived'));
+  const text = [...lines, ...waived, ...result.warnings.map((warning) => `warning: ${warning}`)].join('\n');
   const verdict = reportedVerdict(conclusion);
   return { verdict, text, compared, figures: result.compared, differences, notCompared, unchecked };
 }

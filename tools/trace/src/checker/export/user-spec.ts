@@ -1,8 +1,10 @@
 import { basename, dirname, join } from 'node:path';
+import { syntaxWarnings } from '@synod/compiler/internal';
 import { openModule } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { findTlc } from '@synod/tlc';
+import { warn } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
 import { planUserExport } from './module-plan.js';
 import { exportWithProgress } from './plan.js';
@@ -42,6 +44,7 @@ export async function exportSpecCommand(
   const model = basename(spec, '.tla');
   const cfg = cfgOf(options);
   const opened = await openModule(spec, cfg ?? join(dirname(spec), `${model}.cfg`));
+  for (const warning of syntaxWarnings(opened.modules)) warn(warning);
   const { plan, stateDependent } = await planUserExport(opened, dirname(spec), cfg);
   for (const action of stateDependent) {
     const message = `the parameter domains of ${action} depend on the state, so its transitions are exported without parameters`;

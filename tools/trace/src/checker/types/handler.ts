@@ -2,6 +2,7 @@ import { Checklist, type Unchecked, uncheckedLines } from '@synod/checklist/inte
 import { generateTypes, type Model } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { waiveDroppedGuards, waiveUnnamedSteps } from '@synod/state-space/internal';
+import { warn } from '../../terminal/display.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import {
   assertSpecificationOptions,
@@ -25,6 +26,7 @@ export async function typesCommand(
 ): Promise<number> {
   assertSpecificationOptions(options);
   const model = await openFromOptions(openProject, options);
+  for (const warning of model.warnings) warn(warning);
   const text = [generateTypes(model, interfaceName(model.spec))];
   await (options.out === undefined ? writeToStandardOutput(text) : writeToFile(options.out, text));
   for (const line of uncheckedLines(eventDoubts(model))) console.error(`synod: ${line}`);
