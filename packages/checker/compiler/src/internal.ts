@@ -41,6 +41,7 @@ export { isTlcGet, readsTlcGet } from './lower/tlc-get.js';
 export { syntaxWarnings } from './parse/syntax.js';
 export { maxTuples, type ParameterRange } from './ranges/enumerate.js';
 export type { AbstractStep, Condition } from './refinement/abstract-step.js';
+export type { Failure } from './refinement/failure.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';

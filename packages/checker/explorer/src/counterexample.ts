@@ -15,6 +15,7 @@ import type { FalseCondition, Loop, Trace, TraceStep } from './trace.js';
 const maxFalseConditions = 4;
 const maxDisabledActions = 20;
 const maxGuardLength = 200;
+const maxExplainingMs = 10_000;
 
 /**
  * The trace for a violation, a witness or an evaluation error. It always has its states. Action names, false conditions and
@@ -77,13 +78,13 @@ function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trac
   const postcondition = violatedPostcondition(results);
   const mismatch = logs?.mismatch;
   const steps = labelSteps(job, mismatch?.path ?? ('path' in outcome ? outcome.path : []), attempt);
-  const falseConditions = attempt(() => {
+  const cause = attempt(() => {
     const conjuncts = mismatch?.conjuncts ?? postcondition?.explain?.();
-    return conjuncts === undefined ? findFalseConditions(job, outcome, steps) : toFalseConditions(conjuncts);
+    return conjuncts ? { falseConditions: toFalseConditions(conjuncts) } : findCause(job, outcome, steps);
   });
   return {
     steps,
-    falseConditions: falseConditions ?? [],
+    ...(cause ?? { falseConditions: [] }),
     ...(logs?.lastMatched && { lastMatched: logs.lastMatched }),
     ...(logs?.nextRecords && { nextRecords: logs.nextRecords }),
   };
@@ -122,20 +123,26 @@ function labelSteps(
 }
 
 /** The conditions that are false at the end of a path. */
-function findFalseConditions(
+function findCause(
   { source: { modules, root, config } }: Job,
   outcome: PhaseResults['outcome'],
   steps: readonly TraceStep[],
-): readonly FalseCondition[] {
+): Pick<Trace, 'falseConditions' | 'abstractStep'> | undefined {
   if (outcome.type === 'error' && outcome.assertion !== undefined) {
     const { file = '', line = 1 } = outcome.error.place;
-    return [{ text: 'Assert', file, line, bindings: {} }];
+    return { falseConditions: [{ text: 'Assert', file, line, bindings: {} }] };
   }
-  if (steps.length === 0 || (outcome.type !== 'invariant' && outcome.type !== 'property')) return [];
+  if (steps.length === 0 || (outcome.type !== 'invariant' && outcome.type !== 'property')) return undefined;
   const behaviour = { states: steps.map(({ state }) => state), isComplete: true };
-  return toFalseConditions(
-    new ViolationExplainer(modules, root, config).falseConjuncts(outcome.name, behaviour),
-  );
+  const explainer = new ViolationExplainer(modules, root, config);
+  const [now, next] = behaviour.states.slice(-2);
+  const failure = explainer.refinement(outcome.name, { now, next, step: steps.at(-1)?.action });
+  const attempt = bestEffort(outcome.type === 'property' ? performance.now() + maxExplainingMs : undefined);
+  const conjuncts = failure?.conjuncts ?? attempt(() => explainer.falseConjuncts(outcome.name, behaviour));
+  const action = steps.at(-1)?.action?.split('(')[0] ?? config.init ?? config.specification;
+  const span = failure && attempt(() => explainer.spanOf(action ?? outcome.name));
+  const abstractStep = failure && { ...failure.summary, place: span && { file: span.file, line: span.line } };
+  return { falseConditions: toFalseConditions(conjuncts ?? []), ...(abstractStep && { abstractStep }) };
 }
 
 /** The first few distinct leaves of an explanation tree. */

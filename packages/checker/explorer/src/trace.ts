@@ -14,6 +14,16 @@ export interface Trace {
   readonly loop?: Loop | undefined;
   /** Up to four subformulas that are false at the end of the trace and cause the violation. */
   readonly falseConditions: readonly FalseCondition[];
+  /** For a step or an initial state that violates a refinement. */
+  readonly abstractStep?: {
+    /** The closest abstract action, such as `VoteFor(a, 1, v)`. `falseConditions` starts with its false conjuncts. */
+    readonly action: string;
+    /** Whether the step has the effect of that action, so that only guards are false. */
+    readonly hasEffect: boolean;
+    readonly message: string;
+    /** The concrete action or initial predicate, if it can be located. */
+    readonly place?: { readonly file: string; readonly line: number } | undefined;
+  };
   /** For a deadlock: up to 20 actions, starting with those that pass the most guards in the last state. */
   readonly disabledActions?: readonly DisabledAction[] | undefined;
   /** The number of actions that `disabledActions` leaves out. */

@@ -101,6 +101,15 @@ describe('checkTranscription checks a refinement against the instantiated module
     expect(wrong.text).toContain(conjunct);
   });
 
+  it("names the abstract action that has the step's effect", async () => {
+    const slow = "Init == n = 0\nAdd(k) == k < 2 /\\ n' = n + k\nNext == \\E k \\in 1..2 : Add(k)";
+    const { text, differences } = await checkTranscription(counter('Fast', S), withSlow(slow));
+    expect(differences).toMatchObject([
+      { abstractStep: { action: 'Add(2)' }, conjuncts: [{ text: 'k < 2' }] },
+    ]);
+    expect(text).toContain('has the effect of Add(2)');
+  });
+
   it.each([
     ['has no specification', 'Start == n = 0'],
     ['cannot be compiled', "Init == n = 0\nNext == \\E k : n' = k"],

@@ -18,11 +18,11 @@ export function toBehaviour(result: CheckResult): Behaviour {
 
 function violationOf({ violation, counterexample }: CheckResult): Violation | undefined {
   if (violation === undefined) return undefined;
-  const { falseConditions, loop } = counterexample;
+  const { falseConditions, loop, abstractStep } = counterexample;
   return {
     headline: headlineOf(violation),
     conditions: falseConditions,
-    reasons: loop?.reasons ?? reasonsOf(violation),
+    reasons: loop?.reasons ?? (abstractStep ? [abstractStep.message] : reasonsOf(violation)),
     ...(loop && { loop }),
   };
 }

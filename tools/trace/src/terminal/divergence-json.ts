@@ -3,12 +3,12 @@ import type { ExplainedDivergence } from '@synod/conformance/text';
 import { key } from '@synod/tla';
 
 /** Converts a divergence to JSON data. The field `decides` lists the TLA+ conjuncts that explain the divergence. */
-export function divergenceJson({ divergence, conjuncts }: ExplainedDivergence): unknown {
+export function divergenceJson({ divergence, conjuncts, abstractStep }: ExplainedDivergence): unknown {
   const plain = Object.entries(divergence).map(([field, value]: [string, unknown]) => [
     field,
     fieldJson(field, value),
   ]);
-  return { ...Object.fromEntries(plain), decides: conjuncts };
+  return { ...Object.fromEntries(plain), decides: conjuncts, abstractStep };
 }
 
 function fieldJson(field: string, value: unknown): unknown {

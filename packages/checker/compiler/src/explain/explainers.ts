@@ -69,6 +69,8 @@ interface ExplainContext {
   readonly bindings: Conjunct['bindings'];
   /** Whether only guards are checked: there is no next state, and conditions that read it count as true. */
   readonly guardsOnly: boolean;
+  /** The subformulas that read the next state. If given, the closest alternative is one that has the step's effect. */
+  readonly effects?: ReadonlySet<Span> | undefined;
 }
 
 /**
@@ -184,13 +186,13 @@ function formatValue(value: Value): string {
  */
 export function explainConjunction(
   context: ExplainContext,
-  _: Formula,
+  formula: Formula<'and' | 'or'>,
   ...items: readonly Explainer[]
 ): Verdict {
   const verdicts: Verdict[] = [];
   let reached = 0;
   let holds = true;
-  for (const item of items) {
+  for (const [index, item] of items.entries()) {
     try {
       const result = explain(item, context);
       verdicts.push(result);
@@ -198,6 +200,9 @@ export function explainConjunction(
       holds &&= result.holds;
     } catch (error) {
       if (holds || !(error instanceof EvaluationError)) throw error;
+      const part = formula.items[index] as Formula;
+      if (context.effects?.has(part.span))
+        verdicts.push(verdict(false, conjunctOf(part, context, 'undefined')));
     }
   }
   return {
@@ -211,7 +216,7 @@ export function explainConjunction(
 /** Reports the first true disjunct, or else the false conjuncts of each disjunct. @public */
 export function explainDisjunction(
   context: ExplainContext,
-  _: Formula,
+  formula: Formula,
   ...items: readonly Explainer[]
 ): Verdict {
   const verdicts: Verdict[] = [];
@@ -220,13 +225,19 @@ export function explainDisjunction(
     if (result.holds) return result;
     verdicts.push(result);
   }
-  return { ...verdicts.reduce(closerVerdict), conjuncts: verdicts.flatMap((result) => result.conjuncts) };
+  const closest = verdicts.reduce((a, b) => closerVerdict(a, b, context));
+  if (context.effects?.has(formula.span)) return closest;
+  return { ...closest, conjuncts: verdicts.flatMap((result) => result.conjuncts) };
 }
 
-/** The verdict that is closer to TRUE: it has more true conjuncts or, in a tie, fails later. */
-function closerVerdict(a: Verdict, b: Verdict): Verdict {
-  return (b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
+/** The verdict that is closer to TRUE: it has fewer false effects, or else more true conjuncts, or else fails later. */
+function closerVerdict(a: Verdict, b: Verdict, context: ExplainContext): Verdict {
+  const byEffects = falseEffects(a, context) - falseEffects(b, context);
+  return (byEffects || b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
 }
+
+const falseEffects = ({ conjuncts }: Verdict, { effects }: ExplainContext): number =>
+  conjuncts.filter(({ span }) => effects?.has(span)).length;
 
 /**
  * For `\E`, reports the witness, or the element that comes closest to being one. For `\A`, reports the first
@@ -252,9 +263,9 @@ export function explainQuantifier(
     if ((isForAll || elementCount > maxWitnesses) && holds(...elements) === isForAll) continue;
     const result = explainerFor(...elements)(context);
     // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
-    if (isForAll) return { ...result, satisfied: 0, reached: 0 };
+    if (isForAll) return { ...withUnseenEffect(result, formula, context), satisfied: 0, reached: 0 };
     if (result.holds) return result;
-    best = best === undefined ? result : closerVerdict(best, result);
+    best = best === undefined ? result : closerVerdict(best, result, context);
   }
   return (
     best ??
@@ -267,6 +278,12 @@ export function explainQuantifier(
       ),
     )
   );
+}
+
+/** Keeps an action of which only a false guard was examined from counting as one that has the step's effect. */
+function withUnseenEffect(result: Verdict, formula: Formula, context: ExplainContext): Verdict {
+  if (!context.effects?.has(formula.span) || falseEffects(result, context) > 0) return result;
+  return { ...result, conjuncts: [conjunctOf(formula, context), ...result.conjuncts] };
 }
 
 const printOrderCache = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
@@ -304,7 +321,7 @@ export function explainBranch(
     result.conjuncts,
     arms.map(({ condition }) => condition),
   );
-  return result;
+  return result.satisfied > 0 ? result : withUnseenEffect(result, formula, context);
 }
 
 /** The kinds of formulas that are explained by their parts. */
@@ -339,6 +356,8 @@ export function explainCall(
 ): Verdict {
   // The body of a LET definition can refer to the names bound by enclosing expressions.
   const inner = definition(formula.definition.inner ? context : { ...context, bindings: {} });
+  // The guards of a subaction are guards of its caller.
+  if (!inner.holds && context.effects?.has(formula.span)) return inner;
   const [first, second] = inner.conjuncts;
   // Do not report the same call twice if an operator calls itself or calls an instance's operator of the same name.
   const isSame = second === undefined && first?.text === formulaText(formula);

@@ -1,11 +1,16 @@
 // Finds the conjuncts of an invariant or a safety property that are false at the end of a behaviour.
+
 import { type Config, key, product, type TlaSet, type TlaValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
 import { bindInternTable } from '../codegen/run.js';
-import { builtin, constant, type Formula } from '../ir/formula.js';
+import { builtin, call, constant, type Formula } from '../ir/formula.js';
 import { inlineCall, substitute } from '../ir/substitute.js';
 import { splitProperty } from '../lower/specification.js';
+import type { Span } from '../parse/syntax.js';
+import { type Failure, failureOf } from '../refinement/failure.js';
+import { createQueries, type Inputs } from '../refinement/queries.js';
 import type { Modules } from '../resolve/load-modules.js';
+import { withTimeLimit } from '../search/deadline.js';
 import { TreeStore } from '../trees/store.js';
 import { toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
@@ -30,17 +35,19 @@ interface Demand {
   readonly premises: readonly Formula[];
 }
 
+const maxRefinementMs = 5000;
+
 /** Explains the invariants and properties of a cfg file. Its methods throw if a formula cannot be evaluated. */
 export class ViolationExplainer {
-  readonly #config: Config;
+  readonly #config: Partial<Config>;
   readonly #evaluation: ReturnType<typeof prepareEvaluation>;
   readonly #queries = new WeakMap<Formula, CompiledQuery>();
   readonly #read: ReturnType<typeof stateReader>;
   #states: readonly State[] = [];
 
-  constructor(modules: Modules, root: string, config: Config) {
+  constructor(modules: Modules, root: string, config: Partial<Config>) {
     this.#config = config;
-    const { context, ...evaluation } = prepareEvaluation(modules, root, config.constants, config);
+    const { context, ...evaluation } = prepareEvaluation(modules, root, config.constants ?? {}, config);
     // The states of a trace may be so large that a join needs its index.
     const withTable = bindInternTable(new InternTable(context.texts, false, new TreeStore()));
     this.#evaluation = { ...evaluation, context: { ...context, isIncremental: true }, withTable };
@@ -51,6 +58,32 @@ export class ViolationExplainer {
     return this.#evaluation.linked.variables;
   }
 
+  /** Explains a step or an initial state by the closest abstract action. Undefined if no refinement fails there. */
+  refinement(name: string, inputs: Inputs, values: readonly TlaValue[] = []): Failure | undefined {
+    const { linked, context } = this.#evaluation;
+    if (this.#config.invariants?.includes(name) === true) return undefined;
+    const definition = asDefinition(definitionNamed(name, linked.scope, context), context);
+    const span = { ...definition.body.span, text: name };
+    const operands = values.map((value) => constant(value, span));
+    const queries = createQueries(context.lowering, context.variables, context.texts);
+    const limited = withTimeLimit({ deadline: performance.now() + maxRefinementMs });
+    try {
+      return limited(() => failureOf(call(definition, span, operands), linked.scope, queries, inputs))?.value;
+    } catch {
+      // The verdict is already known, and the caller can still list the false conjuncts.
+      return undefined;
+    }
+  }
+
+  /** The body of an action or, for a specification, of its initial predicate. */
+  spanOf(name: string): Span {
+    const { linked, context } = this.#evaluation;
+    const { body } = asDefinition(definitionNamed(name, linked.scope, context), context);
+    if (name !== this.#config.specification) return body.span;
+    const [init] = splitProperty({ name, body }, context.lowering).initial;
+    return (init?.op === 'call' ? init.definition.body : body).span;
+  }
+
   /** Empty if none is found, as for a temporal formula of an unusual form. */
   falseConjuncts(name: string, { states, isComplete }: ViolatingBehaviour): readonly Conjunct[] {
     const { linked, context, withTable, withRun } = this.#evaluation;
@@ -58,7 +91,7 @@ export class ViolationExplainer {
     const last = states.length - 1;
     this.#states = states;
     const find = (): readonly Conjunct[] => {
-      if (this.#config.invariants.includes(name)) return this.#falseAt(body, last);
+      if (this.#config.invariants?.includes(name) === true) return this.#falseAt(body, last);
       const { initial, always, steps, temporal } = splitProperty({ name, body }, context.lowering);
       const predicates = last === 0 && isComplete ? [...initial, ...always] : always;
       const actions = steps.filter(({ unchanged }) => last > 0 && this.#value(unchanged, last - 1) === false);

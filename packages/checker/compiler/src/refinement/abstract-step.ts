@@ -1,5 +1,5 @@
 import { EvaluationError, key, type TlaValue } from '@synod/tla';
-import type { Conjunct, Verdict } from '../explain/explainers.js';
+import type { Conjunct } from '../explain/explainers.js';
 import { innermostConjuncts } from '../explain/innermost-conjuncts.js';
 import { formulaText } from '../explain/one-line.js';
 import { contains } from '../ir/analysis.js';
@@ -54,7 +54,7 @@ interface Disjunct {
 interface CompiledDisjunct {
   readonly arguments: Query;
   readonly body: Query;
-  readonly describe: (verdict: Verdict, inputs: Inputs) => AbstractStep;
+  readonly describe: (inputs: Inputs) => AbstractStep;
 }
 
 /** The number of false action instances that are compared. */
@@ -80,10 +80,10 @@ export function stepFinder(
     );
     const taken = candidates.find(({ body, inputs }) => attempt(() => body.value(inputs)) === true);
     const steps = (taken ? [taken] : candidates.slice(0, maxCandidates)).flatMap(
-      ({ body, describe, inputs }) => attempt(() => describe(body.explain(inputs), inputs)) ?? [],
+      ({ describe, inputs }) => attempt(() => describe(inputs)) ?? [],
     );
     const [closest, ...others] = steps
-      .map((step) => ({ step, distance: effectDistance(step) }))
+      .map((step) => ({ step, distance: effectDistance(step) - sharedArguments(step, states) / 1000 }))
       .toSorted((a, b) => byFalseConjuncts(a.step, b.step) || a.distance - b.distance)
       .map(({ step }) => step);
     if (closest === undefined) return undefined;
@@ -96,6 +96,12 @@ export function stepFinder(
 
 const byFalseConjuncts = (a: AbstractStep, b: AbstractStep): number =>
   effects(a) - effects(b) || a.conditions.length - b.conditions.length;
+
+/** Breaks ties: a concrete step of node 2 is more likely an abstract step of node 2 than of node 1. */
+const sharedArguments = ({ label }: AbstractStep, { step = '' }: Inputs): number =>
+  argumentTokens(label).filter((token) => argumentTokens(step).includes(token)).length;
+
+const argumentTokens = (label: string): readonly string[] => label.replace(/^[^(]*/, '').match(/\w+/g) ?? [];
 
 /** Each false effect counts from 0 to 1, by how much its two sides differ. */
 function effectDistance({ conditions }: AbstractStep): number {
@@ -164,25 +170,28 @@ function compile({ formula, call, locals, wrap, union }: Disjunct, queries: Quer
       return (inputs) => attempt(() => key(query.value(inputs))) ?? operand.span.text;
     });
   const name = call?.definition.action?.split('!').at(-1) ?? formulaText(formula);
-  const conditionOf = conditionReader(formula, queries);
+  const actions = new Set<Span>();
+  const conditionOf = conditionReader(formula, queries, actions);
+  const body = queries.compile(wrap(formula), locals);
   return {
     arguments: queries.compile(union(singletonOf(locals, formula))),
-    body: queries.compile(wrap(formula), locals),
-    describe: ({ holds, conjuncts }, inputs) => ({
-      label: operands.length === 0 ? name : `${name}(${operands.map((text) => text(inputs)).join(', ')})`,
-      holds,
-      conditions: (formula === call ? (conjuncts[0]?.because ?? []) : conjuncts).map(conditionOf),
-    }),
+    body,
+    describe(inputs) {
+      const { holds, conjuncts } = body.explain(inputs, actions);
+      const label =
+        operands.length === 0 ? name : `${name}(${operands.map((text) => text(inputs)).join(', ')})`;
+      const parts = conjuncts.flatMap((part) => (part.span === call?.span ? part.because : [part]));
+      return { label, holds, conditions: parts.map(conditionOf) };
+    },
   };
 }
 
-/** Returns a function that relates the conjuncts of an explanation to the formulas that they come from. */
-function conditionReader(root: Formula, { lowering }: Queries): (conjunct: Conjunct) => Condition {
-  const actions = new Set<Span>();
+/** Returns a function that relates conjuncts to their formulas. Adds those that read the next state to `actions`. */
+function conditionReader(root: Formula, queries: Queries, actions: Set<Span>): (part: Conjunct) => Condition {
   const formulas = new Map<Span, Formula>();
   const quantifiers: Formula<'forall' | 'exists'>[] = [];
   contains(root, (part) => {
-    if (lowering.facts.reads(part).next.size > 0 || hasPrime(part)) actions.add(part.span);
+    if (queries.lowering.facts.reads(part).next.size > 0 || hasPrime(part)) actions.add(part.span);
     if (!formulas.has(part.span)) formulas.set(part.span, part);
     if (part.op === 'forall' || part.op === 'exists') quantifiers.push(part);
     return false;

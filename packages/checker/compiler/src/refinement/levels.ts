@@ -215,7 +215,8 @@ export class LevelFinder {
   }
 }
 
-const entersInstance = (formula: Formula): boolean => formula.op === 'call' && formula.enters !== undefined;
+export const entersInstance = (formula: Formula): boolean =>
+  formula.op === 'call' && formula.enters !== undefined;
 
 const calledBy = (formula: Formula): Definition | undefined =>
   formula.op === 'call' ? formula.definition : undefined;
@@ -225,7 +226,7 @@ export function within(formula: Formula<'let'>, wrap: Wrap): Wrap {
   return (body) => wrap(withUsedDefinitions(formula, body));
 }
 
-function either(items: readonly Formula[]): Formula {
+export function either(items: readonly Formula[]): Formula {
   const first = items[0] as Formula;
   return items.length === 1 ? first : { op: 'or', items, span: first.span };
 }

@@ -6,21 +6,24 @@ import { compileQuery, type QueryInputs } from '../explain/query.js';
 import { type Formula, type Local, localUse, newDefinition, newLocal } from '../ir/formula.js';
 import { substitute } from '../ir/substitute.js';
 import type { Lowering } from '../lower/environment.js';
+import type { Span } from '../parse/syntax.js';
 import { withContext } from '../values/context.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 
 /** The states and the values of the free locals. A constant formula needs no state. */
 export interface Inputs {
-  readonly now?: State;
-  readonly next?: State;
+  readonly now?: State | undefined;
+  readonly next?: State | undefined;
+  /** The label of the concrete step, if it is known. */
+  readonly step?: string | undefined;
   readonly values?: readonly TlaValue[];
 }
 
 /** A compiled formula. Its methods throw `EvaluationError`. */
 export interface Query {
   value(inputs: Inputs): TlaValue;
-  explain(inputs: Inputs): Verdict;
+  explain(inputs: Inputs, effects?: ReadonlySet<Span>): Verdict;
 }
 
 /** Compiles the formulas of one specification. */
@@ -64,8 +67,8 @@ export function createQueries(
       const { value, explainer } = compileQuery(definition, { lowering, variables, texts, nextPlaceholders });
       return {
         value: (inputs) => run(inputs, (...all) => toTla(value(...all), span)),
-        explain: (inputs) =>
-          run(inputs, (...all) => explain(explainer(...all), { bindings: {}, guardsOnly: false })),
+        explain: (inputs, effects) =>
+          run(inputs, (...all) => explain(explainer(...all), { bindings: {}, guardsOnly: false, effects })),
       };
     },
   };

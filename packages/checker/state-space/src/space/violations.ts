@@ -39,11 +39,14 @@ export function explainCheck(
   const limited = withTimeLimit({ deadline: now + Math.min(maxExplainingMs, budgetMs) });
   const conjuncts =
     budgetMs > 0 ? limited(() => explainer.falseConjuncts(name, behaviour))?.value : undefined;
+  const [before, next] = behaviour.states.slice(-2);
+  const failure = next && limited(() => explainer.refinement(name, { now: before, next }))?.value;
   if (expired !== undefined) unusedMs.set(expired, budgetMs - (performance.now() - now));
   if (conjuncts === undefined) throw limitError('it took too long', undefined);
-  explainers.set(checks, explainer);
+  if (limited(() => true) !== undefined) explainers.set(checks, explainer);
+  const guards = failure?.conjuncts.map((part, i) => (i ? part : { ...part, note: failure.summary.message }));
   return {
-    conjuncts: shownConjuncts(conjuncts).map(withRelativePath),
+    conjuncts: shownConjuncts(guards ?? conjuncts).map(withRelativePath),
     reads: partsReadBy(conjuncts, stableValues(behaviour), explainer.variables),
   };
 }

@@ -1,6 +1,7 @@
 // Compares a program with a TLA+ module, and decides each check of that comparison.
 
 import type { Check, Checklist, Conclusion, Waiver } from '@synod/checklist/internal';
+import { syntaxWarnings, ViolationExplainer } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import {
   constraintNames,
@@ -61,6 +62,7 @@ export async function checkEquivalence<State, Event>(
   const settings = modelSettings(options);
   try {
     const reference = await openReference(pathOf(module), settings, options);
+    for (const warning of syntaxWarnings(reference.spec.modules)) console.warn(`synod: warning: ${warning}`);
     return await compare(reference, program as Program<unknown, NativeEvent>, settings, options);
   } catch (error) {
     // Each phase reports the deadline as a limit, in the words of the command line.
@@ -234,7 +236,7 @@ function waiveOutsideRanges(checklist: Checklist, explored: Explored): void {
 
 /** The violations that do not depend on the program. */
 async function modelFailures({
-  spec: { text },
+  spec: { text, modules, root, config },
   compiled,
   tlc,
   eventsOf,
@@ -249,6 +251,7 @@ async function modelFailures({
       : await explainDivergences(violations, {
           text,
           above: () => text,
+          explainer: (above) => (above ? undefined : config && new ViolationExplainer(modules, root, config)),
           guard: () => Promise.resolve(undefined),
         });
   const stale = (tlc?.divergences ?? []).slice(0, 1).map((divergence) => ({ divergence, conjuncts: [] }));

@@ -1,4 +1,6 @@
 import { type Evaluator, evaluator, type Modules } from '@synod/compiler';
+import { withTimeLimit } from '@synod/compiler/explore';
+import { type Failure, ViolationExplainer } from '@synod/compiler/internal';
 import type { Constants, Specification, Vocabulary } from '@synod/spec';
 import {
   type Conjunct,
@@ -7,7 +9,7 @@ import {
   shownConjuncts,
   withRelativePath,
 } from '@synod/state-space/internal';
-import { isTuple, key, parseValue, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { type Config, isTuple, key, parseValue, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import type {
   Divergence,
   OperatorDivergence,
@@ -31,6 +33,11 @@ export interface ExplainContext {
   ) => Promise<Conjunct | undefined>;
 }
 
+interface RefinementContext extends ExplainContext {
+  /** Returns an explainer for the model, or for an abstract module. */
+  readonly explainer?: (above?: string) => ViolationExplainer | undefined;
+}
+
 /** A TypeScript specification with the constants of a model. */
 export interface TranscribedModel {
   readonly specification: Specification<unknown, unknown, Vocabulary>;
@@ -49,11 +56,16 @@ export function explainContext(
   modules: Modules,
   specEvaluator: Evaluator,
   model: TranscribedModel,
-): ExplainContext {
+  cfg?: { readonly root: string; readonly config: Config },
+): RefinementContext {
   const { specification, constants, source } = model;
   return {
     text: specEvaluator,
     above: (module) => evaluator(modules, module, abstractConstants(module, model)),
+    explainer: (above) =>
+      above === undefined
+        ? cfg && new ViolationExplainer(modules, cfg.root, cfg.config)
+        : new ViolationExplainer(modules, above, { constants: abstractConstants(above, model) }),
     async guard(path, action, parameters) {
       if (source === undefined) return undefined;
       const { decidingGuard } = await import('./failing-guard.js');
@@ -97,16 +109,20 @@ function abstractConstants(module: string, { specification, constants }: Transcr
 /** Pairs each divergence with the conjuncts that cause it, where they can be found. */
 export async function explainDivergences(
   divergences: readonly Divergence[],
-  context: ExplainContext,
+  context: RefinementContext,
 ): Promise<readonly ExplainedDivergence[]> {
   const explained: ExplainedDivergence[] = [];
   for (const divergence of divergences) {
     // A divergence is still reported if it cannot be explained.
-    const conjuncts = await explainDivergence(divergence, context).catch((error: unknown) => {
-      if (error instanceof SynodError) return [];
-      throw error;
-    });
-    explained.push({ divergence, conjuncts: conjuncts.map((conjunct) => withRelativePath(conjunct)) });
+    try {
+      const failure = refinementFailure(divergence, context);
+      const found = failure && shownConjuncts(failure.conjuncts);
+      const conjuncts = (found ?? (await explainDivergence(divergence, context))).map(withRelativePath);
+      explained.push({ divergence, conjuncts, ...(failure && { abstractStep: failure.summary }) });
+    } catch (error) {
+      if (!(error instanceof SynodError)) throw error;
+      explained.push({ divergence, conjuncts: [] });
+    }
   }
   return explained;
 }
@@ -119,6 +135,7 @@ export async function explainDivergence(
   divergence: Divergence,
   context: ExplainContext,
 ): Promise<readonly Conjunct[]> {
+  const limited = withTimeLimit({ deadline: performance.now() + 10_000 });
   switch (divergence.type) {
     case 'initial':
       return divergence.onlyIn === 'expected' ? [] : falseConjuncts(context.text, 'Init', divergence.state);
@@ -129,7 +146,7 @@ export async function explainDivergence(
     case 'invariant':
       return falseConjuncts(context.text, divergence.invariant, lastState(divergence.path));
     case 'refinement':
-      return explainRefinement(divergence, context);
+      return limited(() => explainRefinement(divergence, context))?.value ?? [];
     case 'property':
       return [];
   }
@@ -197,6 +214,20 @@ function differingArguments(expected: TlaValue, actual: TlaValue): readonly TlaV
   return difference.find(isTuple);
 }
 
+function refinementFailure(divergence: Divergence, { explainer }: RefinementContext): Failure | undefined {
+  if (divergence.type !== 'property' && divergence.type !== 'refinement') return undefined;
+  const inputs = { now: lastState(divergence.path), next: divergence.target, step: divergence.label?.key };
+  // A later state that violates `[]P` has no target either, but it is not an initial state.
+  if (divergence.target === undefined && divergence.path.steps.length > 0) return undefined;
+  if (divergence.type === 'property') return explainer?.()?.refinement(divergence.property, inputs);
+  const { definition, refinement, above, mappedFrom, mappedTo, next = 'Next' } = divergence;
+  if (definition !== undefined)
+    return explainer?.()?.refinement(definition, inputs, parseAppliedName(refinement).boundArguments);
+  const relation = mappedTo === undefined ? 'Init' : next;
+  return explainer?.(above)?.refinement(relation, { ...inputs, now: mappedFrom, next: mappedTo });
+}
+
+/** For a context that has only evaluators, and for a step without a closest abstract action. */
 function explainRefinement(divergence: RefinementDivergence, context: ExplainContext): readonly Conjunct[] {
   const { definition, refinement, path, target } = divergence;
   if (definition !== undefined) {

@@ -8,6 +8,8 @@ import { deadlockFreedom } from '../violation-names.js';
 export interface ExplainedDivergence {
   readonly divergence: Divergence;
   readonly conjuncts: readonly Conjunct[];
+  /** For a violated refinement: the closest abstract action, and whether the step has its effect. */
+  readonly abstractStep?: { readonly action: string; readonly hasEffect: boolean; readonly message: string };
 }
 
 /** For each side of a comparison, its name in sentences and its label in listings. */
@@ -38,6 +40,7 @@ export function differenceText(
     colours.bold(title),
     ...pathText(path),
     ...details,
+    ...(explained.abstractStep ? [`  ${explained.abstractStep.message}`] : []),
     ...explained.conjuncts.map((conjunct) => `  ${colours.bold('caused by:')} ${conjunctText(conjunct)}`),
   ].join('\n');
 }

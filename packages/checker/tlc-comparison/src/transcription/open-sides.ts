@@ -101,7 +101,7 @@ export async function loadComparisonSides(
     requests,
     instances: (...explored) => compiled().instances(...explored),
     constants,
-    context: explainContext(spec.modules, spec.text, { specification, constants, source }),
+    context: explainContext(spec.modules, spec.text, { specification, constants, source }, { root, config }),
     system: compared,
     startsAnywhere,
   };

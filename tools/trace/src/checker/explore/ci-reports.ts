@@ -28,7 +28,8 @@ export function annotations(report: Report): readonly string[] {
   }
   return perViolation(report).map((single) => {
     const { message, counterexample: trace } = single.result;
-    const places = [trace?.unmatched, trace?.lastMatched, trace?.falseConditions[0]];
+    const cause = trace?.abstractStep?.place ?? trace?.falseConditions[0];
+    const places = [trace?.unmatched, trace?.lastMatched, cause];
     const { file = source.file, line = 1 } = places.find((place) => place?.file !== undefined) ?? {};
     return annotation(
       'error',

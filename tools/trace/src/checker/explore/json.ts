@@ -68,6 +68,7 @@ function traceJson(trace: Trace | undefined): object {
   return {
     path: pathJson(trace?.steps),
     false: trace?.falseConditions ?? [],
+    abstractStep: trace?.abstractStep,
     disabledActions: trace?.disabledActions,
     omittedActions: trace?.omittedActions,
     unmatched: trace?.unmatched,

@@ -95,6 +95,7 @@ export function causeLines(trace: Trace, style: Colours = colours(false)): reado
     ...(unmatched === undefined ? [] : unmatchedLines(unmatched)),
     ...(lastMatched === undefined ? [] : recordLines('the last matched record is', lastMatched)),
     ...nextRecords.flatMap((record) => recordLines('the next record is', record)),
+    ...(trace.abstractStep === undefined ? [] : [`  ${style.bold(trace.abstractStep.message)}`]),
     ...falseLines(trace),
     ...deadlockLines(trace, style),
     ...alsoUnmatched.flatMap((other) => [

@@ -1,0 +1,134 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type CheckResult, checkModel } from '../src/index.js';
+
+const spec = (file: string): string =>
+  readFileSync(new URL(`../../../../specs/${file}`, import.meta.url), 'utf8');
+const module = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
+
+/** Checks the module M. */
+function check(modules: Record<string, string>, cfg: string): Promise<CheckResult> {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-refinement-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  for (const [name, text] of Object.entries(modules)) writeFileSync(join(dir, `${name}.tla`), text);
+  writeFileSync(join(dir, 'M.cfg'), `${cfg} CHECK_DEADLOCK FALSE`);
+  return checkModel(join(dir, 'M.tla'));
+}
+
+describe('a bug in Paxos is explained by the guard of Voting that it breaks', () => {
+  const cfg = `CONSTANTS Value = {v, w} Acceptor = {a, b, c} Quorum = {{a, b}, {a, c}, {b, c}} Ballot = {0, 1} None = None
+    SPECIFICATION Spec PROPERTY Refines`;
+  const safe = 'ShowsSafeAt(Q, b, v)';
+  it.each([
+    ['m.mval = v', 'TRUE', 'VoteFor', safe],
+    ['\\A a \\in Q : \\E m \\in Q1b', '\\E a \\in Q : \\E m \\in Q1b', 'VoteFor', safe],
+    ['Q1b : m.mbal >= 0', 'Q1b : m.mbal > 0', 'VoteFor', safe],
+    ['mbal |-> maxVBal[a]', 'mbal |-> -1', 'VoteFor', safe],
+    ["maxBal' = [maxBal EXCEPT ![a] = m.bal]", 'UNCHANGED maxBal', 'VoteFor', safe],
+    ['m.bal >= maxBal[a]', 'TRUE', 'VoteFor', 'maxBal[a] <= b'],
+    ['m.bal > maxBal[a]', 'TRUE', 'IncreaseMaxBal', 'b > maxBal[a]'],
+    ['~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', 'TRUE', 'VoteFor', 'vt[1] # b'],
+  ])('%s becomes %s', async (right, wrong, action, guard) => {
+    const Paxos = spec('Paxos.tla').replace(right, wrong);
+    const { counterexample } = await check(
+      { Paxos, M: module('M', 'EXTENDS Paxos\nRefines == V!Spec') },
+      cfg,
+    );
+    const { message, place } = counterexample?.abstractStep ?? {};
+    expect(message).toContain(`has the effect of ${action}(`);
+    expect(message).toContain(guard);
+    expect(counterexample?.falseConditions[0]?.text).toBe(guard);
+    expect(place?.file).toMatch(/Paxos\.tla$/);
+  });
+});
+
+describe('a step from 0 to 2', () => {
+  const head = 'EXTENDS Naturals, Sequences\nVARIABLE x\nInit == x = 0\n';
+  const tail = "\nNext == (x' = 7 /\\ x = 0) \\/ Act\nSpec == Init /\\ [][Next]_x";
+  const refine = (abstract: string, property = 'I!Spec'): Promise<CheckResult> =>
+    check(
+      {
+        A: module('A', head + abstract + tail),
+        B: module('B', 'VARIABLE x\nI == INSTANCE A'),
+        M: module(
+          'M',
+          `${head}Act == x' = 2\nSpec == Init /\\ [][Act]_x\nI == INSTANCE A\nN == INSTANCE B\nP(k) == INSTANCE A WITH x <- k * x\nJ == INSTANCE A WITH x <- x + 1\nR == ${property}`,
+        ),
+      },
+      'SPECIFICATION Spec PROPERTY R',
+    );
+
+  it.each([
+    ["Act == LET y == 2 IN x > 0 /\\ x' = y", 'x > 0'],
+    ["Act == IF x = 0 THEN x > 0 /\\ x' = 2 ELSE x' = 3", 'x > 0'],
+    ["Act == x = 0 /\\ \\E n \\in 1..2 : n < 2 /\\ x' = n", 'n < 2'],
+    ["Act == x = 0 /\\ (x' = 1 \\/ (x > 0 /\\ x' = 2))", 'x > 0'],
+    ["Set(n) == x > 0 /\\ x' = n\nAct == x = 0 /\\ Set(2)", 'x > 0'],
+    ["Act == (x = 5 \\/ x = 6) /\\ x' = 2", 'x = 5'],
+  ])('has the effect of %s', async (abstract, guard) => {
+    const { counterexample } = await refine(abstract);
+    expect(counterexample?.abstractStep).toMatchObject({ action: 'Act', hasEffect: true });
+    expect(counterexample?.falseConditions[0]?.text).toBe(guard);
+  });
+
+  it.each(['N!I!Spec', '[][I!Next]_x', '\\A k \\in 0..1 : P(k)!Spec', '[][\\E k \\in {1} : P(k)!Next]_x'])(
+    'violates %s',
+    async (property) => {
+      const { counterexample } = await refine("Act == x > 0 /\\ x' = 2", property);
+      const place = { file: expect.stringMatching(/M\.tla$/), line: 5 };
+      expect(counterexample?.abstractStep).toMatchObject({ action: 'Act', hasEffect: true, place });
+    },
+  );
+
+  it.each([
+    "Act == x' = 1",
+    "Act == x > 0 /\\ x' = <<1>>[x]",
+    "Act == IF x = 0 THEN FALSE ELSE x' = 9",
+    "Act == \\A n \\in 0..1 : x # n /\\ x' = 2 + n",
+  ])('does not have the effect of %s', async (abstract) => {
+    expect((await refine(abstract)).counterexample?.abstractStep).toMatchObject({ hasEffect: false });
+  });
+
+  it('keeps the verdict if the abstract actions cannot be listed', async () => {
+    const { verdict } = await refine("Act == x > 0 /\\ \\E n \\in Nat : x' = n");
+    expect(verdict).toBe('violated');
+  });
+
+  it('locates a wrong initial state', async () => {
+    const { counterexample } = await refine("Act == x' = 1", 'J!Spec');
+    expect(counterexample).toMatchObject({
+      abstractStep: { hasEffect: false, place: { line: 4 } },
+      falseConditions: [{ text: 'x = 0' }],
+    });
+  });
+
+  it('has no abstract action under a plain action property', async () => {
+    const { counterexample } = await refine("Act == x' = 1", "[][x' < x]_x");
+    expect(counterexample?.abstractStep).toBeUndefined();
+    expect(counterexample?.falseConditions).toMatchObject([{ text: "x' < x" }]);
+  });
+});
+
+it('breaks a tie by the arguments of the concrete step', async () => {
+  const body = `VARIABLE x\nPass(i) == x = i /\\ x' = 0\nSafe(i) == i # 2 /\\ Pass(i)
+    Spec == x = 2 /\\ [][\\E i \\in {1, 2} : Pass(i)]_x\nR == x = 2 /\\ [][\\E i \\in {1, 2} : Safe(i)]_x`;
+  const { counterexample } = await check({ M: module('M', body) }, 'SPECIFICATION Spec PROPERTY R');
+  expect(counterexample?.abstractStep?.action).toBe('Safe(2)');
+});
+
+describe('bundled modules', () => {
+  const cfg =
+    'CONSTANTS Value = {v} Acceptor = {a} Quorum = {{a}} Ballot = {0} SPECIFICATION Spec INVARIANT Inv';
+  const M = module('M', 'EXTENDS Voting');
+  it.each([
+    ['are reported', { M }, ['Consensus', 'Voting']],
+    ["instantiate the user's file", { M, Consensus: spec('Consensus.tla') }, ['Voting']],
+    ['yield to a module further down in the file', { M: M + spec('Voting.tla') }, ['Consensus']],
+  ])('%s', async (_, modules, bundled) => {
+    const { verdict, warnings } = await check(modules, cfg);
+    expect(verdict).toBe('holds');
+    expect(warnings).toEqual(bundled.map((name) => expect.stringContaining(`bundled module ${name}`)));
+  });
+});
