@@ -16,15 +16,15 @@ export interface Failure {
 
 /** @param claim a property, or the next-state relation or initial predicate of an abstract specification */
 export function failureOf(claim: Formula, scope: Scope, queries: Queries, at: Inputs): Failure | undefined {
-  const isStep = at.next !== undefined;
-  const obligations = obligationsOf(claim, scope, queries, isStep);
+  const obligations = obligationsOf(claim, scope, queries, at.next !== undefined);
   const violated = obligations.find(({ allows }) => queries.compile(allows).value(at) === false);
   const step = violated && stepFinder(violated.action, queries)(at);
-  return step?.holds === false ? describe(step, isStep) : undefined;
+  return step?.holds === false ? describe(step, at.next !== undefined) : undefined;
 }
 
+const whole = (action: Formula): StepObligation => ({ action, allows: action });
+
 function obligationsOf(body: Formula, scope: Scope, queries: Queries, isStep: boolean): StepObligation[] {
-  const whole = (action: Formula): StepObligation => ({ action, allows: action });
   if (!queries.lowering.facts.isTemporal(body)) return [whole(body)];
   const { initial, steps } = splitProperty({ name: '', body }, queries.lowering);
   // A specification needs no INSTANCE, but a plain action property is not a refinement.

@@ -251,7 +251,7 @@ async function modelFailures({
       : await explainDivergences(violations, {
           text,
           above: () => text,
-          explainer: (above) => (above ? undefined : config && new ViolationExplainer(modules, root, config)),
+          explainer: (above) => (above ? undefined : new ViolationExplainer(modules, root, config)),
           guard: () => Promise.resolve(undefined),
         });
   const stale = (tlc?.divergences ?? []).slice(0, 1).map((divergence) => ({ divergence, conjuncts: [] }));
