@@ -21,6 +21,7 @@ import {
 import type { TlcModel, TlcTraceOutcome } from '@synod/trace-validation/node/internal';
 
 export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
+  readonly moduleWarnings: readonly string[];
   /** Says if the trace has other constants than the cfg file, which is all that TLC reads. */
   readonly constantWarnings: (trace: Trace) => readonly string[];
   /** Whether a trace that TLC rejects may have crossed a constraint, and the reason or a warning if so. */
@@ -69,6 +70,7 @@ export async function openTlcChecks(
       assumptions: [],
       ignoredConjuncts: formulas.ignoredConjuncts,
     },
+    moduleWarnings: [...modules.values()].flatMap(({ warnings = [] }) => warnings),
     constantWarnings({ header }) {
       // A bundled model takes its constants from the trace.
       if (constants !== undefined) return [];

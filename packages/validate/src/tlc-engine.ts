@@ -75,7 +75,8 @@ export async function validateWithTlcEngine(
       }
       checks ??= await openTlcChecks(model, context.search);
       const uncompared = [...outcome.warnings, ...checks.constantWarnings(trace)];
-      const warnings = [...trace.warnings, ...uncompared, ...(fitted?.assumptions ?? [])];
+      const notes = [...checks.moduleWarnings, ...(fitted?.assumptions ?? [])];
+      const warnings = [...notes, ...trace.warnings, ...uncompared];
       const match = await matchOutcome(tlcCase, outcome, { ...context, tlc, checks }, (warning) =>
         warnings.push(warning),
       );
