@@ -45,7 +45,8 @@ export async function openTlcChecks(
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
   const opened = await openModule(spec, cfg, library, undefined, search.expired);
-  const { modules, config, events, formulas } = opened;
+  const { modules, config, events } = opened;
+  const { ignoredConjuncts } = opened.formulas;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(async () => {
     if (config && constants?.size) return modulesModel(modules, module, withConstants(config, constants));
@@ -62,14 +63,7 @@ export async function openTlcChecks(
   };
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
-    checks: {
-      modules,
-      root: module,
-      config,
-      events,
-      assumptions: [],
-      ignoredConjuncts: formulas.ignoredConjuncts,
-    },
+    checks: { modules, root: module, config, events, assumptions: [], ignoredConjuncts },
     moduleWarnings: [...modules.values()].flatMap(({ warnings = [] }) => warnings),
     constantWarnings({ header }) {
       // A bundled model takes its constants from the trace.

@@ -1,8 +1,15 @@
+// @module-tag tlc
 import { randomNumbers } from '@synod/spec';
+import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
 import { namings, randomRun, reportsOf, round, verdictsOf } from './own-names.js';
 
-describe("TLC, with a run's own constants", { timeout: 300_000 }, () => {
+const hasTlc = await findTlc({ offline: true }).then(
+  () => true,
+  () => false,
+);
+
+describe.skipIf(!hasTlc)("TLC, with a run's own constants", { timeout: 300_000 }, () => {
   it.each([
     ['Consensus', namings[2]],
     ['Voting', namings[1]],

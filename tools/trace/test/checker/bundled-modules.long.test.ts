@@ -18,9 +18,10 @@ function writeModel(dir: string): void {
   writeFileSync(join(dir, 'M.tla'), '---- MODULE M ----\nEXTENDS Voting\n====\n');
   writeFileSync(
     join(dir, 'M.cfg'),
-    'CONSTANTS Value = {v1} Acceptor = {a1} Quorum = {{a1}} Ballot = {0} SPECIFICATION Spec CHECK_DEADLOCK FALSE',
+    // The acceptor has the name of a bound variable of Next.
+    'CONSTANTS Value = {v1} Acceptor = {a} Quorum = {{a}} Ballot = {0} SPECIFICATION Spec CHECK_DEADLOCK FALSE',
   );
-  writeFileSync(join(dir, 't.ndjson'), traceOf('M', ['IncreaseMaxBal', { a: 'a1', b: 0 }]));
+  writeFileSync(join(dir, 't.ndjson'), traceOf('M', ['IncreaseMaxBal', { a: 'a', b: 0 }]));
 }
 
 const expectWarning = (commands: string): Promise<void> =>

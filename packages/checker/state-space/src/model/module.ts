@@ -16,7 +16,7 @@ import { withRelativePath } from '../conjunct.js';
 import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../space/guards.js';
 import type { StateSpace } from '../space/state-space.js';
-import { assertConstantsMatch } from './config.js';
+import { assertConstantsMatch, modelValuesOf } from './config.js';
 import { type EventFacts, eventFacts } from './event-facts.js';
 import type { TraceHeader } from './trace-header.js';
 
@@ -43,7 +43,8 @@ export interface OpenedModule {
  * @throws InputError if their names cannot be resolved
  */
 export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
-  const formulas = stepFormulas(modules, root, config);
+  // An export declares the model values, so a printed formula must not bind their names.
+  const formulas = stepFormulas(modules, root, config, config && modelValuesOf(config));
   const evaluated = config && evaluateConstants(modules, root, config, formulas.constants);
   const events = eventFacts({ modules, root, config });
   return { root, modules, config, events, formulas, constants: evaluated?.constants, text: evaluated?.text };
