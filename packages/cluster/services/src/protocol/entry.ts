@@ -27,6 +27,7 @@ export type Entry =
   /** Starts a consistency check: each member reports a digest of its results, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
   | MemberReport
+  | ContentReport
   /** Precedes a member's report, whose format has no room for these digests. */
   | ({
       readonly type: 'unordered-digests';
@@ -96,6 +97,22 @@ export interface MemberReport {
   readonly legacyState?: number | undefined;
   /** The members of which its state is an unverified copy (see `replicaNumber`). */
   readonly origins: readonly number[];
+}
+
+/** The result of `digestContent`, with the sessions, and whether the state machine has its own digest. */
+export interface ContentDigest {
+  readonly digest: number | undefined;
+  readonly isOwn: boolean;
+}
+
+/** A report on an application's state. Releases up to 1.3.0 ignore it, because they compare only bytes. */
+interface ContentReport extends Omit<MemberReport, 'type'> {
+  readonly type: 'content-report';
+  readonly content: ContentDigest;
+}
+
+export function isReport(entry: Entry | undefined): entry is MemberReport | ContentReport {
+  return entry?.type === 'report' || entry?.type === 'content-report';
 }
 
 /**
@@ -203,6 +220,20 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
       const origins = rest.slice(3);
       return { member, checkpoint, version, supported, legacyResults, results, state, legacyState, origins };
     },
+  ],
+  'content-report': [
+    28,
+    10,
+    Infinity,
+    ({ content, ...report }) => [
+      writeOptional(content.digest),
+      Number(content.isOwn),
+      ...codecs.report[3]({ ...report, type: 'report' }),
+    ],
+    ([digest = 0, isOwn, ...report]) => ({
+      ...codecs.report[4](report),
+      content: { digest: readOptional(digest), isOwn: isOwn === 1 },
+    }),
   ],
   'switch-version': [23, 1, 1, ({ version }) => [version], ([version = 0]) => ({ version })],
   'prepare-switch': [

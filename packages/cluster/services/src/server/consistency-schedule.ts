@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogStatus, ReplicatedLog } from '@synod/log';
-import { type Entry, encodeEntry } from '../protocol/entry.js';
+import { type Entry, encodeEntry, isReport } from '../protocol/entry.js';
 import { type Agreement, ConsistencyCheck, maxEntriesBetweenChecks } from '../state/consistency-check.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import { digestState, type StateDigests } from '../state/state-digest.js';
@@ -149,7 +149,7 @@ export class ConsistencySchedule {
 
   async #propose(entry: Entry): Promise<void> {
     const { log, options } = this.#context;
-    if (entry.type === 'report' && entry.unordered !== undefined) {
+    if (isReport(entry) && entry.unordered !== undefined) {
       const { member, checkpoint, unordered } = entry;
       // Not awaited, so that both entries travel in one batch.
       log
@@ -158,7 +158,7 @@ export class ConsistencySchedule {
     }
     await log.propose(encodeEntry(entry));
     // The disk shows that an entry was chosen only once another follows it. A replay needs the report even without a quorum.
-    if (entry.type === 'report' && entry.results !== 0 && options.checkReplay !== false)
+    if (isReport(entry) && entry.results !== 0 && options.checkReplay !== false)
       await log.propose(encodeEntry({ type: 'renew', sessions: [] }));
   }
 
@@ -215,10 +215,10 @@ export class ConsistencySchedule {
   }
 
   async #computeStateDigests(): Promise<StateDigests> {
-    const { state, onStateDigest } = this.#context;
+    const { state, hasFixedWording, onStateDigest } = this.#context;
     const startedAt = performance.now();
     const { index = 0 } = state;
-    const digests = await digestState(state);
+    const digests = await digestState(state, hasFixedWording);
     onStateDigest?.(index, digests.legacyState);
     this.#stateDigestMs = performance.now() - startedAt;
     // A check that another member has started counts too, or every member in a dispute would start its own.

@@ -91,6 +91,12 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   restore<Own extends never>(chunks: AsyncIterable<Uint8Array>, version?: number | Own): Promise<void> | void;
   restore<Own extends never>(chunks: AsyncIterable<Uint8Array>, version?: number | Own): Promise<void> | void;
   /**
+   * Digests the state in a snapshot, for a format in which equal states can have different bytes, such as a database
+   * file. Snapshots with equal digests count as the same state. It must read all chunks, and must neither read nor
+   * change this instance's state. If it throws, only equal bytes count.
+   */
+  digestSnapshot?(chunks: AsyncIterable<Uint8Array>, version?: number): Promise<string | Uint8Array>;
+  /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
    * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
    */

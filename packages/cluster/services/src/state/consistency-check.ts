@@ -4,6 +4,7 @@ import {
   areEquivalent,
   comparableResults,
   comparableState,
+  isComparable,
   maxCheckpoints,
   memberNumber,
   type Report,
@@ -184,8 +185,7 @@ export class ConsistencyCheck {
       this.#isComputing = false;
     }
     const member = memberNumber(id);
-    propose({
-      type: 'report',
+    const report = {
       member,
       checkpoint,
       version,
@@ -195,7 +195,9 @@ export class ConsistencyCheck {
       unordered,
       ...digests,
       origins,
-    });
+    };
+    const { content } = report;
+    propose(content ? { ...report, content, type: 'content-report' } : { ...report, type: 'report' });
   }
 
   /** The replica that proposed the entry at `index`, if it is a member of the current configuration. */
@@ -263,7 +265,7 @@ export class ConsistencyCheck {
 
   /**
    * Repeats this member's report for a member of an earlier release, which needs witnesses for its backups. Only a report
-   * that agrees is repeated, because that member would take another wording of an error for corruption.
+   * that agrees is repeated, because that member would take another wording of an error, or order of keys, for corruption.
    */
   #echo(checkpoint: Checkpoint): void {
     const own = checkpoint.reports.get(this.#options.self);
@@ -272,9 +274,13 @@ export class ConsistencyCheck {
       isLegacy &&
       legacyResults === own.legacyResults &&
       (legacyState === undefined || (own.legacyState ?? legacyState) === legacyState);
-    if (![...checkpoint.reports.values()].some(agrees)) return;
+    const reports = [...checkpoint.reports.values()];
+    const older = own.content ? reports.filter(({ state, content }) => state !== undefined && !content) : [];
+    if (reports.some(agrees)) this.#options.propose(toLegacyEntry(own));
+    else if (older.some((other) => isComparable(own, other)))
+      this.#options.propose({ ...own, type: 'report' });
+    else return;
     checkpoint.hasEchoed = true;
-    this.#options.propose(toLegacyEntry(own));
   }
 
   /** Replicates a quarantine, for members that have missed the reports that led to it. */

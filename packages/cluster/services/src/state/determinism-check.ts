@@ -22,7 +22,7 @@ export interface DeterminismCheckOptions {
   readonly onTooLarge: () => void;
   /** Called if a snapshot cannot be taken or restored. The check then stops. */
   readonly onSnapshotError: (error: unknown) => void;
-  /** Called at most once, for a snapshot that is not byte-stable or not isolated. The check continues. */
+  /** Called at most once, for a snapshot that is not stable or not isolated. The check continues. */
   readonly onSnapshotDefect: (defect: SnapshotDefect) => void;
 }
 
@@ -135,13 +135,12 @@ function repeatedMethods(
 }
 
 /** The read-only methods, which are not replayed. */
-function readOnlyMethods(
-  application: StateMachine,
-): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe' | 'machineVersion'> & WithQuota {
+function readOnlyMethods(application: StateMachine): Partial<StateMachine> & WithQuota {
   return {
     ...optionalMethods(application),
     ...(application.machineVersion !== undefined && { machineVersion: application.machineVersion }),
     [quotaPolicy]: quotaPolicyOf(application),
+    ...(application.digestSnapshot && { digestSnapshot: application.digestSnapshot.bind(application) }),
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
   };
 }

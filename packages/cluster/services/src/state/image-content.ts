@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize } from 'node:v8';
-import { type Image, isSame } from './image.js';
+import { isSame } from './equality.js';
+import { type Image } from './image.js';
 
 /** The value of a snapshot in JSON, JSON Lines or V8's format, and otherwise undefined. */
 export function decode({ bytes, isSerialized }: Image): unknown {
@@ -99,6 +100,7 @@ const emptyFormatSlack = 64;
 
 /** Whether a snapshot with content has come back as the initial state. An empty state in an older format has no content. */
 export function isEmptied(stored: Image, restored: Image, initial: Image | undefined): boolean {
+  if (isSame(stored, restored)) return false;
   const after = contentOf(restored);
   const isBlank = after?.values.size === 0 && after.keys.size === 0;
   if (!isBlank && !isSame(restored, initial)) return false;

@@ -1,8 +1,9 @@
 import { Readable } from 'node:stream';
 import { serialize } from 'node:v8';
 import { expect, test } from 'vitest';
+import { isSame } from './equality.js';
 import { imageOf } from './image.js';
-import { isFaithfulRoundTrip, isSameValue } from './image-order.js';
+import { isFaithfulRoundTrip } from './image-order.js';
 
 const image = (bytes: string | Uint8Array) => imageOf(Readable.from([bytes]));
 
@@ -14,7 +15,7 @@ test.each([
   ['a rounded integer', '[9007199254740993]', '[9007199254740992]', false],
   ['an opaque format', 'a=1 b=2', 'a=2 b=1', false],
 ])('without a trial: %s', async (_, stored, restored, expected) => {
-  expect(isSameValue(await image(stored), await image(restored))).toBe(expected);
+  expect(isSame(await image(stored), await image(restored))).toBe(expected);
 });
 
 test.each([

@@ -1,13 +1,9 @@
-// Tells a `restore` that reorders keys from one that misplaces values.
-import { isDeepStrictEqual } from 'node:util';
-import { type Image, isSame, mayBeReordered } from './image.js';
-import { decode } from './image-content.js';
+// Tells a `restore` that reorders entries from one that misplaces values.
 
-/** Whether two snapshots differ at most in the order of the keys of JSON objects. */
-export function isSameValue(a: Image | undefined, b: Image | undefined): boolean {
-  if (a === undefined || b === undefined) return false;
-  return isSame(a, b) || (mayBeReordered(a, b) && decodeAlike(a, b, (value) => value));
-}
+import { isDeepStrictEqual } from 'node:util';
+import { isSame } from './equality.js';
+import { type Image, mayBeReordered } from './image.js';
+import { decode } from './image-content.js';
 
 /**
  * Whether code has restored a snapshot of its own with at most another order. Where no keys are recognized, a second
@@ -21,18 +17,15 @@ export async function isFaithfulRoundTrip(
   restoreAgain: () => Promise<Image | undefined>,
 ): Promise<boolean> {
   if (restored === undefined) return false;
-  if (isSame(stored, restored) || hasSameEntries(stored, restored)) return true;
+  if (hasSameEntries(stored, restored)) return true;
   return mayBeReordered(stored, restored) && isSame(await restoreAgain(), restored);
 }
 
-/** Like `isSameValue`, but it also ignores the order in maps, sets and lists of entries. */
+/** Whether two states are the same, apart from the order in maps, sets and lists of entries. */
 export function hasSameEntries(a: Image, b: Image): boolean {
-  if (a.isSerialized) return decodeAlike(a, b, (value) => value);
-  return mayBeReordered(a, b) && decodeAlike(a, b, withMaps);
-}
-
-function decodeAlike(a: Image, b: Image, normalize: (value: unknown) => unknown): boolean {
-  const value = decode(a);
+  if (isSame(a, b)) return true;
+  const value = a.isSerialized || mayBeReordered(a, b) ? decode(a) : undefined;
+  const normalize = (root: unknown): unknown => (a.isSerialized ? root : withMaps(root));
   try {
     return value !== undefined && isDeepStrictEqual(normalize(value), normalize(decode(b)));
   } catch {

@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
+import { type Digests, digestContent, isSame, type OwnDigest } from './equality.js';
 import { addSerializedValue } from './v8-digest.js';
 
 /** A summary of the application's part of a snapshot, by which two snapshots are compared. */
-export interface Image {
+export interface Image extends Digests {
   readonly size: number;
-  readonly digest: number;
   /** A checksum that no change of order alters. It can rule out a mere reordering, but misplaced values pass it too. */
   readonly byteSum: number;
   readonly zeroBytes: number;
@@ -19,25 +19,28 @@ const maxKeptBytes = 16_777_216;
 
 export async function imageOf(
   chunks: AsyncIterable<Uint8Array | string>,
+  own?: OwnDigest,
   maxBytes: number = maxKeptBytes,
 ): Promise<Image> {
   const sums = { byteSum: 0, zeroBytes: 0 };
   let kept: Buffer[] | undefined = [];
   let [size, digest] = [0, 0];
-  for await (const chunk of chunks) {
-    // `crc32` can return 0 for an empty buffer, whatever the initial value.
-    if (chunk.length === 0) continue;
-    const bytes = Buffer.from(chunk);
+  const content = await digestContent(chunks, own, (bytes) => {
     size += bytes.length;
     digest = crc32(bytes, digest);
     addBytes(bytes, sums);
     if (size > maxBytes) kept = undefined;
     kept?.push(bytes);
-  }
+  });
   const bytes = kept && Buffer.concat(kept);
   const byValue = bytes && addSerializedValue(0, bytes);
-  if (byValue === undefined) return { size, digest, ...sums, isSerialized: false, bytes };
-  return { size, digest: byValue, ...sums, isSerialized: true, bytes };
+  return { size, digest: byValue ?? digest, content, ...sums, isSerialized: byValue !== undefined, bytes };
+}
+
+/** Skips the first two chunks of a snapshot: the length of the session table, and that table. */
+export async function* applicationChunks<T>(chunks: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T> {
+  let count = 0;
+  for await (const chunk of chunks) if ((count += 1) > 2) yield chunk;
 }
 
 function addBytes(bytes: Uint8Array, sums: { byteSum: number; zeroBytes: number }): void {
@@ -48,12 +51,8 @@ function addBytes(bytes: Uint8Array, sums: { byteSum: number; zeroBytes: number 
   }
 }
 
-export function isSame(a: Image | undefined, b: Image | undefined): boolean {
-  return a?.digest === b?.digest && mayBeReordered(a, b);
-}
-
 /** A necessary condition only: it never shows that two states are equal. */
 export function mayBeReordered(a: Image | undefined, b: Image | undefined): boolean {
   if (a === undefined || b === undefined) return false;
-  return a.isSerialized ? a.digest === b.digest : a.byteSum === b.byteSum;
+  return isSame(a, b) || (!a.isSerialized && a.byteSum === b.byteSum);
 }

@@ -7,6 +7,7 @@ import type { ExtendedQueryContext, QueryContext, StateMachine } from './applica
 import { optionalMethods } from './application.js';
 import { ApplyFailedError } from './apply-failure.js';
 import type { StoredDivergenceRecord } from './divergence-record.js';
+import { type OwnDigest, ownDigestOf } from './equality.js';
 import { type ErrorPolicy, executeCommand, isFatal } from './execute-command.js';
 import { chargedSessionBytes, quotaPolicyOf } from './quota.js';
 import { addResult } from './result-digest.js';
@@ -60,6 +61,8 @@ export interface SessionStateMachine extends SessionState {
   index: number | undefined;
   /** @param divergence this member's own record, for its data directory. Without it, all members write the same bytes */
   snapshot(divergence?: StoredDivergenceRecord): AsyncIterable<Uint8Array | string>;
+  /** The application's `digestSnapshot`, at the version in force. */
+  ownDigest(): OwnDigest | undefined;
   /** @param index the index of the last entry that the snapshot includes */
   restore(
     chunks: AsyncIterable<Uint8Array>,
@@ -150,6 +153,7 @@ export function createStateMachine(
       const sessionTable = encodeSessions(state, divergence);
       return snapshotChunks(sessionTable, application, state.version, failed);
     },
+    ownDigest: () => ownDigestOf(application, state.version),
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
       const { sessionTable, rest } = await splitSnapshot(chunks);
@@ -232,6 +236,7 @@ function createApplier(
       case 'compare':
       case 'unordered-digests':
       case 'report':
+      case 'content-report':
       case 'digest':
       case 'digests':
       case 'copy-digest':

@@ -3,6 +3,7 @@ import { crc32 } from 'node:zlib';
 import { ServiceError } from '../protocol/errors.js';
 import { withTimeout } from '../util/async.js';
 import { firstVersion, type StateMachine } from './application.js';
+import { ownDigestOf } from './equality.js';
 import { type Image, imageOf } from './image.js';
 import { hasSameEntries, isFaithfulRoundTrip } from './image-order.js';
 import { snapshotChunks } from './snapshot.js';
@@ -100,17 +101,19 @@ async function switchCopy(
   chunks: Chunks,
   { from, to, accepted }: Switch,
 ): Promise<void> {
+  const copy = await load(create(), chunks, from);
   const roundTrip = async (saved: Chunks, version: number): Promise<Chunks> =>
     save(await load(create(), saved, version), version);
   const changeBetween = async (saved: Chunks, again: Chunks, version: number): Promise<Change> => {
     if (digestOf(again) === digestOf(saved)) return 'none';
+    const wholeImage = (all: Chunks): Promise<Image> =>
+      imageOf(copies(all), ownDigestOf(copy, version), Infinity);
     const stored = await wholeImage(saved);
     const restored = await wholeImage(again);
     if (hasSameEntries(stored, restored)) return 'none';
     const restoreAgain = (): Promise<Image> => roundTrip(again, version).then(wholeImage);
     return (await isFaithfulRoundTrip(stored, restored, restoreAgain)) ? 'order' : 'any';
   };
-  const copy = await load(create(), chunks, from);
   try {
     const before = await changeBetween(chunks, await save(copy, from), from);
     switchVersion({ version: from }, copy, to);
@@ -128,10 +131,6 @@ async function switchCopy(
     // `migrate` may have set variables outside the factory, which `restore` derives from the version.
     await load(copy, chunks, from).catch(() => {});
   }
-}
-
-function wholeImage(chunks: Chunks): Promise<Image> {
-  return imageOf(copies(chunks), Infinity);
 }
 
 /** @returns the application's own chunks */

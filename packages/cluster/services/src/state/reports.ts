@@ -1,10 +1,19 @@
 import { createHash } from 'node:crypto';
-import { decodeCheckEntry, type Entry, type MemberReport, type UnorderedDigests } from '../protocol/entry.js';
+import {
+  type ContentDigest,
+  decodeCheckEntry,
+  type Entry,
+  isReport,
+  type MemberReport,
+  type UnorderedDigests,
+} from '../protocol/entry.js';
 import { firstVersion } from './application.js';
+import { type Digests, isSame } from './equality.js';
 
 /** A member's digests at a checkpoint. Releases up to 1.0.0 report only the legacy ones. */
 export interface Report extends Omit<MemberReport, 'type'> {
   readonly isLegacy: boolean;
+  readonly content?: ContentDigest;
 }
 
 /** Returns a `decodeCheckEntry` that completes each report with the unordered digests before it. */
@@ -13,7 +22,7 @@ export function createCheckDecoder(): typeof decodeCheckEntry {
   return (bytes) => {
     const entry = decodeCheckEntry(bytes);
     if (entry?.type === 'unordered-digests') latest.set(entry.member, entry);
-    if (entry?.type !== 'report') return entry;
+    if (!isReport(entry)) return entry;
     const unordered = latest.get(entry.member);
     return unordered?.checkpoint === entry.checkpoint ? { ...entry, unordered } : entry;
   };
@@ -29,7 +38,7 @@ export function areEquivalent(
 }
 
 export function reportIn(entry: Entry): Report | undefined {
-  if (entry.type === 'report') return { ...entry, isLegacy: false };
+  if (isReport(entry)) return { ...entry, isLegacy: false };
   if (entry.type !== 'digest' && entry.type !== 'copy-digest') return undefined;
   return {
     isLegacy: true,
@@ -64,14 +73,43 @@ export function comparableState(
   all: readonly Report[],
   hasFixedWording: boolean,
 ): number | undefined {
-  const { isLegacy, state, legacyState, legacyResults } = report;
-  if (!isLegacy || legacyState === undefined) return state;
+  const { isLegacy, legacyState, legacyResults } = report;
+  if (!isLegacy || legacyState === undefined) return identifyState(report, all);
   const twin = all.find((other) => !other.isLegacy && other.legacyState === legacyState);
-  if (twin !== undefined) return twin.state;
+  if (twin !== undefined) return identifyState(twin, all);
   const hasMissedSwitch = all.some(({ version }) => version > report.version);
   const isEvidence =
     hasFixedWording || hasMissedSwitch || all.every((other) => other.legacyResults === legacyResults);
   return isEvidence ? 2 ** 32 + legacyState : undefined;
+}
+
+function identifyState(report: Report, all: readonly Report[]): number | undefined {
+  if (report.state === undefined) return undefined;
+  const stated = all.filter(({ state }) => state !== undefined);
+  // During a deployment, the members with the most tolerant digest stand for all whose state equals theirs.
+  const tolerance = Math.max(...stated.map(toleranceOf));
+  const leading = stated.filter((other) => toleranceOf(other) === tolerance);
+  const twin = leading.find((other) => hasSameState(report, other));
+  if (twin === undefined && !leading.every((other) => isComparable(other, report))) return undefined;
+  return (twin ? leading : stated).find((other) => hasSameState(twin ?? report, other))?.state;
+}
+
+function toleranceOf({ content }: Report): number {
+  return content === undefined ? 0 : 1 + Number(content.isOwn);
+}
+
+function hasSameState(a: Report, b: Report): boolean {
+  const digests = ({ state = 0, content }: Report): Digests => ({ digest: state, content: content?.digest });
+  return isSame(digests(a), digests(b));
+}
+
+/**
+ * Whether a report can be compared with that of a member which lacks its kind of digest. Other bytes may still be the
+ * same state, so they count only if the results differ too.
+ */
+export function isComparable(report: Report, other: Report): boolean {
+  if (report.content?.digest === undefined || report.state === other.state) return true;
+  return report.legacyResults !== other.legacyResults && !areEquivalent(report, other, 'total');
 }
 
 /**

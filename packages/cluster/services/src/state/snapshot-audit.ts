@@ -1,5 +1,6 @@
-import { crc32 } from 'node:zlib';
 import type { StateMachine } from './application.js';
+import { isSame, ownDigestOf } from './equality.js';
+import { applicationChunks, type Image, imageOf } from './image.js';
 import { snapshotOf } from './snapshot-round-trip.js';
 
 /** The defects of `snapshot` that results do not reveal, by the name of their log event. */
@@ -8,8 +9,8 @@ export type SnapshotDefect = 'unstable-snapshot' | 'snapshot-not-isolated';
 export const snapshotDefects: Readonly<Record<SnapshotDefect, string>> = {
   'unstable-snapshot':
     '"snapshot" gives different bytes after "restore", or on a second instance that applied the same commands. ' +
-    'Members compare these bytes, so a correct member could be quarantined. Serialize equal states identically ' +
-    '(v8.serialize does not), and keep clocks and random numbers out of the state and the snapshot',
+    'Members compare these bytes, so a correct member could be quarantined. Keep clocks and random numbers out of the ' +
+    'state. If equal states have different bytes, as with v8.serialize, add a "digestSnapshot" that reads all chunks',
   'snapshot-not-isolated':
     'the snapshot changes while it is read, because later commands modify its data. A member that restores it would ' +
     'apply those commands twice. "snapshot" must copy the state before it returns, or before its first "yield" or "await"',
@@ -34,15 +35,21 @@ interface Replacement {
 }
 
 /**
- * Checks on the shadow instances that snapshots are byte-stable, and isolated from later commands. It reports only the
+ * Checks on the shadow instances that snapshots are stable, and isolated from later commands. It reports only the
  * first defect, because either one also disturbs the test for the other.
  */
 export class SnapshotAudit {
   readonly #onDefect: (defect: SnapshotDefect) => void;
   #hasReported = false;
   #nextAuditAt = 0;
-  /** A snapshot with a known checksum, which starts just before a command and is read after later ones. */
-  #probe: { readonly checksum: number; readonly start: () => Chunks; chunks?: Chunks } | undefined;
+  /** A snapshot of a known state, which starts just before a command and is read after later ones. */
+  #probe:
+    | {
+        readonly matches: (chunks: Chunks) => Promise<boolean>;
+        readonly start: () => Chunks;
+        chunks?: Chunks;
+      }
+    | undefined;
 
   constructor(onDefect: (defect: SnapshotDefect) => void) {
     this.#onDefect = onDefect;
@@ -64,8 +71,7 @@ export class SnapshotAudit {
     this.#probe = undefined;
     if (probe?.chunks === undefined) return;
     // The same snapshot was readable while no command ran.
-    const checksum = await checksumOf(probe.chunks).catch(() => undefined);
-    if (checksum !== probe.checksum) this.#report('snapshot-not-isolated');
+    if (!(await probe.matches(probe.chunks).catch(() => false))) this.#report('snapshot-not-isolated');
   }
 
   /** @throws ServiceError if a snapshot cannot be taken */
@@ -73,21 +79,18 @@ export class SnapshotAudit {
     const isSmall = chunks.reduce((sum, { length }) => sum + length, 0) <= smallStateBytes;
     if (this.#hasReported || (!isSmall && commandCount < this.#nextAuditAt)) return;
     this.#nextAuditAt = 2 * commandCount;
-    const checksum = await checksumOf(chunks);
+    // No bytes are kept, so V8's format is not compared by value, which would stop working once the state is large.
+    const read = (all: Chunks): Promise<Image> =>
+      imageOf(applicationChunks(all), ownDigestOf(restored, version), 0);
+    const image = await read(chunks);
+    const matches = async (other: Chunks): Promise<boolean> => isSame(await read(other), image);
     for (const instance of replayed === undefined ? [restored] : [restored, replayed])
-      if ((await checksumOf(snapshotOf(instance, version))) !== checksum)
-        return this.#report('unstable-snapshot');
-    this.#probe = { checksum, start: () => snapshotOf(restored, version) };
+      if (!(await matches(snapshotOf(instance, version)))) return this.#report('unstable-snapshot');
+    this.#probe = { matches, start: () => snapshotOf(restored, version) };
   }
 
   #report(defect: SnapshotDefect): void {
     this.#hasReported = true;
     this.#onDefect(defect);
   }
-}
-
-async function checksumOf(chunks: Chunks): Promise<number> {
-  let checksum = 0;
-  for await (const chunk of chunks) if (chunk.length > 0) checksum = crc32(chunk, checksum);
-  return checksum;
 }

@@ -1,5 +1,6 @@
 import { hasCode, ServiceError } from '../../protocol/errors.js';
-import { type Image, isSame, mayBeReordered } from '../../state/image.js';
+import { isSame } from '../../state/equality.js';
+import { type Image, mayBeReordered } from '../../state/image.js';
 import {
   dropsValues,
   isEmptied,
@@ -8,7 +9,7 @@ import {
   onlyFillsFields,
   resetsField,
 } from '../../state/image-content.js';
-import { hasSameEntries, isSameValue } from '../../state/image-order.js';
+import { hasSameEntries } from '../../state/image-order.js';
 import { type Finding, type Notes, withDeployment } from './notes.js';
 import type { Rebuilder } from './rebuilder.js';
 
@@ -125,15 +126,14 @@ function conclude(
 function reproduces(restored: Image | undefined, evidence: Evidence): boolean {
   const { notes, latest, stored } = evidence;
   const trial = notes.roundTrip?.index === latest ? notes.roundTrip : undefined;
-  if (trial?.digest === stored.digest) return isSame(restored, stored);
   const reordersAsBefore = trial?.isFaithful === true && restoresLikeWriter(restored, evidence);
-  return reordersAsBefore || isSameValue(restored, stored);
+  return reordersAsBefore || isSame(restored, stored);
 }
 
 /** A `restore` that is known to reorder has also reordered the snapshot at which the replay began. */
 function replayAgrees(replayed: Image | undefined, restored: Image | undefined, stored: Image): boolean {
-  if (isSameValue(replayed, stored)) return true;
-  if (replayed === undefined || isSame(restored, stored)) return false;
+  if (isSame(replayed, stored)) return true;
+  if (replayed === undefined || restored?.digest === stored.digest) return false;
   return mayBeReordered(replayed, stored) || hasSameEntries(replayed, stored);
 }
 

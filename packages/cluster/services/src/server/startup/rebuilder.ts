@@ -3,11 +3,12 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RecoveryPoint } from '@synod/log/internal';
 import { RuntimeError } from '@synod/runtime';
 import { decodeCheckEntry } from '../../protocol/entry.js';
-import { firstVersion } from '../../state/application.js';
-import { type Image, imageOf, isSame } from '../../state/image.js';
+import { firstVersion, type StateMachine } from '../../state/application.js';
+import { isSame } from '../../state/equality.js';
+import { applicationChunks, type Image, imageOf } from '../../state/image.js';
 import { createStateMachine, restoreMachine, type SessionStateMachine } from '../../state/machine.js';
 import { startInterval } from '../../state/result-digest.js';
-import { splitSnapshot } from '../../state/snapshot.js';
+import { decodeSessions, splitSnapshot } from '../../state/snapshot.js';
 import { versionArgument } from '../../state/versions.js';
 import type { Renewable } from './renewable.js';
 
@@ -15,13 +16,23 @@ import type { Renewable } from './renewable.js';
 const sliceMs = 20;
 
 /** The image of a machine's current state, or undefined if its `snapshot` fails. */
-export function imageOfState(machine: SessionStateMachine): Promise<Image | undefined> {
-  async function* applicationChunks(): AsyncGenerator<Uint8Array | string, void, undefined> {
-    let count = 0;
-    // The first two chunks are the length of the session table, and that table.
-    for await (const chunk of machine.snapshot()) if ((count += 1) > 2) yield chunk;
+export async function imageOfState(machine: SessionStateMachine): Promise<Image | undefined> {
+  try {
+    return await imageOf(applicationChunks(machine.snapshot()), machine.ownDigest());
+  } catch {
+    return undefined;
   }
-  return imageOf(applicationChunks()).catch(() => undefined);
+}
+
+/** Reads a stored snapshot. This code digests it, so the code that wrote it need not have had the same digest. */
+export async function readStored(
+  chunks: AsyncIterable<Uint8Array>,
+  application: StateMachine,
+): Promise<{ readonly sessionTable: Uint8Array; readonly image: Image }> {
+  const { sessionTable, rest } = await splitSnapshot(chunks);
+  const machine = createStateMachine(application);
+  decodeSessions(sessionTable, machine);
+  return { sessionTable, image: await imageOf(rest, machine.ownDigest()) };
 }
 
 /** Builds states from a recovery point, one at a time, in a machine that has no clients and reports no events. */
@@ -47,9 +58,8 @@ export class Rebuilder {
     this.machine = this.#createMachine();
   }
 
-  async stored(index: number): Promise<{ readonly sessionTable: Uint8Array; readonly image: Image }> {
-    const { sessionTable, rest } = await splitSnapshot(this.#point.read(index));
-    return { sessionTable, image: await imageOf(rest) };
+  async stored(index: number): ReturnType<typeof readStored> {
+    return readStored(this.#point.read(index), this.#instance.application);
   }
 
   image(): Promise<Image | undefined> {

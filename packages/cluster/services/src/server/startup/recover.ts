@@ -1,7 +1,7 @@
 import { ServiceError } from '../../protocol/errors.js';
-import { isSame, mayBeReordered } from '../../state/image.js';
+import { isSame } from '../../state/equality.js';
+import { mayBeReordered } from '../../state/image.js';
 import { isEmptied } from '../../state/image-content.js';
-import { isSameValue } from '../../state/image-order.js';
 import { type Choice, type Evidence, misreadError, rollBack } from './choose-state.js';
 import { lastTrusted, otherSources } from './doubt.js';
 import type { StartFrom } from './notes.js';
@@ -25,7 +25,7 @@ export async function recoverState(startFrom: 'log' | number, evidence: Evidence
   const original = from === 0 ? restored : (await rebuilder.stored(from)).image;
   if (original && restored && isEmptied(original, restored, rebuilder.initial)) throw misreadError(from);
   await rebuilder.replayTo(latest);
-  const isFaithful = isSameValue(restored, original) || (reorders && mayBeReordered(restored, original));
+  const isFaithful = isSame(restored, original) || (reorders && mayBeReordered(restored, original));
   const warning = isFaithful && !isRepeated ? undefined : 'changedSnapshot';
   // A rollback ends with a snapshot of the log, which would pass an incomplete `snapshot` on to lagging members.
   if (from === evidence.from && isSame(await rebuilder.image(), stored))
@@ -46,7 +46,7 @@ async function repeatsFinding({ rebuilder, notes: { doubt }, kept, latest }: Evi
   if (doubt === undefined || doubt.index === 0 || lastTrusted(doubt) < doubt.index) return false;
   if (![...kept, latest].includes(doubt.index)) return false;
   const { image } = await rebuilder.stored(doubt.index);
-  return !isSameValue(await rebuilder.tryReplay(doubt.index, doubt.index), image);
+  return !isSame(await rebuilder.tryReplay(doubt.index, doubt.index), image);
 }
 
 /**

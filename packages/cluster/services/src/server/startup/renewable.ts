@@ -16,6 +16,7 @@ const methods = {
   query: true,
   snapshot: true,
   restore: true,
+  digestSnapshot: true,
   migrate: true,
   allowedWhenDiskFull: true,
   needsUpgrade: true,
