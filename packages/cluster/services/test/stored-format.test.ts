@@ -102,6 +102,11 @@ test('reports and switches of the version keep their encoding', () => {
   };
   const samples: readonly (readonly [tag: string, numbers: readonly number[], Entry])[] = [
     ['16', [1, 2, 3, 4, 5, 1, 0, 7, 8], { type: 'report', ...numbers, origins: [8] }],
+    [
+      '1c',
+      [9, 1, 1, 2, 3, 4, 5, 1, 0, 7],
+      { type: 'content-report', ...numbers, origins: [], content: { digest: 8, isOwn: true } },
+    ],
     ['17', [2], { type: 'switch-version', version: 2 }],
   ];
   for (const [tag, stored, entry] of samples) {

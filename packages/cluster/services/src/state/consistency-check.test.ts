@@ -1,6 +1,6 @@
 import type { LogStatus } from '@synod/log';
 import { expect, test } from 'vitest';
-import { decodeCheckEntry, decodeEntry, encodeEntry } from '../protocol/entry.js';
+import { type ContentDigest, decodeCheckEntry, decodeEntry, encodeEntry } from '../protocol/entry.js';
 import { Quarantine } from '../server/quarantine.js';
 import { ConsistencyCheck } from './consistency-check.js';
 import { memberNumber } from './reports.js';
@@ -8,7 +8,12 @@ import { memberNumber } from './reports.js';
 type Digests = (
   member: string,
   index: number,
-) => { readonly results: number; readonly state?: number; readonly version?: number };
+) => {
+  readonly results: number;
+  readonly state?: number;
+  readonly version?: number;
+  readonly content?: ContentDigest;
+};
 
 const command = encodeEntry({ type: 'renew', sessions: [] });
 const compare = encodeEntry({ type: 'compare', state: true });
@@ -39,8 +44,8 @@ function createCluster(running: readonly string[], digests: Digests, ids = ['a1'
       supported: () => 1,
       hasFixedWording: false,
       async stateDigests() {
-        const { results, state = results } = digests(id, log.length);
-        return { state, legacyState: 100 + state };
+        const { results, state = results, content } = digests(id, log.length);
+        return { state, legacyState: 100 + state, ...(content && { content }) };
       },
       onChange: () => quarantine.onChange(),
       retainedDigests: 200,
@@ -301,4 +306,31 @@ test.each([
   await append(encodeEntry({ type: 'digest', member: memberNumber('a3'), checkpoint: 1, ...digests }));
   expect(finding()).toMatchObject({ quarantined });
   expect(log.filter((entry) => decodeEntry(entry)?.type === 'digest')).toHaveLength(1 + echoes);
+});
+
+const bytesOnly = (state: number, results = 1) => ({ results, state });
+const inJson = (state: number, digest?: number, results = 1) => ({
+  results,
+  state,
+  content: { digest, isOwn: false },
+});
+const withOwn = (state: number, digest?: number) => ({ results: 1, state, content: { digest, isOwn: true } });
+
+test.each([
+  ['other orders of keys', [inJson(1, 7), inJson(2, 7), inJson(3, 7)], [], 0],
+  ['another value', [inJson(1, 8), inJson(2, 7), inJson(3, 7)], ['a1'], 0],
+  ['a state without keys', [inJson(1), inJson(2, 7), inJson(3, 7)], ['a1'], 0],
+  ['a digest that is being deployed', [withOwn(1, 7), inJson(2), inJson(2)], [], 0],
+  ['a digest that fails', [withOwn(1), withOwn(2, 7), withOwn(3, 7)], ['a1'], 0],
+  ['the bytes of 1.3.0', [inJson(1, 7), bytesOnly(1), bytesOnly(1)], [], 1],
+  ['other bytes than 1.3.0', [inJson(1, 7), bytesOnly(2), bytesOnly(2)], [], 0],
+  ['other bytes and results than 1.3.0', [inJson(1, 7, 2), bytesOnly(2), bytesOnly(2)], ['a1'], 1],
+  ['other opaque bytes than 1.3.0', [inJson(1), bytesOnly(2), bytesOnly(2)], ['a1'], 1],
+  ['another value than a twin of 1.3.0', [inJson(1, 8), inJson(2, 7), bytesOnly(2)], ['a1'], 1],
+])('compares states with %s', async (_, reports, quarantined, echoes) => {
+  const { append, member, log } = createCluster(all, (id) => reports[all.indexOf(id)] ?? bytesOnly(0));
+  await append(compare);
+  const { quarantine } = member('a2');
+  expect([quarantine.members(), quarantine.isDisputed]).toEqual([quarantined, false]);
+  expect(log.filter((entry) => decodeEntry(entry)?.type.endsWith('report'))).toHaveLength(3 + echoes);
 });

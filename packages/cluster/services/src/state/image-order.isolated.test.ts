@@ -1,22 +1,10 @@
 import { Readable } from 'node:stream';
 import { serialize } from 'node:v8';
 import { expect, test } from 'vitest';
-import { isSame } from './equality.js';
 import { imageOf } from './image.js';
 import { isFaithfulRoundTrip } from './image-order.js';
 
 const image = (bytes: string | Uint8Array) => imageOf(Readable.from([bytes]));
-
-test.each([
-  ['the keys of an object', '{"a":1,"b":2}', '{"b":2,"a":1}', true],
-  ['the keys in JSON Lines', '{"a":1,"b":2}\n3\n', '{"b":2,"a":1}\n3\n', true],
-  ['swapped values', '{"a":1,"b":2}', '{"a":2,"b":1}', false],
-  ['a reversed queue', '[["a",1],["b",2]]', '[["b",2],["a",1]]', false],
-  ['a rounded integer', '[9007199254740993]', '[9007199254740992]', false],
-  ['an opaque format', 'a=1 b=2', 'a=2 b=1', false],
-])('without a trial: %s', async (_, stored, restored, expected) => {
-  expect(isSame(await image(stored), await image(restored))).toBe(expected);
-});
 
 test.each([
   ['reversed entries', '[["a",1],["b",2]]', '[["b",2],["a",1]]', 'undone', true],
