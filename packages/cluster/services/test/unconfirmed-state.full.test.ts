@@ -150,6 +150,19 @@ describe('a declared version', () => {
     },
   );
 
+  test('switches after a refactoring that reorders keys, but not after one that swaps their values', async () => {
+    const read = (bytes: Buffer) => JSON.parse(String(bytes)).all;
+    const inObject = (fields: object): Format => ({
+      read,
+      write: (all) => JSON.stringify({ all, ...fields }),
+    });
+    const { deploy, status } = await filled(list(inObject({ a: 1, b: 2 })));
+    for (const version of [1, 2]) await deploy(list(inObject({ b: 2, a: 1 }), version));
+    await until(() => status().machineVersion === 2);
+    await deploy(list(inObject({ b: 1, a: 2 }), 3));
+    expect(status().unconfirmed).toBeDefined();
+  });
+
   test('is not undone unasked if that would change an acknowledged result', async () => {
     const { deploy, member, status, expectServing } = await filled(list({ result: String }));
     await deploy(list({ ...sorting, result: String }, 2));

@@ -17,6 +17,8 @@ test.each([
   ['swapped lines', '{"a":1}\n{"b":2}\n', '{"b":2}\n{"a":1}\n', false],
   ['swapped values', '{"a":1,"b":2}', '{"a":2,"b":1}', false],
   ['a key in another object', '[{"a":1,"b":2},{"c":3}]', '[{"a":1},{"b":2,"c":3}]', false],
+  ['swapped objects', '[{"a":1},{"b":2}]', '[{"b":2},{"a":1}]', false],
+  ['swapped keys of two levels', '{"a":{"b":1}}', '{"b":{"a":1}}', false],
   ['a reversed queue', '{"q":[["a",1],["b",2]]}', '{"q":[["b",2],["a",1]]}', false],
   ['a rounded integer', '{"n":9007199254740993}', '{"n":9007199254740992}', false],
   ['keys inside a string', '{"s":"\\"{1:1,2:2}"}', '{"s":"\\"{2:2,1:1}"}', false],

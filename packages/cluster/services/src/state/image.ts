@@ -23,16 +23,16 @@ export async function imageOf(
   maxBytes: number = maxKeptBytes,
 ): Promise<Image> {
   const sums = { byteSum: 0, zeroBytes: 0 };
-  let kept: Buffer[] | undefined = [];
+  const kept: Buffer[] = [];
   let [size, digest] = [0, 0];
   const content = await digestContent(chunks, own, (bytes) => {
     size += bytes.length;
     digest = crc32(bytes, digest);
     addBytes(bytes, sums);
-    if (size > maxBytes) kept = undefined;
-    kept?.push(bytes);
+    if (size > maxBytes) kept.length = 0;
+    else kept.push(bytes);
   });
-  const bytes = kept && Buffer.concat(kept);
+  const bytes = size > maxBytes ? undefined : Buffer.concat(kept);
   const byValue = bytes && addSerializedValue(0, bytes);
   return { size, digest: byValue ?? digest, content, ...sums, isSerialized: byValue !== undefined, bytes };
 }

@@ -150,8 +150,7 @@ export function createStateMachine(
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
     snapshot(divergence) {
       failed.throwIfAborted();
-      const sessionTable = encodeSessions(state, divergence);
-      return snapshotChunks(sessionTable, application, state.version, failed);
+      return snapshotChunks(encodeSessions(state, divergence), application, state.version, failed);
     },
     ownDigest: () => ownDigestOf(application, state.version),
     async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
