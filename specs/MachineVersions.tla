@@ -6,6 +6,7 @@
 (* answered the same poll.  Meanwhile members restart with either version  *)
 (* of the code, take and install snapshots, and join.  The new code may    *)
 (* be faulty, and a member that doubts its state does not answer.          *)
+(* The doubt is stored in snapshots and backups, and so reaches copies.    *)
 (* Consensus is abstracted to one log.                                     *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
@@ -20,16 +21,20 @@ VARIABLES log,       \* the chosen entries: "command" or "switch"
           snapshot,  \* each node's latest snapshot
           recovery,  \* each node's recovery point: a snapshot whose log it keeps
           doubt,     \* the nodes whose state is unconfirmed
+          backups,   \* the nightly `file`, and whether a confirmed one is `kept` beside it
+          spent,     \* history: the nodes that last compacted or installed a damaged state
           phase,     \* of the switch: "idle", "polling" or "proposed"
           answers,   \* the members that have answered the poll with version 2
           blocking,  \* history: the members that have been in doubt throughout the poll
           capable    \* history: the nodes that ran version 2 in the poll, or joined with it
-disk == <<snapshot, recovery, doubt>>
+disk == <<snapshot, recovery, doubt, backups, spent>>
 poll == <<phase, answers, blocking, capable>>
 vars == <<log, members, code, fault, state, disk, poll>>
 
 (* `under` has the version under which each entry was applied.             *)
-Empty == [version |-> 1, under |-> <<>>, intact |-> TRUE]
+(* A snapshot's `mark` is "doubt" if its writer was unconfirmed.  It is    *)
+(* "settled" if the holder's journal says that the doubt has ended since.  *)
+Empty == [version |-> 1, under |-> <<>>, intact |-> TRUE, mark |-> "none"]
 Applied(s) == Len(s.under)
 VersionAt(i) == IF \E j \in 1..i : log[j] = "switch" THEN 2 ELSE 1
 
@@ -51,7 +56,12 @@ Required == IF phase = "idle" THEN 1 ELSE 2
 KeptByStop(n) == recovery[n]
 RolledBackTo(n) == recovery[n]
 Confirmed(n) == n \notin doubt
-KeptDoubt(n) == doubt
+Marked(n, s) == [s EXCEPT !.mark = IF n \in doubt THEN "doubt" ELSE "none"]
+Sent(s) == [s EXCEPT !.mark = IF @ = "none" THEN @ ELSE "doubt"]
+Settled(s) == [s EXCEPT !.mark = IF @ = "none" THEN @ ELSE "settled"]
+BackupIsConfirmed(n) == n \notin doubt
+KeptBackup == backups.kept \/ backups.file.confirmed
+RestoreIsConfirmed(file, changes) == file.confirmed /\ ~changes
 
 Init == /\ log = <<>>
         /\ members = Founder
@@ -61,6 +71,8 @@ Init == /\ log = <<>>
         /\ snapshot = [n \in Node |-> Empty]
         /\ recovery = [n \in Node |-> Empty]
         /\ doubt = {}
+        /\ backups = [file |-> [intact |-> TRUE, confirmed |-> TRUE], kept |-> FALSE]
+        /\ spent = {}
         /\ phase = "idle"
         /\ answers = {}
         /\ blocking = {}
@@ -101,12 +113,13 @@ Apply(n) ==
   /\ UNCHANGED <<log, members, code, fault, disk, poll>>
 
 (* A member cannot tell a misread from a new format, so it serves both.    *)
-(* It notices nothing in a snapshot that is already damaged.               *)
+(* Only the mark gives away a snapshot that is already damaged.            *)
 Restore(n) == /\ Applied(state[n]) < Applied(snapshot[n])
               /\ Supports(n, snapshot[n].version)
-              /\ state' = [state EXCEPT ![n] = [snapshot[n] EXCEPT !.intact = @ /\ ~Misreads(n)]]
-              /\ doubt' = IF Changes(n) /\ snapshot[n].intact THEN doubt \cup {n} ELSE doubt
-              /\ UNCHANGED <<log, members, code, fault, snapshot, recovery, poll>>
+              /\ state' = [state EXCEPT ![n] = [snapshot[n] EXCEPT !.intact = @ /\ ~Misreads(n), !.mark = "none"]]
+              /\ doubt' = IF snapshot[n].mark = "doubt" \/ (Changes(n) /\ snapshot[n].intact)
+                          THEN doubt \cup {n} ELSE doubt
+              /\ UNCHANGED <<log, members, code, fault, snapshot, recovery, backups, spent, poll>>
 
 EndDoubt(n) == /\ doubt' = doubt \ {n}
                /\ blocking' = blocking \ {n}
@@ -114,29 +127,37 @@ EndDoubt(n) == /\ doubt' = doubt \ {n}
 (* The guard is an assumption: the operator has checked the data.          *)
 Confirm(n) == /\ n \in doubt /\ Applied(snapshot[n]) <= Applied(state[n]) /\ state[n].intact
               /\ EndDoubt(n)
-              /\ UNCHANGED <<log, members, code, fault, state, snapshot, recovery, phase, answers, capable>>
+              /\ snapshot' = [snapshot EXCEPT ![n] = Settled(@)]
+              /\ UNCHANGED <<log, members, code, fault, state, recovery, backups, spent, phase, answers, capable>>
 
 (* A graceful stop saves the state, whether or not it is intact.           *)
 Stop(n) == /\ Applied(snapshot[n]) <= Applied(state[n])
-           /\ snapshot' = [snapshot EXCEPT ![n] = Saved(n)]
+           /\ snapshot' = [snapshot EXCEPT ![n] = Marked(n, Saved(n))]
            /\ recovery' = [recovery EXCEPT ![n] = KeptByStop(n)]
-           /\ UNCHANGED <<log, members, code, fault, state, doubt, poll>>
+           /\ UNCHANGED <<log, members, code, fault, state, doubt, backups, spent, poll>>
 
-(* Compaction ends the recovery point.  The guard is an assumption: the    *)
-(* operator rolls back before a damaged state is compacted or copied.      *)
-Store(n, s) == /\ s.intact
+(* Compaction ends the recovery point, even if the state is damaged.       *)
+Store(n, s) == /\ spent' = IF s.intact THEN spent \ {n} ELSE spent \cup {n}
                /\ snapshot' = [snapshot EXCEPT ![n] = s]
-               /\ recovery' = [recovery EXCEPT ![n] = s]
-               /\ UNCHANGED doubt
+               /\ recovery' = [recovery EXCEPT ![n] = IF s.intact THEN [s EXCEPT !.mark = "none"] ELSE s]
+               /\ UNCHANGED <<doubt, backups>>
 
 Compact(n) == /\ Applied(snapshot[n]) < Applied(state[n])
-              /\ Store(n, Saved(n))
+              /\ Store(n, Marked(n, Saved(n)))
               /\ UNCHANGED <<log, members, code, fault, state, poll>>
 
 Install(n, from) == /\ {n, from} \subseteq members
                     /\ Applied(snapshot[n]) < Applied(snapshot[from])
-                    /\ Store(n, snapshot[from])
+                    /\ Applied(state[n]) < Applied(snapshot[from])
+                    /\ Store(n, Sent(snapshot[from]))
                     /\ UNCHANGED <<log, members, code, fault, state, poll>>
+
+(* A backup changes nothing else, so only those of a damaged state are     *)
+(* explored.                                                               *)
+BackUp(n) == /\ ~state[n].intact
+             /\ backups' = [file |-> [intact |-> FALSE, confirmed |-> BackupIsConfirmed(n)],
+                            kept |-> IF BackupIsConfirmed(n) THEN backups.kept ELSE KeptBackup]
+             /\ UNCHANGED <<log, members, code, fault, state, snapshot, recovery, doubt, spent, poll>>
 
 Join(n) == /\ n \notin members /\ code[n] >= Required
            /\ members' = members \cup {n}
@@ -147,20 +168,20 @@ Start(n, version) ==
   /\ code' = [code EXCEPT ![n] = version]
   /\ state' = [state EXCEPT ![n] = Empty]
   /\ capable' = IF version = 2 /\ phase = "polling" /\ n \in members THEN capable \cup {n} ELSE capable
-  /\ UNCHANGED <<log, members, fault, recovery, phase, answers>>
+  /\ UNCHANGED <<log, members, fault, recovery, backups, spent, phase, answers>>
 
 (* A crash or a deployment.                                                *)
 Restart(n, version) == /\ version >= code[n] /\ Start(n, version)
-                       /\ doubt' = KeptDoubt(n)
-                       /\ UNCHANGED <<snapshot, blocking>>
+                       /\ UNCHANGED <<snapshot, doubt, blocking>>
 
-RollBack(n) == /\ code[n] = 2 /\ Start(n, 1) /\ EndDoubt(n)
-               /\ snapshot' = [snapshot EXCEPT ![n] = IF @.intact THEN @ ELSE RolledBackTo(n)]
+RollBack(n) == /\ code[n] = 2 /\ Start(n, 1)
+               /\ IF n \in spent THEN UNCHANGED <<doubt, blocking>> ELSE EndDoubt(n)
+               /\ snapshot' = [snapshot EXCEPT ![n] = IF @.intact THEN Settled(@) ELSE RolledBackTo(n)]
 
 Next == \/ \E entry \in {"command", "switch"} : Choose(entry)
         \/ Poll \/ Cancel \/ Propose
         \/ \E n \in Node : \/ Answer(n) \/ Apply(n) \/ Restore(n) \/ Stop(n) \/ Compact(n)
-                           \/ Join(n) \/ RollBack(n) \/ Confirm(n)
+                           \/ Join(n) \/ RollBack(n) \/ Confirm(n) \/ BackUp(n)
                            \/ \E from \in Node : Install(n, from)
                            \/ \E version \in 1..2 : Restart(n, version)
 
@@ -182,11 +203,25 @@ AllSupport == Agreed \/ phase = "proposed" => members \subseteq capable
 (* The switch is chosen only for a state that can be migrated.             *)
 MigrationSucceeds == \A i \in 1..Len(log) : VersionAt(i) > VersionAt(i - 1) => Migrates(i)
 
-(* After any number of stops, the old code brings everything back.         *)
-Recoverable == \A n \in Node : recovery[n].intact /\ (code[n] = 1 => state[n].intact)
+Serves(n) == Applied(snapshot[n]) <= Applied(state[n])
 
-(* A damaged state is unconfirmed, after any number of restarts.           *)
+(* After any number of stops, the old code brings everything back.         *)
+Recoverable == \A n \in Node \ spent : recovery[n].intact /\ (code[n] = 1 /\ Serves(n) => state[n].intact)
+
+(* A damaged state is unconfirmed, after any number of restarts and copies.*)
 DamageIsDoubted == \A n \in Node : ~state[n].intact => n \in doubt
+
+(* So is a damaged cluster that either version restores from the backup.   *)
+RestoredIsDoubted ==
+  \A version \in 1..2 :
+    LET misreads == version = 2 /\ fault = "restore"
+    IN RestoreIsConfirmed(backups.file, misreads /\ backups.file.intact) => backups.file.intact /\ ~misreads
+
+(* No number of backups destroys the last good one.                        *)
+GoodBackupStays == backups.file.intact \/ backups.kept
+
+(* A restart does not bring back a doubt that has ended.                   *)
+ConfirmationLasts == \A n \in Node \ doubt : Serves(n) => snapshot[n].mark # "doubt"
 
 (* A doubt from before the poll prevents the switch.                       *)
 NoSwitchInDoubt == phase = "proposed" => blocking = {}
@@ -205,5 +240,9 @@ ChosenVersion == VersionAt(Len(log))
 CurrentState(n) == state[n]
 LatestSnapshot(n) == snapshot[n]
 Always(n) == TRUE
-Forgotten(n) == doubt \ {n}
+Unmarked(s) == [s EXCEPT !.mark = "none"]
+AsItIs(s) == s
+PreviousFile == backups.file.confirmed
+TrustsCode(file, changes) == file.confirmed
+TrustsFile(file, changes) == ~changes
 =============================================================================
