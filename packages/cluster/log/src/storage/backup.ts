@@ -14,6 +14,8 @@ export interface BackupHeader extends Pick<LogOwner, 'cluster' | 'node' | 'confi
   readonly taken?: string;
   /** Set if the state was not compared with that of the other members, and so may be wrong or out of date. */
   readonly isUnverified?: true;
+  /** Set if the member's state was unconfirmed: a deployment may have damaged it. */
+  readonly isUnconfirmed?: true;
 }
 
 export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'read' | 'close'> {

@@ -15,6 +15,7 @@ export interface SnapshotHeader extends LogOwner, SnapshotMeta {
   readonly taken?: string;
   /** See `BackupHeader`. */
   readonly isUnverified?: true;
+  readonly isUnconfirmed?: true;
 }
 
 /**
@@ -171,7 +172,7 @@ async function readHeader(
   const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
   const parsed = frameAt(bytes, lengthWithoutTrailingZeros(bytes), 0);
   if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
-  const { snapshot, slot, index, taken, isUnverified, ...rest } = parseJson(parsed.payload);
+  const { snapshot, slot, index, taken, isUnverified, isUnconfirmed, ...rest } = parseJson(parsed.payload);
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
@@ -191,6 +192,7 @@ async function readHeader(
     index,
     ...(typeof taken === 'string' && { taken }),
     ...(isUnverified === true && { isUnverified: true as const }),
+    ...(isUnconfirmed === true && { isUnconfirmed: true as const }),
   };
   return { header, dataOffset: parsed.next };
 }

@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { createBackup, openBackup, type SnapshotWriter } from '@synod/log';
+import { retainFile } from '@synod/log/internal';
 import { type ChannelOptions, RuntimeError } from '@synod/runtime';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import { type BackupInfo, type BackupMessage, unverifiedFlag } from '../protocol/backup.js';
@@ -46,6 +49,8 @@ export interface BackupResult extends BackupInfo {
   readonly file: string;
   /** The size of the state, in bytes. */
   readonly bytes: number;
+  /** Set if the state is unconfirmed. It says where to find the confirmed backup that the file held. */
+  readonly warning?: string;
 }
 
 /**
@@ -172,6 +177,7 @@ async function download(
     setTimeout(() => timeoutController.abort(), timeout);
   let timer = startTimer();
   let lastResponse: LastResponse = 'none';
+  let hasDoubt = false;
   const start = (onResponse: (response: ServiceResponse | undefined) => void): ResponseStream => {
     const onMessage = (response: ServiceResponse | undefined): void => {
       lastResponse = response?.type ?? 'disconnected';
@@ -186,6 +192,8 @@ async function download(
     // ignored the backup request.
     const detectOlderVersion = async (): Promise<void> => {
       const status = await requestStatus(connection);
+      // Release 1.3.0 does not mark its backups. Its status arrives while it compares the states.
+      hasDoubt = status?.unconfirmed !== undefined;
       if (status === undefined || lastResponse !== 'none') return;
       lastResponse = 'unsupported';
       timeoutController.abort();
@@ -193,7 +201,7 @@ async function download(
     void detectOlderVersion();
     return stream;
   };
-  const output = createBackupWriter(file, isUnverified);
+  const output = createBackupWriter(file, isUnverified, () => hasDoubt);
   try {
     const stopSignal =
       signal === undefined ? timeoutController.signal : AbortSignal.any([signal, timeoutController.signal]);
@@ -216,6 +224,7 @@ async function download(
 function createBackupWriter(
   file: string,
   isUnverified: true | undefined,
+  hasDoubt: () => boolean,
 ): {
   /**
    * Handles one message. After the last one, returns the result once the file is durable.
@@ -236,7 +245,11 @@ function createBackupWriter(
         checksum = crc32(message, checksum);
         await writer?.write(message);
       } else if (message !== null && 'index' in message) {
-        info = { ...message, ...(isUnverified && { isUnverified }) };
+        info = {
+          ...message,
+          ...(isUnverified && { isUnverified }),
+          ...(hasDoubt() && { isUnconfirmed: true }),
+        };
         const { member: node, ...rest } = info;
         writer = await createBackup(file, { ...rest, node, taken: new Date().toISOString() });
       } else if (message !== null && info !== undefined) {
@@ -244,14 +257,28 @@ function createBackupWriter(
           throw backupError(info.member, 'result');
         // A regular backup may have been written meanwhile.
         if (isUnverified) await requireUnused(file);
+        const warning = info.isUnconfirmed && (await keepConfirmed(file, info.member));
         await writer?.commit();
         writer = undefined;
-        return { ...info, file, bytes };
+        return { ...info, file, bytes, ...(warning && { warning }) };
       }
       return undefined;
     },
     discard: async () => writer?.discard(),
   };
+}
+
+/** Gives a confirmed backup a second name, before an unconfirmed one replaces it. @returns the warning */
+async function keepConfirmed(file: string, member: string): Promise<string> {
+  const warning = `the state of ${member} is unconfirmed, and so is this backup. Run "synod status".`;
+  if (!existsSync(file) || (await stat(file)).size === 0) return warning;
+  const previous = await openBackup(file);
+  await previous.close();
+  if (previous.isUnconfirmed) return `${warning} Any confirmed backup is kept as ${file}.confirmed-*`;
+  // With a fixed name, an unmarked backup of an earlier release could displace the good one.
+  const kept = `${file}.confirmed-${previous.taken?.replaceAll(/\W/g, '') ?? previous.index}`;
+  await retainFile(file, dirname(kept), basename(kept));
+  return `${warning} The last confirmed backup is kept as ${kept}`;
 }
 
 /** The last response received from a member. */

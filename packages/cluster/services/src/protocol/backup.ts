@@ -8,6 +8,8 @@ export interface BackupInfo {
   readonly index: number;
   /** Set if the state was not compared with that of the other members, and so may be wrong or out of date. */
   readonly isUnverified?: true;
+  /** Set if the member's state was unconfirmed: a deployment may have damaged it. */
+  readonly isUnconfirmed?: true;
 }
 
 /** The first byte of a request for an unverified backup. Other backup requests are empty. */

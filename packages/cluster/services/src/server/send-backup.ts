@@ -1,9 +1,10 @@
 import { crc32 } from 'node:zlib';
 import { throttleChunks } from '@synod/log';
-import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
+import type { BackupMessage } from '../protocol/backup.js';
 import { encodeData } from '../protocol/data.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
 import { type Result, toRejection } from '../protocol/results.js';
+import type { ServiceStatus } from '../protocol/status.js';
 import type { SessionStateMachine } from '../state/machine.js';
 import type { Service } from './service.js';
 
@@ -11,7 +12,7 @@ import type { Service } from './service.js';
 export interface BackupSource extends Pick<Service, 'verifyState' | 'quarantine'> {
   readonly machine: Pick<SessionStateMachine, 'snapshot' | 'index'>;
   readonly readBarrier: () => Promise<void>;
-  readonly status: () => Pick<BackupInfo, 'cluster' | 'member' | 'configuration'>;
+  readonly status: () => Pick<ServiceStatus, 'cluster' | 'member' | 'configuration' | 'unconfirmed'>;
 }
 
 /** A backup that is being sent. */
@@ -64,10 +65,10 @@ export function sendBackup(
     if (!isUnverified) await verify(source, () => sendResult({ answer: null }));
     const { index } = machine;
     if (index === undefined) throw new Error('the state is being replaced by a snapshot');
-    const { cluster, member, configuration } = source.status();
+    const { cluster, member, configuration, unconfirmed } = source.status();
     // There must be no `await` between reading the index and taking the snapshot.
     const chunks = machine.snapshot();
-    await send({ cluster, member, configuration, index });
+    await send({ cluster, member, configuration, index, ...(unconfirmed && { isUnconfirmed: true }) });
     let [bytes, checksum] = [0, 0];
     for await (const chunk of throttleChunks(chunks)) {
       for (const part of splitChunk(chunk)) {

@@ -29,6 +29,7 @@ export function backupCommand(file: string, options: BackupCommandOptions): Prom
         ...(unverifiedFrom !== undefined && { unverifiedFrom }),
       });
       const { cluster, member, index, bytes } = backup;
+      if (backup.warning !== undefined) console.error(`synod: warning: ${backup.warning}`);
       const text = `backed up ${cluster} at index ${thousands(index)} to ${file}: ${thousands(bytes)} bytes from ${member}`;
       return printResult(options.json, 0, backup, backup.isUnverified ? `${text} (unverified)` : text);
     }),

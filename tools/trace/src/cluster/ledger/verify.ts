@@ -58,6 +58,7 @@ async function verifyBackup(file: string): Promise<Verification> {
     const lines = [
       `${file}: backup of ${formatName(cluster)} from ${formatName(node)}${timeNote}`,
       `state at index ${thousands(index)}: ${counted(size, 'byte')}`,
+      ...(backup.isUnconfirmed ? ['unconfirmed: a deployment may have damaged the state'] : []),
       ...(isUnverified ? ['unverified: the state was not compared with that of the other members'] : []),
     ];
     const corruptions = await collectCorruption(async () => {
