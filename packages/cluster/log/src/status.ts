@@ -76,7 +76,7 @@ export interface LogMetrics {
   connections(statistics: FullStatistics): void;
   /** Called with the duration of each disk sync. */
   synced(seconds: number): void;
-  /** Called with the size of each durable snapshot, whether taken locally or received. */
+  /** Called with the size of each durable snapshot, when it is taken, received or opened. */
   snapshot(bytes: number): void;
 }
 
@@ -93,7 +93,12 @@ export function withAllCounters(statistics: Statistics): FullStatistics {
 /** Wraps a store to report sync times and snapshot sizes. */
 export function withMetrics(store: LogStore, metrics: LogMetrics | undefined): LogStore {
   if (metrics === undefined) return store;
-  const overrides: Pick<LogStore, 'sync' | 'writeSnapshot'> = {
+  const overrides: Pick<LogStore, 'sync' | 'readSnapshot' | 'writeSnapshot'> = {
+    async readSnapshot() {
+      const stored = await store.readSnapshot();
+      if (stored !== undefined) metrics.snapshot(stored.size);
+      return stored;
+    },
     async sync() {
       const start = performance.now();
       await store.sync();

@@ -169,7 +169,7 @@ export async function openMember<Command, Result, Query, Reply>(
   // The initial state is not worth reading if a snapshot is about to replace it.
   if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
-  const context = { state, log, options, trace, quarantine, reporter, versions, application, startup };
+  const context = { ...machine, log, options, trace, quarantine, reporter };
   const { baseService, applyLoop } = startService({
     ...context,
     onStateDigest: tracing.onStateDigest,
@@ -184,6 +184,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
   applyLoop.stopped.then(started.resolve, () => started.resolve());
   if (state.index === undefined) await started.promise;
+  if (startup?.snapshotBytes) healthServer?.log.snapshot(startup.snapshotBytes);
   const parts = { service, log, applyLoop, lifecycle, clients, events, point };
   return { member: createMemberApi(parts, options), service, log };
 }

@@ -333,7 +333,7 @@ describe('a recovery after the end of the recovery point', () => {
     await deploy(list(truncating), one, { ...short, ...options });
     await endRecoveryPoint();
     await deploy(list(), one, fromLog);
-    expect(reports.get('recovery-incomplete')).toMatch(/is gone.*backup.*member/);
+    expect(reports.get('recovery-incomplete')).toMatch(/is gone.*member replace.*backup/);
     expect(reports.has('state-rebuilt')).toBe(false);
     expect(status().unconfirmed).toContain('can no longer rebuild');
   });

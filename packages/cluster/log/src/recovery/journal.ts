@@ -20,6 +20,8 @@ export interface RecoveryNotes {
   readonly isHeld?: boolean | undefined;
   /** Set while the state is unconfirmed, even after the recovery point has ended. A recovery would start at `from`. */
   readonly doubt?: { readonly from: number } | undefined;
+  /** The index at which the last doubt ended. It overrules the marks of the snapshots up to there. */
+  readonly settledAt?: number | undefined;
   /** A choice that stays in force until a later snapshot holds its outcome. Any but `'snapshot'` is a rollback. */
   readonly override?: { readonly startFrom: 'log' | 'snapshot' | number; readonly index: number } | undefined;
 }

@@ -92,6 +92,10 @@ export class RecoveryPoint {
     return this.#base;
   }
 
+  get compacted(): number {
+    return this.#compacted;
+  }
+
   /** The index of the newest snapshot, or 0. */
   get latest(): number {
     return Math.max(this.#stop, this.#compacted);
@@ -123,7 +127,8 @@ export class RecoveryPoint {
       this.host?.onSize(size);
       const hasJournal = (await nodeDisk.list(this.folder)).includes(journalName);
       const stored = hasJournal ? await decodeJournal(this.#readOwn(journalName)) : undefined;
-      if (stored?.manifest.disk === owner.disk) this.notes = { doubt: stored.manifest.notes.doubt };
+      const { doubt, settledAt } = stored?.manifest.notes ?? {};
+      if (stored?.manifest.disk === owner.disk) this.notes = { doubt, settledAt };
       // A crash, or a release without recovery points, may have left one that the log has passed.
       if (
         stored?.manifest.disk !== owner.disk ||
@@ -406,11 +411,12 @@ export class RecoveryPoint {
     [this.#compacted, this.#stop] = [index, 0];
     this.#lastIndex = Math.max(this.#lastIndex, index);
     this.#startAt(index);
-    const { doubt } = this.notes;
-    this.notes = { doubt };
+    const { doubt, settledAt = -1 } = this.notes;
+    // The snapshot may have begun before the confirmation.
+    this.notes = { doubt, ...(settledAt >= index && { settledAt }) };
     this.#isReleased = false;
     this.heldFiles = [];
-    if (doubt === undefined) return this.#removeAll();
+    if (doubt === undefined && settledAt < index) return this.#removeAll();
     // If the disk is full, the old journal still has the doubt.
     await this.#save(index).catch(ignoreDiskFull);
   }

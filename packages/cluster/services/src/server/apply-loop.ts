@@ -12,6 +12,7 @@ import type { LeaseRecorder } from './lease-recorder.js';
 import type { ReplicateOptions } from './options.js';
 import type { Quarantine } from './quarantine.js';
 import type { Service } from './service.js';
+import type { Confirmation } from './startup/confirmation.js';
 import type { Startup } from './startup/startup.js';
 import type { TraceRecords } from './trace-records.js';
 import type { VersionSupport } from './version-support.js';
@@ -29,6 +30,7 @@ export interface ApplyLoopOptions {
   readonly trace?: TraceRecords | undefined;
   /** Undefined if the member keeps no recovery point. */
   readonly startup?: Startup | undefined;
+  readonly confirmation?: Confirmation | undefined;
   /** Called after each restore, before the next entry is applied. */
   readonly onRestored?: () => Promise<void>;
 }
@@ -82,7 +84,10 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
     updateLowDiskMode();
     consistency.tick(status, tickMs);
     quarantine.tick(tickMs);
-    if (consistency.hasReplayed) context.startup?.onCaughtUp(log);
+    if (!consistency.hasReplayed) return;
+    context.startup?.onCaughtUp(log);
+    if (quarantine.isActive || quarantine.isDisputed) return;
+    void context.confirmation?.refresh(log, () => propose({ type: 'forget', sessions: [] }));
   }, tickMs).unref();
 
   let failure: { readonly error: unknown } | undefined;
@@ -140,9 +145,10 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
         throw error;
       }
     } else {
-      await restoreMachine(state, entry.chunks, entry.index, (stored) =>
-        quarantine.onRestore(stored, entry.index),
-      );
+      await restoreMachine(state, entry.chunks, entry.index, (stored) => {
+        quarantine.onRestore(stored, entry.index);
+        context.confirmation?.onReceived(stored);
+      });
       await startup?.checkReceived(entry.index);
       consistency.check.restart(entry.index, state);
       await onRestored?.();
@@ -151,18 +157,13 @@ async function applyAll(context: ApplyLoopOptions, leases: LeaseExpiry): Promise
 }
 
 /** @returns the number of entries that the state then includes */
-async function start({
-  startup,
-  state,
-  log,
-  quarantine,
-  consistency,
-  onRestored,
-}: ApplyLoopOptions): Promise<number> {
+async function start(context: ApplyLoopOptions): Promise<number> {
+  const { startup, state, log, quarantine, consistency, confirmation, onRestored } = context;
   if (startup === undefined) return 0;
   return startup.run(log, async (stored, index) => {
     quarantine.onRestore(stored, index);
     consistency.check.restart(index, state);
+    await confirmation?.onStarted(quarantine.self);
     await onRestored?.();
   });
 }

@@ -54,7 +54,7 @@ export async function createMachine(
     point &&
     instance &&
     new Startup({ point, instance, state, options, report: reporter.report, onReadable });
-  const confirmation = point && new Confirmation(point, options.id, reporter.report);
+  const confirmation = hasRecoveryPoint ? new Confirmation(point, options.id, reporter.report) : undefined;
   const isUnconfirmed = (): boolean => confirmation?.isAwaited === true;
   const rehearse = await prepareRehearsal(
     instances.createCopy,
@@ -69,7 +69,7 @@ export async function createMachine(
     versions: new VersionSupport(state, rehearse, reporter.report, isUnconfirmed),
     confirmation,
     startup,
-    snapshot: (divergence) => (restores ?? state).snapshot(divergence),
+    snapshot: (record) => (restores ?? state).snapshot(record && (confirmation?.mark(record) ?? record)),
     async onRestored() {
       commands?.onRestored();
       await restores?.onRestored();

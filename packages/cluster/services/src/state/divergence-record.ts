@@ -27,6 +27,8 @@ export interface StoredDivergenceRecord {
   readonly origins: readonly number[];
   readonly quarantined: readonly (readonly [replica: number, onset: Onset])[];
   readonly dispute?: Dispute;
+  /** Set if the writer's state was unconfirmed. So is every copy. */
+  readonly isUnconfirmed?: true;
 }
 
 /** The origin of a snapshot from an earlier version, which does not name its writer. It may be any member. */

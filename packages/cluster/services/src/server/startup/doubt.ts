@@ -1,6 +1,6 @@
 // When a state is unconfirmed, and what the operator is told about it.
 import type { RecoveryPoint } from '@synod/log/internal';
-import { type Doubt, type Finding, type Notes, notesOf } from './notes.js';
+import { type Doubt, type Finding, type Notes } from './notes.js';
 
 const findings: Readonly<Record<Finding, string>> = {
   changedSnapshot:
@@ -14,7 +14,18 @@ const findings: Readonly<Record<Finding, string>> = {
 };
 
 export const otherSources =
-  'restore a backup from before the deployment, or force a new cluster from a member that "synod status" does not list as unconfirmed and that has the data. That member may be quarantined';
+  'replace this member ("synod member replace") if a majority has the correct data, which loses nothing. If not, force a new cluster from a member that "synod status" does not list as unconfirmed and that has the data. That member may be quarantined. As a last resort, restore a backup from before the deployment, which discards all later writes';
+
+/** The doubt that comes with a marked snapshot. No snapshot of this member precedes it, so no recovery ends it. */
+export const inheritedDoubt: Doubt = {
+  reason: 'changedSnapshot',
+  index: 0,
+  from: 0,
+  fingerprint: 'inherited',
+  isDeclared: false,
+  trial: undefined,
+  isInherited: true,
+};
 
 /** Adds a finding, unless the operator has confirmed it. A recovery must go back to the first one, so that stays. */
 export function withDoubt(notes: Notes, found: Doubt): Notes {
@@ -29,23 +40,26 @@ export function lastTrusted({ reason, index, from }: Doubt): number {
 }
 
 /** @param latest the finding of this start. Its index is a possible value of `startFrom` too */
-export function describeDoubt(doubt: Doubt, point: RecoveryPoint, id: string, latest: Doubt = doubt): string {
+export function describeDoubt(doubt: Doubt, base: number, id: string, latest: Doubt = doubt): string {
   const since =
     latest.index > doubt.index ? ` The state has been unconfirmed since index ${doubt.index}.` : '';
+  const finding = doubt.isInherited
+    ? 'the state comes from an unconfirmed snapshot or backup, or from a backup that "restore" has changed.'
+    : `at index ${latest.index}, ${findings[latest.reason]}.${since}`;
   const recovery =
-    point.base <= doubt.index
-      ? 'start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point'
+    base <= doubt.index
+      ? 'start the previous or corrected code with the option startFrom: "log", before compaction ends the recovery point. If a majority has the correct data, replacing this member ("synod member replace") loses nothing either'
       : `this member can no longer rebuild it: ${otherSources}`;
   return (
-    `at index ${latest.index}, ${findings[latest.reason]}.${since} No switch to a new version starts meanwhile. ` +
+    `${finding} No switch to a new version starts meanwhile. ` +
     `Check the data, and run "synod member confirm ${id}" if it is correct. Otherwise, ${recovery}`
   );
 }
 
 /** Names the snapshots that a doubt holds on a nearly full disk, if any. */
-export function describeHeldFiles(point: RecoveryPoint, id: string): string | undefined {
-  const { heldFiles } = point;
-  if (notesOf(point).doubt === undefined || heldFiles.length === 0) return undefined;
+export function describeHeldFiles(point: RecoveryPoint | undefined, id: string): string | undefined {
+  const heldFiles = point?.heldFiles ?? [];
+  if (point?.notes.doubt === undefined || heldFiles.length === 0) return undefined;
   const paths = heldFiles.map(({ path }) => path).join(', ');
   const mib = heldFiles.reduce((sum, { size }) => sum + size, 0) / 2 ** 20;
   return (

@@ -29,6 +29,7 @@ export interface Doubt {
   readonly isDeclared: boolean;
   /** The last trial before it, by which a recovery recognizes the previous `restore`. */
   readonly trial: Notes['roundTrip'];
+  readonly isInherited?: true;
 }
 
 /** What a member remembers between starts. The property names are part of the stored format. */

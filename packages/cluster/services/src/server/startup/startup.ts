@@ -14,7 +14,7 @@ import { withTimeout } from '../../util/async.js';
 import type { EventReporter } from '../event-reporter.js';
 import type { ReplicateOptions } from '../options.js';
 import { acceptSnapshot, type Choice, chooseState, type Evidence, misreadError } from './choose-state.js';
-import { describeDoubt, lastTrusted, withDoubt } from './doubt.js';
+import { describeDoubt, inheritedDoubt, lastTrusted, withDoubt } from './doubt.js';
 import { type Doubt, type Finding, type Notes, notesOf, type StartFrom, withDeployment } from './notes.js';
 import { imageOfState, Rebuilder } from './rebuilder.js';
 import { describeRecovery, recoverState } from './recover.js';
@@ -46,6 +46,8 @@ export class Startup {
   isRollback = false;
   /** Whether this start was a recovery. Members can go back to different snapshots, and so reach different states. */
   isRebuilt = false;
+  /** The size of the snapshot that the start has found. */
+  snapshotBytes = 0;
   readonly #context: StartupOptions;
   readonly #rebuilder: Rebuilder;
   #hasCaughtUp = false;
@@ -145,6 +147,9 @@ export class Startup {
     const sessions = { ...initialSessionState(), unordered: state.unordered };
     const record = decodeSessions(sessionTable, sessions);
     requireVersion(instance.application, sessions.version);
+    this.snapshotBytes = 4 + sessionTable.length + stored.size;
+    if (record?.isUnconfirmed && latest > (point.notes.settledAt ?? 0))
+      await point.annotate({ ...point.notes, doubt: point.notes.doubt ?? inheritedDoubt });
     const notes = await recheckRoundTrip(point, instance.createCopy, rebuilder, stored);
     const evidence = {
       rebuilder,
@@ -178,7 +183,8 @@ export class Startup {
     const version = state.supportedVersion;
     if (version > inForce) notes = withDeployment(notes, { index: latest, from, version });
     const precedesDoubt = this.isRebuilt && notes.doubt !== undefined && from <= lastTrusted(notes.doubt);
-    if (precedesDoubt && choice.warning === undefined) notes = { ...notes, doubt: undefined };
+    if (precedesDoubt && choice.warning === undefined)
+      notes = { ...notes, doubt: undefined, settledAt: latest };
     const examined = this.isRebuilt ? { index: from, from } : { index: latest, from: evidence.from };
     const found = choice.warning && {
       ...this.#finding(choice.warning, await rebuilder.image(), inForce),
@@ -248,6 +254,6 @@ export class Startup {
     const { report, point, options } = this.#context;
     const { doubt } = notesOf(point);
     if (doubt === undefined) return;
-    report('warn', 'state-unconfirmed', describeDoubt(doubt, point, options.id, found));
+    report('warn', 'state-unconfirmed', describeDoubt(doubt, point.base, options.id, found));
   }
 }
