@@ -7,6 +7,11 @@ import { nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
 import type { SessionStateMachine } from './state/machine.js';
 
+export interface InitialState {
+  readonly machine: SessionStateMachine;
+  readonly isUnconfirmed?: boolean;
+}
+
 /** @throws RuntimeError if the directory contains a node's data */
 async function checkEmpty(data: string): Promise<void> {
   const files = await readdir(data).catch(() => []);
@@ -24,7 +29,7 @@ async function checkEmpty(data: string): Promise<void> {
  *
  * @param load reads the source. If it fails, the data directory is left as it was found
  */
-export async function bootstrapAtomically<Loaded extends { readonly machine: SessionStateMachine }>(
+export async function bootstrapAtomically<Loaded extends InitialState>(
   options: BootstrapOptions,
   load: () => Promise<Loaded>,
 ): Promise<Loaded & { readonly configuration: Configuration }> {
@@ -39,7 +44,7 @@ export async function bootstrapAtomically<Loaded extends { readonly machine: Ses
     await checkEmpty(data);
     const loaded = await load();
     toRemove = [];
-    return { ...loaded, configuration: await writeLog(options, tempDir, loaded.machine) };
+    return { ...loaded, configuration: await writeLog(options, tempDir, loaded) };
   } finally {
     await release?.();
     for (const directory of toRemove) await rmdir(directory).catch(() => {});
@@ -54,12 +59,13 @@ function missingDirectories(path: string): readonly string[] {
 async function writeLog(
   options: BootstrapOptions,
   tempDir: string,
-  machine: SessionStateMachine,
+  { machine, isUnconfirmed }: InitialState,
 ): Promise<Configuration> {
   const { folder: data } = options;
   await withDiskErrors(tempDir, 'emptied', () => removeContents(tempDir));
   try {
-    const initial = { index: machine.index ?? 0, state: machine.snapshot() };
+    const record = isUnconfirmed ? { origins: [], quarantined: [], isUnconfirmed } : undefined;
+    const initial = { index: machine.index ?? 0, state: machine.snapshot(record) };
     const configuration = await bootstrapLog({ ...options, folder: tempDir }, initial);
     const { number } = configuration;
     const dir = logDirectoryOf(data, number);

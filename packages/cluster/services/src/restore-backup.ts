@@ -1,9 +1,14 @@
 import { type Backup, openBackup, recoveryIndexGap } from '@synod/log';
 import { namesOf, rejectUnknownOptions } from '@synod/runtime/internal';
-import { bootstrapAtomically } from './bootstrap-directory.js';
+import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js';
 import { encodeEntry } from './protocol/entry.js';
+import { ServiceError } from './protocol/errors.js';
+import { imageOfState, readStored } from './server/startup/rebuilder.js';
+import { passesTrial } from './server/startup/round-trip.js';
 import { createApplication, type StateMachine } from './state/application.js';
-import { createStateMachine, restoreMachine, type SessionStateMachine } from './state/machine.js';
+import { isEmptied } from './state/image-content.js';
+import { createStateMachine, restoreMachine } from './state/machine.js';
+import { quotaPolicyOf } from './state/quota.js';
 
 /** The first member of a cluster that is restored from a backup. */
 export interface RestoreOptions {
@@ -28,6 +33,8 @@ export interface RestoreResult {
   readonly configuration: number;
   /** The number of sessions that were open in the backup. They were closed, and their leases revoked. */
   readonly sessions: number;
+  /** Set if the backup was unconfirmed, or this code has changed its state. The member then starts unconfirmed. */
+  readonly isUnconfirmed?: true;
 }
 
 const chunkBytes = 1_048_576;
@@ -37,7 +44,7 @@ const chunkBytes = 1_048_576;
  * `replicate`, and then add the others. Nodes and clients of the old cluster cannot join the new one.
  *
  * @param create creates the application in its initial state, as for `replicate`
- * @throws RuntimeError or ServiceError if the backup is corrupt or from another application, or the directory has data
+ * @throws RuntimeError or ServiceError if the backup is corrupt, misread or from another application, or the directory has data
  */
 export async function restoreBackup(
   create: () => StateMachine,
@@ -47,22 +54,44 @@ export async function restoreBackup(
   const { id, data, address, cluster = 'log' } = options;
   rejectUnknownOptions(options, optionNames, 'restoreBackup');
   const target = { folder: data, node: id, cluster, address };
-  const { from, sessions, configuration } = await bootstrapAtomically(target, () => loadBackup(create, file));
-  return { from, identity: configuration.identity, configuration: configuration.number, sessions };
+  const loaded = await bootstrapAtomically(target, () => loadBackup(create, file));
+  const { from, sessions, isUnconfirmed } = loaded;
+  const { identity, number: configuration } = loaded.configuration;
+  return { from, identity, configuration, sessions, ...(isUnconfirmed && { isUnconfirmed }) };
+}
+
+/** Restores the state and compares it with the backup, before new numbers and closed sessions change it. */
+async function restoreAndCompare(create: () => StateMachine, backup: Backup): Promise<InitialState> {
+  const application = createApplication(create);
+  const machine = createStateMachine(application);
+  // Every release reads the snapshots of the key-value store alike.
+  const isStore = quotaPolicyOf(application) !== undefined;
+  const initial = isStore ? undefined : await imageOfState(machine);
+  let isUnconfirmed = backup.isUnconfirmed === true;
+  await restoreMachine(machine, readChunks(backup), backup.index, (record) => {
+    isUnconfirmed ||= record?.isUnconfirmed === true;
+  });
+  if (isStore) return { machine, isUnconfirmed };
+  const restored = await imageOfState(machine);
+  const { image: stored } = await readStored(readChunks(backup), application);
+  if (await passesTrial(stored, restored, machine, () => createApplication(create)))
+    return { machine, isUnconfirmed };
+  if (restored && isEmptied(stored, restored, initial))
+    throw new ServiceError(
+      'snapshot-misread',
+      'this code has restored the backup, but its data is missing from the resulting state. Restore it with the code that wrote it, or correct "restore" and "snapshot".',
+    );
+  return { machine, isUnconfirmed: true };
 }
 
 /** Reads a backup, and turns it into the initial state of a new cluster. */
 async function loadBackup(
   create: () => StateMachine,
   file: string,
-): Promise<Pick<RestoreResult, 'from' | 'sessions'> & { readonly machine: SessionStateMachine }> {
+): Promise<Pick<RestoreResult, 'from' | 'sessions'> & InitialState> {
   const backup = await openBackup(file);
-  const state = createStateMachine(createApplication(create));
-  try {
-    await restoreMachine(state, readChunks(backup), backup.index);
-  } finally {
-    await backup.close();
-  }
+  const restored = await restoreAndCompare(create, backup).finally(() => backup.close());
+  const { machine: state } = restored;
   const openSessions = [...state.sessions.keys()];
   // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip past them before
   // closing the sessions, so that deleting leased keys does not reuse a revision.
@@ -80,7 +109,7 @@ async function loadBackup(
       ...(taken !== undefined && { taken }),
       ...(isUnverified && { isUnverified }),
     },
-    machine: state,
+    ...restored,
     sessions: openSessions.length,
   };
 }
