@@ -169,11 +169,10 @@ export async function openMember<Command, Result, Query, Reply>(
   // The initial state is not worth reading if a snapshot is about to replace it.
   if (startup !== undefined || log.status().restoring === true) state.index = undefined;
   else started.resolve();
-  const context = { ...machine, log, options, trace, quarantine, reporter };
+  const context = { ...machine, log, options, trace, quarantine, reporter, health: monitor.health };
   const { baseService, applyLoop } = startService({
     ...context,
     onStateDigest: tracing.onStateDigest,
-    health: monitor.health,
     onRestored: () => onRestored().then(started.resolve),
   });
   wantsFinalSnapshot = () => applyLoop.wantsFinalSnapshot() && !reporter.hasLossySnapshots;
