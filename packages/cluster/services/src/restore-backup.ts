@@ -4,8 +4,8 @@ import { bootstrapAtomically, type InitialState } from './bootstrap-directory.js
 import { encodeEntry } from './protocol/entry.js';
 import { ServiceError } from './protocol/errors.js';
 import { imageOfState, readStored } from './server/startup/rebuilder.js';
-import { passesTrial } from './server/startup/round-trip.js';
 import { createApplication, type StateMachine } from './state/application.js';
+import { isSame } from './state/equality.js';
 import { isEmptied } from './state/image-content.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
@@ -74,8 +74,7 @@ async function restoreAndCompare(create: () => StateMachine, backup: Backup): Pr
   if (isStore) return { machine, isUnconfirmed };
   const restored = await imageOfState(machine);
   const { image: stored } = await readStored(readChunks(backup), application);
-  if (await passesTrial(stored, restored, machine, () => createApplication(create)))
-    return { machine, isUnconfirmed };
+  if (isSame(stored, restored)) return { machine, isUnconfirmed };
   if (restored && isEmptied(stored, restored, initial))
     throw new ServiceError(
       'snapshot-misread',

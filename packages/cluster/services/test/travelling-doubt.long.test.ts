@@ -88,7 +88,7 @@ describe('restoreBackup', () => {
 
   test.each<[string, Code, number[], true?]>([
     ['is correct', prices((all) => all, 2), exact],
-    ['sorts', prices((all) => all.toSorted((a, b) => a - b)), [1.5, 2.25]],
+    ['sorts', prices((all) => all.toSorted((a, b) => a - b)), [1.5, 2.25], true],
     ['reacts to new numbers and ended sessions', renumbering, [...exact, 9, 9]],
     ['truncates', prices(truncate, 2), truncated, true],
     ['reverses', prices((all) => all.toReversed()), exact, true],

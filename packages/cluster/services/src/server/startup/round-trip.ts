@@ -5,7 +5,7 @@ import type { StateMachine } from '../../state/application.js';
 import { isSame } from '../../state/equality.js';
 import { type Image } from '../../state/image.js';
 import { isFaithfulRoundTrip } from '../../state/image-order.js';
-import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
+import { createStateMachine } from '../../state/machine.js';
 import { withTimeout } from '../../util/async.js';
 import { type Notes, notesOf } from './notes.js';
 import { imageOfState, type Rebuilder } from './rebuilder.js';
@@ -35,27 +35,16 @@ export async function recordRoundTrip(
       () => undefined,
     );
     await chunks.return();
-    const isFaithful = await passesTrial(stored, image, machine, create);
+    const isFaithful = await isFaithfulRoundTrip(stored, image, async () => {
+      const second = createStateMachine(create());
+      const bytes = await buffer(Readable.from(machine.snapshot()));
+      await second.restore(Readable.from([bytes]), index);
+      return imageOfState(second);
+    }).catch(() => false);
     const roundTrip = { index, digest: image?.digest, isFaithful };
     return { ...notes, isShared: undefined, roundTrip };
   };
   return withTimeout(timeoutMs, attempt(), () => undefined).catch(() => notes);
-}
-
-/** Whether a machine that has restored a snapshot has at most reordered it. */
-export function passesTrial(
-  stored: Image,
-  restored: Image | undefined,
-  machine: SessionStateMachine,
-  create: () => StateMachine,
-): Promise<boolean> {
-  return isFaithfulRoundTrip(stored, restored, async () => {
-    const bytes = await buffer(Readable.from(machine.snapshot()));
-    // The factory may reset a state that the instances share, so it runs after the snapshot.
-    const second = createStateMachine(create());
-    await second.restore(Readable.from([bytes]), machine.index);
-    return imageOfState(second);
-  }).catch(() => false);
 }
 
 /** Repeats a trial that has found another order, because release 1.2.0 took misplaced values for that too. */
