@@ -2,7 +2,7 @@
 import { randomNumbers } from '@synod/spec';
 import { findTlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { namings, randomRun, reportsOf, round, verdictsOf } from './own-names.js';
+import { namings, randomRun, reportsOf, round, step, verdictsOf } from './own-names.js';
 
 const hasTlc = await findTlc({ offline: true }).then(
   () => true,
@@ -31,6 +31,13 @@ describe.skipIf(!hasTlc)("TLC, with a run's own constants", { timeout: 300_000 }
       { engine: 'tlc' },
     );
     expect(found.map(({ verdict }) => verdict)).toEqual(['conforms', 'could not tell', 'could not tell']);
+  });
+
+  it('tries an unnamed ballot above the logged ones, even if the model has those', async () => {
+    const header = { constants: { Acceptor: ['x'] }, hidden: ['Phase1a'] };
+    const runs = [1, 5].map((ballot) => [header, ...round(ballot, 'tea', ['x']), step('Phase1b', 'x')]);
+    const found = await verdictsOf(runs, { engine: 'tlc' });
+    expect(found.map(({ verdict }) => verdict)).toEqual(['conforms', 'conforms']);
   });
 
   it('rejects a proposer that adopts the lower of two votes, whichever model is named', async () => {

@@ -1,7 +1,7 @@
 import { type Trace, traceKey } from '@synod/conformance/internal';
 import type { Constants } from '@synod/spec';
 import { interval, modelValue, set } from '@synod/tla';
-import { ballotsOf, type Fitting, hasBallotsOf, membersOf } from './fitting.js';
+import { ballotsOf, type Fitting, membersOf } from './fitting.js';
 import { ballotFields } from './ranked-space.js';
 import { type Rename, renamedTrace } from './rename.js';
 import { runConstants } from './run-constants.js';
@@ -22,9 +22,10 @@ export function fitToTlc(
   const { constants, bound, assumptions } = runConstants(trace, specification, defaults);
   specification.constants({ ...model.constants, ...constants });
   const declared = bound === undefined ? undefined : interval(0, bound).elements;
-  const ofModel = hasBallotsOf(model, trace) ? membersOf(model.constants, 'Ballot') : undefined;
+  const ofModel = membersOf(model.constants, 'Ballot');
   // Each unnamed ballot doubles the states of hidden steps, so a gap gets only one.
-  const ballots = declared ?? ofModel ?? ballotsOf(trace, model, 1, undefined).all;
+  const needed = ballotsOf(trace, model, 1, undefined).all;
+  const ballots = declared ?? (needed.every((ballot) => ofModel.includes(ballot)) ? ofModel : needed);
   const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
   const values = new Map(membersOf(constants, 'Value').map((value, i) => [traceKey(value), `v${i + 1}`]));
   const Value = set(Array.from(values.values(), (name) => modelValue(name)));

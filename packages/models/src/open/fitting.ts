@@ -64,7 +64,7 @@ export function membersOf(constants: Constants, name: string): readonly TlaValue
   return value instanceof TlaSet ? value.elements : [];
 }
 
-export function hasBallotsOf({ constants, transcription }: Model, trace: Trace): boolean {
+function hasBallotsOf({ constants, transcription }: Model, trace: Trace): boolean {
   const { length } = membersOf(constants, 'Ballot');
   return loggedBallots(trace, transcription.specification).logged.every((ballot) => ballot < length);
 }
