@@ -66,6 +66,19 @@ describe("TLC's graph, under a run's own names", { timeout: 120_000 }, () => {
     );
   });
 
+  it('advises --ballots together with the engine that takes it', async () => {
+    const run = [
+      { ...header, hidden: ['Phase1a'] },
+      ...first,
+      ...round(22, 'tea', Acceptor),
+      step('Phase1b', 'x'),
+    ];
+    const [refused] = await verdictsOf([run], graph);
+    expect(refused?.reason).toContain('--ballots 23 --engine model');
+    const [advised] = await verdictsOf([run], { engine: 'model', ballots: 23 });
+    expect(advised?.verdict).toBe('conforms');
+  });
+
   it('passes no name or ballot that the run does not have', async () => {
     const tiny = { model: 'MCPaxosTiny' };
     const runs = [

@@ -55,7 +55,7 @@ export function searchBallots(search: BallotSearch): ModelValidation {
       return withBound(result);
     const advice = isDeclared
       ? 'list all ballots in constants.Ballot'
-      : `raise the bound with --ballots ${widened}`;
+      : `raise the bound with --ballots ${widened} --engine model`;
     const reason = `the trace cannot continue at ${locationOf(result)} with ballots 0..${bound}, but it can with 0..${widened}; ${advice}`;
     return withBound({ ...result, reason });
   } catch (error) {

@@ -65,7 +65,7 @@ describe('ballot ranges in the TypeScript specification (--engine model)', () =>
 
   it('are bounded by --ballots: inconclusive if the bound prevents a match, otherwise a verdict', () => {
     expect(lineFor(bounded.stderr, 'plain.ndjson')).toBe(
-      'synod: plain.ndjson: the trace cannot continue at plain.ndjson:4 with ballots 0..4, but it can with 0..6; raise the bound with --ballots 6',
+      'synod: plain.ndjson: the trace cannot continue at plain.ndjson:4 with ballots 0..4, but it can with 0..6; raise the bound with --ballots 6 --engine model',
     );
     expect(lineFor(bounded.stdout, 'absurd.ndjson')).toMatch(/model, ballots 0\.\.4 .* diverges$/);
     expect(bounded.status).toBe(1);
