@@ -12,11 +12,14 @@ type FindTear = (pattern: LinePattern, after?: Line) => Tear;
 
 /** @param before the lines that were taken */
 export function tornStep(trace: Trace, before: History, { line, rule }: Violation): Tear {
-  if ((trace.leftOut ?? []).length === 0) return undefined;
+  const [first, second] = trace.leftOut ?? [];
+  if (first === undefined) return undefined;
+  const isOneStep = second === undefined && Boolean(first.fragment);
   const find = tearFinder(trace, before, line);
   const { node, group, slot, ballot, value, key } = line;
   const change = quorumRules.has(rule) ? find({ action: 'Configure', group }) : undefined;
-  if (change !== undefined) return change;
+  const lacksVotes = rule === 'ChosenByQuorum' && !before.lines('Accept', key).some((v) => v.value === value);
+  if (change !== undefined && !(isOneStep && lacksVotes)) return change;
   const promise = (fields: Omit<LinePattern, 'action'>): Tear =>
     find({ action: 'PromiseAll', group, ...fields }) ?? find({ action: 'Promise', group, slot, ...fields });
   const quorum = (
@@ -29,9 +32,10 @@ export function tornStep(trace: Trace, before: History, { line, rule }: Violatio
       .acceptorsOf(proposal)
       .filter(tearOf)
       .map((acceptor) => ({ node: acceptor }));
-    return torn[0] && before.isQuorum(phase, [...logged, ...torn], proposal)
-      ? tearOf(torn[0].node)
-      : undefined;
+    const suffices = (voter: Pick<Line, 'node'>): boolean =>
+      before.isQuorum(phase, [...logged, ...(isOneStep ? [voter] : torn)], proposal);
+    const missing = torn.find(suffices);
+    return missing && tearOf(missing.node);
   };
   const tornProposal = find({ action: 'Propose', group, slot, value });
   if (rule === 'WasRequested') return find({ action: 'Request', value });
@@ -51,7 +55,7 @@ export function tornStep(trace: Trace, before: History, { line, rule }: Violatio
     value,
     ...(rule === 'KeepsPromise' && { node, ballot }),
   } as const;
-  if (tornProposal !== undefined || before.constants.waived.includes('WasProposed')) return find(vote);
+  if ((tornProposal && !isOneStep) || before.constants.waived.includes('WasProposed')) return find(vote);
   // All proposals of the value are known, and a vote follows one of them.
   const proposals = before.lines('Propose', key).filter((proposal) => proposal.value === value);
   if (rule === 'KeepsPromise') return find(vote, proposals[0]);

@@ -44,6 +44,8 @@ export class TraceLineReader {
   readonly #patternReader: PatternReader;
   #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
+  /** The lengths of the longest line after the header, and of the longest skipped one. */
+  readonly #longest = { line: 0, skipped: 0 };
   #headerText = '';
   /** The next value is the first of a rotated file, so it may repeat the header. */
   #isRotated = false;
@@ -62,6 +64,7 @@ export class TraceLineReader {
   /** Returns the events that end in this line: usually one, and none if the line is truncated. */
   line(line: Line): readonly TraceEvent[] {
     if (line.bytes !== undefined && !this.#isTornInCharacter(line)) throw encodingError(line.place);
+    if (this.header !== undefined) this.#longest.line = Math.max(this.#longest.line, line.text.length);
     if (line.rotated === true) this.#isRotated = true;
     return this.#events(this.#scanner.line(line));
   }
@@ -136,8 +139,11 @@ export class TraceLineReader {
         : 'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
     this.warnings.push(formatError(new InputError('json', message, place)));
     const { file = this.#file, line = 0 } = place;
+    // Lines that all end at the file's greatest length were cut by the logger, and their steps were taken.
+    const isCut = text.length === this.#longest.skipped && text.length >= this.#longest.line;
+    this.#longest.skipped = Math.max(this.#longest.skipped, text.length);
     const isTorn =
-      isMultiline !== true && this.#scanner.isTorn(text) && !hidesEvent(text, isRestarted === true);
+      !isCut && isMultiline !== true && this.#scanner.isTorn(text) && !hidesEvent(text, isRestarted === true);
     this.leftOut.push({
       file,
       count: 1,
