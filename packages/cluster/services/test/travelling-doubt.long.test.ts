@@ -216,3 +216,17 @@ test.each(['a stop', 'a compaction'])('the size of the snapshot of %s outlasts a
   await deploy(correct);
   expect(await size()).toBe(before);
 });
+
+test('a confirmation keeps the commands after the marked snapshot', async () => {
+  const { deploy, compact, confirm, member, expectServing } = await filled(one);
+  const lossy: Code = () => {
+    const machine = correct();
+    return { ...machine, snapshot: () => [JSON.stringify(truncated)] };
+  };
+  await deploy(lossy);
+  await compact();
+  await member('a1').execute(3);
+  await confirm('a1');
+  await deploy(correct, one, { startFrom: 'log' });
+  await expectServing([...truncated, 3]);
+});

@@ -199,6 +199,8 @@ export class RecoveryPoint {
   confirm(update: () => RecoveryNotes, keepFrom: number): Promise<void> {
     return this.#exclusively(async () => {
       this.notes = update();
+      // A release that a deployment has overruled must not apply to a later snapshot.
+      this.#isReleased = false;
       this.#dropBefore(keepFrom);
       await this.#saveSmaller();
       this.heldFiles = [];

@@ -24,6 +24,8 @@ export class Confirmation {
   /** Whether the snapshot that peers would receive is marked. Undefined if its lack of a mark is right in any case. */
   #isMarked: boolean | undefined;
   #isRefreshing = false;
+  /** Whether the last confirmation was given on a full disk, so that the marked snapshot must go too. */
+  #needsSpace = false;
   /** The doubt of a member without a data directory. */
   #volatile: Doubt | undefined;
   readonly #point: RecoveryPoint | undefined;
@@ -78,7 +80,7 @@ export class Confirmation {
     this.#isRefreshing = true;
     await advance().finally(() => (this.#isRefreshing = false));
     if (!isStale()) return;
-    if (!this.isAwaited) this.#point?.release();
+    if (this.#needsSpace && !this.isAwaited) this.#point?.release();
     log.takeSnapshot();
   }
 
@@ -117,6 +119,7 @@ export class Confirmation {
     const keepFrom = isSwitchPending || needsReplay ? (point?.notes.anchor ?? point?.base ?? 0) : Infinity;
     const settled = this.isAwaited && { settledAt: machine.index };
     const outdated = this.#isMarked && status().snapshot;
+    this.#needsSpace = status().full === true && keepFrom === Infinity;
     this.#volatile = undefined;
     await point?.confirm((): Notes => {
       const { doubt, ...notes } = notesOf(point);
