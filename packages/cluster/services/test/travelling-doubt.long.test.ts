@@ -230,3 +230,27 @@ test('a confirmation keeps the commands after the marked snapshot', async () => 
   await deploy(correct, one, { startFrom: 'log' });
   await expectServing([...truncated, 3]);
 });
+
+test('a new rule that only moves keys leaves acknowledged commands alone', async () => {
+  const queue =
+    (rule: 'stay' | 'requeue'): Code =>
+    () => {
+      let waiting: Record<string, number> = {};
+      return {
+        apply(id) {
+          if (rule === 'requeue') delete waiting[`job${id}`];
+          waiting[`job${id}`] = id;
+        },
+        query: () => Object.values(waiting),
+        snapshot: () => [JSON.stringify(waiting)],
+        async restore(chunks) {
+          waiting = JSON.parse(await text(chunks));
+        },
+      };
+    };
+  const { deploy, member, expectServing, doubting } = await filled(one, queue('stay'));
+  await member('a1').execute(2.25);
+  await deploy(queue('requeue'));
+  await expectServing(exact);
+  expect(doubting()).toEqual([]);
+});

@@ -59,7 +59,9 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
   const undone = isShared ? undefined : await undoDeclaredVersion(restored, evidence);
   if (undone !== undefined) return undone;
   const replayed = from === latest || isShared ? undefined : await rebuilder.tryReplay(from, latest);
-  if (isSame(replayed, stored) && restoresLikeWriter(restored, evidence)) {
+  // New rules may change what equality ignores, such as the order of keys.
+  const isSnapshotCloser = restored?.digest === stored.digest && replayed?.digest !== stored.digest;
+  if (!isSnapshotCloser && isSame(replayed, stored) && restoresLikeWriter(restored, evidence)) {
     const warning = reproduces(restored, evidence) ? undefined : 'unreadable';
     return { source: 'replay', notes, warning };
   }
@@ -67,7 +69,7 @@ export async function chooseState(evidence: Evidence): Promise<Choice> {
     return undoLoss(restored, replayed, evidence);
   if (restored && isMisread(restored, replayed, evidence)) throw misreadError(latest);
   if (isShared) return { ...keepSnapshot(restored, evidence), isShared };
-  const source = isSame(replayed, restored) ? 'replay' : 'snapshot';
+  const source = !isSnapshotCloser && isSame(replayed, restored) ? 'replay' : 'snapshot';
   if (source === 'snapshot') await rebuilder.restore(latest);
   return conclude(source, restored, from === latest ? restored : replayed, evidence);
 }
