@@ -5,8 +5,7 @@ import { encodeEntry } from './protocol/entry.js';
 import { ServiceError } from './protocol/errors.js';
 import { imageOfState, readStored } from './server/startup/rebuilder.js';
 import { createApplication, type StateMachine } from './state/application.js';
-import { isSame } from './state/equality.js';
-import { isEmptied } from './state/image-content.js';
+import { isEmptied, keepsState } from './state/image-content.js';
 import { createStateMachine, restoreMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
 
@@ -74,7 +73,7 @@ async function restoreAndCompare(create: () => StateMachine, backup: Backup): Pr
   if (isStore) return { machine, isUnconfirmed };
   const restored = await imageOfState(machine);
   const { image: stored } = await readStored(readChunks(backup), application);
-  if (isSame(stored, restored)) return { machine, isUnconfirmed };
+  if (keepsState(stored, restored, initial)) return { machine, isUnconfirmed };
   if (restored && isEmptied(stored, restored, initial))
     throw new ServiceError(
       'snapshot-misread',

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { nodeDisk } from '@synod/runtime';
-import type { ReplicateOptions } from '@synod/services';
+import { type ReplicateOptions, restoreBackup } from '@synod/services';
 import { confirmMemberState } from '@synod/services/internal';
 import { describe, expect, test, vi } from 'vitest';
 import { type Code, deployedCluster, until } from './deployed-cluster.js';
@@ -124,6 +124,38 @@ describe.each(['a stop', 'a compaction and a stop', 'a compaction and a crash'])
     const { deploy, status } = await prepare(sorting);
     await deploy(list(sorting));
     expect(status().unconfirmed !== undefined).toBe(history.includes('crash'));
+  });
+
+  test('a digest does not hide that a renamed field comes back empty', async () => {
+    const named =
+      (field: string): Code =>
+      () => {
+        const read = (bytes: Buffer) => JSON.parse(String(bytes))[field] ?? [];
+        const base = list({ read, write: (all) => JSON.stringify({ [field]: all }) })();
+        return { ...base, digestSnapshot: async (chunks) => String(read(await buffer(chunks))) };
+      };
+    const { deploy, member, status, compact, backUp, dir } = await filled(
+      named('old'),
+      one,
+      history.includes('crash') ? crashing : {},
+    );
+    const { file } = await backUp();
+    if (history.includes('compaction')) await compact();
+    for (const field of ['old', 'new']) {
+      const restored = await restoreBackup(named(field), file, {
+        id: 'b1',
+        data: join(dir, field),
+        address: '',
+      });
+      await deploy(named(field));
+      const isNoticed = await member('a1')
+        .read()
+        .then(
+          () => status().unconfirmed !== undefined,
+          () => member('a1').stopped.catch(({ code }) => code === 'snapshot-misread'),
+        );
+      expect([restored.isUnconfirmed === true, isNoticed]).toEqual([field === 'new', field === 'new']);
+    }
   });
 
   test('unchanged code that has always swapped bytes is unconfirmed', async () => {

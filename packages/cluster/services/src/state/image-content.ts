@@ -100,7 +100,20 @@ const emptyFormatSlack = 64;
 
 /** Whether a snapshot with content has come back as the initial state. An empty state in an older format has no content. */
 export function isEmptied(stored: Image, restored: Image, initial: Image | undefined): boolean {
-  if (isSame(stored, restored)) return false;
+  return !isSame(stored, restored) && looksEmptied(stored, restored, initial);
+}
+
+/** Like `isSame`, but a digest that misreads a snapshot just as `restore` does would find it empty too. */
+export function keepsState(stored: Image, restored: Image | undefined, initial: Image | undefined): boolean {
+  if (restored === undefined || !isSame(stored, restored)) return false;
+  return (
+    stored.digest === restored.digest ||
+    !isSame(restored, initial) ||
+    !looksEmptied(stored, restored, initial)
+  );
+}
+
+function looksEmptied(stored: Image, restored: Image, initial: Image | undefined): boolean {
   const after = contentOf(restored);
   const isBlank = after?.values.size === 0 && after.keys.size === 0;
   if (!isBlank && !isSame(restored, initial)) return false;

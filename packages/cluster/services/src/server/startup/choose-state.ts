@@ -5,6 +5,7 @@ import {
   dropsValues,
   isEmptied,
   isLossy,
+  keepsState,
   losesField,
   onlyFillsFields,
   resetsField,
@@ -129,7 +130,7 @@ function reproduces(restored: Image | undefined, evidence: Evidence): boolean {
   const { notes, latest, stored } = evidence;
   const trial = notes.roundTrip?.index === latest ? notes.roundTrip : undefined;
   const reordersAsBefore = trial?.isFaithful === true && restoresLikeWriter(restored, evidence);
-  return reordersAsBefore || isSame(restored, stored);
+  return reordersAsBefore || keepsState(stored, restored, evidence.rebuilder.initial);
 }
 
 /** A `restore` that is known to reorder has also reordered the snapshot at which the replay began. */

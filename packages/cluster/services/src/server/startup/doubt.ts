@@ -44,7 +44,7 @@ export function describeDoubt(doubt: Doubt, base: number, id: string, latest: Do
   const since =
     latest.index > doubt.index ? ` The state has been unconfirmed since index ${doubt.index}.` : '';
   const finding = doubt.isInherited
-    ? 'the state comes from an unconfirmed snapshot or backup, or from a backup that "restore" has changed.'
+    ? 'the state comes from an unconfirmed snapshot or backup, or from a backup that "restore" has changed. If that was a mistake, restore the same file with corrected code.'
     : `at index ${latest.index}, ${findings[latest.reason]}.${since}`;
   const recovery =
     base <= doubt.index

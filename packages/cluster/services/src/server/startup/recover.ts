@@ -1,7 +1,7 @@
 import { ServiceError } from '../../protocol/errors.js';
 import { isSame } from '../../state/equality.js';
 import { mayBeReordered } from '../../state/image.js';
-import { isEmptied } from '../../state/image-content.js';
+import { isEmptied, keepsState } from '../../state/image-content.js';
 import { type Choice, type Evidence, misreadError, rollBack } from './choose-state.js';
 import { lastTrusted, otherSources } from './doubt.js';
 import type { StartFrom } from './notes.js';
@@ -46,7 +46,7 @@ async function repeatsFinding({ rebuilder, notes: { doubt }, kept, latest }: Evi
   if (doubt === undefined || doubt.index === 0 || lastTrusted(doubt) < doubt.index) return false;
   if (![...kept, latest].includes(doubt.index)) return false;
   const { image } = await rebuilder.stored(doubt.index);
-  return !isSame(await rebuilder.tryReplay(doubt.index, doubt.index), image);
+  return !keepsState(image, await rebuilder.tryReplay(doubt.index, doubt.index), rebuilder.initial);
 }
 
 /**

@@ -5,7 +5,7 @@ import { hasCode } from '../../protocol/errors.js';
 import type { StoredDivergenceRecord } from '../../state/divergence-record.js';
 import { isSame } from '../../state/equality.js';
 import { type Image } from '../../state/image.js';
-import { hasValues, isEmptied, isLossy } from '../../state/image-content.js';
+import { hasValues, isEmptied, isLossy, keepsState } from '../../state/image-content.js';
 import type { SessionStateMachine } from '../../state/machine.js';
 import { initialSessionState } from '../../state/sessions.js';
 import { decodeSessions, encodeSessions } from '../../state/snapshot.js';
@@ -127,7 +127,12 @@ export class Startup {
     const restored = await imageOfState(state);
     // A newer snapshot may have replaced this one, and is checked in its turn.
     const stored = (await this.#rebuilder.stored(index).catch(() => undefined))?.image;
-    if (stored && restored && point.latest === index && !isSame(stored, restored)) {
+    if (
+      stored &&
+      restored &&
+      point.latest === index &&
+      !keepsState(stored, restored, this.#rebuilder.initial)
+    ) {
       if (options.startFrom !== 'snapshot' && isEmptied(stored, restored, this.#rebuilder.initial))
         throw misreadError(index);
       const deployment = { index, from: index, isLossy: isLossy(stored, restored, this.#rebuilder.initial) };
