@@ -2,15 +2,13 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
   chooseModels,
-  fitToTlc,
+  type fitToTlc,
   folderOf,
   type ModelEntry,
   noSpecificationError,
   openBundled,
-  openFitting,
   openSelected,
   type Project,
-  renamingTarget,
   restrictToBundled,
   traceConstants,
 } from '@synod/models/internal';
@@ -124,6 +122,7 @@ async function chooseFitted(
   openGraph: (model: string) => Promise<Model>,
 ): Promise<EngineChoice | undefined> {
   if (engine !== 'graph' && engine !== 'tlc') return undefined;
+  const { fitToTlc, openFitting, renamingTarget } = await import('@synod/models/internal');
   const fitting = await openFitting(project, trace, model);
   if (fitting === undefined) return undefined;
   const { entry } = fitting.model;
