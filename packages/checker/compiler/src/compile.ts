@@ -1,5 +1,6 @@
 import { type Config, InputError } from '@synod/tla';
 import { emitProgram } from './codegen/program.js';
+import { allowDeltas } from './deltas/eligibility.js';
 import type { Engine, OperatorRequest } from './engine.js';
 import { constant } from './ir/formula.js';
 import type { Lowered } from './ir/model.js';
@@ -101,6 +102,7 @@ export function compileLowered(
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values: program, packed: undefined };
   const engine = Object.assign(loadEngine(programs), { queueProperties: queueProperties(lowered) });
+  if (!labels) allowDeltas(engine, lowered);
   const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {
     engine,

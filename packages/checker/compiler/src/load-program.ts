@@ -7,6 +7,7 @@ import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
 import { attachHeap } from './engine-heap.js';
+import { attachInternals } from './engine-internals.js';
 import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
@@ -176,6 +177,9 @@ function createEngine(
     encode: (values) => withTable(() => encode(values, write)),
     operator: (operatorName) => operators()(operatorName),
   };
+  attachInternals(engine, {
+    encode: (build) => withTable(() => build().forEach((value, index) => write[index]?.(value))),
+  });
   return { engine, parts };
 }
 

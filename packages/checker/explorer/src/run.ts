@@ -15,7 +15,10 @@ export interface LoadedRun {
   readonly result: CheckResult;
   /** Undefined if the deadline passed during compilation. */
   readonly search:
-    | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted' | 'externalEngine'> &
+    | (Pick<
+        PhaseResults['search'],
+        'generated' | 'left' | 'uncounted' | 'externalEngine' | 'usedLearnedDeltas'
+      > &
         Pick<PhaseResults, 'outcome'> & {
           readonly hasVariables: boolean;
           /** The names of the built-in operators that the model uses. */
@@ -101,7 +104,7 @@ async function conclude(
   const { assumptions = [], variables } = job.model.engine;
   const isStopped = results.outcome.type === 'cancelled' || results.outcome.type === 'memory';
   const { conclusion, result } = await toResult(listChecks(job, assumptions, isStopped), job, results);
-  const { generated, left, uncounted, externalEngine } = results.search;
+  const { generated, left, uncounted, externalEngine, usedLearnedDeltas } = results.search;
   return {
     conclusion,
     result: job.options.continueAfterViolation === true ? withViolations(result, earlier) : result,
@@ -110,6 +113,7 @@ async function conclude(
       ...(left !== undefined && { left }),
       ...(uncounted && { uncounted }),
       ...(externalEngine !== undefined && { externalEngine }),
+      ...(usedLearnedDeltas && { usedLearnedDeltas }),
       outcome: results.outcome,
       hasVariables: variables.length > 0,
       builtins: usedBuiltins(job.model.lowered).map(({ name }) => name),

@@ -66,7 +66,7 @@ export function enabledDisjunctsCode(
   const readsCode = (inner: CodeWriter, leaf: Plan, bound: Constants): string =>
     readSetCode(inner, withSubscriptReads(leaf, subscript), bound);
   return w.function(['add'], (inner) => {
-    writeLeaves(inner, plan, onState, readsCode, constants);
+    writeLeaves(inner, plan, { onState }, readsCode, constants);
   });
 }
 

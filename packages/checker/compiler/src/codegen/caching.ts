@@ -171,7 +171,7 @@ export function comparedValueCode(w: CodeWriter, left: Formula, formula: Formula
 }
 
 /** The JavaScript variables that determine a formula's value. Undefined if it depends on anything else. */
-function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefined {
+export function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefined {
   const { now, next } = w.analysis.reads(formula);
   // Within ENABLED, a variable of an instantiated module stands for the expression substituted for it.
   if ([...now, ...next].some((index) => w.emitted.has(`substituted in ${index}`))) return undefined;

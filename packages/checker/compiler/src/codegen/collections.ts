@@ -67,6 +67,23 @@ export function writeLoops(
   w.push(...sources.map(() => '}'), '}');
 }
 
+/** Like {@link writeLoops}, but `choices` is evaluated each time that a loop starts. */
+export function writeChoiceLoop(
+  w: CodeWriter,
+  choices: Render,
+  bound: FormulaBound,
+  write: () => void,
+): void {
+  const patterns = splitBounds([bound]);
+  for (const pattern of patterns.toReversed()) {
+    const [list, index] = [w.temporary(choices(w, bound.set), 's'), w.fresh('i')];
+    w.push(`for (let ${index} = 0; ${index} < ${list}.length; ${index}++) {`);
+    bindElement(w, pattern, `${list}[${index}]`);
+  }
+  write();
+  w.push(...patterns.map(() => '}'));
+}
+
 /** A loop of Init, which `loops` (an `InitLoops`) streams. */
 export function writeInitLoop(w: CodeWriter, loops: string, bound: FormulaBound, write: () => void): void {
   const loop = w.temporary(`${loops}.open(${w.value(bound.set)}, ${w.span(bound.set.span)})`, 'loop');

@@ -112,7 +112,8 @@ function readsTlcLevel({ analysis }: CodeWriter, formula: Formula): boolean {
 export function lazyArgumentCode(w: CodeWriter, formula: Formula): string {
   if (formula.op === 'local') return localCode(w, formula.local).name;
   if (isTrivial(formula)) return w.value(formula);
-  return w.call('lazily', w.thunk(formula));
+  const thunk = w.thunk(formula);
+  return w.defer?.(w, thunk, formula) ?? w.call('lazily', thunk);
 }
 
 function isTrivial(formula: Formula): boolean {
@@ -229,9 +230,11 @@ function letDefinitionCode(w: CodeWriter, definition: Definition): string {
   const write = (inner: CodeWriter): string => inner.value(body);
   const names = bindParameters(w, definition).map((parameter) => parameter.name);
   const isStable = isValue && !mayChange(w, definition, entry);
-  declarations.push(
-    `const ${name} = ${w.function(names, isStable ? evaluatedOnce(w, declarations, write) : write)};`,
-  );
+  const code =
+    isStable && w.defer !== undefined
+      ? w.defer(w, w.function([], write))
+      : w.function(names, isStable ? evaluatedOnce(w, declarations, write) : write);
+  declarations.push(`const ${name} = ${code};`);
   return use;
 }
 

@@ -192,7 +192,7 @@ function overConstantSet({ analysis }: CodeWriter, formula: Formula): Formula {
 }
 
 /** `f \in [S -> T]` for a variable f, as `DOMAIN f = S` and `\A x \in S : f[x] \in T`. */
-function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula, Formula] | undefined {
+export function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula, Formula] | undefined {
   if (formula.op !== 'builtin' || formula.name !== '\\in') return undefined;
   const { span } = formula;
   const [f, type] = formula.arguments as [Formula, Formula];

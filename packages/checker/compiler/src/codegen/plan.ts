@@ -5,12 +5,12 @@ import type { Plan, PlanLabel } from '../ir/plan.js';
 import { isSymbolicSet } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
 import { splitDisjuncts } from '../plan/split.js';
-import { infiniteSets, writeInitLoop, writeLoops } from './collections.js';
+import { infiniteSets, writeChoiceLoop, writeInitLoop, writeLoops } from './collections.js';
 import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
 import { type Selection } from './incremental.js';
 import { writeProcedureStep } from './procedure.js';
 import { prunedBound } from './subsets.js';
-import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
+import { arrayCode, type CodeWriter, declarationCode, type Render } from './writer.js';
 
 /** The context in which the code of a plan is generated. */
 export interface PlanContext {
@@ -18,6 +18,8 @@ export interface PlanContext {
   readonly w: CodeWriter;
   /** Writes the code that handles a completed state. That code may return true to stop the enumeration. */
   readonly onState: (w: CodeWriter, label: PlanLabel | undefined) => void;
+  /** Replaces the code for the elements of an `\E`. Its value need only be like an array. */
+  readonly choices?: Render | undefined;
   /** For Init: the variable that holds its `InitLoops`. */
   readonly loops?: string;
   /** Inside `A \cdot B`: the enclosing context. */
@@ -45,6 +47,8 @@ export function writePlan(context: PlanContext, plan: Plan): void {
     case 'each':
       if (context.loops !== undefined)
         return writeInitLoop(w, context.loops, plan.bound, () => writePlan(context, plan.next));
+      if (context.choices !== undefined)
+        return writeChoiceLoop(w, context.choices, plan.bound, () => writePlan(context, plan.next));
       return writeLoops(
         w,
         [prunedBound(w, plan)],
@@ -229,30 +233,30 @@ export type Constants = ReadonlySet<Local>;
 export function writeLeaves(
   w: CodeWriter,
   plan: Plan,
-  onState: PlanContext['onState'],
+  target: Pick<PlanContext, 'onState' | 'choices'>,
   memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
 ): void {
   const isConstant = (formula: Formula): boolean => w.analysis.isConstant(formula, constants);
   if (plan.step === 'either') {
-    for (const branch of plan.branches) writeLeaves(w, branch, onState, memoCode, constants);
+    for (const branch of plan.branches) writeLeaves(w, branch, target, memoCode, constants);
   } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {
     const bound = new Set([...constants, ...plan.bound.locals]);
-    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, onState, memoCode, bound));
+    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, target, memoCode, bound));
   } else if (plan.step === 'when' && isConstant(plan.condition)) {
     w.block(`if (${w.boolean(plan.condition)})`, () =>
-      writeLeaves(w, plan.next, onState, memoCode, constants),
+      writeLeaves(w, plan.next, target, memoCode, constants),
     );
   } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
     withDefinitions(w, plan.definitions, (inner) =>
-      writeLeaves(inner, plan.next, onState, memoCode, constants),
+      writeLeaves(inner, plan.next, target, memoCode, constants),
     );
   } else {
     for (const part of memoCode === undefined ? [plan] : splitDisjuncts(plan)) {
       const write = (inner: CodeWriter): undefined => {
         inner.push(...declarationCode(w.state('y')));
         const stepWriter = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
-        writePlan({ w: stepWriter, onState }, part);
+        writePlan({ w: stepWriter, ...target }, part);
       };
       w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
     }

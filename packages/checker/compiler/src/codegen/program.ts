@@ -219,8 +219,8 @@ function engineCode(
     leaves:
       next &&
       w.function(['add'], (inner) => {
-        if (isMemoized) writeLeaves(inner, withConstantRanges(next, init, inner), onState, leafMemoCode);
-        else writeLeaves(inner, next, onState, undefined);
+        if (isMemoized) writeLeaves(inner, withConstantRanges(next, init, inner), { onState }, leafMemoCode);
+        else writeLeaves(inner, next, { onState }, undefined);
       }),
     invariants: arrayCode(invariants.map(withChecks)),
     constraints: arrayCode(lowered.constraints.map(withChecks)),

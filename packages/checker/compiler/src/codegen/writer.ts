@@ -69,6 +69,8 @@ export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | '
   readonly isIncremental?: boolean;
   /** Whether the engine follows traces, for which the number of times that a successor is generated is irrelevant. */
   readonly followsTraces?: boolean;
+  /** Replaces the code that makes a thunk evaluate only once. `argument` is absent for a LET definition. */
+  readonly defer?: ((w: CodeWriter, thunk: string, argument?: Formula) => string) | undefined;
 }
 
 /**
@@ -82,6 +84,7 @@ export class CodeWriter {
   readonly memo: boolean;
   readonly isIncremental: boolean;
   readonly followsTraces: boolean;
+  readonly defer: CodegenInput['defer'];
   readonly order: ReturnType<typeof stringOrder>;
   /** Dispatches on the kind of formula. It is injected to avoid an import cycle. */
   readonly write: (w: CodeWriter, formula: Formula, render: Render) => string;
@@ -117,6 +120,7 @@ export class CodeWriter {
       memo = true,
       isIncremental = false,
       followsTraces = false,
+      defer,
     }: CodegenInput,
     write: CodeWriter['write'],
   ) {
@@ -125,6 +129,7 @@ export class CodeWriter {
     this.variables = variables;
     this.sets = sets;
     this.memo = memo;
+    this.defer = defer;
     this.followsTraces = followsTraces;
     this.isIncremental = isIncremental;
     this.order = stringOrder(texts);
@@ -133,7 +138,9 @@ export class CodeWriter {
 
   /** A copy of this writer with some fields replaced. Its output starts empty unless `out` is given. */
   with(overrides: Partial<Pick<CodeWriter, 'states' | 'out' | 'variables'>>): CodeWriter {
-    return Object.assign(Object.create(CodeWriter.prototype) as CodeWriter, this, { out: [] }, overrides);
+    // Several times faster than `Object.assign`.
+    // oxlint-disable-next-line typescript/no-misused-spread -- The prototype is restored.
+    return Object.setPrototypeOf({ ...this, out: [], ...overrides }, CodeWriter.prototype) as CodeWriter;
   }
 
   value(formula: Formula): string {

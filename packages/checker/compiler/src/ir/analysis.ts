@@ -325,11 +325,18 @@ function withoutNext(dependencies: Dependencies): Dependencies {
   );
 }
 
+const knownReads = new WeakMap<Dependencies, Reads>();
+
 function readsIn(dependencies: Dependencies): Reads {
-  const texts = [...dependencies].filter((dependency) => typeof dependency === 'string');
-  const variables = (letter: string): ReadonlySet<number> =>
-    new Set(texts.filter((text) => text.startsWith(letter)).map((text) => Number(text.slice(1))));
-  return { now: variables('x'), next: variables('p') };
+  return getOrCompute(knownReads, dependencies, () => {
+    const [now, next] = [new Set<number>(), new Set<number>()];
+    for (const text of dependencies) {
+      if (typeof text !== 'string') continue;
+      if (text.startsWith('x')) now.add(Number(text.slice(1)));
+      if (text.startsWith('p')) next.add(Number(text.slice(1)));
+    }
+    return { now, next };
+  });
 }
 
 const calledDefinitions = new WeakMap<Formula, ReadonlySet<Definition>>();

@@ -1,5 +1,6 @@
 import { bindInternTable } from '../codegen/run.js';
 import { type Engine, RestartSearch } from '../engine.js';
+import { attachInternals, encoderOf } from '../engine-internals.js';
 import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
 import { createCanonicalizer } from '../search/canonicalizer.js';
 import { copierFrom } from '../values/copy.js';
@@ -85,6 +86,11 @@ function engineFor(
       variables &&
       createCanonicalizer(symmetry, memoizer.layout, withTable, false, { variables, onAsymmetry: restart });
     const share = (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) });
+    const encode = encoderOf(instance.engine);
+    attachInternals(instance.engine, {
+      encode: (build) => restartOnOverflow(() => encode(build)),
+      misses: () => successors.misses,
+    });
     const initialBytes = table.bytes;
     return {
       ...instance.engine,

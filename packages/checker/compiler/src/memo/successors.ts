@@ -46,6 +46,8 @@ const noSuccessors = -2;
 export class MemoizedSuccessors {
   /** How many times in a row the emitted state is generated. */
   multiplicity = 1;
+  /** How often a leaf has been evaluated. */
+  misses = 0;
   readonly #memoizer: Memoizer;
   readonly #groups: readonly Group[];
   readonly #guardTables: readonly GuardTable[];
@@ -121,6 +123,7 @@ export class MemoizedSuccessors {
       if (group.start === noSuccessors) continue;
       if (group.start === notMemoized) {
         this.multiplicity = 1;
+        this.misses += runs.length;
         for (const run of runs) run(states, at, emit);
       } else this.#replay(this.#lists, group.start + index, states, at, emit);
     }
@@ -153,6 +156,7 @@ export class MemoizedSuccessors {
     for (const { index, runs } of segments) {
       this.#firstEntry = this.#end;
       this.#lists[start + index] = this.#end;
+      this.misses += runs.length;
       for (const run of runs) run(maskedState, 0, this.#appendEntry);
     }
     this.#lists[start + segments.length] = this.#end;

@@ -5,12 +5,13 @@ import type { SearchFailure } from './failure.js';
 import { batchEntry, failureAt } from './insert.js';
 import { ParentLinks } from './parent-links.js';
 import { Scheduler } from './scheduler.js';
+import { hashOf } from './seen-set.js';
 import { type ExploredGraph, GraphRecorder } from './state-graph.js';
-import { hasSharedKeys, reductionsOf } from './state-keys.js';
+import { hasSharedKeys, reductionsOf, stateKeys } from './state-keys.js';
 import { type SearchEnd, StateSearch } from './state-search.js';
 import { acceptResult, stepTarget, type TaskResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
-import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
+import type { EngineExploration, EngineExploreOptions, ExplorationProgress, ThreadOptions } from './types.js';
 import { CostPerState, WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
@@ -21,17 +22,33 @@ const graphSizeGrowth = 8;
 /** When a worker's result is merged, hash table slots are prefetched for this many states at a time. */
 const mergeChunkStates = 128;
 
+const adoptedBatchStates = 128;
+
+/** A search between two batches. */
+export interface Position {
+  readonly rows: number;
+  readonly next: number;
+  readonly depth: number;
+  readonly generated: number;
+  readonly actionSteps: Float64Array;
+  /** The search goes on adding to these two. */
+  readonly levelStarts: readonly number[];
+  readonly parents: ParentLinks;
+}
+
 /** A breadth-first search. A row is a state's index in the seen set. The frontier is the rows from `#next` on. */
 export class BreadthFirstSearch extends StateSearch {
+  /** Delays the workers that have no explicit threshold. */
+  holdsWorkers = false;
   protected readonly pathBytesPerState: number = 1 / 4;
   readonly #options: EngineExploreOptions;
-  readonly #parents: ParentLinks = new ParentLinks();
+  #parents: ParentLinks = new ParentLinks();
   readonly #recorder: GraphRecorder | undefined;
   /** The rows of this level that remain to be expanded. Row -1 generates the initial states. */
   #next = -1;
   #end = 0;
   /** The first row of each level. */
-  readonly #levelStarts: number[] = [0];
+  #levelStarts: number[] = [0];
   readonly #costPerState = new CostPerState();
   #nextGraphSize = firstGraphSize;
   readonly #shouldStartWorkers = workerStartTimer();
@@ -49,8 +66,61 @@ export class BreadthFirstSearch extends StateSearch {
     return this.seen.rows - this.#next;
   }
 
+  get initialStates(): number {
+    return this.#levelStarts[1] ?? this.seen.rows;
+  }
+
   get pool(): WorkerPool | undefined {
     return this.#scheduler?.pool;
+  }
+
+  override get progress(): ExplorationProgress {
+    return { ...super.progress, threads: 1 + (this.pool?.size ?? 0) };
+  }
+
+  get position(): Position {
+    const { seen, depth, generated, actionSteps } = this;
+    return {
+      rows: seen.rows,
+      next: this.#next,
+      depth,
+      generated,
+      actionSteps,
+      levelStarts: this.#levelStarts,
+      parents: this.#parents,
+    };
+  }
+
+  /**
+   * Copies a batch of states from an abandoned search of the same model. Call it in place of `step`, from the start
+   * and until it has them all.
+   *
+   * @param encode puts the state of a row into the engine's `successor`
+   */
+  adopt(position: Position, encode: (row: number) => void): SearchFailure | undefined {
+    const { seen, engine } = this;
+    const { layout, write } = stateKeys(engine);
+    const words = new Int32Array(layout.stride);
+    const end = Math.min(seen.rows + adoptedBatchStates, position.rows);
+    const outOfMemory = super.reserve(end - seen.rows);
+    if (outOfMemory !== undefined) return outOfMemory;
+    while (seen.rows < end) {
+      encode(seen.rows);
+      words.set(engine.successor, layout.stateAt);
+      write?.(words, layout.stateAt, words, 0);
+      if (seen.add(words, 0, hashOf(words, 0, layout.keyWidth)) < 0)
+        throw new Error('a state was stored twice');
+    }
+    if (end < position.rows) return undefined;
+    this.#parents = position.parents;
+    this.#parents.truncate(end);
+    this.#levelStarts = position.levelStarts.slice(0, position.depth + 1);
+    this.#next = position.next;
+    this.#end = this.#levelStarts.at(-1) as number;
+    this.depth = position.depth;
+    this.generatedBefore = position.generated;
+    this.addActionSteps(position.actionSteps);
+    return undefined;
   }
 
   override result(end: SearchEnd): EngineExploration {
@@ -110,7 +180,7 @@ export class BreadthFirstSearch extends StateSearch {
     const { worth: minStates } = threads;
     if (
       minStates === undefined
-        ? this.#shouldStartWorkers((elapsedMs) => this.#remainingMs(elapsedMs))
+        ? !this.holdsWorkers && this.#shouldStartWorkers((elapsedMs) => this.#remainingMs(elapsedMs))
         : this.seen.rows >= minStates
     )
       this.#startWorkers(threads);

@@ -36,7 +36,7 @@ export function createExpander(
   sink: StateSink,
 ): Expander {
   const { successor, width } = engine;
-  const { stateAt, stride, keyWidth } = seen.layout;
+  const { stateAt, stride, keyWidth, external } = seen.layout;
   const insert = createInserter(seen, checks, sink);
   const entries = new Int32Array(batchSize * (batchEntry.row + stride));
   const copySuccessor = compileCopy(successor, width, entries);
@@ -51,8 +51,9 @@ export function createExpander(
   let failure: SearchFailure | undefined;
 
   const flush = (): SearchFailure | undefined => {
-    if (batchEnd > 0) failure ??= insert(entries, batchEnd);
+    const end = batchEnd;
     batchEnd = 0;
+    if (end > 0) failure ??= insert(entries, end);
     return failure;
   };
   // Memoized successors pass their multiplicity, which saves calling the engine's getter.
@@ -92,6 +93,8 @@ export function createExpander(
           // A failure in an earlier successor takes precedence.
           if (flush() === undefined) failure = failureFromError(error, { row: parent, generated });
         }
+        // External states are cheapest to check while their parent is still the current state.
+        if (external !== undefined) flush();
         if (checks.deadlock && parent >= 0 && generated === previousCount && flush() === undefined) {
           failure = { reason: { type: 'deadlock' }, row: parent, generated };
         }

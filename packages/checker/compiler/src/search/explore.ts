@@ -1,4 +1,8 @@
 import { InputError, isOutOfMemory } from '@synod/tla';
+import { Contest } from '../deltas/contest.js';
+import { modelForDeltas } from '../deltas/eligibility.js';
+import { GiveUp } from '../deltas/give-up.js';
+import { EvidencePolicy, forcedPolicy } from '../deltas/policy.js';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { BreadthFirstSearch } from './breadth-first.js';
@@ -40,29 +44,64 @@ export async function exploreEngine(
     if (earlyEnding !== undefined) return withoutStates(earlyEnding);
     if (engine.forSearch === undefined) return search(engine, options, inContext, tlcRuntime);
     const { threads: _, limit = Number.POSITIVE_INFINITY, ...singleThreaded } = options;
+    const model = modelForDeltas(engine, options);
+    const forced = model && forcedPolicy();
+    const smallLimit = forced === undefined ? smallModelStates : 0;
     const smallRun = await search(
       engine,
-      { ...singleThreaded, limit: Math.min(limit, smallModelStates) },
+      { ...singleThreaded, limit: Math.min(limit, smallLimit) },
       inContext,
       tlcRuntime,
     );
-    if (smallRun.ending.type !== 'limit' || limit <= smallModelStates) return smallRun;
+    if (smallRun.ending.type !== 'limit' || limit <= smallLimit) return smallRun;
+    const contest =
+      model &&
+      new Contest({
+        ...model,
+        options,
+        tlcRuntime,
+        policy: forced ?? new EvidencePolicy(options.threads?.count ?? 1),
+      });
     // Not async: a suspended function would keep the engine alive after the search has replaced it.
     const searchWithNew = (createEngine: () => Engine): Promise<EngineExploration> | undefined => {
       const created = inContext(() => inTime(createEngine))?.value;
       return (
-        created && search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime)
+        created &&
+        search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime, contest)
       );
     };
     for (let createEngine = engine.forSearch; ; ) {
       try {
-        return (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled };
+        return withFurthestCounts(
+          (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled },
+          contest,
+        );
       } catch (error) {
-        if (!(error instanceof RestartSearch)) throw error;
-        createEngine = error.engine;
+        if (error instanceof RestartSearch) createEngine = error.engine;
+        else if (error instanceof GiveUp) inContext(() => contest?.giveUp(error));
+        else throw error;
       }
     }
   });
+}
+
+/** A search that is cut short reports the engine that got further. */
+function withFurthestCounts(result: EngineExploration, contest: Contest | undefined): EngineExploration {
+  const { type } = result.ending;
+  const furthest = contest?.furthest;
+  if (
+    (type !== 'cancelled' && type !== 'memory') ||
+    furthest === undefined ||
+    furthest.generated <= result.generated
+  )
+    return result;
+  const { queue: _, actionSteps, ...counts } = furthest;
+  return {
+    ...result,
+    ...counts,
+    ...(result.actionSteps && { actionSteps: Array.from(actionSteps) }),
+    usedLearnedDeltas: true,
+  };
 }
 
 const cancelled: Ending = { type: 'cancelled' };
@@ -106,37 +145,50 @@ function search(
   options: EngineExploreOptions,
   inContext: InContext,
   tlcRuntime: TlcRuntime,
+  contest?: Contest,
 ): Promise<EngineExploration> {
   const Search = options.depthFirst === true ? DepthFirstSearch : BreadthFirstSearch;
-  return runSearch(new Search(engine, options, tlcRuntime), options, inContext);
+  return runSearch(new Search(engine, options, tlcRuntime), options, inContext, contest);
 }
 
 async function runSearch(
   run: StateSearch,
   options: EngineExploreOptions,
   inContext: InContext,
+  contest: Contest | undefined,
 ): Promise<EngineExploration> {
   const parallel = run instanceof BreadthFirstSearch ? run : undefined;
   const requireWorkers = (): void => {
     if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
   };
   const afterSlice = (): void => {
-    const { seen, generated, depth, queue } = run;
-    const resources = { threads: 1 + (parallel?.pool?.size ?? 0), bytes: run.bytesFor(seen.rows) };
-    if (depth > 0) options.onProgress?.({ distinct: seen.rows, generated, depth, queue, ...resources });
+    const furthest = contest?.furthest;
+    const {
+      distinct,
+      generated,
+      depth,
+      queue,
+      threads = 1,
+      bytes = 0,
+    } = furthest !== undefined && furthest.generated > run.generated ? furthest : run.progress;
+    if (depth > 0) options.onProgress?.({ distinct, generated, depth, queue, threads, bytes });
     requireWorkers();
   };
   try {
-    parallel?.startWorkersIfDue();
+    if (contest?.isHandingOver !== true) parallel?.startWorkersIfDue();
     let hasStarted = parallel?.pool === undefined;
     void parallel?.pool?.started.then(() => (hasStarted = true));
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
-    const end = await runTimeSliced(options, inContext, () => run.step() ?? run.limitMemory(), afterSlice);
+    const step = (): SearchEnd | undefined =>
+      contest && parallel ? contest.step(parallel) : (run.step() ?? run.limitMemory());
+    const end = await runTimeSliced(options, inContext, step, afterSlice);
+    const winner = contest?.winner ?? run;
     const possible = new Map<string, boolean | string>();
-    const witnessed = end === 'complete' ? await findWitnesses(run, possible, options) : undefined;
+    const witnessed = end === 'complete' ? await findWitnesses(winner, possible, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({
-      ...run.result(last),
+      ...winner.result(last),
+      ...(winner !== run && { usedLearnedDeltas: true }),
       ...(typeof witnessed === 'object' && { witnessed }),
       ...(possible.size > 0 && { possible }),
     });

@@ -21,6 +21,17 @@ export class ParentLinks {
     this.#rows++;
   }
 
+  /** Forgets all but the first rows. */
+  truncate(rows: number): void {
+    for (; this.#end > 0; this.#end--) {
+      const [word, bit] = [(this.#end - 1) >>> 5, 1 << (this.#end - 1)];
+      if (((this.#bits[word] as number) & bit) === 0) this.#parent--;
+      else if (this.#rows === rows) return;
+      else this.#rows--;
+      this.#bits[word] = (this.#bits[word] as number) & ~bit;
+    }
+  }
+
   /** The rows of a shortest path from an initial state to this row. Empty for row -1. */
   pathTo(row: number): readonly number[] {
     const path: number[] = [];

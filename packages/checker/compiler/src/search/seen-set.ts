@@ -22,17 +22,19 @@ export class SeenSet {
   #segments: Int32Array[] = [];
   #slots: Int32Array = new Int32Array(0);
   #mask = 0;
+  readonly #external: ExternalStates | undefined;
 
   /** @param memory the memory of another thread's set to attach to, or the initial number of slots: a power of two */
   constructor(layout: RowLayout, memory: SeenSetMemory | number = initialSlots) {
     this.layout = layout;
+    this.#external = layout.external;
     if (typeof memory === 'number') this.#reserve(memory);
     else this.attach(memory);
   }
 
   /** The bytes that the hash table and this many rows use. */
   bytesFor(rows: number): number {
-    return (rows * this.layout.stride + this.#slots.length) * 4;
+    return (rows * this.layout.stride + this.#slots.length) * 4 + (this.#external?.bytes ?? 0);
   }
 
   /** The bytes of the smallest hash table that holds this many states. */
@@ -99,6 +101,7 @@ export class SeenSet {
     const start = this.start(row);
     const { stride } = this.layout;
     for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
+    this.#external?.keep(segment, start);
     // The atomic store publishes the slot only after the row has been written.
     Atomics.store(this.#slots, ~lookup, (hash & ~this.#mask) | (row + 1));
     return row;
@@ -147,7 +150,7 @@ export class SeenSet {
     const start = this.start(row);
     const { keyWidth } = this.layout;
     for (let i = 0; i < keyWidth; i++) if (segment[start + i] !== source[at + i]) return false;
-    return true;
+    return this.#external === undefined || this.#external.isSame(segment, start, source, at);
   }
 }
 
@@ -159,6 +162,16 @@ export interface RowLayout {
   readonly keyWidth: number;
   readonly stateAt: number;
   readonly stride: number;
+  readonly external?: ExternalStates;
+}
+
+/** Holds states of varying size. A row then has only a hash for its key, and a reference for its state. */
+export interface ExternalStates {
+  readonly bytes: number;
+  /** Compares the states of a stored row and a new one, whose keys are equal. */
+  isSame(stored: Int32Array, storedAt: number, row: Int32Array, at: number): boolean;
+  /** Stores the state of a row that has just been added. It may change the reference. */
+  keep(row: Int32Array, at: number): void;
 }
 
 /** The memory of a seen set. It can be sent to other threads, which attach to it. */

@@ -6,13 +6,24 @@ import type { RowLayout } from './seen-set.js';
 /** Writes a state's seen-set key into a target array. */
 export type WriteKey = NonNullable<Engine['representative']>;
 
+interface StateKeys {
+  readonly layout: RowLayout;
+  readonly write?: WriteKey;
+}
+
+/** An engine that applies VIEW and SYMMETRY itself. */
+export interface KeyedEngine extends Engine {
+  readonly keys: StateKeys;
+}
+
 /**
  * The layout of an engine's states in the seen set. The lookup key is the encoded state itself, unless there is a SYMMETRY
  * or a VIEW, in which case `write` computes the key.
  *
  * As in TLC, the first state found with a given key is the one that is kept and expanded.
  */
-export function stateKeys(engine: Engine): { readonly layout: RowLayout; readonly write?: WriteKey } {
+export function stateKeys(engine: Engine | KeyedEngine): StateKeys {
+  if ('keys' in engine) return engine.keys;
   const { width, representative, view, viewIndices } = engine;
   if (view !== undefined && viewIndices !== undefined)
     return { layout: withSeparateKey(viewIndices.length, width), write: projectionKey(engine, viewIndices) };

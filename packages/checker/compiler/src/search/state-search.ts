@@ -9,7 +9,7 @@ import { seekPossibilities } from './possibilities.js';
 import { SeenSet } from './seen-set.js';
 import { stateKeys } from './state-keys.js';
 import type { TlcRuntime } from './tlc-runtime.js';
-import type { EngineExploration, EngineExploreOptions, PathState } from './types.js';
+import type { EngineExploration, EngineExploreOptions, ExplorationProgress, PathState } from './types.js';
 import { WitnessSearch } from './witnesses.js';
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
@@ -32,13 +32,13 @@ export abstract class StateSearch implements StateSink {
   defersChecks = false;
   /** The level that is being expanded. The initial states are level 1. */
   depth = 0;
-  protected engine: Engine;
+  engine: Engine;
   protected checks: Checks;
   /** Set if the model has side effects, in which case rows are expanded one at a time. */
   protected readonly tlcRuntime: TlcRuntime | undefined;
   /** The number of states generated before the current batch. */
   protected generatedBefore = 0;
-  protected readonly maxBytes: number;
+  readonly maxBytes: number;
   #expander: Expander;
   readonly #checkOptions: CheckOptions | undefined;
   readonly #cacheBudget: CacheBudget;
@@ -86,9 +86,20 @@ export abstract class StateSearch implements StateSink {
     return this.generatedBefore + (this.#isExpanding ? this.#expander.generated : 0);
   }
 
+  get progress(): ExplorationProgress {
+    const { seen, generated, depth, queue } = this;
+    return { distinct: seen.rows, generated, depth, queue, threads: 1, bytes: this.bytesFor(seen.rows) };
+  }
+
+  protected get actionSteps(): Float64Array {
+    return this.#expander.actionSteps.slice();
+  }
+
   reserve(count: number): SearchFailure | undefined {
     const { seen } = this;
-    if (this.#isHeapFull()) return outOfMemory({ kind: 'heap', bytes: heapLimit() });
+    // The batches of external states are too small to read the clock for, and their engine bounds its own heap.
+    if (seen.layout.external === undefined && this.#isHeapFull())
+      return outOfMemory({ kind: 'heap', bytes: heapLimit() });
     while (seen.rows + count > seen.capacity) {
       if (seen.bytesAfterGrowing > this.maxBytes) return this.#growToLimit(seen.rows + count);
       seen.grow();
@@ -162,9 +173,9 @@ export abstract class StateSearch implements StateSink {
       threads: 1,
       bytes: this.bytesFor(distinct),
       ...(typeof end !== 'string' && end.reason.type === 'memory' && { memoryLimit: end.reason.limit }),
-      ...(engine.actionPaths && { actionSteps: Array.from(this.#expander.actionSteps) }),
+      ...(engine.actionPaths && { actionSteps: Array.from(this.actionSteps) }),
       ...(uncounted.length > 0 && { uncounted }),
-      ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.#sample() }),
+      ...(end === 'complete' && this.#sampleSize > 0 && { sample: this.sample(this.#sampleSize) }),
       ...tlcRuntime?.resultFields,
       // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
@@ -186,7 +197,7 @@ export abstract class StateSearch implements StateSink {
   }
 
   /** Counts the steps that another thread generated. */
-  protected addActionSteps(counts: readonly number[]): void {
+  protected addActionSteps(counts: ArrayLike<number>): void {
     const totals = this.#expander.actionSteps;
     for (let i = 0; i < counts.length; i++) totals[i] = (totals[i] as number) + (counts[i] as number);
   }
@@ -201,9 +212,10 @@ export abstract class StateSearch implements StateSink {
     return tlcRuntime.exitRequested ? 'complete' : undefined;
   }
 
-  #sample(): readonly PathState[] {
+  /** Some states from all levels. */
+  sample(size: number): readonly PathState[] {
     const { rows } = this.seen;
-    const length = Math.min(rows, this.#sampleSize);
+    const length = Math.min(rows, size);
     return Array.from({ length }, (_, i) => this.#stateAt(rows - 1 - Math.floor((i * rows) / length)));
   }
 

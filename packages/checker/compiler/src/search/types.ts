@@ -28,6 +28,8 @@ export interface EngineExploration {
   readonly depth: number;
   /** With `depthFirst`: present if some state was not found by a shortest path, so `depth` may not be the diameter. */
   readonly hasNonMinimalLevels?: true;
+  /** Present if the search replayed learned deltas instead of evaluating most states. Only its speed depends on that. */
+  readonly usedLearnedDeltas?: true;
   /** The maximum number of threads in use. */
   readonly threads: number;
   /** The memory that the seen set occupies, in bytes. */

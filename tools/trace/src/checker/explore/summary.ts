@@ -38,7 +38,13 @@ export function summaryText(report: Report): string {
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
     [
       'engine',
-      [search.externalEngine ?? [], workers === 1 ? '1 thread' : `${workers} threads`].flat().join(', '),
+      [
+        search.externalEngine ?? [],
+        search.usedLearnedDeltas === true ? 'learned deltas' : [],
+        workers === 1 ? '1 thread' : `${workers} threads`,
+      ]
+        .flat()
+        .join(', '),
     ],
     ...(search.externalEngine === undefined
       ? [['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`] as const]

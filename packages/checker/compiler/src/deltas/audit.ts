@@ -1,0 +1,121 @@
+import { key } from '@synod/tla';
+import type { Engine, StepPredicate } from '../engine.js';
+import { type EngineHeap, heapOf } from '../engine-heap.js';
+import { encoderOf } from '../engine-internals.js';
+import { forEachSuccessor } from '../search/successors.js';
+import type { Ending } from '../search/types.js';
+import type { InternTable } from '../values/intern-table.js';
+import { stepField } from './cursor.js';
+import { GiveUp } from './give-up.js';
+import type { Tables } from './source.js';
+import { Translator } from './translator.js';
+
+/** Finds a check in an engine of the model. */
+export type SelectCheck = (engine: Engine) => StepPredicate['holds'] | undefined;
+
+/** The plain engine never frees a value, so it is replaced. */
+const maxHeapBytes = 16 * 2 ** 20;
+
+/** Evaluates states of a search again, with the plain engine: on whole values, and without trees. */
+export class Audit {
+  readonly #tables: Tables;
+  readonly #translator: Translator;
+  #plain: Engine;
+  #heapLimit: number | undefined;
+
+  constructor(plain: Engine, tables: Tables, table: InternTable) {
+    this.#plain = plain;
+    this.#tables = tables;
+    this.#translator = new Translator(tables, table);
+  }
+
+  /** The plain engine's result for a check on side 1, or on the cursor's step. */
+  holds(select: SelectCheck, isStep: boolean): boolean {
+    const { step } = this.#tables.cursor;
+    const plain = this.#renewed();
+    const from = isStep ? this.#encode(0) : undefined;
+    const to = this.#encode(step);
+    return select(plain)?.(from ?? to, 0, to, 0) ?? true;
+  }
+
+  /** @throws GiveUp unless the plain engine has the same result */
+  confirmCheck(select: SelectCheck, isStep: boolean, result: boolean): void {
+    confirm('the value of a check', () => this.holds(select, isStep) === result);
+  }
+
+  /** @throws GiveUp unless the plain engine takes exactly these steps from the cursor's state, in this order */
+  confirmSteps(steps: Int32Array): void {
+    const { cursor } = this.#tables;
+    const plain = this.#renewed();
+    const actual = Array.from(
+      steps,
+      (step) => `${cursor.steps[step + stepField.label]} ${this.#encode(step).join()}`,
+    );
+    confirm('the successors of a state', () => {
+      const expected: string[] = [];
+      plain.next(this.#encode(0), 0, (label) => expected.push(`${label} ${plain.successor.join()}`));
+      return expected.join(';') === actual.join(';');
+    });
+  }
+
+  /** Replays the path of a counterexample. Its violation was confirmed when it was found. @throws GiveUp */
+  confirmEnding(ending: Ending): void {
+    if (!('path' in ending)) return;
+    const plain = this.#plain;
+    let from: Int32Array | undefined;
+    for (const [index, state] of ending.path.entries()) {
+      const mayBeExcluded = index === ending.path.length - 1 && ending.type !== 'deadlock';
+      const wanted = key(state);
+      const next = findSuccessor(
+        plain,
+        from,
+        (isExcluded) => (mayBeExcluded || !isExcluded) && key(plain.decode(plain.successor, 0)) === wanted,
+      );
+      confirm('a step of the counterexample', () => next !== undefined);
+      from = next;
+    }
+    if (ending.type === 'deadlock')
+      confirm('a deadlock', () => findSuccessor(plain, from, () => true) === undefined);
+  }
+
+  #renewed(): Engine {
+    const heap = heapOf(this.#plain) as EngineHeap;
+    this.#heapLimit ??= heap.bytes + maxHeapBytes;
+    if (heap.bytes <= this.#heapLimit) return this.#plain;
+    this.#heapLimit = undefined;
+    return (this.#plain = heap.createEngine());
+  }
+
+  #encode(step: number): Int32Array {
+    this.#translator.encode(this.#tables.cursor.address, step, encoderOf(this.#plain));
+    return this.#plain.successor.slice();
+  }
+}
+
+/** The search stopped at the successor, so an error after it does not count. */
+function findSuccessor(
+  plain: Engine,
+  from: Int32Array | undefined,
+  test: (isExcluded: boolean) => boolean,
+): Int32Array | undefined {
+  let found: Int32Array | undefined;
+  try {
+    forEachSuccessor(plain, from, (_, exclusion) => {
+      if (found === undefined && test(exclusion !== undefined)) found = plain.successor.slice();
+    });
+  } catch (error) {
+    if (found === undefined) throw new GiveUp(String(error), 'drop');
+  }
+  return found;
+}
+
+function confirm(subject: string, agrees: () => boolean): void {
+  let cause = '';
+  try {
+    if (agrees()) return;
+  } catch (error) {
+    if (error instanceof RangeError) throw new GiveUp(String(error), 'drop');
+    cause = ` (${String(error)})`;
+  }
+  throw new GiveUp(`the plain evaluator disagrees on ${subject}${cause}`, 'defect');
+}

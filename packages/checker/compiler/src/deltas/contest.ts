@@ -1,0 +1,191 @@
+import { type Engine, RestartSearch } from '../engine.js';
+import { encoderOf } from '../engine-internals.js';
+import { BreadthFirstSearch, type Position } from '../search/breadth-first.js';
+import { heapLimit, heapMonitor } from '../search/memory.js';
+import { hasSharedKeys } from '../search/state-keys.js';
+import type { SearchEnd } from '../search/state-search.js';
+import type { TlcRuntime } from '../search/tlc-runtime.js';
+import type { EngineExploreOptions, ExplorationProgress } from '../search/types.js';
+import { evaluationContext } from '../values/context.js';
+import { countersOf, memoizingCounters, sampleSize } from './counters.js';
+import type { EligibleModel } from './eligibility.js';
+import { DeltaEngine } from './engine.js';
+import { WrongKind } from './facts.js';
+import { asGiveUp, GiveUp } from './give-up.js';
+import { rowField } from './keys.js';
+import type { DeltaModel } from './learner.js';
+import type { Policy } from './policy.js';
+import { emitSearch } from './program.js';
+import { Translator } from './translator.js';
+
+/** A search with learned deltas, and its position before the last batch. */
+interface Attempt {
+  readonly model: DeltaModel;
+  readonly deltas: DeltaEngine;
+  readonly search: BreadthFirstSearch;
+  position: Position;
+}
+
+interface HandOver extends Attempt {
+  readonly translator: Translator;
+  /** Whether states are freed once they are copied, because memory is short. Then they cannot be copied again. */
+  readonly frees: boolean;
+}
+
+interface ContestOptions extends EligibleModel {
+  readonly options: EngineExploreOptions;
+  readonly tlcRuntime: TlcRuntime;
+  readonly policy: Policy;
+}
+
+type Counts = ExplorationProgress & Pick<Position, 'actionSteps'>;
+
+/** Starting again with a wider kind is cheap up to this many generated states in total. */
+const freeRepeats = 200_000;
+
+/**
+ * Runs the memoizing search and a search with learned deltas in turns. Both find the same states in the same order, so
+ * the first to end has the result, and one can continue from the states of the other.
+ */
+export class Contest {
+  /** The search with learned deltas, if it has ended first. */
+  winner: BreadthFirstSearch | undefined;
+  readonly #setup: ContestOptions;
+  #attempt: Attempt | undefined;
+  #handOver: HandOver | undefined;
+  #adopter: WeakRef<BreadthFirstSearch> | undefined;
+  readonly #maxHeapBytes = heapLimit() / 4;
+  readonly #isHeapFull = heapMonitor();
+  #hasGivenUp = false;
+  #repeated = 0;
+  #furthest: Counts | undefined;
+
+  constructor(setup: ContestOptions) {
+    this.#setup = setup;
+  }
+
+  /** The most that learned deltas have found. The counts that the user sees do not fall back behind it. */
+  get furthest(): Counts | undefined {
+    return this.#furthest;
+  }
+
+  get isHandingOver(): boolean {
+    return this.#handOver !== undefined;
+  }
+
+  /** Expands some states. @throws RestartSearch if a new memoizing search is to take over */
+  step(memoizing: BreadthFirstSearch): SearchEnd | undefined {
+    const { policy, lowered } = this.#setup;
+    if (this.#handOver !== undefined) return this.#copyStates(this.#handOver, memoizing);
+    const attempt = this.#attempt;
+    const turn = this.#hasGivenUp
+      ? 'memoizing'
+      : policy.turn(
+          memoizingCounters(memoizing, lowered.texts),
+          attempt && countersOf(attempt.search, attempt.deltas.learner.tables.trees.misses),
+        );
+    memoizing.holdsWorkers = turn === 'undecided';
+    if (turn === 'memoizing' || turn === 'undecided') return memoizing.step() ?? memoizing.limitMemory();
+    try {
+      if (turn === 'give up') throw new GiveUp('the trees do not pay');
+      if (attempt !== undefined) return this.#advance(attempt, memoizing);
+      this.#start(this.#compile(memoizing));
+    } catch (error) {
+      if (error instanceof RestartSearch) throw error;
+      this.giveUp(asGiveUp(error), memoizing);
+    }
+    return undefined;
+  }
+
+  /** @param memoizing the search that continues, unless it is so far behind that a new one copies the states */
+  giveUp({ consequence, message }: GiveUp, memoizing?: BreadthFirstSearch, frees = false): void {
+    const attempt = this.#attempt;
+    this.#attempt = this.winner = undefined;
+    this.#hasGivenUp = true;
+    if (consequence === 'defect') {
+      this.#furthest = undefined;
+      const warning = `learned deltas failed their self-check, so the result was computed without them; please report this: ${message}`;
+      evaluationContext.warnings?.set('learned deltas', warning);
+    }
+    if (consequence !== 'continue' || attempt === undefined || memoizing === undefined) return;
+    if (attempt.position.rows <= 2 * memoizing.seen.rows) return;
+    const { tables, table } = attempt.deltas.learner;
+    this.#handOver = { ...attempt, translator: new Translator(tables, table), frees };
+    throw new RestartSearch(this.#setup.plain.forSearch as () => Engine);
+  }
+
+  #compile(memoizing: BreadthFirstSearch): DeltaModel {
+    const { plain, lowered, policy } = this.#setup;
+    if (!hasSharedKeys(memoizing.engine)) throw new GiveUp('the keys depend on the order of the search');
+    const { shouldSplit, auditInterval } = policy;
+    const sample = memoizing.sample(sampleSize);
+    return {
+      plain,
+      lowered,
+      code: emitSearch(lowered, plain),
+      sample,
+      widened: new Map(),
+      shouldSplit,
+      auditInterval,
+    };
+  }
+
+  #start(model: DeltaModel): void {
+    const { threads: _, ...options } = this.#setup.options;
+    const deltas = new DeltaEngine(model);
+    const search = new BreadthFirstSearch(deltas.engine, options, this.#setup.tlcRuntime);
+    this.#attempt = { model, deltas, search, position: search.position };
+  }
+
+  #advance(attempt: Attempt, memoizing: BreadthFirstSearch): SearchEnd | undefined {
+    const { model, deltas, search } = attempt;
+    if (this.#isHeapFull()) throw new GiveUp('the heap is full', 'drop');
+    if (deltas.learner.heapBytes > this.#maxHeapBytes)
+      throw new GiveUp('the values take too much of the heap');
+    let end: SearchEnd | undefined;
+    try {
+      end = deltas.learner.enter(() => search.step() ?? search.limitMemory());
+    } catch (error) {
+      const { generated } = attempt.position;
+      if (!(error instanceof WrongKind) || this.#repeated > freeRepeats + 2 * generated) throw error;
+      this.#repeated += generated;
+      this.#start({ ...model, widened: new Map(model.widened).set(error.variable, error.widerKind) });
+      return undefined;
+    }
+    if (end === undefined) {
+      attempt.position = search.position;
+      if (search.generated > (this.#furthest?.generated ?? 0))
+        this.#furthest = { ...search.progress, actionSteps: attempt.position.actionSteps };
+      return undefined;
+    }
+    const type = typeof end === 'string' ? end : end.reason.type;
+    // The memoizing engine may need less memory for the same states.
+    if (type === 'error' || type === 'memory') {
+      this.giveUp(new GiveUp(type), memoizing, type === 'memory');
+      return undefined;
+    }
+    if (type !== 'complete') deltas.audit.confirmEnding(search.result(end).ending);
+    this.winner = search;
+    return end;
+  }
+
+  #copyStates(
+    { search, position, translator, deltas, frees }: HandOver,
+    memoizing: BreadthFirstSearch,
+  ): SearchEnd | undefined {
+    this.#adopter ??= new WeakRef(memoizing);
+    if ((frees && this.#adopter.deref() !== memoizing) || !hasSharedKeys(memoizing.engine)) {
+      this.#handOver = undefined;
+      return undefined;
+    }
+    const { seen } = search;
+    const encoder = encoderOf(memoizing.engine);
+    const failure = memoizing.adopt(position, (row) => {
+      const address = seen.segment(row)[seen.start(row) + rowField.address] as number;
+      translator.encode(address, 0, encoder);
+      if (frees) deltas.learner.tables.cursor.freeBefore(address);
+    });
+    if (memoizing.seen.rows === position.rows) this.#handOver = undefined;
+    return failure ?? memoizing.limitMemory();
+  }
+}

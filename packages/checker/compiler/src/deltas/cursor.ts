@@ -1,0 +1,269 @@
+import { ensureCapacity } from '@synod/spec';
+import type { ConcreteValue } from '../values/types.js';
+import type { Entry, Facts, Variable } from './facts.js';
+import { GiveUp } from './give-up.js';
+
+/** A row starts at a multiple of 8, so that 31 bits can address 32 GB. */
+const alignBits = 3;
+const segmentBits = 17;
+const segmentLength = 1 << (segmentBits + alignBits);
+const maxSegments = 1 << (31 - segmentBits);
+const maxRowLength = 0xffff;
+
+/** For how many loads the changed variables are remembered. */
+export const historyLength = 8;
+
+/** The offsets within a step. Its writes are pairs of a slot and a fact, sorted by variable and key. */
+export const stepField = { label: 0, end: 1, writes: 2 } as const;
+
+type Segment = Uint16Array | Int32Array;
+
+const freed = new Uint16Array(0);
+
+/**
+ * Stores states and steps, and spreads one of each over `Facts.cells`. A state is a row of facts: those of the fixed
+ * slots, then a counted list for each open variable. Address 0 has no facts, and step 0 changes nothing.
+ */
+export class Cursor {
+  address = 0;
+  step = 0;
+  /** How often the state has changed, and how often the state or the step. */
+  loads = 0;
+  moves = 0;
+  /** At n: the mask of the variables that have changed within the last n loads. */
+  readonly changedWithin: Int32Array = new Int32Array(historyLength);
+  /** The variables and the slots in which the two sides differ. */
+  stepMask = 0;
+  readonly changed: Int32Array = new Int32Array(maxRowLength);
+  changedCount = 0;
+  steps: Int32Array = new Int32Array(1024);
+  rowBytes = 0;
+  /** Called for each slot that a load changes. */
+  onChange: (old: number, fact: number) => void = () => undefined;
+  readonly #facts: Facts;
+  readonly #open: readonly Variable[];
+  /** At `2 * variable + side`. */
+  readonly #lists: Int32Array[];
+  readonly #listedAt: Float64Array;
+  readonly #segments: Segment[] = [];
+  /** The fixed slots of side 0 in both widths, so that they can be copied as a block. */
+  readonly #fixed: Int32Array;
+  readonly #narrowFixed: Uint16Array;
+  #end = 0;
+  /** The bytes of a fact in the last segment. */
+  #width = 2;
+  #stepsEnd: number = stepField.writes;
+
+  constructor(facts: Facts) {
+    this.#facts = facts;
+    this.#open = facts.variables.filter(({ isOpen }) => isOpen);
+    this.#lists = Array.from({ length: 2 * facts.variables.length }, () => new Int32Array(32));
+    this.#listedAt = new Float64Array(facts.variables.length);
+    this.#fixed = new Int32Array(facts.fixedSlots);
+    this.#narrowFixed = new Uint16Array(facts.fixedSlots);
+    this.store();
+  }
+
+  addStep(label: number, entries: readonly Entry[]): number {
+    if (entries.length > maxRowLength) throw new GiveUp('a step is too large');
+    const step = this.#stepsEnd;
+    let at = step + stepField.writes;
+    const steps = (this.steps = ensureCapacity(this.steps, at + 2 * entries.length));
+    for (const [slot, value] of this.#facts.sorted(entries)) {
+      steps[at++] = slot;
+      steps[at++] = this.#facts.fact(slot, value);
+    }
+    steps[step + stepField.label] = label;
+    steps[step + stepField.end] = this.#stepsEnd = at;
+    return step;
+  }
+
+  segment(address: number): Segment {
+    return this.#segments[address >> segmentBits] as Segment;
+  }
+
+  start(address: number): number {
+    return (address << alignBits) & (segmentLength - 1);
+  }
+
+  moveTo(address: number, step: number): void {
+    if (address !== this.address) this.#load(address);
+    if (step !== this.step) this.#apply(step);
+  }
+
+  /** The facts of an open variable in TLC's order, after their number. It is valid until the cursor moves. */
+  list({ index, bit }: Variable, side: number): Int32Array {
+    if (side === 0 || (this.stepMask & bit) === 0) return this.#lists[2 * index] as Int32Array;
+    if (this.#listedAt[index] !== this.moves) this.#mergeChanges(index);
+    return this.#lists[2 * index + 1] as Int32Array;
+  }
+
+  /** The number of facts of an open variable on side 1. */
+  nextCount({ index, bit }: Variable): number {
+    const { cells, variableOf } = this.#facts;
+    let count = (this.#lists[2 * index] as Int32Array)[0] as number;
+    for (let i = (this.stepMask & bit) === 0 ? 0 : this.changedCount; i > 0; i--) {
+      const slot = this.changed[i - 1] as number;
+      if (variableOf[slot] === index) count += cells[2 * slot] === 0 ? 1 : cells[2 * slot + 1] === 0 ? -1 : 0;
+    }
+    return count;
+  }
+
+  /** Call it with increasing addresses. */
+  freeBefore(address: number): void {
+    const index = address >> segmentBits;
+    if (index > 0) this.#segments[index - 1] = freed;
+  }
+
+  /** The value of a variable on side 1. */
+  value(variable: Variable, copy?: (value: ConcreteValue) => ConcreteValue): ConcreteValue {
+    const facts = this.#facts;
+    const entries: Entry[] = [];
+    if (variable.isOpen) {
+      const list = this.list(variable, 1);
+      for (let i = 1; i <= (list[0] as number); i++) entries.push(facts.entryOf(list[i] as number));
+    } else
+      for (const slot of variable.slots) entries.push(facts.entryOf(facts.cells[2 * slot + 1] as number));
+    return facts.join(variable.kind, entries, copy);
+  }
+
+  /** Stores side 1. @returns its address */
+  store(): number {
+    const { cells, fixedSlots } = this.#facts;
+    const open = this.#open;
+    const row = this.#segmentWithRoom();
+    const start = this.#end;
+    let at = start + fixedSlots;
+    row.set(this.#width === 2 ? this.#narrowFixed : this.#fixed, start);
+    for (let i = 0; i < this.changedCount; i++) {
+      const slot = this.changed[i] as number;
+      if (slot < fixedSlots) row[start + slot] = cells[2 * slot + 1] as number;
+    }
+    for (let v = 0; v < open.length; v++) {
+      const list = this.list(open[v] as Variable, 1);
+      for (let i = 0, last = list[0] as number; i <= last; i++) row[at++] = list[i] as number;
+    }
+    if (at - start > maxRowLength) throw new GiveUp('a state is too large');
+    this.#end = (((at - 1) >> alignBits) + 1) << alignBits;
+    this.rowBytes += (this.#end - start) * this.#width;
+    return ((this.#segments.length - 1) << segmentBits) | (start >> alignBits);
+  }
+
+  #segmentWithRoom(): Segment {
+    const segments = this.#segments;
+    const width = this.#facts.values.length <= 0x10000 ? 2 : 4;
+    const last = segments[segments.length - 1];
+    if (last !== undefined && this.#width === width && this.#end + maxRowLength < segmentLength) return last;
+    if (segments.length === maxSegments) throw new GiveUp('the states have no more addresses', 'drop');
+    const segment = width === 2 ? new Uint16Array(segmentLength) : new Int32Array(segmentLength);
+    segments.push(segment);
+    this.#width = width;
+    this.#end = 0;
+    return segment;
+  }
+
+  #apply(step: number): void {
+    const { cells, variableOf } = this.#facts;
+    const { changed, steps } = this;
+    for (let i = this.changedCount - 1; i >= 0; i--) {
+      const cell = 2 * (changed[i] as number);
+      cells[cell + 1] = cells[cell] as number;
+    }
+    let count = 0;
+    let mask = 0;
+    for (let at = step + stepField.writes, end = steps[step + stepField.end] as number; at < end; at += 2) {
+      const slot = steps[at] as number;
+      const fact = steps[at + 1] as number;
+      if (cells[2 * slot] === fact) continue;
+      cells[2 * slot + 1] = fact;
+      changed[count++] = slot;
+      mask |= 1 << (variableOf[slot] as number);
+    }
+    this.changedCount = count;
+    this.stepMask = mask;
+    this.step = step;
+    this.moves++;
+  }
+
+  /** Neighbours in the queue differ in few facts, so only the differences are written. */
+  #load(address: number): void {
+    this.#apply(0);
+    const { fixedSlots, variableOf } = this.#facts;
+    const fixed = this.#fixed;
+    const open = this.#open;
+    const row = this.segment(address);
+    let at = this.start(address);
+    let mask = 0;
+    for (let slot = 0; slot < fixedSlots; slot++, at++) {
+      if (fixed[slot] === row[at]) continue;
+      fixed[slot] = this.#narrowFixed[slot] = row[at] as number;
+      this.#set(slot, row[at] as number);
+      mask |= 1 << (variableOf[slot] as number);
+    }
+    for (let v = 0; v < open.length; v++, at += 1 + (row[at] as number)) {
+      const { index, bit } = open[v] as Variable;
+      if (this.#loadList(index, row, at)) mask |= bit;
+    }
+    const history = this.changedWithin;
+    for (let age = historyLength - 1; age > 0; age--) history[age] = (history[age - 1] as number) | mask;
+    this.address = address;
+    this.loads++;
+  }
+
+  /** @returns whether the list has changed */
+  #loadList(index: number, row: Segment, start: number): boolean {
+    const { slotOf, ranks } = this.#facts;
+    const old = this.#lists[2 * index] as Int32Array;
+    const oldCount = old[0] as number;
+    const count = row[start] as number;
+    let hasChanged = false;
+    for (let i = 1, j = 1; i <= oldCount || j <= count; ) {
+      const before = i <= oldCount ? (old[i] as number) : 0;
+      const after = j <= count ? (row[start + j] as number) : 0;
+      let order = 0;
+      if (before !== after) {
+        const oldSlot = slotOf[before] as number;
+        const slot = slotOf[after] as number;
+        order = before === 0 ? 1 : after === 0 ? -1 : (ranks[oldSlot] as number) - (ranks[slot] as number);
+        this.#set(order < 0 ? oldSlot : slot, order < 0 ? 0 : after);
+        hasChanged = true;
+      }
+      if (order <= 0) i++;
+      if (order >= 0) j++;
+    }
+    if (!hasChanged) return false;
+    const list = (this.#lists[2 * index] = ensureCapacity(old, count + 1));
+    for (let i = 0; i <= count; i++) list[i] = row[start + i] as number;
+    return true;
+  }
+
+  #set(slot: number, fact: number): void {
+    const { cells } = this.#facts;
+    const old = cells[2 * slot] as number;
+    cells[2 * slot] = cells[2 * slot + 1] = fact;
+    this.onChange(old, fact);
+  }
+
+  #mergeChanges(index: number): void {
+    const { cells, slotOf, ranks, variableOf } = this.#facts;
+    const { changed, changedCount } = this;
+    const old = this.#lists[2 * index] as Int32Array;
+    const count = old[0] as number;
+    const list = ensureCapacity(this.#lists[2 * index + 1] as Int32Array, count + changedCount + 1);
+    let from = 1;
+    let to = 1;
+    for (let i = 0; i < changedCount; i++) {
+      const slot = changed[i] as number;
+      if (variableOf[slot] !== index) continue;
+      const rank = ranks[slot] as number;
+      while (from <= count && (ranks[slotOf[old[from] as number] as number] as number) < rank)
+        list[to++] = old[from++] as number;
+      if (cells[2 * slot] !== 0) from++;
+      if (cells[2 * slot + 1] !== 0) list[to++] = cells[2 * slot + 1] as number;
+    }
+    while (from <= count) list[to++] = old[from++] as number;
+    list[0] = to - 1;
+    this.#lists[2 * index + 1] = list;
+    this.#listedAt[index] = this.moves;
+  }
+}

@@ -1,0 +1,33 @@
+import type { Engine } from '../engine.js';
+import type { Lowered } from '../ir/model.js';
+import { reductionsOf, withReductionsOf } from '../search/state-keys.js';
+import type { EngineExploreOptions } from '../search/types.js';
+
+export interface EligibleModel {
+  readonly lowered: Lowered;
+  /** The engine that evaluates Next on whole values in every state, with the reductions that the search applies. */
+  readonly plain: Engine;
+}
+
+/** By `Engine.forSearch`, which copies of an engine share. */
+const models = new WeakMap<() => Engine, EligibleModel>();
+
+/** Lets searches of this engine compile its model again, for learned deltas. */
+export function allowDeltas(plain: Engine, lowered: Lowered): void {
+  if (plain.forSearch !== undefined && lowered.next !== undefined)
+    models.set(plain.forSearch, { plain, lowered });
+}
+
+/** The model of an engine, unless the search needs something that learned deltas do not provide. */
+export function modelForDeltas(
+  engine: Engine,
+  { steps, depthFirst, check }: EngineExploreOptions,
+): EligibleModel | undefined {
+  const model = engine.forSearch && models.get(engine.forSearch);
+  if (model === undefined || steps === true || depthFirst === true || check?.until !== undefined)
+    return undefined;
+  const plain = withReductionsOf(reductionsOf(engine), model.plain);
+  const { view, viewIndices, possibilities = [] } = plain;
+  const isViewComputed = view !== undefined && viewIndices === undefined;
+  return isViewComputed || possibilities.length > 0 ? undefined : { ...model, plain };
+}

@@ -1,0 +1,33 @@
+import { EvaluationError, InputError } from '@synod/tla';
+
+/**
+ * What becomes of the states that were found before the engine gave up: the memoizing engine continues from them, or
+ * they are dropped. After a `defect`, the user is warned too.
+ */
+export type Consequence = 'continue' | 'drop' | 'defect';
+
+/** Ends a search with learned deltas. Generated code catches evaluation errors, but never this. */
+export class GiveUp extends Error {
+  readonly consequence: Consequence;
+
+  constructor(reason: string, consequence: Consequence = 'continue') {
+    super(reason);
+    this.consequence = consequence;
+  }
+}
+
+/** The memoizing engine reports all errors, so that their messages and their order are its own. */
+export function asGiveUp(error: unknown): GiveUp {
+  if (error instanceof GiveUp) return error;
+  const isExpected =
+    error instanceof EvaluationError || error instanceof InputError || error instanceof RangeError;
+  return new GiveUp(String(error), isExpected ? 'continue' : 'defect');
+}
+
+export function orGiveUp<Result>(work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    throw asGiveUp(error);
+  }
+}

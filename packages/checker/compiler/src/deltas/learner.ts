@@ -1,0 +1,118 @@
+import { bindInternTable, runCode } from '../codegen/run.js';
+import type { Code } from '../codegen/writer.js';
+import type { PathState } from '../search/types.js';
+import { fromTla } from '../values/convert.js';
+import { bytesPerEntry, InternTable, type WithTable } from '../values/intern-table.js';
+import type { ConcreteValue } from '../values/types.js';
+import { Actions } from './actions.js';
+import { Cursor } from './cursor.js';
+import type { EligibleModel } from './eligibility.js';
+import { type Entry, Facts, type Kind, kindOf } from './facts.js';
+import { Keys } from './keys.js';
+import { PairTable } from './pair-table.js';
+import type { Predicate, SearchCode } from './program.js';
+import { createRuntime, type Fuel } from './runtime.js';
+import { Source, type Tables } from './source.js';
+import { type Operand, StandIn } from './stand-in.js';
+import { Subformulas } from './subformulas.js';
+import { type Question, Trees, type Unit } from './trees.js';
+
+export interface DeltaModel extends EligibleModel {
+  readonly code: Code;
+  /** Some reachable states, which suggest the kinds of the variables. */
+  readonly sample: readonly PathState[];
+  /** The kinds of the variables for which the sample has turned out to be misleading. */
+  readonly widened: ReadonlyMap<number, Kind>;
+  readonly shouldSplit: (unit: Unit) => boolean;
+  /** One state in this many is evaluated by the plain engine too. */
+  readonly auditInterval: number;
+}
+
+/** About a third of a second. */
+const fuelPerState = 5_000_000;
+
+/** Loads a model's code on stand-ins, and owns all that is learned from it. */
+export class Learner {
+  readonly table: InternTable;
+  readonly enter: WithTable;
+  readonly tables: Tables;
+  readonly actions: Actions;
+  readonly keys: Keys;
+  readonly code: SearchCode;
+  readonly fuel: Fuel = { used: 0, limit: fuelPerState };
+  readonly load: (code: Code) => unknown;
+
+  constructor({ lowered, plain, code, sample, widened, shouldSplit }: DeltaModel) {
+    this.table = new InternTable(lowered.texts, true);
+    this.enter = bindInternTable(this.table);
+    const facts = this.enter(() => {
+      const states = sample.map((state) => state.map((value) => fromTla(value)));
+      const kinds = lowered.variables.map(
+        (_, i) => widened.get(i) ?? kindOf(states.map((state) => state[i] as ConcreteValue)),
+      );
+      return new Facts(kinds, states[0] as ConcreteValue[]);
+    });
+    const cursor = new Cursor(facts);
+    const tables = { facts, cursor, trees: new Trees(facts, cursor, shouldSplit), lists: new PairTable() };
+    this.tables = tables;
+    this.actions = new Actions(tables, (label, entries) => this.#addStep(label, entries));
+    const read = facts.variables.map((variable) => {
+      const slot = variable.kind === 'scalar' ? variable.slots[0] : undefined;
+      const sides = [0, 1].map(
+        (side) => new StandIn(new Source(tables, variable, side), variable.kind, undefined, slot),
+      );
+      return (side: number) => sides[side] as StandIn;
+    });
+    const write = read.map((standIn) => (value: Operand) => this.actions.write(standIn(0), value));
+    const runtime = createRuntime(new Subformulas(tables), this.actions, this.fuel);
+    this.load = (program) => this.enter(() => runCode(program.code, program.data, runtime, { read, write }));
+    this.code = this.load(code) as SearchCode;
+    this.keys = this.enter(() => {
+      this.code.actions((action) => this.actions.add(action));
+      return new Keys(
+        tables,
+        plain.view && plain.viewIndices,
+        plain.representative && this.code.symmetry?.(),
+      );
+    });
+  }
+
+  /** What the values and closures take of Node's heap. */
+  get heapBytes(): number {
+    const images = (this.keys.groupSize - 1) * this.table.count * bytesPerEntry;
+    return this.table.bytes + images + this.tables.trees.heapBytes;
+  }
+
+  /** Everything but the stored states. */
+  get bytes(): number {
+    const { facts, cursor, trees, lists } = this.tables;
+    const steps = cursor.steps.byteLength + this.actions.bytes;
+    return this.heapBytes + facts.bytes + trees.bytes + lists.bytes + steps + this.keys.tableBytes;
+  }
+
+  refuel(): void {
+    this.fuel.limit = this.fuel.used + fuelPerState;
+  }
+
+  /** A step to a state from address 0. */
+  stepTo(state: PathState): number {
+    const { facts } = this.tables;
+    const values = state.map((value) => fromTla(value));
+    return this.#addStep(
+      -1,
+      facts.variables.flatMap((variable) => facts.split(variable, values[variable.index] as ConcreteValue)),
+    );
+  }
+
+  /** A state predicate is about side 1, so that a successor can be checked before it is stored. */
+  question(predicate: Predicate, isStep: boolean): Question {
+    const { trees } = this.tables;
+    return trees.question(trees.unit(() => Number(predicate(isStep ? 0 : 1, 0, 1))));
+  }
+
+  #addStep(label: number, entries: readonly Entry[]): number {
+    const step = this.tables.cursor.addStep(label, entries);
+    this.keys.prepare(step);
+    return step;
+  }
+}
