@@ -31,6 +31,9 @@ export interface DeltaModel extends EligibleModel {
 /** About a third of a second. */
 const fuelPerState = 5_000_000;
 
+/** The memoizing engine may prune a larger `SUBSET S`, which would fill the heap here within one operation. */
+const maxEnumerated = 30_000;
+
 /** Loads a model's code on stand-ins, and owns all that is learned from it. */
 export class Learner {
   readonly table: InternTable;
@@ -44,6 +47,7 @@ export class Learner {
 
   constructor({ lowered, plain, code, sample, widened, shouldSplit }: DeltaModel) {
     this.table = new InternTable(lowered.texts, true);
+    this.table.maxEnumerated = maxEnumerated;
     this.enter = bindInternTable(this.table);
     const facts = this.enter(() => {
       const states = sample.map((state) => state.map((value) => fromTla(value)));

@@ -94,6 +94,8 @@ export class InternTable {
   scanned = 0;
   /** Set while a formula is evaluated speculatively. A scan that takes `scanned` beyond it throws. */
   maxScanned: number = Infinity;
+  /** Enumerating a larger lazy set throws a RangeError. */
+  maxEnumerated: number = Infinity;
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
   constructor(texts: readonly string[] = [], cachesMembership = false, large?: LargeValues) {

@@ -193,6 +193,7 @@ export function enumerateSet(value: LazySet, span: Span, isIteration: boolean = 
     const error = new InputError('unsupported', `${construct} is not supported`, placeOf(span));
     throw withLimit(error, 'set-size');
   }
+  if (count > internTable.maxEnumerated) throw new RangeError('a set is too large for this engine');
   if (bounds !== undefined) value.enumerated ??= internTable.large?.interval(bounds.low, count);
   // An empty product may have an infinite factor.
   return (value.enumerated ??= setOf(count === 0 ? [] : enumerate(), span));

@@ -164,3 +164,18 @@ Next == \E k \in 1..40 : on' = [on EXCEPT ![k] = 1]`);
     expect(result.warnings).toBeUndefined();
   });
 });
+
+it.each([
+  [3, true],
+  [16, undefined],
+])('leaves a large SUBSET to the engine that prunes it: %i elements', async (size, usedLearnedDeltas) => {
+  const model = modelOf(String.raw`VARIABLE x
+Init == x = 0
+Next == \E s \in SUBSET (1..${size}) : s \subseteq {x, 1} /\ x' = Cardinality(s)`);
+  const result = await exploreForced(await engineOf(model), {});
+  expect([result.ending.type, result.distinct, result.usedLearnedDeltas]).toEqual([
+    'complete',
+    2,
+    usedLearnedDeltas,
+  ]);
+});

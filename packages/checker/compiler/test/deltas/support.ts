@@ -50,7 +50,8 @@ export function exploreForced(
 export function transcript(result: EngineExploration): readonly string[] {
   const { ending, distinct, generated, depth, actionSteps, warnings = [], sample = [] } = result;
   return [
-    ...warnings,
+    // The example in this warning may come from the random walks that choose the memoizing engine's layout.
+    ...warnings.map((text) => text.replace(/(?<=EXCEPT has no effect).*/, '')),
     JSON.stringify({
       ...ending,
       ...('path' in ending && { path: ending.path.map((state) => key(state)) }),

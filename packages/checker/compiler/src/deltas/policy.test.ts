@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { EvidencePolicy } from './policy.js';
+
+/** Runs two simulated engines on a simulated clock. Speeds are generated states per millisecond. */
+function race({ total = 3e6, memoizing = 50, deltas = 400, missRate = 1.5, hasBag = true, threads = 2 }) {
+  let now = 0;
+  let hasWorkers = false;
+  let hasGivenUp = false;
+  const generated = { memoizing: 0, deltas: 0 };
+  const policy = new EvidencePolicy(threads, () => now);
+  const counters = (count: number, rate: number) => ({
+    generated: count,
+    states: count / 3,
+    misses: count * rate,
+  });
+  for (; Math.max(generated.memoizing, generated.deltas) < total; now++) {
+    const search = {
+      ...counters(generated.memoizing, missRate),
+      queued: generated.memoizing / 6,
+      initialStates: 1,
+      limit: Infinity,
+      hasWorkers,
+      hasBag: () => hasBag,
+    };
+    const turn = hasGivenUp
+      ? 'memoizing'
+      : policy.turn(search, generated.deltas > 0 ? counters(generated.deltas, 0.001) : undefined);
+    hasWorkers ||= turn === 'memoizing' && now > 250;
+    hasGivenUp ||= turn === 'give up';
+    if (turn === 'deltas') generated.deltas += deltas;
+    else generated.memoizing += memoizing * (hasWorkers ? 1 + (threads - 1) / 2 : 1);
+  }
+  return {
+    winner: generated.deltas >= total ? 'deltas' : 'memoizing',
+    deltaShare: generated.deltas / deltas / now,
+    hasWorkers,
+  };
+}
+
+it.each([true, false])('chooses learned deltas if the memo tables keep missing (bag: %s)', (hasBag) => {
+  const { winner, deltaShare, hasWorkers } = race({ hasBag });
+  expect({ winner, hasWorkers }).toEqual({ winner: 'deltas', hasWorkers: false });
+  expect(deltaShare).toBeGreaterThan(0.9);
+});
+
+it('spends nothing on a short search, or on one whose memo tables hit', () => {
+  expect(race({ total: 1000 }).deltaShare).toBe(0);
+  expect(race({ missRate: 0.001 }).deltaShare).toBe(0);
+});
+
+it.each([{ deltas: 20 }, { threads: 32, total: 3e7 }])(
+  'wastes little if the memoizing engine is faster: %o',
+  (model) => {
+    const { winner, deltaShare } = race(model);
+    expect(winner).toBe('memoizing');
+    expect(deltaShare).toBeLessThan(0.08);
+  },
+);
+
+it('tries learned deltas in a long search without evidence', () => {
+  expect(race({ hasBag: false, missRate: 0.02 }).winner).toBe('deltas');
+});
