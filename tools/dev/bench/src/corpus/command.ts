@@ -12,6 +12,7 @@ import { currentMachine, machineText } from '../output/machine.js';
 import { corpusMarkers, groupMarkers, replaceTable } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
+import { benchAgainstBaseline } from './against-baseline.js';
 import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
 import { benchLongModels, longestModel, selectConsensusModels } from './long-models.js';
@@ -32,6 +33,7 @@ interface CorpusOptions {
   readonly tlc?: string;
   readonly long?: boolean;
   readonly consensus?: boolean;
+  readonly baseline?: string;
   readonly write?: boolean;
 }
 
@@ -51,10 +53,17 @@ export function corpusCommand(root: string): Command {
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--long', "time the longest models of tlaplus/Examples, up to the states of TLC's first minute")
     .option('--consensus', 'likewise for four models in clones of raft-tlaplus and specula-case-studies')
+    .option(
+      '--baseline <clone>',
+      'compare with this built clone instead of TLC, up to the states that it finds in --timeout',
+    )
     .option('--write', 'update the table of large models in tools/dev/bench/results.md')
     .exitOverride()
     .action(async (dir: string, options: CorpusOptions) => {
-      if (options.long === true || options.consensus === true) await benchLong(root, resolve(dir), options);
+      if (options.baseline !== undefined)
+        process.exitCode = await benchBaseline(root, resolve(dir), resolve(options.baseline), options);
+      else if (options.long === true || options.consensus === true)
+        await benchLong(root, resolve(dir), options);
       else process.exitCode = await benchCorpus(root, resolve(dir), options);
     });
 }
@@ -82,6 +91,24 @@ async function copyModels(
   );
   if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
   return models;
+}
+
+/** Returns exit code 1 if a result differs. */
+async function benchBaseline(
+  root: string,
+  collection: string,
+  baseline: string,
+  options: CorpusOptions,
+): Promise<number> {
+  if (options.write === true) throw new InputError('options', '--write cannot be used with --baseline');
+  const { text, differing } = await withTempDir(tmpdir(), async (scratch, signal) => {
+    const all = await copyModels(collection, scratch, options);
+    const models = options.consensus === true ? selectConsensusModels(all) : all;
+    return benchAgainstBaseline(models, { root, baseline, seconds: options.timeout, signal });
+  });
+  console.log(`${machineText(currentMachine())}\n\n${text}`);
+  for (const name of differing) console.log(`${name}: the results differ`);
+  return differing.length > 0 ? 1 : 0;
 }
 
 async function benchLong(root: string, collection: string, options: CorpusOptions): Promise<void> {
