@@ -163,6 +163,7 @@ export class EvidencePolicy implements Policy {
       return memoizing.spentMs < Math.min(warmMs, share * deltas.spentMs) ? 'undecided' : 'deltas';
     }
     if (deltas.spentMs > warmMs + (this.#trialMs as number)) return 'give up';
-    return deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
+    const isLearningFast = deltas.missRate > 0.05 && 4 * deltas.missRate < memoizing.missRate;
+    return isLearningFast || deltas.spentMs < trailingShare * memoizing.spentMs ? 'deltas' : 'memoizing';
   }
 }

@@ -51,7 +51,12 @@ export class Source {
       () => new Source(tables, variable, side, [...filters, test]),
     );
     this.markScanned();
-    (tables.trees.frame.owed ??= new Set()).add(source.#question('pass', () => source.#count() & 0));
+    (tables.trees.frame.owed ??= new Set()).add(
+      source.#question('pass', () => {
+        source.#count();
+        return 0;
+      }),
+    );
     return source;
   }
 

@@ -18,14 +18,15 @@ import type { Lowered } from '../ir/model.js';
 
 type Write = CodeWriter['write'];
 
+const defer: CodeWriter['defer'] = (w, thunk, formula) =>
+  `${w.import('subformulas')}.defer(${thunk}, ${formula && capturesCode(w, formula)})`;
+
 /** The plain code generator, except that loops and subformulas become closures, which `Subformulas` can keep. */
 export function createDeltaWriter({ lowering, variables, texts }: Lowered): CodeWriter {
   const input = { lowering, variables, texts, sets: new Set<number>(), memo: false };
   const { write: writePlain } = createWriter(input);
   const writeWhole: Write = (w, formula, render) =>
     writeSpecial(w, formula, writePlain) ?? writePlain(w, formula, render);
-  const defer: CodeWriter['defer'] = (w, thunk, formula) =>
-    `${w.import('subformulas')}.defer(${thunk}, ${formula && capturesCode(w, formula)})`;
   return new CodeWriter({ ...input, defer }, (w, formula, render) => {
     if (w.analysis.isConstant(formula)) return writePlain(w, formula, render);
     const captures = isPart(w, formula) ? capturesCode(w, formula) : undefined;
@@ -59,9 +60,10 @@ function isPart({ analysis }: CodeWriter, formula: Formula): boolean {
   return formula.op === 'choose' || (formula.op !== 'let' && analysis.isBoolean(formula));
 }
 
+const isAssigned = (prefix: string | undefined): boolean => prefix !== 'x' && prefix !== 'p';
+
 function capturesCode(w: CodeWriter, formula: Formula): string | undefined {
   const { now, next } = w.analysis.reads(formula);
-  const isAssigned = (prefix: string | undefined): boolean => prefix !== 'x' && prefix !== 'p';
   if ((now.size > 0 && isAssigned(w.states.now)) || (next.size > 0 && isAssigned(w.states.next)))
     return undefined;
   const operands = operandsOf(w, formula);
