@@ -58,8 +58,8 @@ const maxInitialStates = 20_000;
 const trailingShare = 0.05;
 /** After this long, an engine is warm, and its speed is known. */
 const warmMs = 2000;
-/** Without evidence, learned deltas are tried once that costs about a tenth of the time so far. */
-const lateTrialMs = 10_000;
+/** Without evidence, learned deltas are tried once their share is a second, and get no head start. */
+const lateTrialMs = 20_000;
 /** The first misses take about this many times as long as compiling the model. */
 const learningFactor = 7;
 /** What a worker adds, as a fraction of one thread. It fills memo tables of its own. */
@@ -129,7 +129,8 @@ export class EvidencePolicy implements Policy {
     this.#trialMs ??= learningFactor * Math.max(50, this.#deltas.spentMs);
     if (!meter.isWindowFull) return this.#turn;
     meter.closeWindow();
-    if (this.#deltas.spentMs > this.#trialMs) this.#turn = this.#afterWindow(memoizing, challenger);
+    if (this.#deltas.spentMs > this.#trialMs || this.#memoizing.spentMs > lateTrialMs)
+      this.#turn = this.#afterWindow(memoizing, challenger);
     return this.#turn;
   }
 
