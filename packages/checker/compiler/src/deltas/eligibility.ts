@@ -21,11 +21,13 @@ export function allowDeltas(plain: Engine, lowered: Lowered): void {
 /** The model of an engine, unless the search needs something that learned deltas do not provide. */
 export function modelForDeltas(
   engine: Engine,
-  { steps, depthFirst, check }: EngineExploreOptions,
+  { steps, depthFirst, check, threads }: EngineExploreOptions,
 ): EligibleModel | undefined {
   const model = engine.forSearch && models.get(engine.forSearch);
   if (model === undefined || steps === true || depthFirst === true || check?.until !== undefined)
     return undefined;
+  // The caller waits for its workers, so it wants them to do the search.
+  if (threads?.worth === 0) return undefined;
   const plain = withReductionsOf(reductionsOf(engine), model.plain);
   const { view, viewIndices, possibilities = [] } = plain;
   const isViewComputed = view !== undefined && viewIndices === undefined;

@@ -99,6 +99,7 @@ function withFurthestCounts(result: EngineExploration, contest: Contest | undefi
   return {
     ...result,
     ...counts,
+    threads: result.threads,
     ...(result.actionSteps && { actionSteps: Array.from(actionSteps) }),
     usedLearnedDeltas: true,
   };
@@ -188,7 +189,7 @@ async function runSearch(
     const witnessed = end === 'complete' ? await findWitnesses(winner, possible, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({
       ...winner.result(last),
-      ...(winner !== run && { usedLearnedDeltas: true }),
+      ...(winner !== run && { usedLearnedDeltas: true, threads: 1 + (parallel?.pool?.size ?? 0) }),
       ...(typeof witnessed === 'object' && { witnessed }),
       ...(possible.size > 0 && { possible }),
     });
