@@ -76,7 +76,8 @@ export function writeChoiceLoop(
 ): void {
   const patterns = splitBounds([bound]);
   for (const pattern of patterns.toReversed()) {
-    const [list, index] = [w.temporary(choices(w, bound.set), 's'), w.fresh('i')];
+    const list = w.temporary(choices(w, bound.set), 's');
+    const index = w.fresh('i');
     w.push(`for (let ${index} = 0; ${index} < ${list}.length; ${index}++) {`);
     bindElement(w, pattern, `${list}[${index}]`);
   }

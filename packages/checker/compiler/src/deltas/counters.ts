@@ -6,12 +6,12 @@ import { fromTla } from '../values/convert.js';
 import { InternTable } from '../values/intern-table.js';
 import { isFunction } from '../values/types.js';
 import { kindOf } from './facts.js';
-import type { Contestant, MemoizingSearch } from './policy.js';
+import type { MemoizingSearch, SearchCounters } from './policy.js';
 
 /** The number of states from which the kinds of the variables are taken. */
 export const sampleSize = 20;
 
-export function countersOf({ seen, generated }: BreadthFirstSearch, misses: number): Contestant {
+export function countersOf({ seen, generated }: BreadthFirstSearch, misses: number): SearchCounters {
   return { states: seen.rows, generated, misses };
 }
 

@@ -2,13 +2,13 @@ import { nodeProcess } from '../platform.js';
 import type { DeltaModel } from './learner.js';
 
 /** The counters of a search. A miss is an evaluation that no table or tree could save. */
-export interface Contestant {
+export interface SearchCounters {
   readonly states: number;
   readonly generated: number;
   readonly misses: number;
 }
 
-export interface MemoizingSearch extends Contestant {
+export interface MemoizingSearch extends SearchCounters {
   readonly initialStates: number;
   readonly queued: number;
   readonly limit: number;
@@ -22,7 +22,7 @@ export type Turn = 'undecided' | 'memoizing' | 'deltas' | 'give up';
 
 /** Chooses between the engines. No result depends on it. */
 export interface Policy extends Pick<DeltaModel, 'shouldSplit' | 'auditInterval'> {
-  turn(memoizing: MemoizingSearch, challenger: Contestant | undefined): Turn;
+  turn(memoizing: MemoizingSearch, deltaSearch: SearchCounters | undefined): Turn;
 }
 
 /**
@@ -36,9 +36,9 @@ export function forcedPolicy(): Policy | undefined {
   return {
     auditInterval: interval,
     shouldSplit: maxPaths === undefined ? shouldSplit : ({ paths }) => paths >= maxPaths,
-    turn(memoizing, challenger) {
+    turn(memoizing, deltaSearch) {
       if (memoizing.states === 0) return 'undecided';
-      return (challenger?.states ?? 0) < maxStates ? 'deltas' : 'give up';
+      return (deltaSearch?.states ?? 0) < maxStates ? 'deltas' : 'give up';
     },
   };
 }
@@ -119,18 +119,19 @@ export class EvidencePolicy implements Policy {
     this.#now = now;
   }
 
-  turn(memoizing: MemoizingSearch, challenger: Contestant | undefined): Turn {
+  turn(memoizing: MemoizingSearch, deltaSearch: SearchCounters | undefined): Turn {
     const now = this.#now();
-    const [meter, { generated, misses }] =
-      this.#turn === 'deltas' && challenger ? [this.#deltas, challenger] : [this.#memoizing, memoizing];
+    const ranDeltas = this.#turn === 'deltas' && deltaSearch !== undefined;
+    const meter = ranDeltas ? this.#deltas : this.#memoizing;
+    const { generated, misses } = ranDeltas ? deltaSearch : memoizing;
     meter.add(now - (this.#since ?? now), generated, misses);
     this.#since = now;
-    if (challenger === undefined) return (this.#turn = this.#beforeTrial(memoizing));
+    if (deltaSearch === undefined) return (this.#turn = this.#beforeTrial(memoizing));
     this.#trialMs ??= learningFactor * Math.max(50, this.#deltas.spentMs);
     if (!meter.isWindowFull) return this.#turn;
     meter.closeWindow();
     if (this.#deltas.spentMs > this.#trialMs || this.#memoizing.spentMs > lateTrialMs)
-      this.#turn = this.#afterWindow(memoizing, challenger);
+      this.#turn = this.#afterWindow(memoizing, deltaSearch);
     return this.#turn;
   }
 
@@ -153,10 +154,11 @@ export class EvidencePolicy implements Policy {
     return mayFindEvidence && meter.spentMs < warmMs / 2 ? 'undecided' : 'memoizing';
   }
 
-  #afterWindow(search: MemoizingSearch, challenger: Contestant): Turn {
-    const [memoizing, deltas] = [this.#memoizing, this.#deltas];
+  #afterWindow(search: MemoizingSearch, deltaSearch: SearchCounters): Turn {
+    const memoizing = this.#memoizing;
+    const deltas = this.#deltas;
     const speedup = search.hasWorkers ? 1 : this.#parallelSpeedup;
-    const isAhead = challenger.states > search.states;
+    const isAhead = deltaSearch.states > search.states;
     // The engine that is behind has to catch up, and has been measured on earlier states, which are smaller.
     if (deltas.costMs * (isAhead ? 0.75 : 1.5) < memoizing.costMs / speedup) {
       const treesPay = 10 * deltas.missRate < memoizing.missRate;

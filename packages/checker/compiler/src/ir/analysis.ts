@@ -329,7 +329,8 @@ const knownReads = new WeakMap<Dependencies, Reads>();
 
 function readsIn(dependencies: Dependencies): Reads {
   return getOrCompute(knownReads, dependencies, () => {
-    const [now, next] = [new Set<number>(), new Set<number>()];
+    const now = new Set<number>();
+    const next = new Set<number>();
     for (const text of dependencies) {
       if (typeof text !== 'string') continue;
       if (text.startsWith('x')) now.add(Number(text.slice(1)));

@@ -1,5 +1,5 @@
 import { InputError, isOutOfMemory } from '@synod/tla';
-import { Contest } from '../deltas/contest.js';
+import { AdaptiveSearch } from '../deltas/adaptive-search.js';
 import { modelForDeltas } from '../deltas/eligibility.js';
 import { GiveUp } from '../deltas/give-up.js';
 import { EvidencePolicy, forcedPolicy } from '../deltas/policy.js';
@@ -54,9 +54,9 @@ export async function exploreEngine(
       tlcRuntime,
     );
     if (smallRun.ending.type !== 'limit' || limit <= smallLimit) return smallRun;
-    const contest =
+    const adaptive =
       model &&
-      new Contest({
+      new AdaptiveSearch({
         ...model,
         options,
         tlcRuntime,
@@ -67,18 +67,18 @@ export async function exploreEngine(
       const created = inContext(() => inTime(createEngine))?.value;
       return (
         created &&
-        search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime, contest)
+        search(withReductionsOf(reductionsOf(engine), created), options, inContext, tlcRuntime, adaptive)
       );
     };
     for (let createEngine = engine.forSearch; ; ) {
       try {
         return withFurthestCounts(
           (await searchWithNew(createEngine)) ?? { ...smallRun, ending: cancelled },
-          contest,
+          adaptive,
         );
       } catch (error) {
         if (error instanceof RestartSearch) createEngine = error.engine;
-        else if (error instanceof GiveUp) inContext(() => contest?.giveUp(error));
+        else if (error instanceof GiveUp) inContext(() => adaptive?.giveUp(error));
         else throw error;
       }
     }
@@ -86,9 +86,12 @@ export async function exploreEngine(
 }
 
 /** A search that is cut short reports the engine that got further. */
-function withFurthestCounts(result: EngineExploration, contest: Contest | undefined): EngineExploration {
+function withFurthestCounts(
+  result: EngineExploration,
+  adaptive: AdaptiveSearch | undefined,
+): EngineExploration {
   const { type } = result.ending;
-  const furthest = contest?.furthest;
+  const furthest = adaptive?.furthest;
   if (
     (type !== 'cancelled' && type !== 'memory') ||
     furthest === undefined ||
@@ -146,24 +149,24 @@ function search(
   options: EngineExploreOptions,
   inContext: InContext,
   tlcRuntime: TlcRuntime,
-  contest?: Contest,
+  adaptive?: AdaptiveSearch,
 ): Promise<EngineExploration> {
   const Search = options.depthFirst === true ? DepthFirstSearch : BreadthFirstSearch;
-  return runSearch(new Search(engine, options, tlcRuntime), options, inContext, contest);
+  return runSearch(new Search(engine, options, tlcRuntime), options, inContext, adaptive);
 }
 
 async function runSearch(
   run: StateSearch,
   options: EngineExploreOptions,
   inContext: InContext,
-  contest: Contest | undefined,
+  adaptive: AdaptiveSearch | undefined,
 ): Promise<EngineExploration> {
   const parallel = run instanceof BreadthFirstSearch ? run : undefined;
   const requireWorkers = (): void => {
     if (parallel?.pool?.failure !== undefined) throw parallel.pool.failure.error;
   };
   const afterSlice = (): void => {
-    const furthest = contest?.furthest;
+    const furthest = adaptive?.furthest;
     const {
       distinct,
       generated,
@@ -176,20 +179,20 @@ async function runSearch(
     requireWorkers();
   };
   try {
-    if (contest?.isHandingOver !== true) parallel?.startWorkersIfDue();
+    if (adaptive?.isHandingOver !== true) parallel?.startWorkersIfDue();
     let hasStarted = parallel?.pool === undefined;
     void parallel?.pool?.started.then(() => (hasStarted = true));
     if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     requireWorkers();
     const step = (): SearchEnd | undefined =>
-      contest && parallel ? contest.step(parallel) : (run.step() ?? run.limitMemory());
+      adaptive && parallel ? adaptive.step(parallel) : (run.step() ?? run.limitMemory());
     const end = await runTimeSliced(options, inContext, step, afterSlice);
-    const winner = contest?.winner ?? run;
+    const finished = adaptive?.finished ?? run;
     const possible = new Map<string, boolean | string>();
-    const witnessed = end === 'complete' ? await findWitnesses(winner, possible, options) : undefined;
+    const witnessed = end === 'complete' ? await findWitnesses(finished, possible, options) : undefined;
     const result = (last: SearchEnd): EngineExploration => ({
-      ...winner.result(last),
-      ...(winner !== run && { usedLearnedDeltas: true, threads: 1 + (parallel?.pool?.size ?? 0) }),
+      ...finished.result(last),
+      ...(finished !== run && { usedLearnedDeltas: true, threads: 1 + (parallel?.pool?.size ?? 0) }),
       ...(typeof witnessed === 'object' && { witnessed }),
       ...(possible.size > 0 && { possible }),
     });

@@ -24,7 +24,8 @@ export class ParentLinks {
   /** Forgets all but the first rows. */
   truncate(rows: number): void {
     for (; this.#end > 0; this.#end--) {
-      const [word, bit] = [(this.#end - 1) >>> 5, 1 << (this.#end - 1)];
+      const word = (this.#end - 1) >>> 5;
+      const bit = 1 << (this.#end - 1);
       if (((this.#bits[word] as number) & bit) === 0) this.#parent--;
       else if (this.#rows === rows) return;
       else this.#rows--;

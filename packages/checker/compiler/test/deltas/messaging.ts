@@ -78,7 +78,7 @@ const leaves: typeof forms = {
 };
 
 /** Values of no particular sort, and expressions that fail in some states. */
-const mistakes = list`
+const erroneous = list`
   "a"; 0; p; {}; {1}; <<>>; <<1>>; [val |-> 1]; [to |-> p, val |-> "a"]; msgs; map; term; Nat
   map[$msg]; log[1]; 1 \div last; CHOOSE ?m \in msgs : ?m.val = 0; {?m \in msgs : 1 \div (2 - ?m.val) = 0}`;
 
@@ -120,7 +120,7 @@ interface Scope {
   readonly random: Random;
   readonly terms: readonly (readonly [Sort, string])[];
   readonly depth: number;
-  readonly hasMistakes: boolean;
+  readonly hasErrors: boolean;
   readonly names: { count: number };
 }
 
@@ -137,8 +137,8 @@ function expand(template: string, scope: Scope): string {
 function expression(sort: Sort, scope: Scope): string {
   const { random, depth } = scope;
   const inner = { ...scope, depth: depth - 1 };
-  if (scope.hasMistakes && random.below(60) === 0)
-    return expand(`IF clock < 2 THEN $${sort} ELSE ${random.pick(mistakes)}`, inner);
+  if (scope.hasErrors && random.below(60) === 0)
+    return expand(`IF clock < 2 THEN $${sort} ELSE ${random.pick(erroneous)}`, inner);
   if (depth > 0 && random.below(2 * depth + 1) > 0) return expand(random.pick(forms[sort]), inner);
   const terms = scope.terms.filter(([other]) => other === sort);
   if (terms.length > 0 && random.below(4) > 0) return random.pick(terms)[1];
@@ -184,7 +184,7 @@ export function messaging(random: Random): Model {
     random,
     terms: [],
     depth: 2,
-    hasMistakes: random.below(4) === 0,
+    hasErrors: random.below(4) === 0,
     names: { count: 0 },
   };
   const names = Object.keys(variables);

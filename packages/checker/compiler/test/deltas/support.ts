@@ -79,10 +79,10 @@ export async function expectSameResults(
 ): Promise<Comparison> {
   const plain = await explorePlain(model, options);
   const expected = transcript(plain);
-  const engine = await engineOf(model);
   let usedDeltas = true;
   for (const forcing of forcingsFor(plain)) {
-    const result = await exploreForced(engine, forcing, options);
+    // An engine evaluates a constant once, so only its first search has that constant's warnings.
+    const result = await exploreForced(await engineOf(model), forcing, options);
     if (forcing.handOverAt === undefined) usedDeltas &&= result.usedLearnedDeltas === true;
     const actual = transcript(result);
     const at = expected.findIndex((line, index) => line !== actual[index]);

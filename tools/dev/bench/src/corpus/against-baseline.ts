@@ -11,7 +11,12 @@ interface Search {
   readonly seconds: number;
   readonly peakBytes: number | undefined;
   /** The output of `synod explore --json`. */
-  readonly json: { readonly outcome?: string; readonly distinct?: number; readonly [field: string]: unknown };
+  readonly json: {
+    readonly outcome?: string;
+    readonly distinct?: number;
+    readonly warnings?: readonly unknown[];
+    readonly [field: string]: unknown;
+  };
 }
 
 interface Pair {
@@ -49,7 +54,8 @@ export async function benchAgainstBaseline(
   models: readonly CorpusModel[],
   { root, baseline, seconds, ...limits }: Limits & { root: string; baseline: string; seconds: number },
 ): Promise<{ readonly text: string; readonly differing: readonly string[] }> {
-  const [long, short]: [Pair[], Pair[]] = [[], []];
+  const long: Pair[] = [];
+  const short: Pair[] = [];
   const differing: string[] = [];
   for (const model of models) {
     const before = await search(baseline, model, limits, '--timeout', String(seconds));
@@ -66,7 +72,9 @@ export async function benchAgainstBaseline(
       ? (after.json.distinct ?? 0) >= distinct
       : comparedFields.every((field) => isDeepStrictEqual(before.json[field], after.json[field]));
     const pair = { name: model.name, before, after };
-    if (!isSame || JSON.stringify(after.json).includes('failed their self-check')) differing.push(model.name);
+    // A failed self-check changes nothing but the warnings.
+    if (!isSame || (after.json.warnings?.length ?? 0) > (before.json.warnings?.length ?? 0))
+      differing.push(model.name);
     (isLong ? long : short).push(pair);
     logProgress(
       [...cellsOf(pair), outcome, before.json['generated'], after.json['generated']].map(String).join('  '),
@@ -86,7 +94,7 @@ export async function benchAgainstBaseline(
       '',
     ],
   ];
-  const summary = `The ${short.length} searches that end within ${seconds} s take ${total('after')} s in total, and ${total('before')} s on the baseline.`;
+  const summary = `The searches that end within ${seconds} s (${short.length}) take ${total('after')} s in total, and ${total('before')} s on the baseline.`;
   return { text: long.length === 0 ? summary : `${markdownTable(headings, rows)}\n\n${summary}`, differing };
 }
 

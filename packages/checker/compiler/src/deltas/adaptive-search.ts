@@ -32,7 +32,7 @@ interface HandOver extends Attempt {
   readonly frees: boolean;
 }
 
-interface ContestOptions extends EligibleModel {
+interface AdaptiveSearchOptions extends EligibleModel {
   readonly options: EngineExploreOptions;
   readonly tlcRuntime: TlcRuntime;
   readonly policy: Policy;
@@ -47,10 +47,10 @@ const freeRepeats = 200_000;
  * Runs the memoizing search and a search with learned deltas in turns. Both find the same states in the same order, so
  * the first to end has the result, and one can continue from the states of the other.
  */
-export class Contest {
+export class AdaptiveSearch {
   /** The search with learned deltas, if it has ended first. */
-  winner: BreadthFirstSearch | undefined;
-  readonly #setup: ContestOptions;
+  finished: BreadthFirstSearch | undefined;
+  readonly #setup: AdaptiveSearchOptions;
   #attempt: Attempt | undefined;
   #handOver: HandOver | undefined;
   #adopter: WeakRef<BreadthFirstSearch> | undefined;
@@ -60,7 +60,7 @@ export class Contest {
   #repeated = 0;
   #furthest: Counts | undefined;
 
-  constructor(setup: ContestOptions) {
+  constructor(setup: AdaptiveSearchOptions) {
     this.#setup = setup;
   }
 
@@ -100,7 +100,8 @@ export class Contest {
   /** @param memoizing the search that continues, unless it is so far behind that a new one copies the states */
   giveUp({ consequence, message }: GiveUp, memoizing?: BreadthFirstSearch, frees = false): void {
     const attempt = this.#attempt;
-    this.#attempt = this.winner = undefined;
+    this.#attempt = undefined;
+    this.finished = undefined;
     this.#hasGivenUp = true;
     if (consequence === 'defect') {
       this.#furthest = undefined;
@@ -165,7 +166,7 @@ export class Contest {
       return undefined;
     }
     if (type !== 'complete') deltas.audit.confirmEnding(search.result(end).ending);
-    this.winner = search;
+    this.finished = search;
     return end;
   }
 
