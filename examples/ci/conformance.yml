@@ -22,9 +22,10 @@ jobs:
       - name: Install synod
         run: npm install --prefix synod --no-save --allow-git=root "${SYNOD:?set SYNOD in this workflow to the source to install synod from}"
 
+      # Each cfg file is a model. TicketsSoldOut.cfg passes only if it has the violation that it expects.
       # --deny vacuous fails a check that holds only because it had nothing to check.
       - name: Check the specification
-        run: synod/node_modules/.bin/synod check synod/Tickets.tla --deny vacuous
+        run: synod/node_modules/.bin/synod check synod/*.cfg --deny vacuous
 
       - name: Run the program and record a trace
         run: node synod/run.mjs

@@ -70,6 +70,10 @@ export function createTargetChooser({
     if (fitted !== undefined) return fitted;
     if (name === undefined) {
       const module = await bundledModuleOf(trace, engine);
+      if (module instanceof InputError) {
+        const own = { ...options, spec: namedModule(trace, options, module) };
+        return chooseForUserFiles(own, () => once(own.spec, () => openSelected(host, own, expired)));
+      }
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
@@ -139,16 +143,29 @@ async function chooseFitted(
 /**
  * Returns the module named in the header of a trace that specifies no model.
  *
- * @throws InputError unless the module is bundled, and the header has constants or the `model` engine was requested
+ * @returns an error unless the module is bundled, and the header has constants or the `model` engine was requested
  */
-async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): Promise<string> {
+async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): Promise<string | InputError> {
   const error = noSpecificationError('given for this trace', header.place.file);
   const { transcribedModules } = await importTranscriptions();
-  if (header.spec === undefined || !transcribedModules.includes(header.spec)) throw error;
+  if (header.spec === undefined || !transcribedModules.includes(header.spec)) return error;
   // A name alone, such as Consensus, may be that of the user's own module.
   if (engine === 'model' || (engine === undefined && header.constants.size > 0)) return header.spec;
   const message = `${error.message}. For the bundled specification without bounds, add "constants" to the header or mapping, or use --engine model`;
-  throw new InputError(error.code, message, error.place);
+  return new InputError(error.code, message, error.place);
+}
+
+/** The user's module that the header names: beside the trace, or in a library directory. */
+function namedModule(
+  { header: { spec = '', place } }: Trace,
+  { library = [], ballots }: Settings,
+  otherwise: InputError,
+): string {
+  const file = [dirname(place.file ?? ''), ...library]
+    .flatMap((dir) => [join(dir, `${spec}.tla`), join(dir, `${spec}.TLA`)])
+    .find(existsSync);
+  if (file === undefined || !/^\w+$/.test(spec) || ballots !== undefined) throw otherwise;
+  return file;
 }
 
 /** Whether a trace is validated against Raft.tla with its own constants, instead of those of a model. */

@@ -14,5 +14,8 @@ export { paxosAcceptors, signatures } from './paxos/lines.js';
 export { loadObservedPaxos } from './paxos/slot-model.js';
 export type { SkippedFile } from './result.js';
 export { eachRun, groupByDirectory } from './runs.js';
+export { selectTraces } from './select-traces.js';
+export { filesOfShard } from './shard.js';
 export { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 export { type ConcludedTraces, concludeTraces } from './validate-traces.js';
+export { isCompanionFile, walkFiles } from './walk-files.js';

@@ -46,7 +46,7 @@ export interface ValidateTracesOptions extends DenyOption, ModelOptions {
   readonly exclude?: readonly FileReference[] | undefined;
   /** Makes the result inconclusive if a file or a part of a trace was skipped, or could not be compared. */
   readonly strict?: boolean | undefined;
-  /** `true` enforces invariants and safety properties, and `false` skips them. Default: violated invariants are warnings. */
+  /** `true` enforces invariants and safety properties, and `false` skips them. The default is lenient: a violated invariant leaves the verdict as it is, and is reported to `onWarning`, or else as a process warning. */
   readonly invariants?: boolean | undefined;
   /** On a divergence, searches for an unrecorded action that would make the trace conform. */
   readonly suggestHidden?: boolean | undefined;

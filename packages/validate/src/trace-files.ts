@@ -1,11 +1,11 @@
-import { type BigIntStats, type Dirent, readdirSync, realpathSync, statSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
-import { describeFileError, InputError } from '@synod/tla';
+import { relative, sep } from 'node:path';
+import { InputError } from '@synod/tla';
 import { rejectOptions } from '@synod/tla/internal';
 import { logPartOf } from '@synod/trace-validation/internal';
 import type { Execution, ReadFailure } from './executions.js';
 import type { Settings } from './options.js';
 import type { SkippedFile } from './result.js';
+import { isCompanionFile, realPath, tryStat, walkFiles } from './walk-files.js';
 
 /** The files that the given paths expand to. */
 export interface TraceFiles {
@@ -29,15 +29,10 @@ export function hasTraceExtension(file: string): boolean {
   return traceExtension.test(file);
 }
 
-/** Metadata files of operating systems and tools, and the pending clocks of a node, which are ignored silently. */
-const ignoredFiles =
-  /^(?:\.DS_Store|\._.*|\..+\.clocks|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
-
-/** Hidden directories and node_modules. They are reported as skipped and are not traversed. */
-const toolDirectories = /^(?:\..+|node_modules)$/;
-
-/** A directory with more files than this was probably given by mistake. */
-const maxFiles = 100_000;
+/** A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block. */
+export function mayBeTrace(file: string, name: string = file): boolean {
+  return (hasTraceExtension(name) || ambiguousExtension.test(name)) && (tryStat(file)?.isFile() ?? true);
+}
 
 /**
  * Expands arguments to files. A directory is searched recursively for files with a trace extension or an ambiguous one.
@@ -64,10 +59,8 @@ export function traceFiles(
     }
     const before = files.length;
     for (const file of walkFiles(name, new Set(excluded), perDirectory)) {
-      // A dangling symlink is kept so that reading it reports the error. A FIFO is skipped because it would block.
-      const isFile = tryStat(file)?.isFile() ?? true;
-      const log = readsArchives ? logPartOf(file).log : file;
-      const isTrace = isFile && (hasTraceExtension(log) || ambiguousExtension.test(log));
+      if (isCompanionFile(file)) continue;
+      const isTrace = mayBeTrace(file, readsArchives ? logPartOf(file).log : file);
       (isTrace ? files : skipped).push(file);
       if (!namesInDirectory.has(file)) namesInDirectory.set(file, relative(name, file));
       if (isTrace && !hasTraceExtension(file)) ambiguousFiles.add(file);
@@ -78,68 +71,6 @@ export function traceFiles(
     throw new InputError('no-traces', message, { file: name });
   }
   return { files, ambiguousFiles, namesInDirectory, skipped };
-}
-
-/**
- * Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths take precedence.
- *
- * @param yieldsEmpty whether to yield empty directories too, so that a run that wrote nothing is listed as skipped
- */
-function* walkFiles(root: string, visited: Set<string>, yieldsEmpty: boolean): Generator<string> {
-  let count = 0;
-  const queue = [root];
-  for (let directory = queue.shift(); directory !== undefined; directory = queue.shift()) {
-    const real = realPath(directory);
-    if (real !== undefined) {
-      if (directory !== root && visited.has(real)) continue;
-      visited.add(real);
-    }
-    const dirs: string[] = [];
-    const entries = readSortedEntries(directory).filter(({ name }) => !ignoredFiles.test(name));
-    if (yieldsEmpty && entries.length === 0) yield join(directory, sep);
-    for (const entry of entries) {
-      const path = join(directory, entry.name);
-      // A dangling symlink has no real path, so it is yielded and reported later.
-      if (visited.has(realPath(path) ?? '')) continue;
-      const shouldTraverse = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
-      if (shouldTraverse) (entry.isSymbolicLink() ? queue : dirs).push(path);
-      else yield path;
-      count += 1;
-      if (count <= maxFiles) continue;
-      const message = `This directory contains more than ${maxFiles} files. Specify the directory that holds the traces.`;
-      throw new InputError('no-traces', message, { file: root });
-    }
-    queue.unshift(...dirs);
-  }
-}
-
-/** Lists a directory in a platform-independent order. */
-function readSortedEntries(dir: string): readonly Dirent[] {
-  try {
-    const entries = readdirSync(dir, { withFileTypes: true });
-    return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  } catch (cause) {
-    const message = `Cannot read the directory: ${describeFileError(cause)}`;
-    throw new InputError('no-traces', message, { file: dir }, { cause });
-  }
-}
-
-function tryStat(path: string): BigIntStats | undefined {
-  try {
-    // After a stat of a pipe without `bigint`, Node 20 stops resolving the symlinks to modules.
-    return statSync(path, { bigint: true, throwIfNoEntry: false });
-  } catch {
-    // A symlink loop, for example. Reading the file reports the error.
-    return undefined;
-  }
-}
-
-function realPath(path: string): string | undefined {
-  try {
-    return realpathSync(path);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns the files and directories that were skipped because of their names. */

@@ -22,7 +22,7 @@ import { validateInputs } from './engines.js';
 import { loadMapping } from './executions.js';
 import { excuseIdleRuns } from './idle-runs.js';
 import { type ClassifiedInput, classify, withDeadline, withEmptyLogs } from './inputs.js';
-import { assertValidOptions, settingsOf, type ValidateTracesOptions } from './options.js';
+import { assertValidOptions, type Settings, settingsOf, type ValidateTracesOptions } from './options.js';
 import { assertSupportsPartition } from './partitioned-logs.js';
 import type { Shard, ValidateTracesResult } from './result.js';
 import { groupByDirectory } from './runs.js';
@@ -32,9 +32,12 @@ import { withSkippedArchives } from './skipped-archives.js';
 import { skippedByName, type TraceFiles, traceFiles } from './trace-files.js';
 
 /**
- * Does what `synod validate` does, without printing: finds the traces, chooses an engine for each, and validates them.
+ * Does what `synod validate` does: finds the traces, chooses an engine for each, and validates them.
  * The traces of `synod serve --trace` need no specification. A trace that cannot be read or decided has a report with
  * the verdict `could not tell`.
+ *
+ * **The default is lenient:** a trace that violates an invariant still conforms, and causes only a warning. Pass
+ * `{ strict: true, invariants: true }` for the verdict of `synod check`.
  *
  * @param paths trace files and directories; `-` is standard input
  * @throws InputError if the options are invalid, a directory has no traces, or the specification cannot be opened
@@ -44,7 +47,24 @@ export async function validateTraces(
   options: ValidateTracesOptions = {},
 ): Promise<ValidateTracesResult> {
   const { conclusion, ...found } = await concludeTraces(paths, options);
+  warnOfViolations(found.executions, settingsOf(options));
   return { verdict: reportedVerdicts[conclusion.verdict], ...found, unchecked: conclusion.unchecked };
+}
+
+/** A caller who reads only the verdict would not learn of a violation that the default tolerates. */
+function warnOfViolations(
+  reports: readonly TraceReport[],
+  { invariants, onWarning, follow }: Settings,
+): void {
+  if (invariants !== undefined || (follow === true && onWarning !== undefined)) return;
+  const violation = reports
+    .flatMap((report) => report.invariants ?? [])
+    .find(({ status }) => status === 'violated');
+  if (violation === undefined) return;
+  const message = `${violation.message}. Pass "invariants: true" to fail such a trace, or "invariants: false" to skip the check.`;
+  if (onWarning === undefined)
+    process.emitWarning(message, { type: 'SynodWarning', code: 'invariant-violated' });
+  else onWarning(message);
 }
 
 /** The reports of a validation, and the conclusion that follows from them. */

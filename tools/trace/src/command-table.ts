@@ -3,7 +3,7 @@ import type { CommandDefinition } from './terminal/define-command.js';
 /** The summary of each command, grouped as in the help. */
 export const summaries = {
   'Your specifications and programs:': {
-    check: 'check a specification, traces, or the bundled Paxos code',
+    check: 'check models, traces, or the bundled Paxos code',
     init: 'create a small example in your repository',
     explore: 'model-check a TLA+ specification',
     eval: 'print the value of a TLA+ expression',
@@ -83,7 +83,7 @@ export const commandLoaders: Readonly<Record<Name, () => Promise<CommandDefiniti
   tlc: async () => (await import('./checker/tlc/command.js')).addTlc,
   'tlc-worker': async () => (await import('./checker/tlc-worker/command.js')).addTlcWorker,
   learn: async () => (await import('./paxos/learn/command.js')).addLearn,
-  check: async () => (await import('./paxos/check/command.js')).addCheck,
+  check: async () => (await import('./check-command.js')).addCheck,
   models: async () => (await import('./paxos/models/command.js')).addModels,
   show: async () => (await import('./paxos/show/command.js')).addShow,
   live: async () => (await import('./paxos/live/command.js')).addLive,

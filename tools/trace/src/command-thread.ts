@@ -93,4 +93,5 @@ replaceStream('stdout', () => openOutput(1));
 replaceStream('stderr', () => openOutput(isSupervised ? supervisedFds().stderr : 2));
 if (isSupervised) connectToSupervisor();
 forwardSignals();
-await run(() => post({ type: 'printed' }));
+if (isSupervised && argv[2] === 'check') await (await import('./checker/models/batch.js')).runBatch();
+else await run(() => post({ type: 'printed' }));

@@ -9,7 +9,8 @@ it.each([
   ['check', 'check'],
   ['check MCPaxosTiny MCVoting --junit report.xml', 'check'],
   ['check MCPaxosTini', 'check'],
-  ['check MCPaxosTiny --limit 5', 'check'],
+  ['check Lock.tla Door.tla', 'check'],
+  ['check Small.cfg --limit 5', 'check'],
   ['check Lock.tla --cfg Small.cfg', 'explore'],
   ['check --timeout 5 specs/Lock.tla', 'explore'],
   ['check --spec Lock.tla run.ndjson', strict],
@@ -28,4 +29,10 @@ it.each([
   onTestFinished(() => process.chdir(cwd));
   for (const name of ['runs', 'MCPaxosTiny']) mkdirSync(name);
   expect((await dispatchCheck(call.split(' '))).join(' ')).toBe(call.replace('check', target));
+});
+
+it('rejects an option that the bundled models would ignore', async () => {
+  await expect(dispatchCheck(['check', 'MCPaxosTiny', '--limit', '5'])).rejects.toThrow(
+    '--limit does not apply',
+  );
 });

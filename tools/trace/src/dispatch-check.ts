@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import type { Command } from 'commander';
+import { type Command } from 'commander';
+import { namesBundledModels } from './check-command.js';
 import { commandLine } from './command-line.js';
 import { commandLoaders, findCommandName } from './command-table.js';
 import { findOption, type ScannedArguments, scanArguments, usageError } from './terminal/arguments.js';
@@ -12,8 +12,8 @@ const targets = {
 } as const;
 
 /**
- * Rewrites the arguments of `synod check FILE…` to those of the command that checks such files. Any other arguments
- * are returned as they are.
+ * Rewrites the arguments of `synod check FILE…` to those of the command that checks one module, or traces. Any other
+ * arguments are returned as they are.
  *
  * @throws CommanderError if an option would be lost
  */
@@ -36,18 +36,24 @@ export async function dispatchCheck(args: readonly string[]): Promise<readonly s
 }
 
 async function targetOf(
-  { command, operands, options }: ScannedArguments,
+  { operands, options }: ScannedArguments,
   synod: Command,
 ): Promise<keyof typeof targets> {
-  const [first = ''] = operands;
-  if (/\.(?:tla|cfg)$/.test(first)) return 'explore';
-  if (operands.some((word) => /^-$|[./\\]/.test(word))) return 'validate';
-  const own = [...synod.options, ...command.options];
-  const hasOtherOptions = options.some(({ flag, option }) => option && findOption(own, flag) === undefined);
-  const looksLikeModels = operands.every((word) => /^[A-Z]/.test(word) && !existsSync(word));
-  if (looksLikeModels && !hasOtherOptions) return 'check';
-  // A bundled model keeps its meaning beside a directory of that name, such as that of its export.
-  const { openProject } = await import('@synod/models/internal');
-  const { models } = await openProject(options.findLast(({ flag }) => flag === '--project')?.value);
-  return models.some(({ name }) => name === first) ? 'check' : 'validate';
+  const valueOf = (...flags: string[]): string | undefined =>
+    options.findLast(({ flag }) => flags.includes(flag))?.value;
+  const given = options
+    .filter(({ flag, option }) => option && findOption(synod.options, flag) === undefined)
+    .map(({ flag }) => flag);
+  const forFiles = given.find((flag) => !/^--(?:tlc|live|fresh|json|junit|deny)$/.test(flag));
+  const openProject = async () => (await import('@synod/models/internal')).openProject(valueOf('--project'));
+  if (await namesBundledModels(operands, openProject, forFiles === undefined)) {
+    if (forFiles === undefined) return 'check';
+    throw usageError(`${forFiles} does not apply to the bundled models: remove it, or name your own files`);
+  }
+  const single = /\.(?:tla|cfg)$/i.test(operands[0] ?? '') ? 'explore' : 'validate';
+  const forModels = synod.commands.find((command) => command.name() === 'explore')?.options ?? [];
+  if (given.some((flag) => flag !== '--shard' && findOption(forModels, flag) === undefined)) return single;
+  if (single === 'explore' && given.includes('--shard')) return 'check';
+  const { needsRows } = await import('./checker/models/select.js');
+  return needsRows(operands, valueOf('--cfg', '--config')) ? 'check' : single;
 }

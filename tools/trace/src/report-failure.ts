@@ -24,25 +24,29 @@ import { hasJsonFlag, resultJson } from './terminal/json-result.js';
 export function reportFailure(error: unknown, hasPrintedJson: boolean): number {
   // If one report could not be written, the others have the result.
   const keepsFiles = error instanceof InputError && error.code === 'report';
-  const fail = (message: string, place: Place = {}): number =>
-    reportEnd(message, { exitCode: 2, hasPrintedJson, place, keepsFiles });
-  if (error instanceof CommanderError) {
-    if (error.exitCode === 0) return 0;
-    // No command was given, and the help has been printed.
-    if (error.code === 'commander.help') return 2;
-    return fail(error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' '));
-  }
+  if (error instanceof CommanderError && error.exitCode === 0) return 0;
+  // No command was given, and the help has been printed.
+  if (error instanceof CommanderError && error.code === 'commander.help') return 2;
+  const { message, place = {} } = describeFailure(error);
+  return reportEnd(message, { exitCode: 2, hasPrintedJson, place, keepsFiles });
+}
+
+export function describeFailure(error: unknown): { readonly message: string; readonly place?: Place } {
+  if (error instanceof CommanderError)
+    return { message: error.message.replace(/^error: /, '').replace(/\s*\n\s*/g, ' ') };
   if (error instanceof InputError || error instanceof EvaluationError)
-    return fail(formatError(error).replace('or in "libraries"', 'or in a --library'), error.place);
-  if (error instanceof SynodError) return fail(error.message);
+    return {
+      message: formatError(error).replace('or in "libraries"', 'or in a --library'),
+      place: error.place,
+    };
+  if (error instanceof SynodError) return { message: error.message };
   const { code, path, syscall } = error as NodeJS.ErrnoException;
-  if (code === 'ERR_WORKER_OUT_OF_MEMORY') return fail(outOfMemoryMessage());
-  if (isOutOfMemory(error)) {
-    return fail(`out of memory (${(error as Error).message}); use a smaller input`);
-  }
-  if (path !== undefined && syscall !== undefined) return fail(`${path}: ${describeFileError(error)}`);
+  if (code === 'ERR_WORKER_OUT_OF_MEMORY') return { message: outOfMemoryMessage() };
+  if (isOutOfMemory(error))
+    return { message: `out of memory (${(error as Error).message}); use a smaller input` };
+  if (path !== undefined && syscall !== undefined) return { message: `${path}: ${describeFileError(error)}` };
   console.error(error);
-  return fail('internal error: please report this bug, and include the output above');
+  return { message: 'internal error: please report this bug, and include the output above' };
 }
 
 interface End {

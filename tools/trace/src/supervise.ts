@@ -20,7 +20,7 @@ const outOfMemoryPattern = /out.of.memory|allocation failed|invalid (?:size|arra
 /** What the supervisor knows of its child. */
 interface ChildState {
   status: string;
-  snapshot?: Extract<SupervisorMessage, { type: 'snapshot' }>;
+  snapshot?: Extract<SupervisorMessage, { type: 'snapshot' }> | undefined;
   tlc?: Extract<SupervisorMessage, { type: 'tlc' }>['running'];
   hasSignal: boolean;
   isPrinting: boolean;
@@ -39,12 +39,51 @@ interface ChildState {
  * @param abandon ends the command without a result
  */
 export async function supervise(
-  entry: string = fileURLToPath(new URL('./supervised-process.js', import.meta.url)),
+  entry?: string,
   argv: readonly string[] = process.argv.slice(1),
   abandon?: AbortSignal,
 ): Promise<number> {
+  // A repeated signal must not end this process while it reports the child's death.
+  const release = holdSignals();
+  try {
+    const end = await runChild({ entry, argv, abandon });
+    const { exitCode, crashLog } = end.state;
+    if (abandon?.aborted === true) return 130;
+    if (exitCode === undefined) return await reportDeath(end);
+    if (crashLog !== '') process.stderr.write(crashLog);
+    return exitCode;
+  } catch (error) {
+    return (await import('./report-failure.js')).reportFailure(error, false);
+  } finally {
+    release();
+  }
+}
+
+interface ChildOptions {
+  readonly entry?: string | undefined;
+  readonly argv: readonly string[];
+  readonly abandon?: AbortSignal | undefined;
+  /** For a command with several jobs: its standard input, the name of the current job, and the receiver of each result. */
+  readonly input?: string;
+  readonly subject?: () => string | undefined;
+  readonly onResult?: (value: unknown) => void;
+}
+
+export interface ChildEnd {
+  readonly state: ChildState;
+  readonly signal: NodeJS.Signals | null;
+  readonly isInterrupted: boolean;
+  readonly isOutOfMemory: boolean;
+}
+
+export async function runChild(options: ChildOptions): Promise<ChildEnd> {
+  const { entry = fileURLToPath(new URL('./supervised-process.js', import.meta.url)) } = options;
+  const { argv, abandon, input, subject, onResult } = options;
   const args = [...process.execArgv, entry, String(process.pid), ...argv];
-  const child = spawn(process.execPath, args, { stdio: childStdio() });
+  const child = spawn(process.execPath, args, {
+    stdio: childStdio(input === undefined ? 'inherit' : 'pipe'),
+  });
+  child.stdin?.on('error', () => undefined).end(input);
   const state: ChildState = {
     status: 'no states yet',
     hasSignal: false,
@@ -61,21 +100,30 @@ export async function supervise(
     else if (message.type === 'tlc') state.tlc = message.running;
     else if (message.type === 'printing') state.isPrinting = true;
     else if (message.type === 'exit') state.exitCode = message.exitCode;
-    else state.hasSignal = true;
+    else if (message.type === 'stopping') state.hasSignal = true;
+    else {
+      state.snapshot = undefined;
+      state.status = 'no states yet';
+      onResult?.(message.value);
+      if (stopper.wasStopped()) terminate(child);
+    }
   });
   const log = logProgress();
-  const timer = setInterval(() => process.stderr.isTTY || log(state.status), 1000);
+  const timer = setInterval(
+    () => process.stderr.isTTY || log([subject?.() ?? [], state.status].flat().join(': ')),
+    1000,
+  );
   try {
     const signal = await new Promise<NodeJS.Signals | null>((resolve, reject) => {
       child.once('error', reject).once('close', (_, killedBy) => resolve(killedBy));
     });
     if (state.tlc !== undefined) await removeTlc(state.tlc);
-    if (abandon?.aborted === true) return 130;
-    if (state.exitCode === undefined) return await reportDeath(state, signal, stopper.wasStopped());
-    if (state.crashLog !== '') process.stderr.write(state.crashLog);
-    return state.exitCode;
-  } catch (error) {
-    return (await import('./report-failure.js')).reportFailure(error, state.isPrinting);
+    return {
+      state,
+      signal,
+      isInterrupted: stopper.wasStopped() || signal === 'SIGINT' || signal === 'SIGHUP',
+      isOutOfMemory: signal === 'SIGKILL' || outOfMemoryPattern.test(state.crashLog),
+    };
   } finally {
     clearInterval(timer);
     stopper.remove();
@@ -83,9 +131,9 @@ export async function supervise(
 }
 
 /** A descriptor that an argument names keeps its number, so that the name means the same file in the child. */
-function childStdio(): (IOType | number)[] {
+function childStdio(stdin: IOType): (IOType | number)[] {
   const { stderr, messages } = supervisedFds();
-  const stdio: (IOType | number | undefined)[] = ['inherit', 'inherit', 'pipe'];
+  const stdio: (IOType | number | undefined)[] = [stdin, 'inherit', 'pipe'];
   for (const fd of namedFds()) if (fd > 2 && existsSync(`/dev/fd/${fd}`)) stdio[fd] = fd;
   stdio[stderr] = 2;
   stdio[messages] = 'pipe';
@@ -110,7 +158,6 @@ function terminate(child: ChildProcess): void {
 
 /** The first signal asks the child for its result. A later SIGINT, a SIGHUP or the timeout terminates it. */
 function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): boolean; remove(): void } {
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   let stoppedAt: number | undefined;
   const onSignal = (signal: NodeJS.Signals): void => {
     const isFirst = stoppedAt === undefined;
@@ -124,12 +171,15 @@ function signalHandler(child: ChildProcess, state: ChildState): { wasStopped(): 
     else setTimeout(() => state.hasSignal || child.kill('SIGINT'), forwardDelayMs).unref();
     setTimeout(() => terminate(child), stopTimeoutMs).unref();
   };
+  return { wasStopped: () => stoppedAt !== undefined, remove: holdSignals(onSignal) };
+}
+
+/** Keeps the terminating signals from ending this process, until the result is called. */
+export function holdSignals(onSignal: (signal: NodeJS.Signals) => void = () => undefined): () => void {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, onSignal);
-  return {
-    wasStopped: () => stoppedAt !== undefined,
-    remove: () => {
-      for (const signal of signals) process.off(signal, onSignal);
-    },
+  return () => {
+    for (const signal of signals) process.off(signal, onSignal);
   };
 }
 
@@ -143,25 +193,34 @@ async function removeTlc({ pid, scratch }: NonNullable<ChildState['tlc']>): Prom
   await rm(scratch, { recursive: true, force: true, maxRetries: 3 }).catch(() => undefined);
 }
 
-async function reportDeath(
-  { snapshot, isPrinting, crashLog }: ChildState,
-  signal: NodeJS.Signals | null,
-  wasStopped: boolean,
-): Promise<number> {
+/** What the child would have printed for this cause of its death. */
+export function lastOutput({
+  state,
+  signal,
+  isInterrupted,
+  isOutOfMemory,
+}: ChildEnd): FinalOutput | undefined {
+  const snapshot = state.isPrinting ? undefined : state.snapshot;
+  if (isInterrupted) return snapshot?.interrupt;
+  return isOutOfMemory ? snapshot?.memory[limitOf(signal)] : undefined;
+}
+
+async function reportDeath(end: ChildEnd): Promise<number> {
+  const { signal, isInterrupted, isOutOfMemory } = end;
+  const { isPrinting, crashLog } = end.state;
   clearStatusLine();
   // A reader that has closed its pipe does not change the exit code.
   process.stdout.on('error', () => undefined);
-  const usable = isPrinting ? undefined : snapshot;
+  const output = lastOutput(end);
   const { reportEnd, reportFailure } = await import('./report-failure.js');
-  if (wasStopped || signal === 'SIGINT' || signal === 'SIGHUP') {
-    if (usable !== undefined) return print(usable.interrupt);
+  if (isInterrupted) {
+    if (output !== undefined) return print(output);
     const message = isPrinting ? 'interrupted while printing the result' : 'interrupted; nothing was checked';
     return reportEnd(message, { exitCode: 130, hasPrintedJson: isPrinting });
   }
   if (signal === 'SIGKILL')
     console.error('synod: the search was killed with SIGKILL, as the system does when it runs out of memory');
-  const isOutOfMemory = signal === 'SIGKILL' || outOfMemoryPattern.test(crashLog);
-  if (isOutOfMemory && usable !== undefined) return print(usable.memory[limitOf(signal)]);
+  if (output !== undefined) return print(output);
   return reportFailure(
     isOutOfMemory
       ? { code: 'ERR_WORKER_OUT_OF_MEMORY' }

@@ -8,15 +8,6 @@ const trace = `{"trace":1,"spec":"ObservedPaxos","constants":{"Acceptor":["a"]}}
 `;
 
 it.each([
-  ['validate', '*.ndjson', 'the directory, or each file'],
-  ['validate traces/executions/paxos.ndjson', '*.none', 'the directory, or each file'],
-  ['validate --shard 1/2', '*.ndjson', 'the directory, or each file'],
-  ['validate --shard 2/2', '*.ndjson', 'the directory, or each file'],
-  ['validate --together', 'run[12].ndjson', 'the directory, or each file'],
-  ['validate --per-directory', '*', 'the directory, or each file'],
-  ['validate --follow', '*.ndjson', 'the directory, or each file'],
-  ['check', 'run?.ndjson', 'the directory, or each file'],
-  ['check', '*.tla', 'one file'],
   ['coverage --model MCConsensus', '*.ndjson', 'the directory, or each file'],
   ['coverage --merge', '*.json', 'each file'],
   ['history --model register', '*.edn', 'each file'],
@@ -28,6 +19,16 @@ it.each([
   expect(stderr).toContain(`did not expand the pattern ${pattern}: name ${remedy}`);
   expect(status).toBe(2);
 });
+
+it.each(['validate', 'validate --shard 1/2', 'validate --together', 'check'])(
+  'synod %s expands a pattern',
+  async (command) => {
+    const dir = writeFiles({ 'run1.ndjson': trace });
+    expect((await synod([...command.split(' '), join(dir, 'run?.ndjson')])).status).toBe(0);
+    const none = await synod([...command.split(' '), dir, join(dir, '*.none')]);
+    expect(none).toMatchObject({ status: 2, stderr: expect.stringContaining('no file matches') });
+  },
+);
 
 it.each([
   [0, trace],

@@ -4,7 +4,7 @@ import { readInput } from '@synod/compiler/node/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import type { Hints } from './proof/discharge.js';
 
-const hintsFile = (file: string): string => file.replace(/\.tla$/, '.proof.json');
+const hintsFile = (file: string): string => file.replace(/\.tla$/i, '.proof.json');
 
 /**
  * Reads `NAME.proof.json`, which records the solver strategy that proved each goal.

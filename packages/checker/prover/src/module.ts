@@ -109,7 +109,7 @@ async function findConfig(
   { cfg, infer }: ProveOptions,
 ): Promise<Config | InputError | undefined> {
   const isRequired = infer === true || cfg !== undefined;
-  if (!isRequired && !existsSync(file.replace(/\.tla$/, '.cfg'))) return undefined;
+  if (!isRequired && !existsSync(file.replace(/\.tla$/i, '.cfg'))) return undefined;
   const description = `the cfg file${infer === true ? ', which invariant inference needs to build a small model' : ''}`;
   try {
     return (await loadConfig(file, cfg, description)).config;

@@ -16,6 +16,7 @@ export {
   hidesState,
   isExtraField,
 } from '@synod/options/internal';
+export { type Directive, type Directives, parseDirectives } from './config/directives.js';
 export {
   type ConfigSection,
   configText,

@@ -40,6 +40,8 @@ export type SupervisorMessage =
   | { readonly type: 'stopping' }
   /** The command is printing its own result, so no snapshot may be printed. */
   | { readonly type: 'printing' }
+  /** The command has finished one of several jobs. */
+  | { readonly type: 'result'; readonly value: unknown }
   | { readonly type: 'exit'; readonly exitCode: number };
 
 /** Undefined unless this thread belongs to a supervised process. */

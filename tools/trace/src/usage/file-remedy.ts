@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { closestMatch } from '@synod/tla/internal';
 import type { Command } from 'commander';
+import { isPattern } from '../terminal/patterns.js';
 import { shellQuote } from '../terminal/shell-quote.js';
 
 /** The commands that take only bundled models, with the options by which `explore` does the same for any module. */
@@ -13,7 +14,7 @@ const bundledOnly: ReadonlyMap<string, string> = new Map([
   ['show', ' --html report.html'],
 ]);
 
-const isModule = (path: string): boolean => path.endsWith('.tla');
+const isModule = (path: string): boolean => /\.tla$/i.test(path);
 const isCfg = (path: string): boolean => path.endsWith('.cfg');
 const isTrace = (path: string): boolean => /\.(?:ndjson|jsonl?|log)$/.test(path);
 
@@ -25,6 +26,7 @@ export function commandForFile(command: Command): string | undefined {
     .map((path) => (isModule(path) ? path : withExtension(path, '.tla')))
     .find((path) => path !== undefined);
   const trace = command.args.find(isTrace);
+  if (command.name() === 'check' && command.args.some(existsSync)) return undefined;
   if (command.name() === 'check') return module && `did you mean "synod check ${shellQuote(module)}"?`;
   const intro = `"synod ${command.name()}" is for the bundled models; for your own, run`;
   if (trace !== undefined) return `${intro} ${validation(trace, module)}`;
@@ -41,9 +43,9 @@ export function ownModelRemedy(command: Command): string | undefined {
   return `give the module as --spec ${shellQuote(`${model}.tla`)}`;
 }
 
-const takesDirectories: ReadonlySet<string> = new Set(['check', 'validate', 'coverage']);
+/** `check` and `validate` expand patterns themselves. */
 const takesFiles: ReadonlySet<string> = new Set([
-  ...takesDirectories,
+  'coverage',
   'history',
   'translate',
   'page',
@@ -55,9 +57,9 @@ const takesFiles: ReadonlySet<string> = new Set([
 export function patternRemedy(command: Command): string | undefined {
   if (!takesFiles.has(command.name())) return undefined;
   const { merge = [] } = command.opts<{ merge?: readonly string[] }>();
-  const pattern = [...command.args, ...merge].find((path) => /[*?]|\[.+\]/.test(path) && !existsSync(path));
+  const pattern = [...command.args, ...merge].find(isPattern);
   if (pattern === undefined) return undefined;
-  const acceptsDirectory = takesDirectories.has(command.name()) && !merge.includes(pattern);
+  const acceptsDirectory = command.name() === 'coverage' && !merge.includes(pattern);
   const files = command.registeredArguments.some(({ variadic }) => variadic) ? 'each file' : 'one file';
   return `the shell did not expand the pattern ${pattern}: name ${acceptsDirectory ? 'the directory, or ' : ''}${files}`;
 }
@@ -65,6 +67,7 @@ export function patternRemedy(command: Command): string | undefined {
 export function fileRemedy(command: Command): string | undefined {
   const { spec, cfg, model } = command.opts<{ spec?: string; cfg?: string; model?: string }>();
   const { args } = command;
+  if (command.name() === 'check') return undefined;
   const takesModule = /^(?:explore|prove|translate)$/.test(command.name());
   if (!takesModule && command.options.every(({ long }) => long !== '--spec')) return undefined;
   const module = args.find(isModule);
@@ -100,7 +103,7 @@ function pathRemedy(path: string | undefined, extension: string): string | undef
   const inside = filesIn(path, extension).slice(0, 5);
   if (inside.length > 0)
     return `name a file in that directory, such as ${inside.map((name) => join(path, name)).join(' or ')}`;
-  if (!path.endsWith(extension)) {
+  if (!path.toLowerCase().endsWith(extension.toLowerCase())) {
     // A cfg file may have any name.
     if (extension === '.cfg' && existsSync(path) && !isModule(path)) return undefined;
     const completed = withExtension(path, extension);

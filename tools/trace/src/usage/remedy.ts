@@ -182,7 +182,10 @@ function excessRemedy(command: Command, args: readonly string[]): string {
   }
   const misplaced = fileRemedy(command);
   if (misplaced !== undefined) return misplaced;
-  if (extra.endsWith('.tla')) return `run the command separately for ${extra}`;
+  if (extra.endsWith('.tla'))
+    return command.name() === 'explore'
+      ? 'for several models, use "synod check"'
+      : `run the command separately for ${extra}`;
   if (command.name() === 'eval') return 'put the expression in quotes';
   if (earlier?.required === true)
     return `${earlier.long} takes one value: put it in quotes${earlier.description.includes('repeated') ? ', or repeat the option' : ''}`;

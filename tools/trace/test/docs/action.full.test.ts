@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -10,7 +10,7 @@ const root = resolve(import.meta.dirname, '../../../..');
 type Texts = Readonly<Record<string, string>>;
 
 /** Runs the action in a new repository with these files. `synod` is the shell command that stands in for the installed one. */
-function run(files: Texts, inputs: Texts, synod: string, links: Texts = {}): Outcome {
+function run(files: Texts, inputs: Texts, synod: string): Outcome {
   const dir = mkdtempSync(join(tmpdir(), 'synod-action-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const texts = { ...files, '../runner/synod/node_modules/.bin/synod': `#!/bin/sh\n${synod}\n` };
@@ -19,55 +19,49 @@ function run(files: Texts, inputs: Texts, synod: string, links: Texts = {}): Out
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text, { mode: 0o755 });
   }
-  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(dir, 'repository', name));
   const job = { dir: join(dir, 'repository'), env: { RUNNER_TEMP: join(dir, 'runner') }, inputs };
   return runAction(join(root, 'action.yml'), { ...job, skippedStep: 'Install synod' });
 }
 
 const printArguments = `printf '%s\\n' "$@"`;
 
-describe('the traces input', () => {
-  const names = [
-    't/a.json',
-    't/unit/b.json',
-    't/x y/deep/c d.json',
-    't/.old/e.json',
-    't/unit/f.log',
-    '-g[1].json',
-  ];
-  const files = Object.fromEntries(names.map((name) => [name, '']));
+const installed = `exec '${process.execPath}' '${main}' "$@"`;
 
-  it.each([
-    ['t/**/*.json', ['t/a.json', 't/unit/b.json', 't/x y/deep/c d.json', 't/.old/e.json']],
-    ['**/unit/**', ['t/unit/b.json', 't/unit/f.log']],
-    ['./*/**/deep/*.json', ['t/x y/deep/c d.json']],
-    ['t/u*/**/*', ['t/unit/b.json', 't/unit/f.log']],
-    ['t/*.json t/a.json\n  t/x*/*/*.json\n', ['t/a.json', 't/x y/deep/c d.json']],
-    ['t/**.json', names.slice(0, 4)],
-    ['t t/un*', ['t', 't/unit']],
-    ['-g[1].json', ['-g[1].json']],
-  ])('expands %j', (traces, expected) => {
-    const { output } = run(files, { traces }, printArguments);
-    expect(output.split('\n--\n')[1]?.trimEnd().split('\n').toSorted()).toEqual(expected.toSorted());
-  });
+describe('the traces and models inputs', () => {
+  const trace = '{"trace":1,"spec":"Flag"}\n{"action":"Next"}\n';
+  const cfg = 'INIT Init NEXT Next INVARIANT Off';
+  const files = {
+    'm/Flag.tla':
+      "---- MODULE Flag ----\nVARIABLE on\nInit == on = FALSE\nNext == on' = ~on\nOff == ~on\n====",
+    'm/Flag.cfg': 'INIT Init NEXT Next',
+    'm/FlagOff.cfg': `\\* synod: expect Off\n${cfg}`,
+    'bad/Flag.cfg': cfg,
+    't/a.json': trace,
+    't/x y/b.json': trace,
+  };
+  const spec = 'm/Flag.tla';
 
-  it('includes links to files, but does not enter links to directories', () => {
-    const links = { 't/unit/link.json': '../a.json', 't/unit/up': '..' };
-    const { output } = run(files, { traces: 't/unit/**' }, printArguments, links);
-    expect(output.split('\n--\n')[1]).toBe('t/unit/b.json\nt/unit/f.log\nt/unit/link.json\n');
+  it('calls check with each path once', () => {
+    const { output } = run(files, { traces: 't/*.json t/a.json\n  ./t/a.json MCVoting\n' }, printArguments);
+    expect(output).toMatch(/^check\n/);
+    expect(output.split('\n--\n')[1]).toBe('t/*.json\nt/a.json\n./MCVoting\n');
   });
 
   it.each([
-    't/a.json t/**/*.txt',
-    't/a.json missing/**',
-    't/a.json --no-invariants',
-    '$(echo t/a.json)',
-    ' ',
-  ])('fails for %j', (traces) => {
-    expect(run(files, { traces }, printArguments)).toMatchObject({
-      status: 2,
-      output: expect.stringMatching(/^synod: /),
-    });
+    [{ traces: 't/**/*.json', spec }, 0, 't/x y/b.json'],
+    [{ traces: 't/**.json', spec, strict: 'false', report: 'a b/c' }, 0, 't/x y/b.json'],
+    [{ models: 'm' }, 0, '2 passed'],
+    [{ models: 'm/*.tla', traces: 't', spec, deny: 'vacuous' }, 0, '2 passed'],
+    [{ models: 'm bad' }, 1, '::error '],
+    [{ models: 'm bad', traces: 't', spec }, 1, 'conforms'],
+    [{ models: 'm', traces: 't', spec, cfg: 'bad/Flag.cfg' }, 1, 'diverges'],
+    [{ models: 'm', spec }, 2, 'need the input traces'],
+    [{ traces: 't/a.json t/**/*.txt', spec }, 2, 'no file matches'],
+    [{ traces: 't/a.json --no-invariants', spec }, 2, 'synod: '],
+    [{ traces: '$(echo t/a.json)', spec }, 2, 'synod: '],
+    [{ traces: ' ' }, 2, 'set the input'],
+  ])('%j exits with %i', (inputs, status, text) => {
+    expect(run(files, inputs, installed)).toMatchObject({ status, output: expect.stringContaining(text) });
   });
 });
 

@@ -64,9 +64,11 @@ export async function loadSpecification(
   options: LoadOptions = {},
 ): Promise<LoadedSpecification> {
   const file = modulePath(spec);
-  const root = basename(file, '.tla');
+  const root = basename(file).slice(0, -'.tla'.length);
   const rootSource =
-    options.searchForRoot === true ? undefined : { text: await readInput(file, 'the module'), file };
+    options.searchForRoot === true && file.endsWith('.tla')
+      ? undefined
+      : { text: await readInput(file, 'the module'), file };
   const libraries = options.libraries?.map(toPath) ?? [];
   const find = findModules(dirname(file), libraries);
   const texts = new Map<string, string>();
@@ -151,7 +153,7 @@ export async function loadConfig(
   location: string | URL | undefined,
   description: string,
 ): Promise<Pick<LoadedModel, 'cfg' | 'cfgText' | 'config'>> {
-  const cfg = location === undefined ? module.replace(/\.tla$/, '.cfg') : toPath(location);
+  const cfg = location === undefined ? module.replace(/\.tla$/i, '.cfg') : toPath(location);
   const cfgText = await readInput(cfg, description);
   return { cfg, cfgText, config: parseConfig(cfgText, cfg) };
 }
@@ -164,7 +166,7 @@ function modulePath(spec: string | URL): string {
       'expected the path or URL of a .tla file, not an opened model or another value',
     );
   const file = toPath(spec);
-  if (!file.endsWith('.tla')) throw new InputError('no-file', 'expected the path of a .tla file', { file });
+  if (!/\.tla$/i.test(file)) throw new InputError('no-file', 'expected the path of a .tla file', { file });
   return file;
 }
 

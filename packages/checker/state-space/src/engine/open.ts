@@ -57,7 +57,7 @@ export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   const { expired, events } = files;
   const library = librariesOf(files);
   const file = pathOf(spec);
-  const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
+  const cfg = config === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(config);
   const opened = await openModule(file, cfg, library, cache, expired, events).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg
@@ -95,7 +95,7 @@ export async function openModule(
   expired?: () => boolean,
   events?: readonly string[],
 ): Promise<OpenedModule> {
-  if (!file.endsWith('.tla'))
+  if (!/\.tla$/i.test(file))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
   const { root, modules } = await loadSpecification(file, {
     libraries: library,

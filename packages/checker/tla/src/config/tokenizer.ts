@@ -32,7 +32,11 @@ const pattern = new RegExp(alternatives.map(({ source }) => source).join('|'), '
  *
  * @throws InputError `cfg` for an unterminated comment or string, or an invalid character
  */
-function tokenize(text: string, file: string | undefined): readonly ConfigToken[] {
+export function tokenize(
+  text: string,
+  file: string | undefined,
+  onComment?: (comment: string, place: Place) => void,
+): readonly ConfigToken[] {
   const tokens: ConfigToken[] = [];
   const locate = createLocator(text, file);
   let offset = 0;
@@ -54,6 +58,8 @@ function tokenize(text: string, file: string | undefined): readonly ConfigToken[
     }
     const end = groups['commentStart'] === undefined ? pattern.lastIndex : endOfComment(text, offset);
     if (end === undefined) throw new InputError('cfg', 'Unterminated comment: "*)" is missing.', place);
+    if (groups['commentStart'] !== undefined || text.startsWith('\\*', offset))
+      onComment?.(text.slice(offset, end), place);
     offset = end;
     const { word, number, string, symbol = groups['otherSymbol'] } = groups;
     if (word !== undefined) tokens.push({ type: 'word', text: word, place });

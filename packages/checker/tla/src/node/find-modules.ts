@@ -34,7 +34,7 @@ export function findModules(dir: string, libraries: readonly string[] = []): Fin
     isDirectory(library) ? directoryFinder(library) : archiveFinder(library),
   );
   return async (name) => {
-    const file = specFile(dir, `${name}.tla`);
+    const file = moduleFile(specFile(dir, `${name}.tla`));
     const text = await readModuleText(file);
     if (text !== undefined) return { text, file };
     for (const find of finders) {
@@ -43,6 +43,11 @@ export function findModules(dir: string, libraries: readonly string[] = []): Fin
     }
     return undefined;
   };
+}
+
+/** A repository from a system that ignores case may have `.TLA` files. */
+function moduleFile(file: string): string {
+  return [file, file.replace(/tla$/, 'TLA')].find(existsSync) ?? file;
 }
 
 function isDirectory(library: string): boolean {
@@ -54,7 +59,7 @@ function isDirectory(library: string): boolean {
 
 function directoryFinder(dir: string): FindModule {
   return async (name) => {
-    const file = join(dir, `${name}.tla`);
+    const file = moduleFile(join(dir, `${name}.tla`));
     const text = await readModuleText(file);
     if (text === undefined) return undefined;
     const java = overrideDirs.flatMap((overrides) =>

@@ -53,7 +53,7 @@ export async function openReference(
   options: EquivalenceOptions,
 ): Promise<Reference> {
   const { library, expired, events: named } = settings;
-  const cfg = settings.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(settings.cfg);
+  const cfg = settings.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(settings.cfg);
   const opened = await openModule(file, cfg, library, undefined, expired, named);
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };

@@ -67,7 +67,7 @@ export async function concludeTranscription(
   const file = pathOf(module);
   const { name } = specification;
   try {
-    const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
+    const cfg = options.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(options.cfg);
     const result = await compare(specification, { ...options, file, cfg });
     return { report: createReport(name, file, result), conclusion: result.conclusion };
   } catch (error) {

@@ -38,6 +38,6 @@ async function loadScope(flags: EvalFlags): Promise<Pick<LoadedModel, 'modules' 
     return { modules, root: 'Eval', config };
   }
   const options = { cfg, libraries, translate: true, onBundled: warn };
-  if (cfg !== undefined || existsSync(spec.replace(/\.tla$/, '.cfg'))) return loadModel(spec, options);
+  if (cfg !== undefined || existsSync(spec.replace(/\.tla$/i, '.cfg'))) return loadModel(spec, options);
   return { ...(await loadSpecification(spec, options)), config };
 }

@@ -25,7 +25,7 @@ export function alternatives({ result, source, search, flags }: Report): readonl
   const [file, cfg] = [quote(source.file), quote(source.cfg)];
   const model = [
     `synod explore ${file}`,
-    ...(cfg === file.replace(/\.tla$/, '.cfg') ? [] : [`--cfg ${cfg}`]),
+    ...(cfg === file.replace(/\.tla$/i, '.cfg') ? [] : [`--cfg ${cfg}`]),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');
   const explore = [

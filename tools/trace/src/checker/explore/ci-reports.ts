@@ -17,14 +17,17 @@ export function junitCase(report: Report): JunitCase {
   return { ...test, output: text };
 }
 
-export function annotations(report: Report): readonly string[] {
+/** @param model tells the models of one module apart */
+export function annotations(report: Report, model?: string): readonly string[] {
   const { conclusion, result, source } = report;
   const cfg = { file: source.cfg };
   if (conclusion.verdict === 'passed')
     return uncheckedLines(conclusion.unchecked).map((line) => annotation('warning', cfg, result.model, line));
   if (conclusion.verdict === 'inconclusive') {
     const place = result.verdict === 'inconclusive' ? result.error?.place : undefined;
-    return [annotation('error', place ?? cfg, `${result.model}: inconclusive`, inconclusiveText(report))];
+    return [
+      annotation('error', place ?? cfg, `${model ?? result.model}: inconclusive`, inconclusiveText(report)),
+    ];
   }
   return perViolation(report).map((single) => {
     const { message, counterexample: trace } = single.result;
@@ -34,7 +37,7 @@ export function annotations(report: Report): readonly string[] {
     return annotation(
       'error',
       { file, line },
-      message,
+      model ?? message,
       [message, ...(trace ? causeLines(trace) : [])].join('\n'),
     );
   });

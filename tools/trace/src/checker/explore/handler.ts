@@ -51,7 +51,7 @@ export async function exploreCommand(
 }
 
 /** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */
-function checkInTerminal(
+export function checkInTerminal(
   file: string,
   flags: ExploreFlags,
   options: CheckModelOptions,

@@ -17,7 +17,7 @@ export async function resolveModel(
   openProject: () => Promise<Project>,
   model: string,
 ): Promise<ResolvedModel> {
-  if (model.endsWith('.tla')) return { file: model };
+  if (/\.tla$/i.test(model)) return { file: model };
   const project = await openProject();
   const entry =
     project.models.find(({ name }) => name === model) ?? (await rejectUnknownModel(project, model));

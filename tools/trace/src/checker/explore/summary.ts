@@ -106,7 +106,7 @@ export function outcomeLine(report: Report): string {
   return `${symmetry === undefined ? model : `${model} with ${symmetry}`}: ${outcomeText(report)}`;
 }
 
-function outcomeText(report: Report): string {
+export function outcomeText(report: Report): string {
   const { conclusion, result, search, flags } = report;
   const { until } = flags;
   if (conclusion.violated.some(({ kind }) => kind === 'reachability'))

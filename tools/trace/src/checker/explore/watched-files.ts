@@ -13,7 +13,7 @@ import type { ExploreFlags } from './flags.js';
 export async function trackModelFiles(
   module: string,
   {
-    config = module.replace(/\.tla$/, '.cfg'),
+    config = module.replace(/\.tla$/i, '.cfg'),
     library: libraries = [],
   }: Pick<ExploreFlags, 'config' | 'library'>,
 ): Promise<() => string | undefined> {

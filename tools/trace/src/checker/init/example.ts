@@ -54,6 +54,15 @@ INVARIANTS SoldOnce SoldSeatNotHeld
 CHECK_DEADLOCK FALSE
 `;
 
+/** `TicketsSoldOut.cfg`: a second model of the same module. */
+export const failingConfig: string = String.raw`\* This model must fail: the last seat can be sold, and then no action is enabled.
+\* synod: expect deadlock
+CONSTANTS
+   Buyer = {"alice", "bob"}
+   Seat = {"A1"}
+SPECIFICATION Spec
+`;
+
 /** `tickets.mjs`: plain JavaScript, which runs wherever synod does. */
 export const program: string = String.raw`// Sells seats, and records each step with the action and variable names of Tickets.tla.
 export class Tickets {

@@ -1,12 +1,13 @@
 // The default starting point: a specification of the user's own, with a program and a test.
 
-import { config, program, runScript, specification, test, trace } from './example.js';
+import { config, failingConfig, program, runScript, specification, test, trace } from './example.js';
 import { type Template, workflowText } from './template.js';
 
 export const tickets: Template = {
   files: [
     { path: 'Tickets.tla', text: specification, purpose: 'specification of a ticket shop' },
     { path: 'Tickets.cfg', text: config, purpose: 'model: two buyers and two seats' },
+    { path: 'TicketsSoldOut.cfg', text: failingConfig, purpose: 'model that must fail' },
     { path: 'tickets.mjs', text: program, purpose: 'implementation' },
     { path: 'tickets-test.mjs', text: test, purpose: 'model-based test of every transition' },
     { path: 'run.mjs', text: runScript, purpose: 'runs the program and writes trace.ndjson' },
@@ -17,9 +18,10 @@ export const tickets: Template = {
       { dir, ...options },
       {
         purpose: 'Checks that the program conforms to its specification.',
-        steps: `      # --deny vacuous fails a check that holds only because it had nothing to check.
+        steps: `      # Each cfg file is a model. TicketsSoldOut.cfg passes only if it has the violation that it expects.
+      # --deny vacuous fails a check that holds only because it had nothing to check.
       - name: Check the specification
-        run: ${dir}/node_modules/.bin/synod check ${dir}/Tickets.tla --deny vacuous
+        run: ${dir}/node_modules/.bin/synod check ${dir}/*.cfg --deny vacuous
 
       - name: Run the program and record a trace
         run: node ${dir}/run.mjs

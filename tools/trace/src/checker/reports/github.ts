@@ -1,4 +1,5 @@
-// Reports to GitHub Actions: annotations on standard error, and the job summary.
+// Reports to GitHub Actions: annotations on standard error, and the job summary. GitHub documents only standard output, but
+// its runner reads both streams, and standard output may hold JSON or be redirected.
 import { appendFileSync, statSync } from 'node:fs';
 import { counted } from '@synod/tla';
 import type { JunitCase } from '../../terminal/junit-xml.js';
@@ -65,7 +66,7 @@ function jobSummary(command: string, cases: readonly JunitCase[], maxBytes: numb
   const blocks = [
     ...groups.failed.map((test) => codeBlock([caseText('failed', test)])),
     ...groups.inconclusive.map((test) => codeBlock([caseText('inconclusive', test)])),
-    ...(groups.passed.length === 0 ? [] : [codeBlock(groups.passed.map((test) => caseText('passed', test)))]),
+    ...passedBlocks(groups.passed),
   ];
   let summary = `\n### synod ${command}: ${counts.join(', ')}\n\n`;
   for (const [index, block] of blocks.entries()) {
@@ -74,6 +75,16 @@ function jobSummary(command: string, cases: readonly JunitCase[], maxBytes: numb
     summary += block;
   }
   return summary;
+}
+
+/** If the details of the cases that passed do not fit a block, their names may. */
+function passedBlocks(cases: readonly JunitCase[]): readonly string[] {
+  const texts = cases.map((test) => caseText('passed', test));
+  const names =
+    cases.length > 1 && texts.join('\n').length > maxCaseLength
+      ? [codeBlock(cases.map(({ name }) => `passed: ${name}`))]
+      : [];
+  return cases.length === 0 ? [] : [...names, codeBlock(texts)];
 }
 
 function caseText(outcome: string, { name, failure, error, output }: JunitCase): string {

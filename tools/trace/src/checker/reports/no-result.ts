@@ -2,9 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import type { Place } from '@synod/tla';
 import { failureJson } from '../../terminal/json-result.js';
-import { escapeXml, type JunitCase, junitXml } from '../../terminal/junit-xml.js';
+import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { publishToGitHub } from './github.js';
-import { isInput, isNamedTwice, isSpecialFile } from './output-files.js';
+import { createDirectoryOf, isInput, isNamedTwice, isSpecialFile } from './output-files.js';
+import { plainPage, preformatted } from './plain-page.js';
 import type { OutputFlag, ReportRequest } from './request.js';
 
 /** Replaces the reports before the command starts its work, because a process that is killed cannot do so afterwards. */
@@ -38,7 +39,11 @@ function writeFiles({ command, words, files }: ReportRequest, test: JunitCase): 
   const text = test.failure?.text ?? test.error ?? '';
   const formats: Partial<Record<OutputFlag, () => string>> = {
     '--junit': () => junitXml(command, [test]),
-    '--html': () => errorPage(`synod ${command}: ${test.failure?.message ?? 'no verdict'}`, text),
+    '--html': () =>
+      plainPage(
+        `synod ${command}: ${test.failure?.message ?? 'no verdict'}`,
+        preformatted(text, ' role="alert"'),
+      ),
     '--out': () => `${failureJson(text)}\n`,
   };
   for (const { flag, file } of files) {
@@ -46,23 +51,10 @@ function writeFiles({ command, words, files }: ReportRequest, test: JunitCase): 
     if (format === undefined || isInput({ flag, file })) continue;
     if (flag === '--out' && isNamedTwice(file, words)) continue;
     try {
+      createDirectoryOf(file);
       writeFileSync(file, format());
     } catch {
       // The command fails when it writes its result there, or has failed already.
     }
   }
-}
-
-function errorPage(title: string, text: string): string {
-  return `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<title>${title}</title>
-<body style="font-family: system-ui, sans-serif; margin: 2rem">
-<h1>${title}</h1>
-<pre role="alert" style="white-space: pre-wrap">${escapeXml(text)}</pre>
-</html>
-`;
 }

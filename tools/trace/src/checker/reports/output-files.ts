@@ -1,6 +1,6 @@
 // Tells an output file from an input. In `--junit $UNSET run.ndjson`, the option takes the user's trace for its value.
-import { type BigIntStats, closeSync, openSync, readSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { type BigIntStats, closeSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import type { Output, OutputFlag, ReportRequest } from './request.js';
 
@@ -16,7 +16,7 @@ const formats: Readonly<Record<OutputFlag, typeof markup>> = {
   '--save-trace': { name: /\.(?:ndjson|jsonl?)$/i, start: /^\{"trace"/, inputName: moduleName },
 };
 
-/** @throws InputError if an output has no name, or would replace an input or another output */
+/** @throws InputError if an output has no name, cannot be written, or would replace an input or another output */
 export function assertOutputs({ files }: ReportRequest): void {
   for (const [index, { flag, file }] of files.entries()) {
     const twin = files.slice(0, index).find((other) => resolve(other.file) === resolve(file));
@@ -28,7 +28,29 @@ export function assertOutputs({ files }: ReportRequest): void {
         'options',
         `${flag} would overwrite ${file}, which is another kind of file: add the missing file name, or choose another`,
       );
+    if (flag === '--junit' || flag === '--html') assertWritable(file);
   }
+}
+
+/** Creates the report's directory. Opening a pipe would wait for its reader, so that is left until there is a result. */
+function assertWritable(file: string): void {
+  try {
+    if (isSpecialFile(file) && tryStat(file)?.isDirectory() === false) return;
+    createDirectoryOf(file);
+    closeSync(openSync(file, 'a'));
+  } catch (cause) {
+    throw new InputError(
+      'cannot-write',
+      `cannot write the report: ${(cause as Error).message}`,
+      { file },
+      { cause },
+    );
+  }
+}
+
+export function createDirectoryOf(file: string): void {
+  // Below /proc, Node's recursive mkdir never returns.
+  if (!isSpecialFile(file)) mkdirSync(dirname(file), { recursive: true });
 }
 
 export function isInput({ flag, file }: Output): boolean {

@@ -1,12 +1,14 @@
 import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Conclusion } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import type { ValidatedTrace } from '@synod/page';
 import type { ValidateTracesOptions } from '@synod/validate';
-import { concludeTraces } from '@synod/validate/internal';
+import { concludeTraces, isCompanionFile } from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
 import { withOverridden } from '../../terminal/overridden.js';
+import { expandPatterns } from '../../terminal/patterns.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
@@ -17,20 +19,22 @@ import { printReports, printSuspicion } from './print-reports.js';
 /**
  * `synod validate TRACE…`: checks that recorded executions are behaviours of a specification.
  *
- * @param paths trace files and directories; `-` is standard input
+ * @param paths trace files, directories and glob patterns; `-` is standard input
  */
 export async function validateCommand(
   openProject: () => Promise<Project>,
   paths: readonly string[],
   options: ValidateOptions,
 ): Promise<Conclusion> {
+  const reports = new Set([options.junit ?? [], options.html ?? []].flat().map((file) => resolve(file)));
+  const expanded = expandPatterns(paths, (file) => !isCompanionFile(file) && !reports.has(resolve(file)));
   const page = options.html === undefined ? undefined : await import('@synod/page');
   const viewerTraces: ValidatedTrace[] = [];
   const progress = terminalProgress();
   const stop = options.follow === true ? new AbortController() : undefined;
   const removeHandler = stop && onStopRequest(() => stop.abort());
   try {
-    const result = await concludeTraces(paths, libraryOptions(options, progress, stop?.signal), {
+    const result = await concludeTraces(expanded, libraryOptions(options, progress, stop?.signal), {
       ...catalogueOf(openProject, options),
       // For large traces, V8's optimisation threshold is raised only after parsing, which is a hot loop that benefits
       // from early optimisation.

@@ -213,8 +213,11 @@ const headings = ['trace', 'spec', 'against', 'events', 'matched', 'engine', 'ti
 
 /** Formats one row per execution, with the specification that it was checked against and the verdict. */
 function reportTable(reports: readonly TraceReport[], colours: Colours): string {
-  const rows = reports.map((report) => [
-    shorten(filesText(report), 48),
+  const names = reports.map((report) => filesText(report));
+  const short = names.map((name) => shorten(name, 48));
+  const distinct = new Set(short).size === new Set(names).size ? short : names;
+  const rows = reports.map((report, index) => [
+    distinct[index] as string,
     report.spec,
     report.against,
     thousands(report.events),

@@ -77,7 +77,7 @@ async function runTlc(
   return withScratch(async (dir, signal) => {
     for (const [name, { lines }] of modules) await writeFile(join(dir, `${name}.tla`), lines.join('\n'));
     const cfg = cfgWithProperties(
-      await readText(algorithm.file.replace(/\.tla$/, '.cfg')),
+      await readText(algorithm.file.replace(/\.tla$/i, '.cfg')),
       selected,
       specification,
     );

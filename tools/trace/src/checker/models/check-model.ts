@@ -1,0 +1,95 @@
+// Checks one of several models, and compares the result with what its cfg file expects.
+import { type Check, Checklist, describeCheck, uncheckedLines } from '@synod/checklist/internal';
+import { otherWarnings } from '@synod/explorer/internal';
+import { InputError, parseConfig } from '@synod/tla';
+import { type Directive, didYouMean } from '@synod/tla/internal';
+import { readTextSync } from '@synod/tla/node';
+import { annotations, junitCase } from '../explore/ci-reports.js';
+import { type ExploreFlags, toOptions } from '../explore/flags.js';
+import { checkInTerminal } from '../explore/handler.js';
+import { reportJson } from '../explore/json.js';
+import { perViolation, type Report, toReport } from '../explore/report.js';
+import { outcomeText } from '../explore/summary.js';
+import { selectEngine } from '../explore/tlc/select.js';
+import { caseAnnotations } from '../reports/github.js';
+import { verdictCase } from '../reports/publish.js';
+import { type Model, readDirectives } from './find-models.js';
+import type { Row } from './row.js';
+
+export async function checkModel(model: Model, given: ExploreFlags): Promise<Row> {
+  const flags = { ...given, config: model.cfg, json: false, color: false };
+  const { expect } = readDirectives(model.cfg);
+  const expected = expect && expectedCheck(expect, model.cfg);
+  const options = { ...toOptions(flags), onPrint: console.error };
+  const run = await checkInTerminal(model.module, flags, options, await selectEngine(flags));
+  const report = toReport(run, flags, undefined);
+  const { conclusion, result } = report;
+  const row = {
+    conclusion,
+    outcome:
+      result.verdict === 'violated'
+        ? violationText(report)
+        : outcomeText(report).replace(/^inconclusive: /, ''),
+    states: result.stats.states,
+    notes: [
+      ...uncheckedLines(conclusion.unchecked),
+      ...otherWarnings(report).map((text) => `warning: ${text}`),
+    ],
+    test: junitCase(report),
+    annotations: annotations(report, model.cfg),
+    model: { ...model, ...(expect && { expected: expect.value }) },
+    result: given.json === true ? (JSON.parse(reportJson(report)) as unknown) : undefined,
+  };
+  return expect && expected ? withExpectation(row, report, expected, expect) : row;
+}
+
+function violationText(report: Report): string {
+  return perViolation(report)
+    .map(({ result: { violation } }) =>
+      violation?.name === undefined ? violation?.kind : `violates ${violation.name}`,
+    )
+    .join(', ');
+}
+
+/** @throws InputError if the model has no such check, so that no search could pass */
+function expectedCheck({ value: name, place }: Directive, cfg: string): Check {
+  const { invariants, properties } = parseConfig(readTextSync(cfg), cfg);
+  if (invariants.includes(name)) return { kind: 'invariant', name };
+  if (properties.includes(name)) return { kind: 'property', name };
+  if (name === 'deadlock') return { kind: name, name };
+  const hint = didYouMean(name, [...invariants, ...properties, 'deadlock']);
+  throw new InputError('directive', `${name} is no INVARIANT or PROPERTY of this cfg file${hint}`, place);
+}
+
+function withExpectation(row: Row, report: Report, expected: Check, { place }: Directive): Row {
+  const { conclusion: found, result, flags } = report;
+  const isExpected = ({ kind, name }: Check): boolean => kind === expected.kind && name === expected.name;
+  const check = { kind: 'search', name: `the expected violation of ${describeCheck(expected)}` } as const;
+  const checklist = new Checklist([check]);
+  const isMet = perViolation(report).every(({ result: { violation } }) => {
+    const kind = violation?.kind === 'liveness' ? 'property' : violation?.kind;
+    return kind === expected.kind && (violation?.name ?? kind) === expected.name;
+  });
+  if (isMet) checklist.pass(check, { unit: 'runs', count: 1 });
+  else if (found.verdict === 'violated' || result.passed.some(isExpected)) checklist.fail(check);
+  else checklist.leaveUndecided(check, row.outcome);
+  // The violation ends the search, unless it continues. What it leaves open is no reason to doubt it, but these are.
+  const unchecked = found.unchecked.filter(
+    ({ kind }) => flags.continue === true || kind === 'translation' || kind === 'assumption',
+  );
+  checklist.include({ ...found, verdict: 'passed', passed: [], violated: [], unchecked }, '');
+  const conclusion = checklist.conclude({ isInterrupted: found.isInterrupted });
+  const wanted = expected.kind === 'deadlock' ? 'a deadlock' : `a violation of ${expected.name}`;
+  const outcome =
+    conclusion.verdict === 'passed' ? `${row.outcome}, as expected` : `${row.outcome}; expected ${wanted}`;
+  const { name, seconds, failure, error, output } = row.test;
+  const text = [outcome, failure?.text, error, output].filter(Boolean).join('\n');
+  return {
+    ...row,
+    conclusion,
+    outcome,
+    notes: uncheckedLines(unchecked),
+    test: verdictCase(name, conclusion, { text, seconds }),
+    annotations: caseAnnotations('check', [verdictCase(name, conclusion, { text: outcome, place })]),
+  };
+}

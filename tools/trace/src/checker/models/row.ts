@@ -1,0 +1,44 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
+import { withExcerpt } from '@synod/tla/internal';
+import { describeFailure } from '../../report-failure.js';
+import type { JunitCase } from '../../terminal/junit-xml.js';
+import { caseAnnotations } from '../reports/github.js';
+import type { Model } from './find-models.js';
+
+/** The result of a model or a trace. It is plain data, because another process computes it. */
+export interface Row {
+  readonly conclusion: Conclusion;
+  /** A few words that explain the verdict. */
+  readonly outcome: string;
+  readonly states?: number;
+  /** The warnings of a row that passed. */
+  readonly notes?: readonly string[];
+  readonly test: JunitCase;
+  readonly annotations: readonly string[];
+  readonly model?: Partial<Model> & { readonly expected?: string };
+  /** The JSON of `synod explore`, or an execution in that of `synod validate`. */
+  readonly result?: unknown;
+}
+
+export function undecidedRow(model: Partial<Model>, outcome: string, details: Partial<JunitCase> = {}): Row {
+  const name = model.cfg ?? model.module ?? '';
+  const check = { kind: 'search', name: 'the search' } as const;
+  const test = { name, seconds: 0, error: outcome, place: { file: name }, ...details };
+  const checklist = new Checklist([check]);
+  checklist.leaveUndecided(check, test.error.split('\n', 1).join());
+  return {
+    conclusion: checklist.conclude(),
+    outcome,
+    test,
+    annotations: caseAnnotations('check', [test]),
+    model,
+  };
+}
+
+export function errorRow(model: Partial<Model>, error: unknown): Row {
+  const { message, place = {} } = describeFailure(error);
+  return undecidedRow(model, 'error', {
+    error: withExcerpt(message, place),
+    ...(place.file !== undefined && { place }),
+  });
+}

@@ -1,0 +1,28 @@
+import { existsSync, statSync } from 'node:fs';
+import type { InputError } from '@synod/tla';
+import { expandPatterns, isDirectory, isPattern } from '../../terminal/patterns.js';
+import { isCfg, isModule, listFiles, ModelFinder, readDirectives } from './find-models.js';
+
+/** Whether `synod check` reports a row per model, because `explore` could not do what the arguments ask for. */
+export function needsRows(operands: readonly string[], given: string | undefined): boolean {
+  const modules = operands.filter((path) => isModule(path) && !isPattern(path) && !isDirectory(path));
+  const others = expandPatterns(operands.filter((path) => !modules.includes(path)));
+  if (others.some((path) => listFiles(path).some(({ file }) => isModule(file) || isCfg(file)))) return true;
+  const [module] = modules;
+  if (module === undefined || operands.length > 1) return modules.length > 1;
+  const cfg = given ?? `${module.slice(0, -4)}.cfg`;
+  if (existsSync(cfg)) return hasExpectation(cfg);
+  const finder = new ModelFinder(modules);
+  return (
+    given === undefined && finder.cfgsOf(module).some((file) => typeof finder.moduleOf(file) === 'string')
+  );
+}
+
+function hasExpectation(cfg: string): boolean {
+  try {
+    // A pipe can be read only once.
+    return statSync(cfg, { bigint: true }).isFile() && readDirectives(cfg).expect !== undefined;
+  } catch (error) {
+    return (error as InputError).code === 'directive';
+  }
+}

@@ -1,0 +1,62 @@
+// Glob patterns that no shell has expanded, as on Windows and in the inputs of the GitHub Action. Glob libraries have one
+// setting for hidden files, but here `**` enters hidden directories while `*` passes over hidden files.
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join, parse, resolve, sep } from 'node:path';
+import { InputError } from '@synod/tla';
+
+export const isPattern = (path: string): boolean => /[*?]|\[.+\]/.test(path) && !existsSync(path);
+
+export const isDirectory = (path: string): boolean =>
+  existsSync(path) && statSync(path, { bigint: true }).isDirectory();
+
+/**
+ * Replaces each pattern with its matches. A file is added once, because a repeated trace would repeat its events.
+ *
+ * @throws InputError `no-file` if a pattern matches nothing
+ */
+export function expandPatterns(
+  paths: readonly string[],
+  accepts: (match: string) => boolean = () => true,
+): readonly string[] {
+  const seen = new Set(paths.map((path) => resolve(path)));
+  return paths.flatMap((path) => {
+    if (!isPattern(path)) return [path];
+    const { root } = parse(path);
+    // As in the path filters of a workflow, `**.json` matches at any depth.
+    const parts = path
+      .slice(root.length)
+      .replaceAll(sep, '/')
+      .replaceAll(/(?<=^|\/)\*\*(?=[^/*])/g, '**/*')
+      .split('/');
+    const found = parts.reduce((dirs, part) => dirs.flatMap((dir) => matchesIn(dir, part)), [root || '.']);
+    const matches = (
+      parts.includes('**') ? found.flatMap(descendants).filter((file) => !isDirectory(file)) : found
+    ).filter(accepts);
+    if (matches.length === 0) throw new InputError('no-file', `no file matches ${path}`);
+    return matches.filter((match) => !seen.has(resolve(match)) && seen.add(resolve(match)));
+  });
+}
+
+function matchesIn(dir: string, part: string): readonly string[] {
+  if (!isDirectory(dir)) return [];
+  if (part === '**') return descendants(dir).filter(isDirectory);
+  if (!/[*?[]/.test(part)) return [join(dir, part)].filter(existsSync);
+  const source = part.replaceAll(/\[[!^]?[^\]\\]+\]|[^\w\u0080-\uffff]/g, (token) => {
+    if (token.length > 1) return token.replace('[!', '[^');
+    return { '*': '.*', '?': '.' }[token] ?? `\\${token}`;
+  });
+  const name = new RegExp(`^${part.startsWith('.') ? '' : '(?!\\.)'}${source}$`, 's');
+  return readdirSync(dir)
+    .filter((entry) => name.test(entry))
+    .toSorted()
+    .map((entry) => join(dir, entry));
+}
+
+/** A path and all that it contains, except links to directories. */
+function descendants(path: string): readonly string[] {
+  if (!isDirectory(path)) return [path];
+  const children = readdirSync(path, { withFileTypes: true })
+    .filter((entry) => !entry.isSymbolicLink() || !isDirectory(join(path, entry.name)))
+    .map(({ name }) => join(path, name));
+  return [path, ...children.toSorted().flatMap(descendants)];
+}

@@ -1,0 +1,275 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
+import { describe, expect, it } from 'vitest';
+import { main, spawnSynod, synod } from '../../synod.js';
+
+const read = (...path) => readFileSync(join(...path), 'utf8');
+const text = (name) => read(import.meta.dirname, 'specs', name);
+const specs = Object.fromEntries(
+  readdirSync(join(import.meta.dirname, 'specs')).map((name) => [`specs/${name}`, text(name)]),
+);
+const dock = { 'Dock.tla': text('Dock.tla'), 'Dock.cfg': text('Dock.cfg') };
+const expecting = (name, cfg) => `\\* synod: expect ${name}\n${cfg}`;
+
+const counter = String.raw`---- MODULE C ----
+EXTENDS Naturals, TLC
+VARIABLE n
+Init == n = 0
+Stops == n < 2 /\ n' = n + 1
+Cycles == n' = (n + 1) % 3
+Grows == n' = n + 1
+Raises == n' = 1 \div n
+Asserts == Assert(n > 0, "Small") /\ Cycles
+Fills == n' = <<n, [i \in 1..300000 |-> <<i, n>>]>>
+Spec == Init /\ [][Cycles]_n
+Small == n < 2
+Zero == n = 0
+Natural == n >= 0
+Moves == <>(n = 1)
+====`;
+const counting = (next, invariants = 'Natural') => `INIT Init NEXT ${next} INVARIANT ${invariants}`;
+
+async function check(files, args, env = {}) {
+  const cwd = writeFiles(files);
+  const run = await synod(['check', ...args.split(' '), '--json'], { cwd, env });
+  const json = JSON.parse(run.stdout);
+  const codes = Object.fromEntries(
+    (json.models ?? []).map(({ cfg, module, exitCode }) => [cfg ?? module, exitCode]),
+  );
+  return { ...run, cwd, json, codes };
+}
+
+describe('a folder of models', () => {
+  it.each(['specs', 'specs/Crane.tla specs/Dock.tla', 'specs/*.cfg specs'])(
+    'check %s goes on after a failure',
+    async (args) => {
+      const { status, codes, cwd } = await check(
+        { ...specs, 'specs/Lost.cfg': '' },
+        `${args} --junit reports/models.xml --html a/b/models.html`,
+      );
+      expect(codes).toEqual({
+        'specs/Crane.cfg': 1,
+        'specs/Dock.cfg': 0,
+        'specs/DockCareless.cfg': 1,
+        'specs/Lost.cfg': 2,
+      });
+      expect(status).toBe(1);
+      expect(read(cwd, 'reports/models.xml')).toContain('tests="4" failures="2" errors="1"');
+      for (const cfg of Object.keys(codes)) expect(read(cwd, 'a/b/models.html')).toContain(cfg);
+    },
+  );
+
+  it('prints the rows, then the failures, then one summary', () => {
+    const { stdout } = spawnSynod(['check', 'specs'], { cwd: writeFiles(specs) });
+    expect(stdout).toMatch(
+      /failed: violates Light\n.*passed.*\n.*failed: violates Fits\n\nFAILED specs\/Crane.cfg\ninvariant Light/,
+    );
+    expect(stdout).toMatch(/\n\n2 failed, 1 passed, 3 total\n$/);
+  });
+
+  it('one module is one model, with the JSON of explore', async () => {
+    const { json, cwd } = await check(specs, 'specs/Dock.tla --junit reports/dock.xml');
+    expect(json).toMatchObject({ exitCode: 0, model: 'Dock' });
+    expect(read(cwd, 'reports/dock.xml')).toContain('tests="1" failures="0"');
+  });
+
+  it('pairs each cfg file with its module', async () => {
+    const cfg = counting('Cycles');
+    const files = {
+      'C.TLA': counter,
+      'CLong.tla': '---- MODULE CLong ----\nEXTENDS C\n====',
+      'C1.cfg': cfg,
+      'CLong1.cfg': cfg,
+      'CLong2.cfg': Buffer.from(`\ufeff\\* synod: module C\r\n${cfg}`, 'utf16le'),
+      'CLong3.cfg': `\\* synod: module Missing\n${cfg}`,
+      'a/C2.cfg': cfg,
+      'a/b/other.cfg': `\\* synod: module ../../CLong.tla\n${cfg}`,
+      'node_modules/x.cfg': '',
+      'package.json': '{"name":"x"}',
+    };
+    const { json } = await check(files, '.');
+    expect(json.models.map(({ module, exitCode }) => `${module} ${exitCode}`)).toEqual([
+      'C.TLA 0',
+      'CLong.tla 0',
+      'C.TLA 0',
+      'undefined 2',
+      'C.TLA 0',
+      'CLong.tla 0',
+    ]);
+    expect(json.executions).toEqual([]);
+  });
+
+  it('a named module needs a model, or a module that uses it', async () => {
+    const files = { ...dock, 'C.tla': counter };
+    expect((await check(files, 'C.tla Dock.tla')).codes).toEqual({ 'Dock.cfg': 0, 'C.tla': 2 });
+    expect((await check(files, '.')).json).toMatchObject({ exitCode: 0, unusedModules: ['C.tla'] });
+    const used = { ...files, 'M.tla': '---- MODULE M ----\nEXTENDS C\n====', 'M.cfg': counting('Cycles') };
+    expect((await check(used, '*.tla')).codes).toEqual({ 'Dock.cfg': 0, 'M.cfg': 0 });
+  });
+
+  it.each([
+    ['specs missing', 'missing'],
+    ['specs empty', 'no cfg file or trace in empty'],
+    ['specs --cfg specs/Dock.cfg', '--cfg needs exactly one module'],
+    ['specs --save-trace out.ndjson', '--save-trace'],
+    ['specs --walks 3', '--walks requires --simulate'],
+    ['specs --junit specs/Dock.cfg/out.xml', 'cannot write the report'],
+    ['specs/Dock.tla --html specs', 'cannot write the report'],
+  ])('check %s fails before any search', async (args, error) => {
+    const { json } = await check({ ...specs, 'empty/.gitkeep': '' }, args);
+    expect(json).toMatchObject({ exitCode: 2, error: expect.stringContaining(error) });
+  });
+
+  it('the shards have each model once, and an empty one passes', async () => {
+    const shards = [];
+    for (const index of [1, 2, 3, 4]) shards.push(await check(specs, `specs --shard ${index}/4`));
+    expect(shards.flatMap(({ codes }) => Object.keys(codes)).toSorted()).toEqual(
+      Object.keys(specs).filter((name) => name.endsWith('.cfg')),
+    );
+    for (const { status, codes } of shards) expect(status).toBe(Math.max(0, ...Object.values(codes)));
+  });
+});
+
+describe('limits', () => {
+  const around = (cfg) => ({
+    'C.tla': counter,
+    'C1.cfg': counting('Cycles'),
+    'C2.cfg': cfg,
+    'C3.cfg': counting('Cycles'),
+  });
+
+  it('a model that runs out of memory costs only its row', async () => {
+    const { codes, json } = await check(around('INIT Init NEXT Fills'), '.', {
+      NODE_OPTIONS: '--max-old-space-size=64',
+    });
+    expect(codes).toEqual({ 'C1.cfg': 0, 'C2.cfg': 2, 'C3.cfg': 0 });
+    expect(json.models[1].says).toBe('out of memory');
+  });
+
+  it('each model has its own timeout, which is no expected violation', async () => {
+    const { codes } = await check(around(expecting('Natural', counting('Grows'))), '. --timeout 4');
+    expect(codes).toEqual({ 'C1.cfg': 0, 'C2.cfg': 2, 'C3.cfg': 0 });
+  });
+
+  it.each(['SIGINT', 'SIGTERM'])('%s keeps the rows so far', async (signal) => {
+    const cwd = writeFiles(around(counting('Grows')));
+    const child = spawn(process.execPath, [main, 'check', '.', '--junit', 'out.xml'], { cwd });
+    child.stdout.on(
+      'data',
+      (chunk) => String(chunk).includes('C1.cfg') && !child.killed && child.kill(signal),
+    );
+    expect(await once(child, 'close')).toEqual([130, null]);
+    expect(read(cwd, 'out.xml')).toContain('tests="3" failures="0" errors="2"');
+  });
+
+  it.runIf(process.platform === 'linux')('learned deltas reserve no large address space', () => {
+    const command = [
+      '-c',
+      'ulimit -v 8000000 && exec "$@"',
+      'sh',
+      process.execPath,
+      main,
+      'check',
+      'C.tla',
+      '--cfg',
+      'C1.cfg',
+    ];
+    const env = { ...process.env, SYNOD_TEST_DELTAS: 'Infinity' };
+    const run = spawnSync('sh', command, { cwd: writeFiles(around('')), env, encoding: 'utf8' });
+    expect(run).toMatchObject({ status: 0, stdout: expect.stringContaining('learned deltas') });
+  });
+});
+
+describe('an expected violation', () => {
+  const cases = {
+    invariant: [0, 'Small', counting('Cycles', 'Natural Small')],
+    deadlock: [0, 'deadlock', counting('Stops')],
+    liveness: [0, 'Moves', 'SPECIFICATION Spec PROPERTY Moves'],
+    none: [1, 'Natural', counting('Cycles')],
+    noDeadlock: [1, 'deadlock', counting('Cycles')],
+    other: [1, 'Small', counting('Cycles', 'Small Zero')],
+    deadlockInstead: [1, 'Natural', counting('Stops')],
+    assertion: [1, 'Small', counting('Asserts', 'Small')],
+    error: [2, 'Small', counting('Raises', 'Small')],
+    limit: [2, 'Natural', counting('Grows')],
+    unlisted: [2, 'Small', counting('Cycles')],
+    unchecked: [2, 'deadlock', `${counting('Stops')} CHECK_DEADLOCK FALSE`],
+  };
+
+  it.each(['', ' --continue', ' --deny vacuous'])('is the only way to pass%s', async (option) => {
+    const entries = Object.entries(cases).map(([name, row]) => [`C_${name}.cfg`, row]);
+    const files = Object.fromEntries(entries.map(([file, [, name, cfg]]) => [file, expecting(name, cfg)]));
+    const { codes } = await check({ 'C.tla': counter, ...files }, `. --limit 100${option}`);
+    expect(codes).toEqual(Object.fromEntries(entries.map(([file, [code]]) => [file, code])));
+  });
+
+  it.each([
+    ['check', 'expect Small', 'Small', 0],
+    ['check', 'expect Natural', 'Natural', 1],
+    ['check', 'expct Natural', 'Natural', 2],
+    ['explore', 'expect Small', 'Small', 1],
+    ['explore', 'expect Natural', 'Natural', 0],
+  ])('%s of one module with "%s"', (command, directive, invariant, status) => {
+    const cwd = writeFiles({
+      'C.tla': counter,
+      'C.cfg': `\\* synod: ${directive}\n${counting('Cycles', invariant)}`,
+    });
+    const run = spawnSynod([command, 'C.tla'], {
+      cwd,
+      env: { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' },
+    });
+    expect(run.status).toBe(status);
+    expect(/^::error /m.test(run.stderr)).toBe(status !== 0);
+    expect(read(cwd, 'summary.md')).toContain(`: 1 ${['passed', 'failed', 'inconclusive'][status]}\n`);
+  });
+});
+
+describe('a folder of traces', () => {
+  const trace = (spec, ...actions) =>
+    [{ trace: 1, spec }, ...actions.map((action) => ({ action }))]
+      .map((line) => `${JSON.stringify(line)}\n`)
+      .join('');
+  const folder = { ...dock, 'README.md': '# Runs', 'dock.ndjson': trace('Dock', 'Hail') };
+
+  it('may hold a README and the specification', async () => {
+    expect((await check(folder, '. --spec Dock.tla')).status).toBe(0);
+    expect((await check(folder, '* --spec Dock.tla')).status).toBe(0);
+    expect((await check({ ...folder, 'run.out': '' }, '. --spec Dock.tla')).status).toBe(2);
+  });
+
+  it.each([
+    [['Lift'], 0],
+    [['Drop'], 1],
+    [['Lift', 'Lift', 'Lift'], 1],
+  ])('may name different modules: %j exits with %i', async (actions, status) => {
+    const files = {
+      ...specs,
+      'runs/a.ndjson': trace('Dock', 'Hail'),
+      'runs/b.ndjson': trace('Crane', ...actions),
+    };
+    const { json } = await check(files, 'runs --library specs');
+    expect(json).toMatchObject({ exitCode: status, executions: [{ spec: 'Dock' }, { spec: 'Crane' }] });
+  });
+
+  it.each([
+    [{}, 0],
+    [{ 'bad.ndjson': trace('Dock', 'Leave') }, 1],
+    [{ 'DockCareless.cfg': text('DockCareless.cfg') }, 1],
+    [{ 'empty.ndjson': '' }, 2],
+  ])('is checked together with its models: %j', async (extra, status) => {
+    expect((await check({ ...folder, ...extra }, '.')).status).toBe(status);
+  });
+
+  it('keeps long paths apart', async () => {
+    const names = ['a', 'b'].map((name) => `${'deep/'.repeat(12)}${name}.ndjson`);
+    const cwd = writeFiles({
+      ...dock,
+      ...Object.fromEntries(names.map((name) => [name, trace('Dock', 'Hail')])),
+    });
+    const { stdout } = await synod(['check', 'deep', '--spec', 'Dock.tla'], { cwd });
+    for (const name of names) expect(stdout).toContain(name);
+  });
+});
