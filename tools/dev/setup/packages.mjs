@@ -77,7 +77,8 @@ export const externalDependencies = (dependencies = {}) =>
 /** The fields of the root package.json that are derived from the published packages, all of which `synod` bundles. */
 export function rootManifest(root) {
   const manifests = publishedPackages(root).map(({ manifest }) => manifest);
-  const exported = entryPoints(root).map(({ name, dir, types, module }) => {
+  // The bundled packages import each other by relative paths.
+  const exported = entryPoints(root).filter(({ name }) => !name.endsWith('/internal')).map(({ name, dir, types, module }) => {
     const inDist = (path) => `./dist/${basename(dir)}/${path.slice('./'.length)}`;
     return [name.replace('synod', '.'), { types: inDist(types), default: inDist(module) }];
   });

@@ -30,3 +30,13 @@ it.each(['Recommended', 'Low-level'])('docs/reference/api.md lists exactly the %
   const expected = entries.map(({ name }) => name).filter((name) => tierOf(name) === tier);
   expect(listed.toSorted()).toEqual(expected.toSorted());
 });
+
+it('the installed package exports every entry point except the internal ones', () => {
+  const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const names = entries.map(({ name }) => name).filter((name) => tierOf(name) !== 'Internal');
+  expect(
+    Object.keys(exports)
+      .map((path) => path.replace('.', 'synod'))
+      .toSorted(),
+  ).toEqual([...names, 'synod/package.json'].toSorted());
+});

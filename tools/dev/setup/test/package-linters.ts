@@ -14,10 +14,8 @@ export async function publintProblems(file: string) {
   );
 }
 
-export async function attwProblems(file: string, excludeEntrypoints: RegExp[] = []) {
-  const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)), {
-    excludeEntrypoints,
-  });
+export async function attwProblems(file: string) {
+  const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
   if (!analysis.types) throw new Error(`${file} has no types`);
   // The packages are ESM-only and need a resolver that reads "exports".
   return analysis.problems.filter(

@@ -8,7 +8,7 @@ import { packRootPackage } from './tarballs.js';
 it('the tarball passes publint, and its public entry points pass attw', async () => {
   const tarball = await packRootPackage(temporaryDir());
   expect(await publintProblems(tarball)).toEqual([]);
-  expect(await attwProblems(tarball, [/\/internal$/])).toEqual([]);
+  expect(await attwProblems(tarball)).toEqual([]);
 }, 900_000);
 
 it('both report an entry point whose declarations are missing', async () => {
