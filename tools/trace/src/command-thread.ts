@@ -9,7 +9,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { run } from './run.js';
 import type { ForwardedSignal, ThreadData, ThreadMessage } from './run-in-thread.js';
 import { stopEvent } from './terminal/stop-request.js';
-import { connectToSupervisor, supervisedFds } from './terminal/supervisor.js';
+import { batchScript, connectToSupervisor, supervisedFds } from './terminal/supervisor.js';
 
 const { argv, ackCount, isSupervised } = workerData as ThreadData;
 const post = (message: ThreadMessage): void => parentPort?.postMessage(message);
@@ -93,5 +93,5 @@ replaceStream('stdout', () => openOutput(1));
 replaceStream('stderr', () => openOutput(isSupervised ? supervisedFds().stderr : 2));
 if (isSupervised) connectToSupervisor();
 forwardSignals();
-if (isSupervised && argv[2] === 'check') await (await import('./checker/models/batch.js')).runBatch();
+if (isSupervised && argv[1] === batchScript) await (await import('./checker/models/batch.js')).runBatch();
 else await run(() => post({ type: 'printed' }));

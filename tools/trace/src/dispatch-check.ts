@@ -39,6 +39,7 @@ async function targetOf(
   { operands, options }: ScannedArguments,
   synod: Command,
 ): Promise<keyof typeof targets> {
+  if (options.some(({ flag }) => flag === '--help' || flag === '-h')) return 'check';
   const valueOf = (...flags: string[]): string | undefined =>
     options.findLast(({ flag }) => flags.includes(flag))?.value;
   const given = options

@@ -22,16 +22,16 @@ if (request?.files.length && !request.words.some((word) => /^-(?:h|v|-help|-?ver
   (await import('./checker/reports/no-result.js')).beginReports(request, 'started');
 
 // `check FILE` runs as the command that it stands for.
-if (findCommandName(process.argv.slice(2)) === 'check') {
+let args: readonly string[] = process.argv.slice(2);
+if (findCommandName(args) === 'check') {
   const { dispatchCheck } = await import('./dispatch-check.js');
-  const args = process.argv.slice(2);
   // After an error, `run` meets it again, and reports it.
-  process.argv = [...process.argv.slice(0, 2), ...(await dispatchCheck(args).catch(() => args))];
+  args = await dispatchCheck(args).catch(() => args);
 }
 
 // Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
 // before loading anything else, so that no module is loaded twice.
-const command = inspectorUrl() === undefined ? findCommandName(process.argv.slice(2)) : undefined;
+const command = inspectorUrl() === undefined ? findCommandName(args) : undefined;
 // With --watch, this process supervises one check after another.
 const isWatching = command === 'explore' && process.argv.includes('--watch');
 // A supervised process has another standard error, so it would open the wrong file for /dev/stderr.

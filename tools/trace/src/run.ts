@@ -58,7 +58,10 @@ export async function run(onPrint?: () => void): Promise<void> {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./report-failure.js');
     const { withUsageRemedy } = await import('./usage/remedy.js');
-    process.exitCode = reportFailure(await withUsageRemedy(error, synod, args), hasPrintedJson);
+    process.exitCode = reportFailure(
+      await withUsageRemedy(error, synod, args, findCommandName(given)),
+      hasPrintedJson,
+    );
   }
 }
 

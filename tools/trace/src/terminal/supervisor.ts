@@ -18,6 +18,9 @@ export function supervisedFds(): { readonly stderr: number; readonly messages: n
   return { stderr: fd, messages: fd + 1 };
 }
 
+/** In place of the script's name, this makes the child run the jobs on its standard input. */
+export const batchScript = 'synod-batch';
+
 /** Everything that a command prints at its end. */
 export interface FinalOutput {
   readonly stdout: string;

@@ -30,7 +30,7 @@ export function commandForFile(command: Command): string | undefined {
   if (command.name() === 'check') return module && `did you mean "synod check ${shellQuote(module)}"?`;
   const intro = `"synod ${command.name()}" is for the bundled models; for your own, run`;
   if (trace !== undefined) return `${intro} ${validation(trace, module)}`;
-  return module && `${intro} "synod explore ${shellQuote(module)}${options}"`;
+  return module && `${intro} "synod check ${shellQuote(module)}${options}"`;
 }
 
 /** For a --model that names the user's module instead of a bundled model. */

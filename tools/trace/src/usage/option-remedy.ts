@@ -52,7 +52,7 @@ export function optionRemedy(flag: string, command: Command): string | undefined
   );
   if (synonym !== undefined) return `use ${synonym[1]}`;
   if (command.name() === 'history' && /^(?:spec|cfg|model|module)$/.test(name))
-    return 'choose the type of object with --object <name>. To check a trace against a TLA+ module, use "synod validate"';
+    return 'choose the type of object with --object <name>. To check a trace against a TLA+ module, use "synod check"';
   const same = options.find(({ long = '' }) => normalize(long) === name);
   if (same !== undefined)
     return `use ${same.flags}${same.required || same.optional ? '' : ', without a value'}`;
@@ -63,5 +63,7 @@ export function optionRemedy(flag: string, command: Command): string | undefined
     return `give the ${registeredArguments[0]?.name()} as an argument, without ${flag.replace(/=.*/, '')}`;
   if (/^(?:eval|tlc|drive)$/.test(command.name()) && !flag.startsWith('--'))
     return 'put -- before the arguments if one starts with a dash';
-  return command.name() === 'explore' ? exploreRemedies.find(([names]) => names.test(name))?.[1] : undefined;
+  return /^(?:check|explore)$/.test(command.name())
+    ? exploreRemedies.find(([names]) => names.test(name))?.[1]
+    : undefined;
 }

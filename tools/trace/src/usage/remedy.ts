@@ -37,13 +37,20 @@ export async function withUsageRemedy(
   error: unknown,
   synod: Command,
   args: readonly string[],
+  typedName: string | undefined,
 ): Promise<unknown> {
   const command = chosenCommand(synod, args);
   if (error instanceof CommanderError) {
     const remedy = commandForFile(command) ?? (await syntaxRemedy(error, command, args));
     if (remedy === undefined) return error;
     const problem = error.message.replace(/\s*\(Did you mean.*|\.$/, '');
-    return new CommanderError(error.exitCode, error.code, `${problem}; ${remedy}`);
+    // `check` runs as another command, which the user has not typed.
+    const message = `${problem}; ${remedy}`;
+    return new CommanderError(
+      error.exitCode,
+      error.code,
+      typedName === 'check' ? message.replaceAll(/(?<=arguments for '|see "synod )\w+/g, typedName) : message,
+    );
   }
   if (!(error instanceof InputError)) return withPathRemedy(error, args);
   if (error.place.line !== undefined) return withFormulaRemedy(error, command);
@@ -161,6 +168,7 @@ async function siblingRemedy(flag: string, command: Command): Promise<string | u
   const { program } = await import('../program.js');
   const owners = program(() => undefined)
     .commands.filter((other) => other.name() in group && other.options.some(({ long }) => long === flag))
+    .filter((other, _, all) => other.name() !== 'check' || all.length === 1)
     .map((other) => `"${fullName(other)}"`);
   if (owners.length === 0) return undefined;
   return `it belongs to ${owners.join(', ')}. Remove it, or see "${fullName(command)} --help"`;

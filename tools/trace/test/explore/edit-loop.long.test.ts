@@ -21,8 +21,8 @@ it.each([
 
 it.each([
   ['check Cart', 'synod check Cart.tla'],
-  ['live Cart', 'synod explore Cart.tla'],
-  ['simulate Cart.tla', 'synod explore Cart.tla --simulate'],
+  ['live Cart', 'synod check Cart.tla'],
+  ['simulate Cart.tla', 'synod check Cart.tla --simulate'],
   ['Cart.tla', 'synod check Cart.tla'],
   ['explore -config Cart.cfg Cart.tla', 'use --cfg'],
   ['explore Cart.tla -deadlock', 'use --no-deadlock'],

@@ -98,7 +98,7 @@ it('suggests a distributed run only with the properties that it cannot check', (
       (await synod(['explore', 'M.tla', '--limit', '10', '--json'], { cwd })).stdout,
     );
     expect(instead).toContainEqual({
-      command: 'synod explore M.tla --engine tlc --distributed IP',
+      command: 'synod check M.tla --engine tlc --distributed IP',
       does: expect.stringContaining('cannot check Settles, Rises'),
     });
   }));
@@ -244,7 +244,7 @@ describe.skipIf(!hasTlc)('with TLC', () => {
         exitCode: 2,
         outcome: 'memory',
         memoryLimit: { kind: 'java-heap', bytes: 32 * 2 ** 20 },
-        instead: [{ command: 'JDK_JAVA_OPTIONS=-Xmx64m synod explore M.tla --engine tlc' }],
+        instead: [{ command: 'JDK_JAVA_OPTIONS=-Xmx64m synod check M.tla --engine tlc' }],
       });
     }));
 

@@ -24,7 +24,7 @@ export function alternatives({ result, source, search, flags }: Report): readonl
   if (!hitLimit || flags.simulate === true) return [];
   const [file, cfg] = [quote(source.file), quote(source.cfg)];
   const model = [
-    `synod explore ${file}`,
+    `synod check ${file}`,
     ...(cfg === file.replace(/\.tla$/i, '.cfg') ? [] : [`--cfg ${cfg}`]),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');

@@ -1,6 +1,7 @@
 import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { Shard } from '@synod/validate';
 import { type ChildEnd, holdSignals, lastOutput, runChild } from '../../supervise.js';
+import { batchScript } from '../../terminal/supervisor.js';
 import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import type { Batch } from './batch.js';
@@ -32,7 +33,7 @@ export async function checkModelsCommand(
   const release = holdSignals(() => (isInterrupted = true));
   while (pending.length > 0 && !isInterrupted) {
     const end = await runChild({
-      argv: ['synod', 'check', ...process.argv.slice(2)],
+      argv: [batchScript, ...process.argv.slice(2)],
       input: JSON.stringify({ jobs: pending, flags } satisfies Batch),
       subject: () => pending.flatMap(filesOf)[0],
       onResult: (value) => finishJob(value as readonly Row[]),
