@@ -45,7 +45,7 @@ describe('running out of memory', () => {
     expect(result.depth).toBeGreaterThan(6);
     expect(result.unchecked).toContainEqual(expect.objectContaining({ name: 'Inv' }));
     expect(result.memoryLimit).toEqual({ kind: 'heap', bytes: 64 * 2 ** 20 });
-    expect(result.instead[0].command).toMatch(/^NODE_OPTIONS=--max-old-space-size=\d+ synod explore /);
+    expect(result.instead[0].command).toMatch(/^NODE_OPTIONS=--max-old-space-size=\d+ synod check /);
   });
 
   it('names the share that the states have filled, and offers only what gets further', () => {
