@@ -18,17 +18,17 @@ describe('a command that fails with --json', () => {
     expect((await synod(args)).stdout).toBe('');
   });
 
-  it('prints no JSON error after a result', async () => {
+  it('prints one JSON error if a report cannot be written', async () => {
     const { status, stdout, stderr } = await synod([
       'validate',
       'traces/executions/paxos.ndjson',
       '--json',
       '--html',
-      'nowhere/report.html',
+      'package.json/report.html',
     ]);
     expect(status).toBe(2);
-    expect(JSON.parse(stdout)).toMatchObject({ verdict: 'conforms' });
-    expect(stderr).toMatch(/^synod: nowhere\/report\.html: cannot write the report/);
+    expect(JSON.parse(stdout)).toMatchObject({ exitCode: 2 });
+    expect(stderr).toMatch(/^synod: package\.json\/report\.html: cannot write the report/);
   });
 
   it('reports a file system error as an error, not as a verdict', async () => {

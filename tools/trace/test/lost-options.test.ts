@@ -43,17 +43,21 @@ describe.each(commands)('synod %s', (name, command) => {
   });
 
   const selecting = valued(command).filter(({ long }) => /^--(?:cfg|spec|map|graph|model)$/.test(long ?? ''));
-  it.each(selecting.map((option) => option.long ?? ''))('lists a %s that is overridden', async (flag) => {
-    const warn = vi.spyOn(console, 'error').mockReturnValue();
-    const listed = async (first: string) => {
-      warn.mockClear();
-      const options = await parse([...words, flag, first, `${flag}=last`]);
-      expect(options[flag.slice(2)]).toBe('last');
-      return JSON.stringify([options['overridden'], warn.mock.calls]);
-    };
-    expect(await listed('first')).toContain(`${flag} first`);
-    expect(await listed('./last')).toBe('[null,[]]');
-  });
+  // `check` refuses them instead.
+  it.each((name === 'check' ? [] : selecting).map((option) => option.long ?? ''))(
+    'lists a %s that is overridden',
+    async (flag) => {
+      const warn = vi.spyOn(console, 'error').mockReturnValue();
+      const listed = async (first: string) => {
+        warn.mockClear();
+        const options = await parse([...words, flag, first, `${flag}=last`]);
+        expect(options[flag.slice(2)]).toBe('last');
+        return JSON.stringify([options['overridden'], warn.mock.calls]);
+      };
+      expect(await listed('first')).toContain(`${flag} first`);
+      expect(await listed('./last')).toBe('[null,[]]');
+    },
+  );
 
   it('has its report files replaced on every exit', () => {
     const flags = flagsOf(command).filter((flag) => flag === '--junit' || flag === '--html');

@@ -294,7 +294,9 @@ describe('verdicts', () => {
   it.each('explore validate coverage drive prove history check learn live certificate simulate'.split(' '))(
     'the exit code of %s follows from a conclusion',
     (name) => {
-      const [command = ''] = repositoryFiles(new RegExp(`^tools/trace/src/\\w+/${name}/command\\.ts$`));
+      const [command = ''] = repositoryFiles(
+        new RegExp(`^tools/trace/src/(?:\\w+/${name}/|${name}-)command\\.ts$`),
+      );
       expect(read(command)).toMatch(/defineCheckingCommand\(|(?:exitCodeOf|finishCheck)\(\s*await/);
     },
   );

@@ -57,10 +57,13 @@ it('the documentation has no broken links', () => {
   expect(allPages.flatMap(brokenLinks)).toEqual([]);
 });
 
+/** The README of an internal package is only for those who work in this repository. */
+const publicPages = allPages.filter((page) => !read(page).startsWith('# @synod/'));
+
 it('examples import only the entry points of the synod package', () => {
   const { exports } = JSON.parse(read('package.json')) as { readonly exports: object };
   const entryPoints = new Set(Object.keys(exports).map((path) => `synod${path.slice(1)}`));
-  const imports = allPages.flatMap((page) =>
+  const imports = publicPages.flatMap((page) =>
     Array.from(
       read(page).matchAll(/\b(?:from|import|require)[ (]['"](@?synod\b[^'" ]*)['"]/g),
       ([, name = '']) => ({ page, name }),
@@ -71,7 +74,7 @@ it('examples import only the entry points of the synod package', () => {
 });
 
 it('pages for users name no workspace package, because only the workspace can import one', () => {
-  const forUsers = allPages.filter(
+  const forUsers = publicPages.filter(
     (page) =>
       page !== 'CONTRIBUTING.md' && !/^(?:tools\/(?:dev|trace)|packages\/shared\/testing)\//.test(page),
   );

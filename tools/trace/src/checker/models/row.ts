@@ -1,6 +1,6 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { withExcerpt } from '@synod/tla/internal';
-import { describeFailure } from '../../report-failure.js';
+import { describeFailure } from '../../terminal/describe-failure.js';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { caseAnnotations } from '../reports/github.js';
 import type { Model } from './find-models.js';

@@ -1,3 +1,4 @@
+// @module-tag linux
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -166,6 +167,12 @@ describe('limits', () => {
     );
     expect(await once(child, 'close')).toEqual([130, null]);
     expect(read(cwd, 'out.xml')).toContain('tests="3" failures="0" errors="2"');
+  });
+
+  it.runIf(process.platform === 'linux')('a full disk adds no JSON error to the result', async () => {
+    const { status, json, stderr } = await check(dock, '. --html /dev/full');
+    expect([status, json.verdict]).toEqual([2, 'conforms']);
+    expect(stderr).toContain('cannot write the report');
   });
 
   it.runIf(process.platform === 'linux')('learned deltas reserve no large address space', () => {
