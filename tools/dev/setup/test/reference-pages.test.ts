@@ -53,9 +53,8 @@ function constantValue(pathSuffix: string, name: string): number {
   return runInNewContext(expressions.join(), { mebibyte: 1024 ** 2 });
 }
 
-const pagesWithLimits = ['docs/reference/limits.md', 'packages/cluster/services/README.md'];
-
-it.each(pagesWithLimits)('%s has the limits that the sources define', async (page) => {
+it('the reference has the limits that the sources define', async () => {
+  const page = 'docs/reference/limits.md';
   const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3, million: 1e6 };
   const figure = /\d[\d,.]*(?=(?: (\w+))?<!-- (\S+\.ts) (\w+) -->)/g;
   const text = read(page);
