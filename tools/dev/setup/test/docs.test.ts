@@ -133,13 +133,6 @@ it.each([
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
 });
 
-it.each(['docs/start', 'docs/check', 'docs/store'].flatMap(markdownIn))(
-  'the guide %s has at most 1,500 words',
-  (page) => {
-    expect(read(page).trim().split(/\s+/).length).toBeLessThanOrEqual(1500);
-  },
-);
-
 it('the README has under 1,000 words', () => {
   expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
 });

@@ -50,7 +50,8 @@ it('generates the page of waivers from their comments (update it with vitest -u)
   const text = [
     '# Waivers',
     '<!-- Generated from packages/shared/checklist/src/waivers.ts by tools/trace/test/docs/verdicts.test.ts. -->',
-    'A waiver is a named reason for which a run may pass without a check.\nThere are no others.\n[`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
+    'A run can pass although one of its checks was not made. It then prints a `not checked` line, whose reason has a name: its *waiver*.\nThis page lists every waiver. To see the names for your run, add `--json`, and read `unchecked`.\n[`--deny`](verdicts.md#denying-a-waiver) makes a run with that waiver inconclusive.',
+    'For `synod check`, see `explore` if you check a model, and `validate` if you check traces.\nIn the column "Used by", `check` means the [comparison of the bundled models with TLC](verification.md).',
     ...Object.entries({ vacuous: vacuousWaivers, suspicious: suspiciousWaivers }).map(
       ([group, names]) =>
         `The group \`${group}\` has ${names.map((name) => `[\`${name}\`](#${name})`).join(', ')}.`,
@@ -68,6 +69,6 @@ it('has the policy of each front end', () => {
     );
     return `| \`${sectionKeyword(section)}\` | ${cells.join(' | ')} |`;
   });
-  const header = '| Section | `explore` | `validate` | `coverage` | `drive` | `check` | `prove` |';
+  const header = '| Section | Models | Traces | `coverage` | `drive` | Transcriptions | `prove` |';
   expect(page).toContain([header, '|---|---|---|---|---|---|---|', ...rows].join('\n'));
 });
