@@ -164,8 +164,13 @@ function namedModule(
   const file = [dirname(place.file ?? ''), ...library]
     .flatMap((dir) => [join(dir, `${spec}.tla`), join(dir, `${spec}.TLA`)])
     .find(existsSync);
-  if (file === undefined || !/^\w+$/.test(spec) || ballots !== undefined) throw otherwise;
-  return file;
+  if (!/^\w+$/.test(spec) || ballots !== undefined) throw otherwise;
+  if (file !== undefined) return file;
+  throw new InputError(
+    otherwise.code,
+    `${otherwise.message}. There is no ${spec}.tla beside it, or in a --library`,
+    otherwise.place,
+  );
 }
 
 /** Whether a trace is validated against Raft.tla with its own constants, instead of those of a model. */

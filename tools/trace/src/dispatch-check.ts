@@ -36,7 +36,7 @@ export async function dispatchCheck(args: readonly string[]): Promise<readonly s
 }
 
 async function targetOf(
-  { operands, options }: ScannedArguments,
+  { command, operands, options }: ScannedArguments,
   synod: Command,
 ): Promise<keyof typeof targets> {
   if (options.some(({ flag }) => flag === '--help' || flag === '-h')) return 'check';
@@ -54,7 +54,12 @@ async function targetOf(
   const single = /\.(?:tla|cfg)$/i.test(operands[0] ?? '') ? 'explore' : 'validate';
   const forModels = synod.commands.find((command) => command.name() === 'explore')?.options ?? [];
   if (given.some((flag) => flag !== '--shard' && findOption(forModels, flag) === undefined)) return single;
-  if (single === 'explore' && given.includes('--shard')) return 'check';
   const { needsRows } = await import('./checker/models/select.js');
-  return needsRows(operands, valueOf('--cfg', '--config')) ? 'check' : single;
+  const isSharded = single === 'explore' && given.includes('--shard');
+  if (!isSharded && !needsRows(operands, valueOf('--cfg', '--config'))) return single;
+  const other = given.find((flag) => findOption(command.options, flag) === undefined);
+  if (other === undefined) return 'check';
+  throw usageError(
+    `${other} needs a single module that expects no violation: use "synod explore FILE.tla ${other}"`,
+  );
 }

@@ -27,6 +27,7 @@ it.each([
   ['t/u*/**/*', ['t/unit/b.json', 't/unit/f.log']],
   ['t/*.json t/a.json t/?.json', ['t/a.json']],
   ['t/unit/[!a-c].*', ['t/unit/f.log']],
+  ['t/[[:alpha:]].json', ['t/a.json']],
   ['t/*/', ['t/unit', 't/x y']],
   ['t t/un*', ['t', 't/unit']],
   ['-g[1].json', ['-g[1].json']],

@@ -37,11 +37,21 @@ export function expandPatterns(
   });
 }
 
+const characterClasses: Readonly<Record<string, string>> = {
+  digit: '0-9',
+  xdigit: '0-9a-fA-F',
+  lower: 'a-z',
+  upper: 'A-Z',
+  alpha: 'a-zA-Z',
+  alnum: '0-9a-zA-Z',
+};
+
 function matchesIn(dir: string, part: string): readonly string[] {
   if (!isDirectory(dir)) return [];
   if (part === '**') return descendants(dir).filter(isDirectory);
   if (!/[*?[]/.test(part)) return [join(dir, part)].filter(existsSync);
-  const source = part.replaceAll(/\[[!^]?[^\]\\]+\]|[^\w\u0080-\uffff]/g, (token) => {
+  const ranges = part.replaceAll(/\[:(\w+):\]/g, (whole, name: string) => characterClasses[name] ?? whole);
+  const source = ranges.replaceAll(/\[[!^]?[^\]\\]+\]|[^\w\u0080-\uffff]/g, (token) => {
     if (token.length > 1) return token.replace('[!', '[^');
     return { '*': '.*', '?': '.' }[token] ?? `\\${token}`;
   });

@@ -17,6 +17,8 @@ it.each([
   '\\* synod expect Fits',
   '\\* Synod: Expect Fits',
   '\\* synod : expect Fits',
+  '\\* must fail. synod: expect Fits',
+  '\\* Synod: expects Fits to fail',
   '\\* sinod: expect Fits',
   '\\* synod-expect: Fits',
   '\\** synod: module Dock',

@@ -36,6 +36,8 @@ export function parseDirectives(text: string, file: string): Directives {
 /** Synod is also the name of an algorithm, so "Synod: three acceptors" has to remain a comment. */
 function isMisspeltDirective(line: string): boolean {
   if (/^\s*synod:|^[\s*@]*[Ss](?:ynod|YNOD)\W+[Ee]xpect\b/.test(line)) return true;
+  // Later in a line, unless a second comment mark has switched it off.
+  if (/^(?!.*\\\*).*\bsynod:\s*expect/i.test(line)) return true;
   const [, tool = '', separator = '', name = ''] =
     /^[\s*@]*([a-z]+)([\s:=_-]+)([a-z]+)[\s:=]+\S+\s*(?:\*+\))?\s*$/i.exec(line) ?? [];
   const isLabel = separator.trim() !== '';

@@ -1,6 +1,6 @@
 // Finds the models that the arguments of `synod check` name.
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { InputError } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node';
@@ -22,6 +22,7 @@ export interface Entry {
 export const isModule = (path: string): boolean => /\.tla$/i.test(path);
 export const isCfg = (path: string): boolean => /\.cfg$/i.test(path);
 export const nameOf = (file: string): string => basename(file).slice(0, -4);
+export const defaultCfg = (module: string): string => `${module.slice(0, -4)}.cfg`;
 
 export function readDirectives(cfg: string): Directives {
   return parseDirectives(readTextSync(cfg), cfg);
@@ -38,58 +39,59 @@ export class ModelFinder {
   readonly #modules: readonly string[];
 
   /** @param modules those that the arguments name or contain */
-  constructor(modules: readonly string[]) {
-    this.#modules = modules;
+  constructor(modules: readonly string[], libraries: readonly string[] = []) {
+    this.#modules = [...modules, ...libraries.filter(isDirectory).flatMap((dir) => this.list(dir))];
   }
 
-  /** The cfg files beside a module that belong to it, and those without a module if it stands for its directory. */
-  cfgsOf(module: string): readonly string[] {
-    const siblings = this.#list(dirname(module));
-    const named = new Set(this.#modules.map((file) => resolve(file)));
-    const areAllNamed = siblings.filter(isModule).every((file) => named.has(resolve(file)));
-    return siblings.filter(isCfg).filter((cfg) => {
-      const owner = this.moduleOf(cfg);
-      // A cfg file with an error may be this module's.
-      if (typeof owner !== 'string') return areAllNamed || (owner as InputError).code !== 'no-module';
-      return resolve(owner) === resolve(module);
-    });
-  }
-
-  /** Looks beside the cfg file, then in the parent directory, and then among the arguments. */
+  /** The module of a cfg file, or why it has none. */
   moduleOf(cfg: string): string | Error {
     try {
       const { module: directive } = readDirectives(cfg);
       const wanted = directive?.value.replace(/\.tla$/i, '');
-      const dir = join(dirname(cfg), dirname(wanted ?? ''));
-      const fits = (file: string): boolean =>
-        isModule(file) &&
-        (wanted === undefined ? nameOf(cfg).startsWith(nameOf(file)) : nameOf(file) === basename(wanted));
-      for (const place of wanted?.includes('/') === true ? [dir] : [dir, join(dir, '..'), undefined]) {
-        const files = place === undefined ? this.#modules : this.#list(place);
-        const [best, second] = files.filter(fits).toSorted((a, b) => nameOf(b).length - nameOf(a).length);
-        if (best === undefined) continue;
-        if (
-          second === undefined ||
-          nameOf(second) !== nameOf(best) ||
-          realpathSync(second) === realpathSync(best)
-        )
-          return best;
-        return new InputError(
-          'no-module',
-          `its module may be ${best} or ${second}: add "\\* synod: module PATH"`,
-          { file: cfg },
-        );
-      }
+      const [best, ...rivals] = this.#candidates(cfg, wanted);
+      const rival = best && rivals.find((file) => realpathSync(file) !== realpathSync(best));
+      if (best !== undefined && rival === undefined) return best;
+      const remedy = (value: string): string => `add the comment "\\* synod: module ${value}"`;
+      if (best !== undefined)
+        return new InputError('directive', `its module may be ${best} or ${rival}: ${remedy('./PATH')}`, {
+          file: cfg,
+        });
       if (directive !== undefined)
         return new InputError('directive', `cannot find the module ${wanted}.tla`, directive.place);
-      const message = `no module is named ${nameOf(cfg)}, or has a name that it begins with: add the comment "\\* synod: module NAME"`;
-      return new InputError('no-module', message, { file: cfg });
+      return new InputError(
+        'no-module',
+        `no module is named ${nameOf(cfg)}, or has a name that it begins with: ${remedy('NAME')}`,
+        { file: cfg },
+      );
     } catch (error) {
       return error as Error;
     }
   }
 
-  #list(dir: string): readonly string[] {
+  /** The modules that fit best. Those beside the cfg file come first, because many directories have an MC.tla. */
+  #candidates(cfg: string, wanted: string | undefined): readonly string[] {
+    const name = wanted === undefined ? nameOf(cfg) : basename(wanted);
+    const dir = join(dirname(cfg), dirname(wanted ?? ''));
+    const longest = (files: readonly string[]): readonly string[] => {
+      const fitting = files.filter(
+        (file) =>
+          isModule(file) && (wanted === undefined ? name.startsWith(nameOf(file)) : name === nameOf(file)),
+      );
+      return fitting.filter((file) => fitting.every((other) => nameOf(other).length <= nameOf(file).length));
+    };
+    const beside = longest(this.list(dir));
+    if (wanted?.includes('/') === true || beside.some((file) => nameOf(file) === name)) return beside;
+    const above = this.list(join(dir, '..'));
+    const elsewhere = longest([...above, ...this.#modules]);
+    if (beside.length > 0)
+      return [
+        ...beside,
+        ...elsewhere.filter((file) => nameOf(file) === name && !existsSync(defaultCfg(file))),
+      ];
+    return above.includes(elsewhere[0] ?? '') ? elsewhere.slice(0, 1) : elsewhere;
+  }
+
+  list(dir: string): readonly string[] {
     const listing =
       this.#listings.get(dir) ??
       (existsSync(dir) ? readdirSync(dir) : [])

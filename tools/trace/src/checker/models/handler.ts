@@ -17,7 +17,7 @@ export async function checkModelsCommand(
   // A wrong option is one error, and not one in every row.
   toOptions(flags);
   await selectEngine(flags);
-  const plan = await planChecks(operands, flags.config, shard);
+  const plan = await planChecks(operands, flags, shard);
   const printRow = rowPrinter(plan, flags);
   const pending = [...plan.jobs];
   const rows: Row[] = [];

@@ -1,13 +1,23 @@
 // Turns the arguments of `synod check` into jobs.
 import { existsSync, statSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node';
 import { referencedModules } from '@synod/tlc';
 import type { Shard, ShardReport } from '@synod/validate';
 import { filesOfShard, isCompanionFile } from '@synod/validate/internal';
 import { expandPatterns, isDirectory } from '../../terminal/patterns.js';
-import { type Entry, isCfg, isModule, listFiles, type Model, ModelFinder, nameOf } from './find-models.js';
+import type { ExploreFlags } from '../explore/flags.js';
+import {
+  defaultCfg,
+  type Entry,
+  isCfg,
+  isModule,
+  listFiles,
+  type Model,
+  ModelFinder,
+  nameOf,
+} from './find-models.js';
 import { errorRow, type Row } from './row.js';
 
 /** A model, a row that needs no search, or all traces, which share their compiled modules. */
@@ -15,8 +25,8 @@ export type Job = Model | Row | { readonly traces: readonly string[]; readonly l
 
 export interface Plan {
   readonly jobs: readonly Job[];
-  /** The modules in directories that have no cfg file, and that no other module uses. */
-  readonly unusedModules: readonly string[];
+  /** The files that no argument names and no job reads, although they might have been meant. */
+  readonly ignoredFiles: readonly string[];
   readonly shard: ShardReport | undefined;
 }
 
@@ -28,27 +38,31 @@ export function filesOf(job: Job): readonly string[] {
 /** @throws InputError if a path is missing, or holds nothing to check */
 export async function planChecks(
   operands: readonly string[],
-  cfg: string | undefined,
+  { config: cfg, library }: ExploreFlags,
   shard: Shard | undefined,
 ): Promise<Plan> {
   const paths = expandPatterns(operands);
   for (const path of paths) statSync(path, { bigint: true });
   const listings = new Map(paths.map((path) => [path, listFiles(path)]));
-  const entries = distinct([...listings.values()].flat());
+  const entries = [...listings.values()].flat();
   const only = onlyModel(operands, cfg);
-  const { jobs, unusedModules } =
-    only === undefined ? findModels(paths, entries) : { jobs: [only], unusedModules: [] };
-  const found: Entry[] = [];
-  for (const [path, files] of listings) found.push(...(await tracesOf(path, files)));
-  const traces = distinct(found).map(({ file }) => file);
+  const modules = distinct(entries.map(({ file }) => file).filter(isModule));
+  const { jobs, ignored } =
+    only === undefined
+      ? findModels(paths, entries, new ModelFinder(modules, library))
+      : { jobs: [only], ignored: [] };
+  const found = await Promise.all(Array.from(listings, ([path, files]) => tracesOf(path, files)));
+  const traces = distinct(found.flatMap((selection) => selection.traces));
   const files = [...jobs.flatMap(filesOf), ...traces];
   if (files.length === 0) throw new InputError('no-models', `no cfg file or trace in ${operands.join(', ')}`);
-  const namesInDirectory = new Map(entries.map(({ file, name }) => [file, name]));
+  const namesInDirectory = new Map(entries.toReversed().map(({ file, name }) => [file, name]));
   const own = new Set(shard === undefined ? files : filesOfShard({ files, namesInDirectory }, shard));
-  const traceJob = { traces: traces.filter((file) => own.has(file)), library: paths.filter(isDirectory) };
+  const traceJob = { traces: traces.filter((file) => own.has(file)), library: unambiguousDirs(modules) };
   return {
     jobs: [...jobs, traceJob].filter((job) => filesOf(job).some((file) => own.has(file))),
-    unusedModules,
+    ignoredFiles: [...ignored, ...found.flatMap((selection) => selection.ignored)].filter(
+      (file) => !files.includes(file),
+    ),
     shard: shard && { ...shard, selected: own.size, total: files.length },
   };
 }
@@ -58,7 +72,7 @@ function onlyModel(
   [module = '', ...others]: readonly string[],
   given: string | undefined,
 ): Model | undefined {
-  const cfg = given ?? `${module.slice(0, -4)}.cfg`;
+  const cfg = given ?? defaultCfg(module);
   if (others.length === 0 && isModule(module) && (given !== undefined || existsSync(cfg)))
     return { module, cfg };
   if (given === undefined) return undefined;
@@ -68,30 +82,40 @@ function onlyModel(
   );
 }
 
-function findModels(paths: readonly string[], entries: readonly Entry[]): Omit<Plan, 'shard'> {
-  const modules = entries.map(({ file }) => file).filter(isModule);
-  const finder = new ModelFinder(modules);
-  const implied = paths.filter(isModule).flatMap((module) => finder.cfgsOf(module));
-  const cfgs = distinct([
-    ...entries.filter(({ file }) => isCfg(file)),
-    ...implied.map((file) => ({ file, name: basename(file) })),
-  ]);
-  const jobs = cfgs.map(({ file: cfg }): Model | Row => {
+function findModels(
+  paths: readonly string[],
+  entries: readonly Entry[],
+  finder: ModelFinder,
+): { readonly jobs: readonly Job[]; readonly ignored: readonly string[] } {
+  const files = distinct(entries.map(({ file }) => file));
+  const modules = files.filter(isModule);
+  const given = new Set(files.map((file) => resolve(file)));
+  const isGiven = (file: string): boolean => given.has(resolve(file));
+  const siblings = paths.filter(isModule).flatMap((module) => finder.list(dirname(module)));
+  const orphans: string[] = [];
+  const jobs = distinct([...files, ...siblings].filter(isCfg)).flatMap((cfg): readonly (Model | Row)[] => {
     const module = finder.moduleOf(cfg);
-    return typeof module === 'string' ? { cfg, module } : errorRow({ cfg }, module);
+    if (typeof module === 'string') return isGiven(cfg) || isGiven(module) ? [{ cfg, module }] : [];
+    // A cfg file with another error may be that of a named module. All modules of a directory stand for the directory.
+    const isMeant =
+      isGiven(cfg) ||
+      (module as InputError).code !== 'no-module' ||
+      finder.list(dirname(cfg)).filter(isModule).every(isGiven);
+    if (!isMeant) orphans.push(cfg);
+    return isMeant ? [errorRow({ cfg }, module)] : [];
   });
   const roots = new Set(jobs.flatMap((job) => ('cfg' in job ? resolve(job.module) : [])));
   const used = new Set([...modules, ...roots].flatMap(referencesOf));
   const unused = modules.filter((module) => !roots.has(resolve(module)) && !used.has(nameOf(module)));
   const message =
     'this module has no valid cfg file, and no other uses it. To leave it out, name its directory';
-  const named = unused.filter((file) => paths.includes(file));
+  const named = unused.filter((file) => paths.some((path) => resolve(path) === resolve(file)));
   return {
     jobs: [
       ...jobs,
       ...named.map((file) => errorRow({ module: file }, new InputError('no-file', message, { file }))),
     ],
-    unusedModules: unused.filter((file) => !named.includes(file)),
+    ignored: [...orphans, ...unused],
   };
 }
 
@@ -105,18 +129,27 @@ function referencesOf(module: string): readonly string[] {
 }
 
 /** Beside specifications, other files are expected. Elsewhere, each has to be a trace. */
-async function tracesOf(path: string, entries: readonly Entry[]): Promise<readonly Entry[]> {
-  const others = entries.filter(({ file }) => !isCompanionFile(file));
-  if (!isDirectory(path)) return others;
+async function tracesOf(
+  path: string,
+  entries: readonly Entry[],
+): Promise<Record<'traces' | 'ignored', readonly string[]>> {
+  const others = entries.map(({ file }) => file).filter((file) => !isCompanionFile(file));
   const hasModels = entries.some(({ file }) => isModule(file) || isCfg(file));
-  if (!hasModels && others.length === 0) throw new InputError('no-models', `no cfg file or trace in ${path}`);
-  if (!hasModels || others.length === 0) return others;
-  const { selectTraces } = await import('@synod/validate/internal');
-  const traces = new Set(await selectTraces(others.map(({ file }) => file)));
-  return others.filter(({ file }) => traces.has(file));
+  if (hasModels && others.length > 0) return (await import('@synod/validate/internal')).selectTraces(others);
+  if (!hasModels && others.length === 0 && isDirectory(path))
+    throw new InputError('no-models', `no cfg file or trace in ${path}`);
+  return { traces: others, ignored: [] };
 }
 
-function distinct(entries: readonly Entry[]): readonly Entry[] {
-  const seen = new Set<string>();
-  return entries.filter(({ file }) => !seen.has(resolve(file)) && seen.add(resolve(file)));
+/** Where a trace's module is looked for. If two modules have one name, the trace could mean either. */
+function unambiguousDirs(modules: readonly string[]): readonly string[] {
+  const names = modules.map(nameOf);
+  const twins = modules.filter((file) => names.indexOf(nameOf(file)) < names.lastIndexOf(nameOf(file)));
+  return distinct(modules.map((file) => dirname(file))).filter((dir) =>
+    twins.every((file) => dirname(file) !== dir),
+  );
+}
+
+function distinct(files: readonly string[]): readonly string[] {
+  return [...new Map(files.map((file) => [resolve(file), file])).values()];
 }

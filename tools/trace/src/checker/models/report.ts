@@ -22,9 +22,14 @@ const labels = { violated: 'failed', inconclusive: 'inconclusive', passed: 'pass
 const colourNames = { violated: 'red', inconclusive: 'yellow', passed: 'green' } as const;
 
 const hasPassed = ({ conclusion }: Row): boolean => conclusion.verdict === 'passed';
-const verdictText = ({ conclusion, outcome }: Row): string => `${labels[conclusion.verdict]}: ${outcome}`;
 const detailText = ({ test }: Row): string =>
   [test.failure?.text, test.error, test.output].filter(Boolean).join('\n');
+
+/** It names the module unless that is evident. */
+function verdictText({ conclusion, outcome, model: { cfg, module } = {} }: Row): string {
+  const isEvident = module === undefined || cfg?.startsWith(module.slice(0, -'.tla'.length)) !== false;
+  return `${labels[conclusion.verdict]}: ${outcome}${isEvident ? '' : ` (${module})`}`;
+}
 
 /** Prints the heading, and then each row as soon as it is known. With --json, they are the progress on standard error. */
 export function rowPrinter({ jobs }: Plan, { json, color }: ExploreFlags): (row: Row) => void {
@@ -61,9 +66,9 @@ export async function printResult(result: Result, flags: ExploreFlags): Promise<
   });
 }
 
-function planLines({ shard, unusedModules }: Plan): readonly string[] {
+function planLines({ shard, ignoredFiles }: Plan): readonly string[] {
   return [
-    ...(unusedModules.length === 0 ? [] : [`modules without a model: ${unusedModules.join(', ')}`]),
+    ...(ignoredFiles.length === 0 ? [] : [`not part of any check: ${ignoredFiles.join(', ')}`]),
     ...(shard === undefined ? [] : [shardText(shard, 'files')]),
   ];
 }
@@ -91,7 +96,7 @@ function resultText({ rows, plan }: Result, { color, coverage }: ExploreFlags): 
   return `\n${sections.filter(Boolean).join('\n\n')}`;
 }
 
-function resultJson({ rows, plan: { shard, unusedModules }, conclusion }: Result): string {
+function resultJson({ rows, plan: { shard, ignoredFiles }, conclusion }: Result): string {
   const models = rows.flatMap(({ model, result, outcome, test, conclusion: own }) => {
     if ((model?.cfg ?? model?.module) === undefined) return [];
     return JSON.parse(
@@ -99,7 +104,7 @@ function resultJson({ rows, plan: { shard, unusedModules }, conclusion }: Result
     ) as unknown;
   });
   const executions = rows.flatMap(({ model, result }) => (model === undefined ? [result] : []));
-  return conclusionJson(conclusion, { shard, models, executions, unusedModules });
+  return conclusionJson(conclusion, { shard, models, executions, ignoredFiles });
 }
 
 function resultPage({ rows, plan }: Result): string {

@@ -1,7 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
+import { dirname, normalize } from 'node:path';
 import type { InputError } from '@synod/tla';
 import { expandPatterns, isDirectory, isPattern } from '../../terminal/patterns.js';
-import { isCfg, isModule, listFiles, ModelFinder, readDirectives } from './find-models.js';
+import { defaultCfg, isCfg, isModule, listFiles, ModelFinder, readDirectives } from './find-models.js';
 
 /** Whether `synod check` reports a row per model, because `explore` could not do what the arguments ask for. */
 export function needsRows(operands: readonly string[], given: string | undefined): boolean {
@@ -10,11 +11,12 @@ export function needsRows(operands: readonly string[], given: string | undefined
   if (others.some((path) => listFiles(path).some(({ file }) => isModule(file) || isCfg(file)))) return true;
   const [module] = modules;
   if (module === undefined || operands.length > 1) return modules.length > 1;
-  const cfg = given ?? `${module.slice(0, -4)}.cfg`;
+  const cfg = given ?? defaultCfg(module);
   if (existsSync(cfg)) return hasExpectation(cfg);
   const finder = new ModelFinder(modules);
   return (
-    given === undefined && finder.cfgsOf(module).some((file) => typeof finder.moduleOf(file) === 'string')
+    given === undefined &&
+    finder.list(dirname(module)).some((file) => isCfg(file) && finder.moduleOf(file) === normalize(module))
   );
 }
 

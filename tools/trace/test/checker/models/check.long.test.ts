@@ -103,10 +103,43 @@ describe('a folder of models', () => {
     expect(json.executions).toEqual([]);
   });
 
+  it('a nearer module does not hide one with the exact name', async () => {
+    const files = {
+      'C.tla': counter,
+      'x/C2.tla': counter.replace('MODULE C', 'MODULE C2').replace('n >= 0', 'n < 1'),
+    };
+    const cfg = counting('Cycles');
+    expect((await check({ ...files, 'm/C2.cfg': cfg, 'C2.cfg': cfg }, '.')).codes).toEqual({
+      'm/C2.cfg': 1,
+      'C2.cfg': 2,
+    });
+    expect((await check({ ...files, 'm/C2.cfg': cfg }, 'm --library x')).status).toBe(1);
+    expect((await check({ ...files, 'x/C2.cfg': cfg, 'C2.cfg': cfg }, '.')).codes).toEqual({
+      'x/C2.cfg': 1,
+      'C2.cfg': 0,
+    });
+  });
+
+  it('lists a cfg file without a module beside the named ones, and a log without a header', async () => {
+    const files = {
+      ...specs,
+      'specs/C.tla': counter,
+      'specs/Lost.cfg': '',
+      'specs/log.ndjson': '{"action":"x"}',
+    };
+    expect((await check(files, 'specs/Crane.tla specs/Dock.tla')).json.ignoredFiles).toEqual([
+      'specs/Lost.cfg',
+    ]);
+    expect((await check(files, 'specs')).json).toMatchObject({
+      executions: [],
+      ignoredFiles: ['specs/C.tla', 'specs/log.ndjson'],
+    });
+  });
+
   it('a named module needs a model, or a module that uses it', async () => {
     const files = { ...dock, 'C.tla': counter };
     expect((await check(files, 'C.tla Dock.tla')).codes).toEqual({ 'Dock.cfg': 0, 'C.tla': 2 });
-    expect((await check(files, '.')).json).toMatchObject({ exitCode: 0, unusedModules: ['C.tla'] });
+    expect((await check(files, '.')).json).toMatchObject({ exitCode: 0, ignoredFiles: ['C.tla'] });
     const used = { ...files, 'M.tla': '---- MODULE M ----\nEXTENDS C\n====', 'M.cfg': counting('Cycles') };
     expect((await check(used, '*.tla')).codes).toEqual({ 'Dock.cfg': 0, 'M.cfg': 0 });
   });
@@ -269,6 +302,10 @@ describe('a folder of traces', () => {
     [{ 'bad.ndjson': trace('Dock', 'Leave') }, 1],
     [{ 'DockCareless.cfg': text('DockCareless.cfg') }, 1],
     [{ 'empty.ndjson': '' }, 2],
+    [{ 'dock.ndjson.1': trace('Dock', 'Leave') }, 1],
+    [{ 'a.json': trace('Dock', 'Hail'), 'b.json': '' }, 2],
+    [{ 'a.json': trace('Dock', 'Hail'), 'package.json': '{"name":"x"}' }, 0],
+    [{ 'c/C.tla': counter, 'c/C.cfg': counting('Cycles'), 'runs/c.ndjson': trace('C', 'Cycles') }, 0],
   ])('is checked together with its models: %j', async (extra, status) => {
     expect((await check({ ...folder, ...extra }, '.')).status).toBe(status);
   });
