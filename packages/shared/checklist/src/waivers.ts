@@ -15,8 +15,8 @@ export const waivers = {
   'not-enforced': 'not enforced without --invariants',
   /** `validate`, `assertSchedules`: A finite trace cannot violate liveness. */
   'finite-trace': 'a finite trace cannot violate liveness',
-  /** All but `explore`: The check needs all states of the model, as deadlock does. Run `synod explore`. */
-  'needs-search': 'requires a search of all states ("synod explore")',
+  /** All but `explore`: The check needs all states of the model, as deadlock does. Run `synod check` on the module. */
+  'needs-search': 'requires a search of all states ("synod check FILE.tla")',
   /**
    * `validate`, `coverage`, `drive`: Lines or files were skipped, values were not compared, or timestamps or clocks show
    * that lines are out of order or missing. `validate --strict` makes this inconclusive, except for a torn line of the Paxos kit.

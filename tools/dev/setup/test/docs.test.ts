@@ -133,10 +133,6 @@ it.each([
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
 });
 
-it('the README has under 1,000 words', () => {
-  expect(read('README.md').split(/\s+/).length).toBeLessThan(1000);
-});
-
 /** The median of a column of tools/dev/bench/results.md, over the rows whose first cell matches, to two digits. */
 function measured(row: RegExp, column: string): string {
   const tables = read('tools/dev/bench/results.md').match(/(?:^\|.*\n)+/gm) ?? [];

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 
 // Synod's state graph format, version 1. As NDJSON it has a header, one line per state and one line per transition. See
-// packages/checker/conformance/state-graph-format.md.
+// docs/reference/state-graph-format.md.
 
 /** The first line. */
 export interface GraphHeader {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { root } from '../../synod.js';
 
-// The state graph format, version 1, as described in packages/checker/conformance/state-graph-format.md.
+// The state graph format, version 1, as described in docs/reference/state-graph-format.md.
 // docs/state-graph.schema.json is generated from this file.
 
 /** The path of the published JSON Schema. */

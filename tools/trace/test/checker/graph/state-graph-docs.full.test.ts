@@ -17,7 +17,7 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
 import { document, header, schemaFile, schemaText, state, step } from './schema.js';
 
-const page = readFileSync(join(root, 'packages/checker/conformance/state-graph-format.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/state-graph-format.md'), 'utf8');
 const blocks = (language: string): readonly string[] =>
   Array.from(page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs')), (match) => match[1] ?? '');
 
@@ -35,7 +35,7 @@ function output(command: string): string {
   }
 }
 
-describe('packages/checker/conformance/state-graph-format.md', () => {
+describe('docs/reference/state-graph-format.md', () => {
   const commands = blocks('console').map((block) => [
     block.slice(2, block.indexOf('\n')),
     block.slice(block.indexOf('\n') + 1),
