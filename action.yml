@@ -74,6 +74,7 @@ runs:
         models=$(paths "$models") traces=$(paths "$traces") status=0
         [ -n "$models$traces" ] || fail "set the input models or traces"
         [ -n "$traces" ] || [ -z "$spec$cfg$graph$model$map" ] || fail "spec, cfg, graph, model and map need the input traces"
+        mkdir -p -- "$report" # The input package may name a release that does not.
         if [ -n "$models" ]; then
           out=$report/$([ -n "$traces" ] && echo models || echo report)
           synod check ${deny:+"--deny=$deny"} "--junit=$out.xml" "--html=$out.html" -- $models || status=$?
