@@ -48,7 +48,7 @@ export function transcriptions(workspace, names) {
     return files.toSorted().map((file) => readFileSync(join(dir, file), 'utf8'));
   });
   const entries = texts.flatMap((text) =>
-    [...text.matchAll(/@spec (\w+!\w+) \*\/\nexport (function.*?\n\})/gs)]
+    [...text.matchAll(/@spec (\w+!\w+) \*\/\nexport ((?:function|const \w+ = define).*?\n\}(?:\);)?)/gs)]
       .filter(([, name]) => names.has(name))
       .map(([, name, code]) => [name, code.replaceAll(/ +\/\/ .*/g, '')]),
   );
@@ -122,8 +122,8 @@ function definitionLines(text, first) {
 /** The lines of a function, up to its closing brace. */
 function functionLines(text, first) {
   const lines = text.split('\n').slice(first - 1);
-  const start = lines.findIndex((line) => /^(?:export )?(?:async )?function/.test(line));
-  const end = lines.indexOf('}', start);
+  const start = lines.findIndex((line) => /^(?:export )?(?:async )?function|^export const /.test(line));
+  const end = lines.findIndex((line, index) => index > start && (line === '}' || line === '});'));
   return lines.slice(start, end + 1).map((line, index) => ({ line: first + start + index, text: line }));
 }
 

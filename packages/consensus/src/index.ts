@@ -4,15 +4,6 @@
  * @packageDocumentation
  */
 
-export * from './exports.js';
-
-import { argumentChecks } from '@synod/spec/internal';
-import * as plain from './exports.js';
-
-const { action, operator } = argumentChecks(plain.Consensus);
-
-/** @internal These replace the plain functions at run time. The declarations omit them, so editors show the originals. */
-export const Init = action('Init()', plain.Init),
-  Next = action('Next(k, s)', plain.Next, 'chosen = {}'),
-  TypeOK = operator('TypeOK(k, s)', plain.TypeOK),
-  Inv = operator('Inv(k, s)', plain.Inv);
+export { Init, Inv, Next, TypeOK } from './definitions.js';
+export { Consensus } from './specification.js';
+export type { ConsensusVocabulary, Constants, State, Value } from './state.js';

@@ -1,12 +1,13 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import { at, exists, forAll, implies } from '@synod/tla';
 import { ShowsSafeAt } from '@synod/voting';
+import { define } from './module.js';
 import type { Constants, State } from './state.js';
 import { TypeOK } from './TypeOK.js';
 import { V } from './votes.js';
 
 /** The invariant that makes each Phase2b step a VoteFor step of Voting. @spec Paxos!Inv */
-export function Inv(k: Constants, s: State): boolean {
+export const Inv = define.operator('Inv(k, s)', (k: Constants, s: State): boolean => {
   const above = V(k, s);
   return TypeOK(k, s)                                                       // /\ TypeOK
     && forAll(k.Acceptor, (a) => at(s.maxBal, a) >= at(s.maxVBal, a))       // /\ \A a \in Acceptor : maxBal[a] >= maxVBal[a]
@@ -26,4 +27,4 @@ export function Inv(k: Constants, s: State): boolean {
         && exists(s.msgs, (mm) => mm.type === '2a'                          //                             /\ \E mm \in msgs : /\ mm.type = "2a"
           && mm.bal === m.bal                                               //                                                 /\ mm.bal = m.bal
           && mm.val === m.val))));                                          //                                                 /\ mm.val = m.val
-}
+});

@@ -2,11 +2,12 @@
 import { UNCHANGED } from '@synod/spec';
 import { at, except } from '@synod/tla';
 import type { Acceptor } from '@synod/voting';
+import { define } from './module.js';
 import { Send } from './Send.js';
 import type { State } from './state.js';
 
 /** Acceptor a promises, and reports its last vote. @spec Paxos!Phase1b */
-export function* Phase1b(s: State, a: Acceptor): Iterable<State> {
+export const Phase1b = define.action('Phase1b(s, a)', function* (s: State, a: Acceptor): Iterable<State> {
   for (const m of s.msgs) {                                                 // /\ \E m \in msgs :
     if (!(m.type === '1a')) continue;                                       //       /\ m.type = "1a"
     if (!(m.bal > at(s.maxBal, a))) continue;                               //       /\ m.bal > maxBal[a]
@@ -17,4 +18,4 @@ export function* Phase1b(s: State, a: Acceptor): Iterable<State> {
       ...UNCHANGED(s, 'maxVBal', 'maxVal'),                                 // /\ UNCHANGED <<maxVBal, maxVal>>
     };
   }
-}
+});

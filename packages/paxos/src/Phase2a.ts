@@ -2,11 +2,12 @@
 import { UNCHANGED } from '@synod/spec';
 import { exists, filter, forAll } from '@synod/tla';
 import type { Ballot, Value } from '@synod/voting';
+import { define } from './module.js';
 import { Send } from './Send.js';
 import type { Constants, Message1b, State } from './state.js';
 
 /** The leader of ballot b proposes v, which a quorum's promises show to be safe. @spec Paxos!Phase2a */
-export function* Phase2a(k: Constants, s: State, b: Ballot, v: Value): Iterable<State> {
+export const Phase2a = define.action('Phase2a(k, s, b, v)', function* (k: Constants, s: State, b: Ballot, v: Value): Iterable<State> {
   if (exists(s.msgs, (m) => m.type === '2a' && m.bal === b)) return;        // /\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
   for (const Q of k.Quorum) {                                               // /\ \E Q \in Quorum :
     const Q1b = filter(s.msgs, (m): m is Message1b => m.type === '1b'       //       LET Q1b == {m \in msgs : /\ m.type = "1b"
@@ -23,4 +24,4 @@ export function* Phase2a(k: Constants, s: State, b: Ballot, v: Value): Iterable<
       ...UNCHANGED(s, 'maxBal', 'maxVBal', 'maxVal'),                       // /\ UNCHANGED <<maxBal, maxVBal, maxVal>>
     };
   }
-}
+});

@@ -1,9 +1,10 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import { forAll, isFunctionOn } from '@synod/tla';
+import { define } from './module.js';
 import type { Constants, Message, State } from './state.js';
 
-/** `m \in Message` @spec Paxos!Message */
-export function isMessage(k: Constants, m: Message): boolean {
+/** Whether m is a well-formed message: `m \in Message`. @spec Paxos!Message */
+export const isMessage = define.operator('isMessage(k, m)', (k: Constants, m: Message): boolean => {
   switch (m.type) {
     case '1a': return k.Ballot.has(m.bal);                                  // [type : {"1a"}, bal : Ballot]
     case '1b': return k.Acceptor.has(m.acc) && k.Ballot.has(m.bal)          // \cup [type : {"1b"}, acc : Acceptor, bal : Ballot,
@@ -14,10 +15,10 @@ export function isMessage(k: Constants, m: Message): boolean {
       && k.Value.has(m.val);                                                //       val : Value]
     default: return false;
   }
-}
+});
 
-/** @spec Paxos!TypeOK */
-export function TypeOK(k: Constants, s: State): boolean {
+/** The type invariant: the variables hold only the declared acceptors, ballots and values. @spec Paxos!TypeOK */
+export const TypeOK = define.operator('TypeOK(k, s)', (k: Constants, s: State): boolean => {
   return isFunctionOn(s.maxBal, k.Acceptor, (b) =>                          // /\ maxBal \in [Acceptor ->
       k.Ballot.has(b) || b === -1)                                          //       Ballot \cup {-1}]
     && isFunctionOn(s.maxVBal, k.Acceptor, (b) =>                           // /\ maxVBal \in [Acceptor ->
@@ -25,4 +26,4 @@ export function TypeOK(k: Constants, s: State): boolean {
     && isFunctionOn(s.maxVal, k.Acceptor, (v) =>                            // /\ maxVal \in [Acceptor ->
       k.Value.has(v) || v === k.None)                                       //       Value \cup {None}]
     && forAll(s.msgs, (m) => isMessage(k, m));                              // /\ msgs \subseteq Message
-}
+});

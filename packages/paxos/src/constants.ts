@@ -22,7 +22,7 @@ export function constants(assignment: Assignment): Constants {
   return k;
 }
 
-/** @spec Paxos!NoneAssumption */
+/** None is not a value that may be proposed. @spec Paxos!NoneAssumption */
 export function NoneAssumption(k: Constants): boolean {
   return !k.Value.has(k.None);                                              // None \notin Value
 }

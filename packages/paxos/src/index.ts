@@ -4,29 +4,27 @@
  * @packageDocumentation
  */
 
-export * from './exports.js';
-
-import { argumentChecks } from '@synod/spec/internal';
-import * as plain from './exports.js';
-
-const { action, mapping, operator } = argumentChecks(plain.Paxos);
-
-/** @internal These replace the plain functions at run time. The declarations omit them, so editors show the originals. */
-export const Init = action('Init(k)', plain.Init),
-  Next = action('Next(k, s)', plain.Next),
-  Phase1a = action('Phase1a(s, b)', plain.Phase1a),
-  Phase1b = action('Phase1b(s, a)', plain.Phase1b, 'a 1a message with a ballot above maxBal[a]'),
-  Phase2a = action(
-    'Phase2a(k, s, b, v)',
-    plain.Phase2a,
-    'no 2a message for b yet, and 1b messages for b from a quorum whose highest vote, if any, is for v',
-  ),
-  Phase2b = action('Phase2b(s, a)', plain.Phase2b, 'a 2a message with a ballot of at least maxBal[a]'),
-  V = mapping('V(k, s)', plain.V),
-  Send = operator('Send(s, m)', plain.Send),
-  isMessage = operator('isMessage(k, m)', plain.isMessage),
-  votes = operator('votes(k, s)', plain.votes),
-  TypeOK = operator('TypeOK(k, s)', plain.TypeOK),
-  Inv = operator('Inv(k, s)', plain.Inv),
-  InductiveInv = operator('InductiveInv(k, s)', plain.InductiveInv),
-  LastVote = operator('LastVote(k, s)', plain.LastVote);
+export { NoneAssumption } from './constants.js';
+export { InductiveInv, LastVote } from './InductiveInv.js';
+export { Init } from './Init.js';
+export { Inv } from './Inv.js';
+export { Next } from './Next.js';
+export { Phase1a } from './Phase1a.js';
+export { Phase1b } from './Phase1b.js';
+export { Phase2a } from './Phase2a.js';
+export { Phase2b } from './Phase2b.js';
+export { Send } from './Send.js';
+export { Paxos } from './specification.js';
+export type {
+  Constants,
+  Message,
+  Message1a,
+  Message1b,
+  Message2a,
+  Message2b,
+  None,
+  PaxosVocabulary,
+  State,
+} from './state.js';
+export { isMessage, TypeOK } from './TypeOK.js';
+export { V, votes } from './votes.js';

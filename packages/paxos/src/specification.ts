@@ -4,6 +4,7 @@ import { constants } from './constants.js';
 import { InductiveInv, LastVote } from './InductiveInv.js';
 import { Init } from './Init.js';
 import { Inv } from './Inv.js';
+import { declarations } from './module.js';
 import { Next } from './Next.js';
 import { Phase1a } from './Phase1a.js';
 import { Phase1b } from './Phase1b.js';
@@ -15,9 +16,7 @@ import { V, votes } from './votes.js';
 
 /** The Paxos module as an executable specification. It refines Voting: `V == INSTANCE Voting`. */
 export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
-  name: 'Paxos',
-  constantNames: ['Value', 'Acceptor', 'Quorum', 'Ballot', 'None'],
-  variables: ['maxBal', 'maxVBal', 'maxVal', 'msgs'],
+  ...declarations,
   constants,
   Init,
   Next,

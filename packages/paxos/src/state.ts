@@ -27,7 +27,7 @@ export type Message2b = {
   readonly val: Value;
 };
 
-/** @spec Paxos!Message */
+/** A message of any of the four phases. @spec Paxos!Message */
 export type Message = Message1a | Message1b | Message2a | Message2b;
 
 /** The constants of Paxos. */

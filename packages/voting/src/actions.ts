@@ -2,28 +2,29 @@
 import type { Value } from '@synod/consensus';
 import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, forAll, functionOn, implies, including, set } from '@synod/tla';
+import { define } from './module.js';
 import { ShowsSafeAt } from './safety.js';
 import type { Acceptor, Ballot, Constants, State } from './state.js';
 
-/** @spec Voting!Init */
-export function* Init(k: Constants): Iterable<State> {
+/** Yields the initial state, in which no acceptor has promised or voted. @spec Voting!Init */
+export const Init = define.action('Init(k)', function* (k: Constants): Iterable<State> {
   yield {
     votes: functionOn(k.Acceptor, () => set([])),                           // /\ votes = [a \in Acceptor |-> {}]
     maxBal: functionOn(k.Acceptor, () => -1),                               // /\ maxBal = [a \in Acceptor |-> -1]
   };
-}
+});
 
-/** @spec Voting!IncreaseMaxBal */
-export function* IncreaseMaxBal(s: State, a: Acceptor, b: Ballot): Iterable<State> {
+/** Acceptor a promises not to vote in any ballot below b. @spec Voting!IncreaseMaxBal */
+export const IncreaseMaxBal = define.action('IncreaseMaxBal(s, a, b)', function* (s: State, a: Acceptor, b: Ballot): Iterable<State> {
   if (!(b > at(s.maxBal, a))) return;                                       // /\ b > maxBal[a]
   yield {
     maxBal: except(s.maxBal, a, b),                                         // /\ maxBal' = [maxBal EXCEPT ![a] = b]
     ...UNCHANGED(s, 'votes'),                                               // /\ UNCHANGED votes
   };
-}
+});
 
-/** @spec Voting!VoteFor */
-export function* VoteFor(k: Constants, s: State, a: Acceptor, b: Ballot, v: Value): Iterable<State> {
+/** Acceptor a votes for v in ballot b, if a quorum shows that to be safe. @spec Voting!VoteFor */
+export const VoteFor = define.action('VoteFor(k, s, a, b, v)', function* (k: Constants, s: State, a: Acceptor, b: Ballot, v: Value): Iterable<State> {
   if (!(at(s.maxBal, a) <= b)) return;                                      // /\ maxBal[a] <= b
   if (!forAll(at(s.votes, a), (vt) => vt[0] !== b)) return;                 // /\ \A vt \in votes[a] : vt[1] # b
   for (const c of k.Acceptor) {                                             // /\ \A c \in Acceptor \ {a} :
@@ -37,13 +38,13 @@ export function* VoteFor(k: Constants, s: State, a: Acceptor, b: Ballot, v: Valu
       maxBal: except(s.maxBal, a, b),                                       // /\ maxBal' = [maxBal EXCEPT ![a] = b]
     };
   }
-}
+});
 
-/** @spec Voting!Next */
-export function* Next(k: Constants, s: State): Iterable<Step<State>> {
+/** Yields every enabled step, with its action and parameters. @spec Voting!Next */
+export const Next = define.action('Next(k, s)', function* (k: Constants, s: State): Iterable<Step<State>> {
   for (const a of k.Acceptor) for (const b of k.Ballot) {                   // \E a \in Acceptor, b \in Ballot :
     yield* steps('IncreaseMaxBal', [a, b], IncreaseMaxBal(s, a, b));        //    \/ IncreaseMaxBal(a, b)
     for (const v of k.Value)                                                //    \/ \E v \in Value :
       yield* steps('VoteFor', [a, b, v], VoteFor(k, s, a, b, v));           //          VoteFor(a, b, v)
   }
-}
+});

@@ -2,6 +2,7 @@ import { Consensus, type Value } from '@synod/consensus';
 import type { Specification } from '@synod/spec';
 import { IncreaseMaxBal, Init, Next, VoteFor } from './actions.js';
 import { constants } from './constants.js';
+import { declarations } from './module.js';
 import { operators } from './operators.js';
 import type { Acceptor, Ballot, Constants, State, VotingVocabulary } from './state.js';
 import { typeCorrect } from './type-correct.js';
@@ -9,9 +10,7 @@ import { C } from './votes.js';
 
 /** The Voting module as an executable specification. It refines Consensus: `C == INSTANCE Consensus`. */
 export const Voting: Specification<Constants, State, VotingVocabulary> = {
-  name: 'Voting',
-  constantNames: ['Value', 'Acceptor', 'Quorum', 'Ballot'],
-  variables: ['votes', 'maxBal'],
+  ...declarations,
   constants,
   Init,
   Next,

@@ -1,27 +1,27 @@
 // biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { State as ConsensusState, Value } from '@synod/consensus';
-import { operator } from '@synod/spec';
 import { at, exists, filter, forAll, type TlaSet } from '@synod/tla';
+import { define } from './module.js';
 import type { Acceptor, Ballot, Constants, Predicate, State } from './state.js';
 
-/** @spec Voting!VotedFor */
-export function VotedFor(s: State, a: Acceptor, b: Ballot, v: Value): boolean {
+/** Acceptor a has voted for v in ballot b. @spec Voting!VotedFor */
+export const VotedFor = define.operator('VotedFor(s, a, b, v)', (s: State, a: Acceptor, b: Ballot, v: Value): boolean => {
   return at(s.votes, a).has([b, v]);                                        // <<b, v>> \in votes[a]
-}
+});
 
-/** @spec Voting!ChosenAt */
-export const ChosenAt: Predicate<[b: Ballot, v: Value]> = operator((k, s, b, v) => {
+/** A quorum has voted for v in ballot b. @spec Voting!ChosenAt */
+export const ChosenAt: Predicate<[b: Ballot, v: Value]> = define.memoized('ChosenAt(k, s, b, v)', (k, s, b, v) => {
   return exists(k.Quorum, (Q) =>                                            // \E Q \in Quorum :
     forAll(Q, (a) => VotedFor(s, a, b, v)));                                //    \A a \in Q : VotedFor(a, b, v)
 });
 
 /** The chosen values, which implement the variable `chosen` of Consensus. @spec Voting!chosen */
-export function chosen(k: Constants, s: State): TlaSet<Value> {
+export const chosen = define.operator('chosen(k, s)', (k: Constants, s: State): TlaSet<Value> => {
   return filter(k.Value, (v) =>                                             // {v \in Value :
     exists(k.Ballot, (b) => ChosenAt(k, s, b, v)));                         //    \E b \in Ballot : ChosenAt(b, v)}
-}
+});
 
 /** The refinement mapping to Consensus. @spec Voting!C */
-export function C(k: Constants, s: State): ConsensusState {
+export const C = define.mapping('C(k, s)', (k: Constants, s: State): ConsensusState => {
   return { chosen: chosen(k, s) };                                          // INSTANCE Consensus
-}
+});

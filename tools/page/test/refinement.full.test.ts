@@ -21,7 +21,7 @@ it.skipIf(chrome.path === undefined)(
     await page.setViewport({ width: 1280, height: 720 });
     await expectText(page, '6 steps of Paxos are 4 steps of Voting and 1 step of Consensus.');
     await expectText(page, 'witness: Q = {a1, a2}, c = -1');
-    await expectText(page, 'function chosen(');
+    await expectText(page, 'const chosen =');
     expect(await overflows(page)).toBe(false);
     await page.click('.timeline tr:nth-child(2) td:nth-of-type(3) button');
     await expectText(page, '2 of 6');

@@ -169,7 +169,7 @@ it('follows one instance per slot, and the theorems of each', async () => {
 
 it('shows a transcription only for the bundled text of a module', () => {
   const source = bundled.source('MCPaxosTiny');
-  expect(bundled.transcription(source, 'Paxos', 'votes')).toMatch(/^function votes/);
+  expect(bundled.transcription(source, 'Paxos', 'votes')).toMatch(/^const votes/);
   expect(bundled.transcription({ ...source, files: { 'Paxos.tla': '' } }, 'Paxos', 'votes')).toBeUndefined();
 });
 

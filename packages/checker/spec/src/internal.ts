@@ -4,4 +4,4 @@
  * @packageDocumentation
  */
 
-export { argumentChecks } from './argument-checks.js';
+export { type Definer, definer } from './define.js';

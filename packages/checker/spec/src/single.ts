@@ -1,7 +1,9 @@
 import { EvaluationError, InputError, key, set, type TlaValue } from '@synod/tla';
 
-/** What to say if the result of an action is empty. */
-export const disabledTexts: WeakMap<object, () => string> = new WeakMap();
+export const whyDisabled: unique symbol = Symbol('whyDisabled');
+
+/** The result of an action, which may be able to say why it is empty. */
+export type Successors<S> = Iterable<S> & { [whyDisabled]?: () => string };
 
 /**
  * Returns the one state that `Init` or an action yields. Equal states count once.
@@ -18,10 +20,10 @@ export function single<S extends TlaValue>(
   if (typeof condition !== 'function')
     throw new InputError('options', '"condition" for single must be a function.');
   const all = set(states);
-  if (all.size === 0)
-    throw new EvaluationError(
-      `expected one state, but ${disabledTexts.get(states)?.() ?? 'the action is not enabled'}`,
-    );
+  if (all.size === 0) {
+    const reason = (states as Successors<S>)[whyDisabled]?.() ?? 'the action is not enabled';
+    throw new EvaluationError(`expected one state, but ${reason}`);
+  }
   const [first, second] = all.filter(condition);
   if (first === undefined) throw new EvaluationError('expected one state, but none satisfies the condition');
   if (second === undefined) return first;

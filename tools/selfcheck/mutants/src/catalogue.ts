@@ -6,7 +6,7 @@ import type { Mutant } from './mutant.js';
 import { comparisonOperators } from './operators/comparison.js';
 import { effectOperators } from './operators/effect.js';
 import { logicOperators } from './operators/logic.js';
-import type { Mutation, MutationOperator } from './operators/operator.js';
+import { isFunction, type Mutation, type MutationOperator } from './operators/operator.js';
 import { setOperators } from './operators/set.js';
 import { specificMutationsFor } from './operators/specific.js';
 import { analyzeImpact, type Reach } from './reach.js';
@@ -61,10 +61,6 @@ function mutantsOf(file: SourceFile, impactOf: (definition: string) => Reach): r
     });
   }
   return mutants.toSorted((left, right) => left.change.start - right.change.start);
-}
-
-function isFunction({ type }: AnyNode): boolean {
-  return type === 'FunctionDeclaration' || type === 'ArrowFunctionExpression';
 }
 
 function createMutant(

@@ -26,13 +26,7 @@ export function packageDir(name: string): string {
 }
 
 /** Files that transcribe no definitions. */
-const skippedFiles = new Set([
-  'index.js',
-  'exports.js',
-  'state.js',
-  'checked-actions.js',
-  'quorum-advice.js',
-]);
+const skippedFiles = new Set(['index.js', 'state.js', 'module.js', 'quorum-advice.js']);
 
 /**
  * Reads the compiled files of a package's modules, sorted by name.

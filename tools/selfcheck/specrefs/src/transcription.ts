@@ -42,9 +42,7 @@ export async function readTranscription(module: string, dir: string): Promise<Tr
       readSource(await readFile(join(sourceDir, name), 'utf8'), join(sourceDir, name)),
     ),
   );
-  // An index that adds argument checks re-exports all of this file.
-  const indexName = sourceNames.includes('exports.ts') ? 'exports.ts' : 'index.ts';
-  const index = sources.find(({ file }) => file === join(sourceDir, indexName));
+  const index = sources.find(({ file }) => file === join(sourceDir, 'index.ts'));
   const exported = [...(index?.reexports ?? []), ...(index?.declarations.map(({ name }) => name) ?? [])];
   return { module, dir, sourceDir, sources, exported: new Set(exported) };
 }

@@ -68,7 +68,7 @@ function declarationsIn(statement: Node, parsed: ParsedFile): readonly LocatedDe
       return locateFunction(start, declared, declared, parsed);
     case 'VariableDeclaration':
       return nodesIn(declared, 'declarations').flatMap((variable) => {
-        const value = unwrapOperator(nodeIn(variable, 'init'));
+        const value = bodyOf(nodeIn(variable, 'init'));
         const isFunction = value?.type === 'ArrowFunctionExpression' || value?.type === 'FunctionExpression';
         return isFunction ? locateFunction(start, variable, value, parsed) : [];
       });
@@ -80,12 +80,12 @@ function declarationsIn(statement: Node, parsed: ParsedFile): readonly LocatedDe
   }
 }
 
-/**
- * Unwraps `operator(fn)`, which marks a function as depending only on its arguments. Returns any other node unchanged.
- */
-function unwrapOperator(value: Node | undefined): Node | undefined {
-  const isMarked = value?.type === 'CallExpression' && nameOf(nodeIn(value, 'callee')) === 'operator';
-  return isMarked ? nodesIn(value, 'arguments')[0] : value;
+/** The `body` of `operator(body)` or `define.action(signature, body)`. Returns any other node unchanged. */
+function bodyOf(value: Node | undefined): Node | undefined {
+  const callee = value && nodeIn(value, 'callee');
+  if (value === undefined || callee === undefined) return value;
+  const isDefinition = nameOf(callee) === 'operator' || nameOf(nodeIn(callee, 'object')) === 'define';
+  return isDefinition ? nodesIn(value, 'arguments').at(-1) : value;
 }
 
 function locateFunction(

@@ -5,7 +5,7 @@ import { compareTree, type Edit, problemsWith, withTree } from './support.js';
 
 const paxos = 'specs/Paxos.tla';
 const phase2b = 'packages/paxos/src/Phase2b.ts';
-const index = 'packages/paxos/src/exports.ts';
+const index = 'packages/paxos/src/index.ts';
 const tag = '@spec Paxos!Phase2b';
 
 describe('a TLA+ definition without a valid TypeScript counterpart', () => {
@@ -20,20 +20,20 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
     [
       'the function has a different name',
       [
-        { file: phase2b, from: 'function* Phase2b', to: 'function* Phase2B' },
+        { file: phase2b, from: 'const Phase2b', to: 'const Phase2B' },
         { file: index, from: 'Phase2b }', to: 'Phase2B }' },
       ],
-      [`${phase2b}:8: Phase2B transcribes Paxos!Phase2b, so it must have the same name`],
+      [`${phase2b}:9: Phase2B transcribes Paxos!Phase2b, so it must have the same name`],
     ],
     [
       'the function has no @spec tag',
       [{ file: phase2b, from: tag, to: '' }],
-      [`specs/Paxos.tla:114: Phase2b has no counterpart; is "${tag}" missing at ${phase2b}:8?`],
+      [`specs/Paxos.tla:114: Phase2b has no counterpart; is "${tag}" missing at ${phase2b}:9?`],
     ],
     [
       'the package does not export it',
-      [{ file: index, from: ', Phase2b }', to: ' }' }],
-      [`${phase2b}:8: Phase2b transcribes Paxos!Phase2b, but packages/paxos/src/index.ts does not export it`],
+      [{ file: index, from: '{ Phase2b }', to: '{}' }],
+      [`${phase2b}:9: Phase2b transcribes Paxos!Phase2b, but packages/paxos/src/index.ts does not export it`],
     ],
     [
       'the module has a new definition',
@@ -54,13 +54,13 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
       [
         { file: 'packages/consensus/src/state.ts', from: ' @spec Consensus!chosen', to: '' },
         {
-          file: 'packages/consensus/src/exports.ts',
+          file: 'packages/consensus/src/index.ts',
           from: /^/,
           to: '/** @spec Consensus!chosen */\nexport const chosen = (): undefined => undefined;\n',
         },
       ],
       [
-        'packages/consensus/src/exports.ts:2: Consensus!chosen is the variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
+        'packages/consensus/src/index.ts:2: Consensus!chosen is the variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
       ],
     ],
   ])('%s', async (_, edits, expected) => {
@@ -73,7 +73,7 @@ describe('mismatched parameters', () => {
     [
       'with a different name in the TypeScript code',
       { file: phase2b, from: 's: State, a: Acceptor', to: 's: State, acceptor: Acceptor' },
-      `${phase2b}:8: Phase2b has the parameters (s, acceptor), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
+      `${phase2b}:9: Phase2b has the parameters (s, acceptor), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
     ],
     [
       'in a different order in the specification',
@@ -82,22 +82,22 @@ describe('mismatched parameters', () => {
     ],
     [
       'that the specification does not have',
-      { file: 'packages/consensus/src/definitions.ts', from: 'Init()', to: 'Init(v?: Value)' },
-      'packages/consensus/src/definitions.ts:12: Init has the parameters (v), but specs/Consensus.tla:24 has no parameters; expected k and s first, then the TLA+ parameters',
+      { file: 'packages/consensus/src/definitions.ts', from: 'function* ()', to: 'function* (v?: Value)' },
+      'packages/consensus/src/definitions.ts:13: Init has the parameters (v), but specs/Consensus.tla:24 has no parameters; expected k and s first, then the TLA+ parameters',
     ],
     [
       'before the constants and the state',
       { file: phase2b, from: 's: State, a: Acceptor', to: 'a: Acceptor, s: State' },
-      `${phase2b}:8: Phase2b has the parameters (a, s), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
+      `${phase2b}:9: Phase2b has the parameters (a, s), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
     ],
     [
       'with the state before the constants',
       {
         file: 'packages/paxos/src/Inv.ts',
-        from: 'Inv(k: Constants, s: State)',
-        to: 'Inv(s: State, k: Constants)',
+        from: '(k: Constants, s: State)',
+        to: '(s: State, k: Constants)',
       },
-      'packages/paxos/src/Inv.ts:9: Inv has the parameters (s, k), but specs/Paxos.tla:146 has no parameters; expected k and s first, then the TLA+ parameters',
+      'packages/paxos/src/Inv.ts:10: Inv has the parameters (s, k), but specs/Paxos.tla:146 has no parameters; expected k and s first, then the TLA+ parameters',
     ],
   ])('%s', async (_, edit, expected) => {
     expect(await problemsWith([edit])).toEqual([expected]);
@@ -108,7 +108,7 @@ describe('an invalid @spec tag', () => {
   const init = 'packages/paxos/src/Init.ts';
   /** Appends a tag to the file, without moving the existing ones. */
   const added = (text: string): readonly Edit[] => [{ file: init, from: /$/, to: text }];
-  const lastLine = 15;
+  const lastLine = 16;
 
   it.each<[string, string, string]>([
     [
@@ -149,7 +149,7 @@ describe('an invalid @spec tag', () => {
     [
       'that is a duplicate',
       '/** @spec Paxos!Init */\nexport function Init2() {}\n',
-      `Init2 transcribes Paxos!Init, but so does Init at ${init}:6`,
+      `Init2 transcribes Paxos!Init, but so does Init at ${init}:7`,
     ],
   ])('%s', async (_, text, expected) => {
     const problems = await problemsWith(added(text));

@@ -37,15 +37,15 @@ describe('the list of exceptions', () => {
 describe('an exception', () => {
   it('is reported if the definition has a counterpart', async () => {
     expect(await problemsWith([], withException(none('Paxos!Send')))).toEqual([
-      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes this definition: ${removalHint}`,
+      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:7 transcribes this definition: ${removalHint}`,
     ]);
   });
 
   it('is reported when the definition gains a counterpart', async () => {
     const to = '/** @spec Paxos!vars */\nexport function vars() {}\n';
-    const problems = await problemsWith([{ file: 'packages/paxos/src/exports.ts', from: /^/, to }]);
+    const problems = await problemsWith([{ file: 'packages/paxos/src/index.ts', from: /^/, to }]);
     expect(problems).toEqual([
-      `specs/Paxos.tla:55: vars at packages/paxos/src/exports.ts:2 transcribes this definition: ${removalHint}`,
+      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes this definition: ${removalHint}`,
     ]);
   });
 
@@ -72,12 +72,12 @@ describe('an exception', () => {
   it('of type "names" requires exactly the listed names', async () => {
     const file = 'packages/paxos/src/TypeOK.ts';
     const problems = await problemsWith([
-      { file, from: 'function isMessage', to: 'function messageOK' },
-      { file: 'packages/paxos/src/exports.ts', from: 'isMessage', to: 'messageOK' },
+      { file, from: 'const isMessage', to: 'const messageOK' },
+      { file: 'packages/paxos/src/index.ts', from: 'isMessage', to: 'messageOK' },
     ]);
     expect(problems).toEqual([
       'specs/Paxos.tla:37: Message has no counterpart isMessage in packages/paxos',
-      `${file}:6: messageOK transcribes Paxos!Message, so it must have the same name`,
+      `${file}:7: messageOK transcribes Paxos!Message, so it must have the same name`,
     ]);
   });
 
@@ -99,9 +99,9 @@ describe('an exception', () => {
   });
 
   it('of type "names" requires the counterparts to be exported', async () => {
-    const edit = { file: 'packages/paxos/src/exports.ts', from: 'isMessage, ', to: '' };
+    const edit = { file: 'packages/paxos/src/index.ts', from: 'isMessage, ', to: '' };
     expect(await problemsWith([edit])).toEqual([
-      'packages/paxos/src/TypeOK.ts:6: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
+      'packages/paxos/src/TypeOK.ts:7: isMessage transcribes Paxos!Message, but packages/paxos/src/index.ts does not export it',
     ]);
   });
 

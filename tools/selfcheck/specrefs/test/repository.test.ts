@@ -20,7 +20,7 @@ describe('this repository', () => {
       specLine: 114,
       counterpart: 'Phase2b',
       file: join(root, 'packages/paxos/src/Phase2b.ts'),
-      line: 8,
+      line: 9,
     });
   });
 

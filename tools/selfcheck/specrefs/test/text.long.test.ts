@@ -9,37 +9,37 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
     [
       'a guard changed in the specification',
       { file: paxos, from: 'm.bal >= maxBal[a]', to: 'm.bal > maxBal[a]' },
-      `${phase2b}:11: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"`,
+      `${phase2b}:12: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"`,
     ],
     [
       'a guard changed in a comment',
       { file: phase2b, from: '/\\ m.bal >= maxBal[a]', to: '/\\ m.bal > maxBal[a]' },
-      `${phase2b}:11: has "m.bal > maxBal[a]" where specs/Paxos.tla:117 has "m.bal >= maxBal[a]"`,
+      `${phase2b}:12: has "m.bal > maxBal[a]" where specs/Paxos.tla:117 has "m.bal >= maxBal[a]"`,
     ],
     [
       'a conjunct that has no comment',
       { file: phase2b, from: / *\/\/ *\/\\ m\.type.*/, to: '' },
-      `${phase2b}:11: has "m.bal >= maxBal[a]" where specs/Paxos.tla:116 has "m.type = "2a""`,
+      `${phase2b}:12: has "m.bal >= maxBal[a]" where specs/Paxos.tla:116 has "m.type = "2a""`,
     ],
     [
       'a last conjunct that has no comment',
       { file: 'packages/consensus/src/definitions.ts', from: / *\/\/ \/\\ IsFinite.*/, to: '' },
-      'packages/consensus/src/definitions.ts:7: has nothing where specs/Consensus.tla:22 has "/\\ IsFiniteSet(chosen)"',
+      'packages/consensus/src/definitions.ts:8: has nothing where specs/Consensus.tla:22 has "/\\ IsFiniteSet(chosen)"',
     ],
     [
       'an extra conjunct',
       { file: phase2b, from: '    };\n  }', to: '    }; //    /\\ TRUE\n  }' },
-      `${phase2b}:17: has "/\\ TRUE" after the end of the definition at specs/Paxos.tla:121`,
+      `${phase2b}:18: has "/\\ TRUE" after the end of the definition at specs/Paxos.tla:121`,
     ],
     [
       'no comments at all',
       { file: 'packages/paxos/src/Send.ts', from: / *\/\/ msgs' .*/, to: '' },
-      'packages/paxos/src/Send.ts:6: has nothing where specs/Paxos.tla:67 has "msgs\' = msgs \\cup {m}"',
+      'packages/paxos/src/Send.ts:7: has nothing where specs/Paxos.tla:67 has "msgs\' = msgs \\cup {m}"',
     ],
     [
       'a disjunction instead of a conjunction',
       { file: phase2b, from: '/\\ m.bal >=', to: '\\/ m.bal >=' },
-      `${phase2b}:11: has "\\/ m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "/\\ m.bal >= maxBal[a]"`,
+      `${phase2b}:12: has "\\/ m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "/\\ m.bal >= maxBal[a]"`,
     ],
     [
       'extra tokens in a conjunct',
@@ -49,7 +49,7 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
     [
       'a LET definition',
       { file: paxos, from: 'm.mbal >= 0}', to: 'm.mbal > 0}' },
-      'packages/paxos/src/Phase2a.ts:15: has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal >= 0} IN" where specs/Paxos.tla:101 has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal > 0} IN"',
+      'packages/paxos/src/Phase2a.ts:16: has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal >= 0} IN" where specs/Paxos.tla:101 has "m.bal = b} Q1bv == {m \\in Q1b : m.mbal > 0} IN"',
     ],
     [
       'a theorem',
@@ -64,7 +64,7 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
     [
       'a definition whose counterparts have different names',
       { file: 'packages/paxos/src/TypeOK.ts', from: '{"2b"}', to: '{"2c"}' },
-      'packages/paxos/src/TypeOK.ts:13: has',
+      'packages/paxos/src/TypeOK.ts:14: has',
     ],
   ])('%s', async (_, edit, expected) => {
     const problems = await problemsWith([edit]);
@@ -80,7 +80,7 @@ describe('a mismatch between a TLA+ definition and the comments that quote it', 
         type: 'text',
         module: 'Paxos',
         name: 'Phase2b',
-        line: 11,
+        line: 12,
         specLine: 117,
         specText: 'm.bal > maxBal[a]',
         codeText: 'm.bal >= maxBal[a]',
@@ -105,7 +105,7 @@ describe('indentation', () => {
     const to = '//                                                  => mm.val';
     const problems = await problemsWith([{ file: 'packages/paxos/src/Inv.ts', from, to }]);
     expect(problems).toEqual([
-      'packages/paxos/src/Inv.ts:22: the comments of Inv match the tokens of specs/Paxos.tla:158 but are nested differently; indent them as in the module',
+      'packages/paxos/src/Inv.ts:23: the comments of Inv match the tokens of specs/Paxos.tla:158 but are nested differently; indent them as in the module',
     ]);
   });
 });

@@ -98,7 +98,7 @@ describe('a guard that is too strong', () => {
     /\\ msgs' = msgs \\cup {[acc |-> a1, bal |-> 0, type |-> "2b", val |-> v1]}
   compiled:   same as TLC
   TypeScript: Phase2b(a1) is disabled
-  caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
+  caused by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:12`,
       );
       expect(stdout).toMatch(/^MCPaxosTiny .* – .* diverges$/m);
       expect(stdout).toMatch(/\n1 of 1 model diverges: MCPaxosTiny\. .*\n$/);
@@ -118,7 +118,7 @@ describe('a guard that is too strong', () => {
       models: [
         {
           verdict: 'diverges',
-          divergences: [{ type: 'step', onlyIn: 'expected', label: 'Phase2b(a1)', decides: [{ line: 11 }] }],
+          divergences: [{ type: 'step', onlyIn: 'expected', label: 'Phase2b(a1)', decides: [{ line: 12 }] }],
         },
       ],
     });

@@ -31,8 +31,8 @@ describe('synod specrefs', () => {
       const { status, stdout } = await synod(['--project', project, 'specrefs', '--table']);
       expect(status).toBe(1);
       expect(relativize(stdout, project).split('\n')).toEqual([
-        'packages/voting/src/actions.ts:18: has "b > maxBal[a]" where specs/Voting.tla:149 has "b >= maxBal[a]"',
-        'packages/paxos/src/Phase2b.ts:11: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"',
+        'packages/voting/src/actions.ts:19: has "b > maxBal[a]" where specs/Voting.tla:149 has "b >= maxBal[a]"',
+        'packages/paxos/src/Phase2b.ts:12: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"',
       ]);
     });
   });
@@ -92,13 +92,13 @@ describe('a specification that has changed since its export', () => {
       'with the definition and the conjunct',
       '/\\ m.bal >= maxBal[a]',
       '/\\ m.bal > maxBal[a]',
-      ': Phase2b has "m.bal > maxBal[a]" (line 117) where the transcription has "m.bal >= maxBal[a]" (packages/paxos/src/Phase2b.ts:11)',
+      ': Phase2b has "m.bal > maxBal[a]" (line 117) where the transcription has "m.bal >= maxBal[a]" (packages/paxos/src/Phase2b.ts:12)',
     ],
     [
       'with a removed conjunct',
       '\n      /\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])',
       '',
-      ': Phase2b ends (line 120) where the transcription has "/\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])" (packages/paxos/src/Phase2b.ts:16)',
+      ': Phase2b ends (line 120) where the transcription has "/\\ Send([type |-> "2b", acc |-> a, bal |-> m.bal, val |-> m.val])" (packages/paxos/src/Phase2b.ts:17)',
     ],
     [
       'with a new definition',
@@ -110,7 +110,7 @@ describe('a specification that has changed since its export', () => {
       'with the first of several changes',
       'm.type = "1a"',
       'm.type = "1b" /\\ TRUE',
-      ': Phase1b has "m.type = "1b"" (line 82) where the transcription has "m.type = "1a"" (packages/paxos/src/Phase1b.ts:11)',
+      ': Phase1b has "m.type = "1b"" (line 82) where the transcription has "m.type = "1a"" (packages/paxos/src/Phase1b.ts:12)',
     ],
     [
       'as harmless if only a comment has changed',
@@ -134,7 +134,7 @@ describe('a specification that has changed since its export', () => {
       edit(project, 'Paxos.tla', '/\\ m.bal > maxBal[a]\n', '/\\ m.bal # maxBal[a]\n');
       const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
       expect(relativize(stderr, project)).toBe(
-        `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the transcription has "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:12), among other differences; ${advice}`,
+        `${prefix}: Phase1b has "m.bal # maxBal[a]" (line 83) where the transcription has "m.bal > maxBal[a]" (packages/paxos/src/Phase1b.ts:13), among other differences; ${advice}`,
       );
     });
   });

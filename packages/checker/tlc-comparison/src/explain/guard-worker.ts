@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { type Profiler, Session } from 'node:inspector';
 import { parentPort, workerData } from 'node:worker_threads';
 import { instantiate, type Specification, type TransitionSystem } from '@synod/spec';
@@ -27,9 +28,16 @@ async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]
   for (const _ of system.perform(state, task.action, parameters));
   return takeCoverage().flatMap(({ url, functions }) =>
     functions
-      .filter(({ functionName, isBlockCoverage }) => isBlockCoverage && functionName === task.action)
-      .map(({ functionName, ranges }) => ({ url, functionName, ranges })),
+      .filter((counts) => counts.isBlockCoverage && nameOf(counts, url) === task.action)
+      .map(({ ranges }) => ({ url, functionName: task.action, ranges })),
   );
+}
+
+/** V8 has no name for the body in `define.action('Name(s)', function* (s) {…})`, so it is read from the signature. */
+function nameOf({ functionName, ranges }: Profiler.FunctionCoverage, url: string): string | undefined {
+  if (functionName !== '' || !url.startsWith('file:')) return functionName;
+  const before = readFileSync(new URL(url), 'utf8').slice(0, ranges[0]?.startOffset);
+  return /define\.action\('(\w+)[^']*', $/.exec(before)?.[1];
 }
 
 /** Replays a behaviour and returns its last state in the system's own representation. */

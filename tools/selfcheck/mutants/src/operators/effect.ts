@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn';
-import { argumentsOf, callee, type MutationOperator, type Site } from './operator.js';
+import { argumentsOf, callee, isFunction, type MutationOperator, type Site } from './operator.js';
 
 // Each `name` is a stable identifier that appears in JSON output. Text reports show a label instead, such as "remove EXCEPT".
 
@@ -56,7 +56,7 @@ const unchanged: MutationOperator = {
 function hasParameter(ancestors: readonly AnyNode[], name: string): boolean {
   return ancestors.some(
     (node) =>
-      node.type === 'FunctionDeclaration' &&
+      isFunction(node) &&
       node.params.some((parameter) => parameter.type === 'Identifier' && parameter.name === name),
   );
 }
@@ -124,8 +124,8 @@ const variable: MutationOperator = {
 function isName(node: AnyNode, parent: AnyNode): boolean {
   if (parent.type === 'MemberExpression') return parent.property === node && !parent.computed;
   if (parent.type === 'Property') return parent.key === node;
-  if (parent.type === 'ArrowFunctionExpression') return parent.body !== node;
-  return parent.type === 'FunctionDeclaration' || parent.type === 'VariableDeclarator';
+  if (isFunction(parent)) return parent.body !== node;
+  return parent.type === 'VariableDeclarator';
 }
 
 /** The names that enclosing functions, loops and earlier declarations bind at a node. */
@@ -137,9 +137,7 @@ function namesInScope(ancestors: readonly AnyNode[]): ReadonlySet<string> {
     if (pattern.type === 'Identifier') names.add(pattern.name);
   };
   for (const ancestor of ancestors) {
-    if (ancestor.type === 'FunctionDeclaration' || ancestor.type === 'ArrowFunctionExpression') {
-      ancestor.params.forEach(declare);
-    }
+    if (isFunction(ancestor)) ancestor.params.forEach(declare);
     const declarations =
       ancestor.type === 'ForOfStatement' && node.start >= ancestor.body.start
         ? [ancestor.left as AnyNode]

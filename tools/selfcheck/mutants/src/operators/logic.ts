@@ -1,5 +1,5 @@
 import type { AnyNode, CallExpression, LogicalExpression } from 'acorn';
-import { argumentsOf, callee, type Mutation, type MutationOperator } from './operator.js';
+import { argumentsOf, callee, isFunction, type Mutation, type MutationOperator } from './operator.js';
 
 const identityElements: { readonly [operator: string]: string } = { '&&': 'true', '||': 'false' };
 
@@ -143,7 +143,7 @@ function isMembership({ callee: called }: CallExpression): boolean {
 }
 
 function isInGenerator(ancestors: readonly AnyNode[]): boolean {
-  return ancestors.some((node) => node.type === 'FunctionDeclaration' && node.generator);
+  return ancestors.some((node) => isFunction(node) && node.generator);
 }
 
 /** Mutation operators for logical formulas. */

@@ -1,4 +1,4 @@
-import type { AnyNode } from 'acorn';
+import type { AnyNode, Function as FunctionNode } from 'acorn';
 
 /** A replacement for one node, as a mutation operator proposes it. */
 export interface Mutation {
@@ -38,4 +38,8 @@ export function callee(node: AnyNode | undefined): string | undefined {
 /** The arguments of a call. Empty for any other node. */
 export function argumentsOf(node: AnyNode): readonly AnyNode[] {
   return node.type === 'CallExpression' ? node.arguments : [];
+}
+
+export function isFunction(node: AnyNode): node is Extract<AnyNode, FunctionNode> {
+  return ['FunctionDeclaration', 'FunctionExpression', 'ArrowFunctionExpression'].includes(node.type);
 }

@@ -1,3 +1,0 @@
-export { Init, Inv, Next, TypeOK } from './definitions.js';
-export { Consensus } from './specification.js';
-export type { ConsensusVocabulary, Constants, State, Value } from './state.js';
