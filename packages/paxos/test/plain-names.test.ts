@@ -32,6 +32,13 @@ it.each([
   expect(() => [...action()]).toThrow('"A" is outside the domain of [a |-> -1, b |-> -1]');
 });
 
+it.each(['Phase1b', 'Phase2b'])(
+  "the specification's %s is only disabled for an unknown acceptor, as in TLA+",
+  (name) => {
+    expect([...Paxos.actions[name].next(k, initial, 'A')]).toEqual([]);
+  },
+);
+
 it('prints sets and functions as TLA+, at any depth', () => {
   const { maxBal, msgs } = single(Phase1a(initial, 0));
   expect(inspect([[[maxBal, msgs]]])).toContain('[a |-> -1, b |-> -1], {[bal |-> 0, type |-> "1a"]}');

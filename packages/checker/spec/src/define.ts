@@ -1,7 +1,7 @@
 import { key, type TlaValue } from '@synod/tla';
+import { call, type Successors } from './call.js';
 import { operator } from './memoized-operator.js';
 import { type Declarations, explainError, findMistake, parseSignature, type Signature } from './signature.js';
-import { type Successors, whyDisabled } from './single.js';
 
 type Define<Kind> = <Args extends unknown[], Result extends Kind>(
   signature: string,
@@ -38,11 +38,11 @@ export function definer(module: Declarations, guards: Readonly<Record<string, Gu
       const guard = guards[signature.name];
       const stateIndex = signature.parameters.indexOf('s');
       return checked(signature, (...args) => {
-        guard?.check?.(...args);
         if (stateIndex >= 0 && !hasVariable(module, Object(args[stateIndex])))
           throw new TypeError('no state');
-        const states: Successors<object> = successors(body(...args), signature, args);
-        states[whyDisabled] = () => disabledText(signature, args, guard);
+        const items = body(...args);
+        const states: Successors<object> = successors(items, signature, args, guard);
+        states[call] = { items, whyDisabled: () => disabledText(signature, args, guard) };
         return states as ReturnType<typeof body>;
       });
     },
@@ -52,7 +52,7 @@ export function definer(module: Declarations, guards: Readonly<Record<string, Gu
 /** Arguments are examined only after an error, because a partial state may be enough and `TypeOK` takes anything. */
 function checked<Args extends unknown[], Result>(signature: Signature, body: (...args: Args) => Result) {
   const { length } = signature.parameters;
-  const call = (...args: Args): Result => {
+  const run = (...args: Args): Result => {
     try {
       if (args.length < length) throw new TypeError('too few arguments');
       return body(...args);
@@ -60,7 +60,7 @@ function checked<Args extends unknown[], Result>(signature: Signature, body: (..
       throw explainError(error, signature, args);
     }
   };
-  return Object.defineProperties(call, { name: { value: signature.name }, length: { value: length } });
+  return Object.defineProperties(run, { name: { value: signature.name }, length: { value: length } });
 }
 
 /** Something that is not even part of a state could pass for a state in which the action is disabled. */
@@ -69,8 +69,14 @@ function hasVariable({ variables }: Declarations, state: object): boolean {
 }
 
 /** A generator's body runs after the call has returned, so its errors are explained here. */
-function* successors(items: Iterable<object>, signature: Signature, args: unknown[]): Iterable<object> {
+function* successors(
+  items: Iterable<object>,
+  signature: Signature,
+  args: unknown[],
+  guard?: Guard,
+): Iterable<object> {
   try {
+    guard?.check?.(...args);
     for (const item of items) {
       const isStep = 'action' in item;
       yield isStep ? item : printable(item);

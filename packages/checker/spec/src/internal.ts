@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 
+export { unchecked } from './call.js';
 export { type Definer, definer } from './define.js';

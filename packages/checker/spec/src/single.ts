@@ -1,9 +1,5 @@
 import { EvaluationError, InputError, key, set, type TlaValue } from '@synod/tla';
-
-export const whyDisabled: unique symbol = Symbol('whyDisabled');
-
-/** The result of an action, which may be able to say why it is empty. */
-export type Successors<S> = Iterable<S> & { [whyDisabled]?: () => string };
+import { call, type Successors } from './call.js';
 
 /**
  * Returns the one state that `Init` or an action yields. Equal states count once.
@@ -21,7 +17,7 @@ export function single<S extends TlaValue>(
     throw new InputError('options', '"condition" for single must be a function.');
   const all = set(states);
   if (all.size === 0) {
-    const reason = (states as Successors<S>)[whyDisabled]?.() ?? 'the action is not enabled';
+    const reason = (states as Successors<S>)[call]?.whyDisabled() ?? 'the action is not enabled';
     throw new EvaluationError(`expected one state, but ${reason}`);
   }
   const [first, second] = all.filter(condition);
