@@ -35,7 +35,7 @@ it.each([
 it.each(['Phase1b', 'Phase2b'])(
   "the specification's %s is only disabled for an unknown acceptor, as in TLA+",
   (name) => {
-    expect([...Paxos.actions[name].next(k, initial, 'A')]).toEqual([]);
+    expect([...(Paxos.actions[name]?.next(k, initial, 'A') ?? [initial])]).toEqual([]);
   },
 );
 

@@ -4,6 +4,8 @@ import { classify } from './inputs.js';
 import { hasTraceExtension, mayBeTrace } from './trace-files.js';
 import { tryStat } from './walk-files.js';
 
+const kindOf = (file: string): string => join(dirname(file), `*${extname(file)}`);
+
 /**
  * Finds the traces among a repository's files: those with Synod's header. Beside one, a file with its extension counts
  * too if it is empty or damaged. `ignored` are the other files that might have been meant as traces.
@@ -11,7 +13,6 @@ import { tryStat } from './walk-files.js';
 export async function selectTraces(
   files: readonly string[],
 ): Promise<Record<'traces' | 'ignored', readonly string[]>> {
-  const kindOf = (file: string): string => join(dirname(file), `*${extname(file)}`);
   const kinds = new Set<string>();
   for (const file of files)
     if (!kinds.has(kindOf(file)) && mayBeTrace(file) && (await inspect(file)) === 'trace')

@@ -25,7 +25,7 @@ it.each([
       'run.ndjson': `{"trace":1,"spec":"Crane"}\n${'{"action":"Lift"}\n'.repeat(lifts)}`,
     });
     const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    const onWarning = vi.fn();
+    const onWarning = vi.fn<(message: string) => void>();
     for (const options of [{}, { onWarning }])
       expect(
         await validateTraces([dir], { spec: join(dir, 'Crane.tla'), invariants, ...options }),

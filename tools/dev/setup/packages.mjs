@@ -78,10 +78,12 @@ export const externalDependencies = (dependencies = {}) =>
 export function rootManifest(root) {
   const manifests = publishedPackages(root).map(({ manifest }) => manifest);
   // The bundled packages import each other by relative paths.
-  const exported = entryPoints(root).filter(({ name }) => !name.endsWith('/internal')).map(({ name, dir, types, module }) => {
-    const inDist = (path) => `./dist/${basename(dir)}/${path.slice('./'.length)}`;
-    return [name.replace('synod', '.'), { types: inDist(types), default: inDist(module) }];
-  });
+  const exported = entryPoints(root)
+    .filter(({ name }) => !name.endsWith('/internal'))
+    .map(({ name, dir, types, module }) => {
+      const inDist = (path) => `./dist/${basename(dir)}/${path.slice('./'.length)}`;
+      return [name.replace('synod', '.'), { types: inDist(types), default: inDist(module) }];
+    });
   const dependencies = manifests.flatMap((manifest) =>
     Object.entries(externalDependencies(manifest.dependencies)),
   );

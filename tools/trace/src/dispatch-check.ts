@@ -52,14 +52,14 @@ async function targetOf(
     throw usageError(`${forFiles} does not apply to the bundled models: remove it, or name your own files`);
   }
   const single = /\.(?:tla|cfg)$/i.test(operands[0] ?? '') ? 'explore' : 'validate';
-  const forModels = synod.commands.find((command) => command.name() === 'explore')?.options ?? [];
+  const forModels = synod.commands.find((other) => other.name() === 'explore')?.options ?? [];
   if (given.some((flag) => flag !== '--shard' && findOption(forModels, flag) === undefined)) return single;
   const { needsRows } = await import('./checker/models/select.js');
   const isSharded = single === 'explore' && given.includes('--shard');
   if (!isSharded && !needsRows(operands, valueOf('--cfg', '--config'))) return single;
-  const other = given.find((flag) => findOption(command.options, flag) === undefined);
-  if (other === undefined) return 'check';
+  const unsupported = given.find((flag) => findOption(command.options, flag) === undefined);
+  if (unsupported === undefined) return 'check';
   throw usageError(
-    `${other} needs a single module that expects no violation: use "synod explore FILE.tla ${other}"`,
+    `${unsupported} needs a single module that expects no violation: use "synod explore FILE.tla ${unsupported}"`,
   );
 }

@@ -33,6 +33,8 @@ export function listFiles(path: string): readonly Entry[] {
   return Array.from(walkFiles(path, new Set(), false), (file) => ({ file, name: relative(path, file) }));
 }
 
+const remedy = (value: string): string => `add the comment "\\* synod: module ${value}"`;
+
 /** Pairs cfg files with modules. */
 export class ModelFinder {
   readonly #listings = new Map<string, readonly string[]>();
@@ -51,7 +53,6 @@ export class ModelFinder {
       const [best, ...rivals] = this.#candidates(cfg, wanted);
       const rival = best && rivals.find((file) => realpathSync(file) !== realpathSync(best));
       if (best !== undefined && rival === undefined) return best;
-      const remedy = (value: string): string => `add the comment "\\* synod: module ${value}"`;
       if (best !== undefined)
         return new InputError('directive', `its module may be ${best} or ${rival}: ${remedy('./PATH')}`, {
           file: cfg,
