@@ -58,6 +58,11 @@ test('accepts a deterministic application, although sessions and commands change
   expect(reports).toEqual([]);
 });
 
+test('ignores a field named `digestSnapshot` that is no method', () => {
+  const { application } = withCheck(() => ({ ...listApplication(), digestSnapshot: true }));
+  expect(application).not.toHaveProperty('digestSnapshot');
+});
+
 test('an exception from the `ended` hook reaches the caller, and is not thrown again in a timer', () => {
   const { application, reports } = withCheck(() => {
     const all = listApplication();

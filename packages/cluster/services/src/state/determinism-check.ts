@@ -140,7 +140,9 @@ function readOnlyMethods(application: StateMachine): Partial<StateMachine> & Wit
     ...optionalMethods(application),
     ...(application.machineVersion !== undefined && { machineVersion: application.machineVersion }),
     [quotaPolicy]: quotaPolicyOf(application),
-    ...(application.digestSnapshot && { digestSnapshot: application.digestSnapshot.bind(application) }),
+    ...(typeof application.digestSnapshot === 'function' && {
+      digestSnapshot: application.digestSnapshot.bind(application),
+    }),
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
   };
 }
