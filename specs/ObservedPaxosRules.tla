@@ -248,4 +248,12 @@ Next ==
    \/ \E n \in Node, s \in Slot, M \in Configuration : Configure(n, s, M)
 
 Spec == Init /\ [][Next]_vars
+
+\* Deprecated: no rule uses these two, but a module or cfg file may name them.
+Disagrees(n, s, N) ==
+   \E M \in View(n, s) : /\ M # members[s]
+                         /\ IsMember(n, M) \/ (N = members[s] /\ ~IsMember(n, N))
+
+AgreesOnEnd(n, s) ==
+   \A c \in configured : c[1] = n /\ c[2] = s + 1 => ~Disagrees(n, s, c[3])
 =============================================================================

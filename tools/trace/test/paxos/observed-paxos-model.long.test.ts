@@ -87,6 +87,16 @@ it.each([
   }),
 );
 
+it('keeps the operators of 1.3.0 that no rule uses', () =>
+  expectStatus(0, mine, {
+    'run.ndjson': trace({ spec: 'Mine' }, 'v1'),
+    'Mine.cfg': cfg('INVARIANT Ends'),
+    'Mine.tla': String.raw`---- MODULE Mine ----
+EXTENDS MCObservedPaxosMembers
+Ends == \A n \in Node : AgreesOnEnd(n, 1) /\ ~Disagrees(n, 1, members[1])
+====`,
+  }));
+
 it('rejects a trace with another S', async () => {
   await expectStatus(2, bundled, { 'run.ndjson': trace({ constants: { S: 2 } }, 'v1') });
   await expectStatus(2, [], { 'run.ndjson': trace({ model: 'MCObservedPaxos', constants: { S: 2 } }, 'v1') });
