@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { format } from 'node:util';
 import type * as Log from '@synod/log';
+import type * as Recorder from '@synod/recorder';
 import type * as Roles from '@synod/roles';
 import type * as Runtime from '@synod/runtime';
 import type * as Schedules from '@synod/schedules';
@@ -21,6 +22,7 @@ export const thisClone: string = resolve(import.meta.dirname, '../../../..');
 
 interface Packages {
   readonly log: typeof Log;
+  readonly recorder: typeof Recorder;
   readonly roles: typeof Roles;
   readonly runtime: typeof Runtime;
   readonly schedules: typeof Schedules;

@@ -1,12 +1,15 @@
 // The fields that commands print with `--json`. Commands that need a running cluster are in servers.ts.
 import { join } from 'node:path';
 import { runCommand, withScratch } from './clone.js';
+import { modelDirectory } from './model-directory.js';
+import { causalTraces } from './paxos-traces.js';
 import { type Names, readSample, sortedSet } from './releases.js';
 import { nodeSample, unpack } from './stored-data.js';
 
 /** Fast commands that need no cluster. `traces/` is in the repository, `inputs/` is beside this file, and `stored/` holds samples of stored data. */
 export const standaloneCases: readonly string[] = [
   'check MCPaxosOne',
+  'check stored/models',
   'specrefs',
   'live MCConsensusLive',
   'models',
@@ -16,6 +19,7 @@ export const standaloneCases: readonly string[] = [
   'graph traces/tlc/MCPaxosOne --stats',
   'validate traces/executions/paxos.ndjson',
   'validate traces/executions/paxos-forgotten-promise.ndjson',
+  'validate stored/causal-unheard',
   'coverage --model MCConsensus traces/executions/consensus.ndjson',
   'generate --model MCPaxosOne --cover steps',
   'drive --model MCPaxosOne --roles',
@@ -40,6 +44,8 @@ export function readStandaloneFields(root: string): Promise<Names> {
   return withScratch(async ({ dir }) => {
     unpack(nodeSample(), join(dir, 'stored/node'));
     unpack(JSON.parse(readSample('4f5dd073/member.json')).files, join(dir, 'stored'));
+    unpack(modelDirectory(), join(dir, 'stored/models'));
+    unpack(await causalTraces(root), join(dir, 'stored'));
     await runCommand(root, ['learn', join(dir, 'stored/course'), '--write']);
     const bases: Record<string, string> = { traces: root, inputs: import.meta.dirname, stored: dir };
     const resolvePath = (arg: string): string => join(bases[/^(\w+)\//.exec(arg)?.[1] ?? ''] ?? '', arg);

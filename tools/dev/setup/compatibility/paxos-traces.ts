@@ -1,5 +1,9 @@
-// Traces for ObservedPaxos with every kind of line and a violation of each rule, observations, and restarts with `lastTerm`.
+// Traces for ObservedPaxos with every kind of line and a violation of each rule, causal runs, observations, and restarts with `lastTerm`.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { importPackage, withScratch } from './clone.js';
 import { type RaftSample, validateRaftTraces } from './raft-traces.js';
+import type { Files } from './stored-data.js';
 
 const encode = (lines: readonly object[]): string =>
   btoa(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
@@ -59,6 +63,49 @@ function groups(): string {
   ]);
 }
 
+/** Two groups decide one slot: the first decides x. */
+function handover(OneLog: boolean, second: string): string {
+  const lines = ['x', second].flatMap((value, group) => {
+    const params = { node: 'a', group, slot: 1, value };
+    const votes = ['Propose', 'Accept'].map((action) => ({ action, params: { ...params, ballot: 1 } }));
+    return [...votes, { action: 'Decide', params }];
+  });
+  return encode([header({ OneLog, FirstBallot: 1, Quorum: [['a']] }), ...lines]);
+}
+
+/** Records each step as a process of its own. The later ones have heard of the first, and the last of `heard` steps. */
+function recordCausalRun(root: string, fields: object, script: string, heard: number): Promise<string> {
+  return withScratch(async ({ dir }) => {
+    const { openRecorder } = await importPackage(root, 'recorder');
+    const options = { header: { trace: 1, spec: 'Paxos', ...fields, order: 'causal' } } as const;
+    const lines = events(script).flatMap((event, i, all) => {
+      const file = join(dir, `p${i}.ndjson`);
+      const { recorder } = openRecorder(file, { ...options, process: `p${i}` });
+      const causes = i === all.length - 1 ? heard : Math.min(i, 1);
+      for (let cause = 0; cause < causes; cause++) recorder.receive({ [`p${cause}`]: 1 });
+      recorder.record(event);
+      recorder.close();
+      return readFileSync(file, 'utf8')
+        .trim()
+        .split('\n')
+        .slice(i === 0 ? 0 : 1);
+    });
+    return btoa(`${lines.join('\n')}\n`);
+  });
+}
+
+/** The proposer has heard of both promises, or of only one. With "clock", all of these would conform. */
+export async function causalTraces(root: string): Promise<Files> {
+  const model = { model: 'MCPaxosTiny' };
+  const steps = 'Phase1a 0; Phase1b a1; Phase1b a2; Phase2a 0 v1';
+  return {
+    'causal-heard': await recordCausalRun(root, model, steps, 3),
+    'causal-unheard': await recordCausalRun(root, model, steps, 2),
+    'causal-kit-heard': await recordCausalRun(root, header(), proposed, 2),
+    'causal-kit-unheard': await recordCausalRun(root, header(), proposed, 1),
+  };
+}
+
 const newMembers = (voter: string): string =>
   paxos(`Configure a 8 ["a","d","e"]; Propose a 8 1 x; Accept a 8 1 x; Accept ${voter} 8 1 x; Decide a 8 x`, {
     FirstBallot: 1,
@@ -87,6 +134,10 @@ export async function writePaxosSample(root: string): Promise<RaftSample> {
     ...violations,
     'named-parameters': namedParameters(),
     groups: groups(),
+    GroupsAgree: handover(true, 'y'),
+    'one-log': handover(true, 'x'),
+    'separate-logs': handover(false, 'y'),
+    ...(await causalTraces(root)),
     'new-members': newMembers('d'),
     'old-members': newMembers('b'),
     'single-decree': paxos(`Request k x; ${chosen}; Decide p x`),

@@ -12,7 +12,9 @@ import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
 import { writeLeaseSample } from './lease-checkpoints.js';
 import { writeVersionSample } from './machine-versions.js';
+import { writeDirectorySample } from './model-directory.js';
 import { writePaxosSample } from './paxos-traces.js';
+import { writeClockSample } from './pending-clocks.js';
 import { writeQuarantineSamples } from './quarantine.js';
 import { writeBufferedRaftSample, writeRaftSample } from './raft-traces.js';
 import { readApi } from './read-api.js';
@@ -29,6 +31,7 @@ import {
 import { writeSearchSample } from './search-checkpoint.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
+import { writeCopySample } from './unconfirmed-copies.js';
 
 /** The files recorded for a release. Each has a function that produces its JSON, and the number of levels to pretty-print. */
 const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
@@ -52,6 +55,9 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'paxos-traces.json': [writePaxosSample, 2],
   'machine-versions.json': [writeVersionSample, 2],
   'recovery-point.json': [writeRecoverySample, 2],
+  'unconfirmed-copies.json': [writeCopySample, 2],
+  'pending-clocks.json': [writeClockSample, 2],
+  'model-directory.json': [writeDirectorySample, 2],
   'replay-tokens.json': [writeTokenSamples, 1],
   'course.json': [writeCourseSample, 1],
   'search-checkpoint.json': [writeSearchSample, 2],

@@ -13,7 +13,7 @@ export interface RecoverySample {
   readonly outcomes: Readonly<Record<string, string>>;
 }
 
-interface Variant {
+export interface Variant {
   /** Marks each command in the state, which so shows under which code it last ran. */
   readonly rules: string;
   readonly machineVersion?: number;
@@ -24,7 +24,7 @@ interface Variant {
 type Orders = StateMachine<string, object, null, string>;
 type Member = StateMachineMember<string, object, null, string>;
 
-function orders({ rules, machineVersion = 1, result, isMisreading = false }: Variant): Orders {
+export function orders({ rules, machineVersion = 1, result, isMisreading = false }: Variant): Orders {
   let state: string[] = [];
   return {
     machineVersion,
@@ -44,16 +44,23 @@ function orders({ rules, machineVersion = 1, result, isMisreading = false }: Var
 
 const latest: Variant = { rules: 'b', machineVersion: 2 };
 
-async function start(
+export async function start(
   root: string,
   { dir, defer }: Scratch,
   name: string,
   variant: Variant,
-  overrides: Pick<ReplicateOptions, 'startFrom' | 'snapshotOnStop'> = {},
+  overrides: Partial<ReplicateOptions> = {},
 ): Promise<Member> {
   const { replicate } = await importPackage(root, 'services');
   const transport = (await importPackage(root, 'log')).memoryNetwork(['a1']).transport('a1');
-  const options = { id: 'a1', members: ['a1'], cluster: 'shop', data: join(dir, name), transport };
+  const { members = ['a1'] } = overrides;
+  const options = {
+    id: 'a1',
+    members,
+    cluster: 'shop',
+    data: join(dir, name),
+    ...(Array.isArray(members) && { transport }),
+  };
   const common = { tick: 5, timeout: 120_000, check: false, log: () => {} };
   const member = await replicate(() => orders(variant), { ...options, ...common, ...overrides });
   defer(() => member.stop());

@@ -17,6 +17,8 @@ it('the sample for the next baseline has the intended verdicts', async () => {
   const { results } = await writePaxosSample(thisClone);
   const divergences: Readonly<Record<string, object>> = {
     'old-members': { exitCode: 1, rule: 'ChosenByQuorum' },
+    'causal-unheard': { exitCode: 1 },
+    'causal-kit-unheard': { exitCode: 1, rule: 'PromisedByQuorum' },
     'observation-is-early': { exitCode: 1, matched: 5 },
     'replaced-write-survives': { exitCode: 1, rule: 'CommitRule' },
   };
