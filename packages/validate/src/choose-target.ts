@@ -180,11 +180,14 @@ function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settin
   return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
 }
 
-/** 1.3.0 called MCObservedPaxosMembers by the other name. Only its constants have this rule. */
-function currentModelName(name: string | undefined, { header }: Trace): string | undefined {
+/** 1.3.0 called MCObservedPaxosMembers by the other name. Only it has this module, these variables and this rule. */
+function currentModelName(name: string | undefined, { header, events }: Trace): string | undefined {
   if (name !== 'MCObservedPaxos') return name;
   const waived = JSON.stringify(header.constants.get('Waived') ?? []);
-  return waived.includes('"AdoptsHighestVote"') ? 'MCObservedPaxosMembers' : name;
+  const hasMembers =
+    header.spec === 'ObservedPaxosMembers' ||
+    events.some(({ state }) => state.has('configured') || state.has('members'));
+  return hasMembers || waived.includes('"AdoptsHighestVote"') ? 'MCObservedPaxosMembers' : name;
 }
 
 async function openRaft(project: Project, { invariants }: Settings): Promise<Target> {

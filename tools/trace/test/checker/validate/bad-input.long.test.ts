@@ -161,7 +161,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'no specification',
     ['{"trace":1,"spec":"Paxos"}', step],
-    ': no specification given for this trace: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them). For the bundled specification without bounds, add "constants" to the header or mapping, or use --engine model',
+    ': no specification given for this trace: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them). For the bundled specification without bounds, add "constants" to the header or mapping, or use --engine model. There is no Paxos.tla beside it, or in a --library',
   ],
   [
     'an unknown model',
