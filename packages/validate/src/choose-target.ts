@@ -180,13 +180,11 @@ function isUnboundedRaft({ models }: Project, { header }: Trace, options: Settin
   return engine === 'model' && models.some(({ name, module }) => name === model && module === 'Raft');
 }
 
-/** 1.3.0 called MCObservedPaxosMembers by the other name. Only it has this module, these variables and this rule. */
+/** 1.3.0 called MCObservedPaxosMembers by the other name. Only it has these variables and this rule. */
 function currentModelName(name: string | undefined, { header, events }: Trace): string | undefined {
   if (name !== 'MCObservedPaxos') return name;
   const waived = JSON.stringify(header.constants.get('Waived') ?? []);
-  const hasMembers =
-    header.spec === 'ObservedPaxosMembers' ||
-    events.some(({ state }) => state.has('configured') || state.has('members'));
+  const hasMembers = events.some(({ state }) => state.has('configured') || state.has('members'));
   return hasMembers || waived.includes('"AdoptsHighestVote"') ? 'MCObservedPaxosMembers' : name;
 }
 

@@ -46,7 +46,7 @@ it.each([
   ['explore Cart.tla --until cart={pen}', 'single quotes'],
   ['validate run.ndjson --spec Cart.tla --invariants Safe', 'remove Safe'],
   ['validate run.ndjson --spec Cart.tla --model Cart.cfg', '--cfg Cart.cfg'],
-  ['history run.ndjson --spec Cart.tla', 'synod validate'],
+  ['history run.ndjson --spec Cart.tla', 'synod check'],
   [
     'validate ../../../../../traces/executions/paxos.ndjson --model Cart.cfg',
     'and the cfg file as --cfg Cart.cfg',

@@ -68,7 +68,6 @@ it.each<[string, readonly string[], object, object?]>([
     { model: 'MCObservedPaxos', constants: { Waived: ['Agreement', 'AdoptsHighestVote'] } },
   ],
   ['"model" and a variable of 1.3.0', [], { model: 'MCObservedPaxos' }, { configured: { '#set': [] } }],
-  ['"model" and the module of 1.3.0', [], { model: 'MCObservedPaxos', spec: 'ObservedPaxosMembers' }],
   ['a cfg file with S', [...bundled, '--cfg', 'WithS.cfg', '--deny', 'all'], { constants: { S: 2 } }],
   ['a cfg file without S', [...bundled, '--cfg', 'WithoutS.cfg'], { spec: 'MCObservedPaxos' }],
   ['a module that extends the model', mine, {}],
