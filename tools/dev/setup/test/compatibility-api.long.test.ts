@@ -13,12 +13,7 @@ it.each(baselines)('the API of %s keeps its exports and the members of their typ
 });
 
 /** Additions to what users implement, each with the reason why existing implementations still compile and run. */
-const acceptedAdditions: Readonly<Record<string, string>> = {
-  'StateMachine.digestSnapshot': 'optional, and its result is ignored unless it has read the whole snapshot',
-  '@synod/services: replicate(argument 1)().digestSnapshot': 'the same optional member',
-  '@synod/conformance: beyondModel(argument 1).search.binder.kindsByProcess(argument 3)':
-    'Binder has private fields, so only Synod implements it',
-};
+const acceptedAdditions: Readonly<Record<string, string>> = {};
 
 it.each(baselines)(
   'the interfaces that users of %s implement gain only accepted members and parameters',
