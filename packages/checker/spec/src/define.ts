@@ -2,6 +2,7 @@ import { key, type TlaValue } from '@synod/tla';
 import { call, type Successors } from './call.js';
 import { operator } from './memoized-operator.js';
 import { type Declarations, explainError, findMistake, parseSignature, type Signature } from './signature.js';
+import type { Step } from './specification.js';
 
 type Define<Kind> = <Args extends unknown[], Result extends Kind>(
   signature: string,
@@ -78,8 +79,8 @@ function* successors(
   try {
     guard?.check?.(...args);
     for (const item of items) {
-      const isStep = 'action' in item;
-      yield isStep ? item : printable(item);
+      printable((item as Partial<Step<object>>).state ?? item);
+      yield item;
     }
   } catch (error) {
     throw explainError(error, signature, args);
@@ -96,7 +97,8 @@ function disabledText(signature: Signature, args: unknown[], guard: Guard | unde
 
 /** Makes a state print as TLA+ in strings. It stays a plain object, which equals one without the method. */
 function printable<S extends object>(state: S): S {
-  return Object.defineProperty(state, 'toString', printsAsTla);
+  Reflect.defineProperty(state, 'toString', printsAsTla);
+  return state;
 }
 
 const printsAsTla: PropertyDescriptor = {

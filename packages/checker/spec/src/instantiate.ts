@@ -1,4 +1,5 @@
 import { InputError, product, TlaSet, type TlaValue } from '@synod/tla';
+import { unchecked } from './call.js';
 import { type Constants } from './constants.js';
 import {
   type Formals,
@@ -46,7 +47,7 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
       bindRefinement(refinement, constants, withDomains(specification, constants, refinement.formals ?? {})),
     ),
     init: () => specification.Init(constants),
-    next: (state) => specification.Next(constants, state),
+    next: (state) => unchecked(specification.Next(constants, state)),
     typeCorrect: specification.typeCorrect && (() => specification.typeCorrect?.(constants) ?? []),
     decode: (state) => variables.map((variable) => (state as Record<string, TlaValue>)[variable] as TlaValue),
     encode(values) {
