@@ -114,8 +114,15 @@ describe('a long trace', () => {
     expect(await status).toMatch(/pipe: [\d,]+ events/);
   });
 
-  it('is counted although it names no known specification', async () => {
+  it('finds the module that it names', async () => {
     const report = await reportOf([write('a', [header, ...steps])], { spec: undefined });
+    expect(report).toMatchObject({ verdict: 'conforms', matched: length });
+  });
+
+  it('is counted although it names no known specification', async () => {
+    const report = await reportOf([write('a', ['{"trace":1,"spec":"Unknown"}', ...steps])], {
+      spec: undefined,
+    });
     expect(report).toMatchObject({ verdict: 'could not tell', events: length });
   });
 

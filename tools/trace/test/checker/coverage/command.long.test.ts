@@ -175,10 +175,11 @@ describe('output files', () => {
     write('stale.json', 'an earlier report');
     expect((await coverage(['cut.ndjson', '--out', 'stale.json'])).status).toBe(2);
     expect(JSON.parse(read('stale.json'))).toMatchObject({ exitCode: 2 });
-    const { status, stderr } = await coverage(['on.ndjson', '--out', 'gone/r.json']);
+    const { status, stderr } = await coverage(['on.ndjson', '--out', 'stale.json/r.json']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^synod: gone\/r\.json: Cannot write the file: .*\n$/);
-    expect(existsSync(join(dir, 'gone'))).toBe(false);
+    expect(stderr).toMatch(/^synod: stale\.json\/r\.json: Cannot write the file: .*\n$/);
+    expect((await coverage(['on.ndjson', '--out', 'new/r.json'])).status).toBe(0);
+    expect(existsSync(join(dir, 'new/r.json'))).toBe(true);
     expect(readdirSync(dir).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 });

@@ -147,14 +147,10 @@ describe('terminal output', () => {
 `);
   });
 
-  it('reports an unwritable report file after the verdict', slow, async () => {
-    const { status, stdout, stderr } = await validate([
-      'good.ndjson',
-      '--junit',
-      'no/such/folder/report.xml',
-    ]);
-    expect(stdout).toMatch(/conforms\n$/);
-    expect(stderr).toMatch(/^synod: no\/such\/folder\/report\.xml: cannot write the report: .*\n$/);
+  it('reports an unwritable report file before it validates', slow, async () => {
+    const { status, stdout, stderr } = await validate(['good.ndjson', '--junit', 'good.ndjson/report.xml']);
+    expect(stdout).toBe('');
+    expect(stderr).toMatch(/^synod: good\.ndjson\/report\.xml: cannot write the report: .*\n$/);
     expect(status).toBe(2);
   });
 });
