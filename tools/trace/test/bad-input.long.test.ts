@@ -27,7 +27,7 @@ describe('an invalid command line gives a one-line error', () => {
     ['a directory that is not a project', ['--project', '/', 'models'], /models\.json/],
     [
       'a report that cannot be written',
-      ['check', 'MCPaxosOne', '--junit', '/nowhere/report.xml'],
+      ['check', 'MCPaxosOne', '--junit', 'package.json/report.xml'],
       /report\.xml: cannot write/,
     ],
   ])('%s', async (_, args, pattern) => {

@@ -136,6 +136,7 @@ function executePage(file: string, { run, dir }: Sandbox): string {
     (block: string, language: string, name: string | undefined, content: string) => {
       if (name !== undefined) {
         const target = join(dir, name);
+        mkdirSync(dirname(target), { recursive: true });
         writeFileSync(
           target,
           language === 'diff' ? applyDiff(readFileSync(target, 'utf8'), content) : content,
