@@ -14,7 +14,7 @@ import { selectEngine } from '../explore/tlc/select.js';
 import { caseAnnotations } from '../reports/github.js';
 import { verdictCase } from '../reports/publish.js';
 import { type Model, readDirectives } from './find-models.js';
-import type { Row } from './row.js';
+import { detailText, type Row } from './row.js';
 
 export async function checkModel(model: Model, given: ExploreFlags): Promise<Row> {
   const flags = { ...given, config: model.cfg, json: false, color: false };
@@ -82,8 +82,8 @@ function withExpectation(row: Row, report: Report, expected: Check, { place }: D
   const wanted = expected.kind === 'deadlock' ? 'a deadlock' : `a violation of ${expected.name}`;
   const outcome =
     conclusion.verdict === 'passed' ? `${row.outcome}, as expected` : `${row.outcome}; expected ${wanted}`;
-  const { name, seconds, failure, error, output } = row.test;
-  const text = [outcome, failure?.text, error, output].filter(Boolean).join('\n');
+  const { name, seconds } = row.test;
+  const text = `${outcome}\n${detailText(row)}`;
   return {
     ...row,
     conclusion,

@@ -10,7 +10,7 @@ import type { ExploreFlags } from '../explore/flags.js';
 import { plainPage, preformatted } from '../reports/plain-page.js';
 import { publishResult } from '../reports/publish.js';
 import { filesOf, type Plan } from './plan.js';
-import type { Row } from './row.js';
+import { detailText, type Row } from './row.js';
 
 interface Result {
   readonly rows: readonly Row[];
@@ -22,8 +22,6 @@ const labels = { violated: 'failed', inconclusive: 'inconclusive', passed: 'pass
 const colourNames = { violated: 'red', inconclusive: 'yellow', passed: 'green' } as const;
 
 const hasPassed = ({ conclusion }: Row): boolean => conclusion.verdict === 'passed';
-const detailText = ({ test }: Row): string =>
-  [test.failure?.text, test.error, test.output].filter(Boolean).join('\n');
 
 /** It names the module unless that is evident. */
 function verdictText({ conclusion, outcome, model: { cfg, module } = {} }: Row): string {

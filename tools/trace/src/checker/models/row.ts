@@ -20,6 +20,13 @@ export interface Row {
   readonly result?: unknown;
 }
 
+/** The full report of a row. The summary of a search that was stopped already has the reason. */
+export function detailText({ test: { failure, error = '', output = '' } }: Row): string {
+  const lines = new Set(output.split('\n'));
+  const isRepeated = error.split('\n').every((line) => lines.has(line));
+  return [failure?.text, isRepeated ? '' : error, output].filter(Boolean).join('\n');
+}
+
 export function undecidedRow(model: Partial<Model>, outcome: string, details: Partial<JunitCase> = {}): Row {
   const name = model.cfg ?? model.module ?? '';
   const check = { kind: 'search', name: 'the search' } as const;

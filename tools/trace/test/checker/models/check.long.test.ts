@@ -191,6 +191,19 @@ describe('limits', () => {
     expect(codes).toEqual({ 'C1.cfg': 0, 'C2.cfg': 2, 'C3.cfg': 0 });
   });
 
+  it.each([
+    ['a limit', counting('Grows'), 'C: inconclusive: the number of states exceeds --limit'],
+    [
+      'a limit before an expected violation',
+      expecting('Natural', counting('Grows')),
+      'not checked: invariant',
+    ],
+    ['an error', counting('Raises'), 'C.tla:8:'],
+  ])('prints the reason once after %s', (_, cfg, reason) => {
+    const { stdout } = spawnSynod(['check', '.', '--limit', '9'], { cwd: writeFiles(around(cfg)) });
+    expect(stdout.split(reason)).toHaveLength(2);
+  });
+
   it.each(['SIGINT', 'SIGTERM'])('%s keeps the rows so far', async (signal) => {
     const cwd = writeFiles(around(counting('Grows')));
     const child = spawn(process.execPath, [main, 'check', '.', '--junit', 'out.xml'], { cwd });
