@@ -1,5 +1,5 @@
 import type { Specification } from '@synod/spec';
-import { unchecked } from '@synod/spec/internal';
+import { bodyOf } from '@synod/spec/internal';
 import { type Acceptor, type Ballot, type Value, Voting } from '@synod/voting';
 import { constants } from './constants.js';
 import { InductiveInv, LastVote } from './InductiveInv.js';
@@ -23,12 +23,12 @@ export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
   Next,
   actions: {
     Phase1a: { formals: { b: 'Ballot' }, next: (_, s, b: Ballot) => Phase1a(s, b) },
-    Phase1b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => unchecked(Phase1b(s, a)) },
+    Phase1b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => bodyOf(Phase1b)(s, a) },
     Phase2a: {
       formals: { b: 'Ballot', v: 'Value' },
       next: (k, s, b: Ballot, v: Value) => Phase2a(k, s, b, v),
     },
-    Phase2b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => unchecked(Phase2b(s, a)) },
+    Phase2b: { formals: { a: 'Acceptor' }, next: (_, s, a: Acceptor) => bodyOf(Phase2b)(s, a) },
   },
   operators: {
     votes: { formals: {}, value: votes },

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { Init, type None, Paxos, Phase1a, Phase1b, Phase2b, V } from '@synod/paxos';
-import { single } from '@synod/spec';
-import { set } from '@synod/tla';
+import { single, steps } from '@synod/spec';
+import { EvaluationError, set } from '@synod/tla';
 import { type Acceptor, type Ballot, IncreaseMaxBal, type Value, VoteFor } from '@synod/voting';
 import { expect, expectTypeOf, it } from 'vitest';
 
@@ -38,6 +38,15 @@ it.each(['Phase1b', 'Phase2b'])(
     expect([...(Paxos.actions[name]?.next(k, initial, 'A') ?? [initial])]).toEqual([]);
   },
 );
+
+it.each([Phase1b, Phase2b])('%o rejects a misspelt acceptor when it is called', (action) => {
+  expect(() => action(initial, 'A')).toThrow(EvaluationError);
+});
+
+it("prints the states of a user's own Next as TLA+", () => {
+  const states = Array.from(steps('Phase1a', [0], Phase1a(initial, 0)), ({ state }) => state);
+  expect(states.map(String)).toEqual([expect.stringContaining('maxBal |-> [a |-> -1, b |-> -1]')]);
+});
 
 it('prints sets and functions as TLA+, at any depth', () => {
   const { maxBal, msgs } = single(Phase1a(initial, 0));

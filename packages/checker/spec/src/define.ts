@@ -1,5 +1,5 @@
 import { key, type TlaValue } from '@synod/tla';
-import { call, type Successors } from './call.js';
+import { bodies, call, type Successors } from './call.js';
 import { operator } from './memoized-operator.js';
 import { type Declarations, explainError, findMistake, parseSignature, type Signature } from './signature.js';
 import type { Step } from './specification.js';
@@ -38,14 +38,17 @@ export function definer(module: Declarations, guards: Readonly<Record<string, Gu
       const signature = parseSignature(module, text);
       const guard = guards[signature.name];
       const stateIndex = signature.parameters.indexOf('s');
-      return checked(signature, (...args) => {
+      const action = checked(signature, (...args: Parameters<typeof body>) => {
+        guard?.check?.(...args);
         if (stateIndex >= 0 && !hasVariable(module, Object(args[stateIndex])))
           throw new TypeError('no state');
         const items = body(...args);
-        const states: Successors<object> = successors(items, signature, args, guard);
+        const states: Successors<object> = successors(items, signature, args);
         states[call] = { items, whyDisabled: () => disabledText(signature, args, guard) };
         return states as ReturnType<typeof body>;
       });
+      bodies.set(action, body);
+      return action;
     },
   };
 }
@@ -70,14 +73,8 @@ function hasVariable({ variables }: Declarations, state: object): boolean {
 }
 
 /** A generator's body runs after the call has returned, so its errors are explained here. */
-function* successors(
-  items: Iterable<object>,
-  signature: Signature,
-  args: unknown[],
-  guard?: Guard,
-): Iterable<object> {
+function* successors(items: Iterable<object>, signature: Signature, args: unknown[]): Iterable<object> {
   try {
-    guard?.check?.(...args);
     for (const item of items) {
       printable((item as Partial<Step<object>>).state ?? item);
       yield item;

@@ -4,5 +4,5 @@
  * @packageDocumentation
  */
 
-export { unchecked } from './call.js';
+export { bodyOf, uncheckedSteps } from './call.js';
 export { type Definer, definer } from './define.js';

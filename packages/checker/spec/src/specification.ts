@@ -1,5 +1,4 @@
 import { type Json, key, type TlaValue } from '@synod/tla';
-import { unchecked } from './call.js';
 import type { Constants } from './constants.js';
 
 /** Formal parameters, in order. Maps each name to the constant set that it ranges over. */
@@ -121,7 +120,7 @@ export function* steps<S>(
   parameters: readonly TlaValue[],
   states: Iterable<S>,
 ): Iterable<Step<S>> {
-  for (const state of unchecked(states)) yield { action, parameters, state };
+  for (const state of states) yield { action, parameters, state };
 }
 
 /**
