@@ -31,6 +31,8 @@ it.each([
   ['t/*/', ['t/unit', 't/x y']],
   ['t t/un*', ['t', 't/unit']],
   ['-g[1].json', ['-g[1].json']],
+  ['-g[[]1[]].json', ['-g[1].json']],
+  [String.raw`-g\[1\]*`, ['-g[1].json']],
 ])('expands %j', (patterns, expected) => {
   expect(expandPatterns(patterns.split(' ')).toSorted()).toEqual(expected.toSorted());
 });

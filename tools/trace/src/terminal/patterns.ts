@@ -51,8 +51,9 @@ function matchesIn(dir: string, part: string): readonly string[] {
   if (part === '**') return descendants(dir).filter(isDirectory);
   if (!/[*?[]/.test(part)) return [join(dir, part)].filter(existsSync);
   const ranges = part.replaceAll(/\[:(\w+):\]/g, (whole, name: string) => characterClasses[name] ?? whole);
-  const source = ranges.replaceAll(/\[[!^]?[^\]\\]+\]|[^\w\u0080-\uffff]/g, (token) => {
-    if (token.length > 1) return token.replace('[!', '[^');
+  const source = ranges.replaceAll(/\\\W|\[[!^]?(?:\][^\]\\]*|[^\]\\]+)\]|[^\w\u0080-\uffff]/g, (token) => {
+    // As in a shell, a `]` that comes first in a set is one of its characters.
+    if (token.length > 1) return token.replace(/^\[!/, '[^').replace(/^(\[\^?)\]/, '$1\\]');
     return { '*': '.*', '?': '.' }[token] ?? `\\${token}`;
   });
   const name = new RegExp(`^${part.startsWith('.') ? '' : '(?!\\.)'}${source}$`, 's');
