@@ -91,8 +91,8 @@ runs:
         for name in together per_directory strict invariants; do
           case ${!name} in true) options+=("--${name/_/-}") ;; false) ;; *) fail "${name/_/-} must be true or false, not ${!name}" ;; esac
         done
-        # "check" is always strict.
-        command=$([ "$strict$invariants" = truetrue ] && echo check || echo validate)
+        # "check" is always strict. Without a specification, it would also take the models beside the traces.
+        command=$([ "$strict$invariants" = truetrue ] && [ -n "$spec$graph$model$map" ] && echo check || echo validate)
         if [ "$invariants$spec$graph$model$map" != true ]; then synod $command "${options[@]}" -- $traces; exit $status; fi
 
         # The traces select their engine, and that of Synod's replicated log cannot check invariants. Until that is ruled

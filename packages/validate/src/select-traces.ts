@@ -1,40 +1,50 @@
 import { dirname, extname, join } from 'node:path';
 import { openInput } from '@synod/tla/node/internal';
-import { classify } from './inputs.js';
+import { classify, peekStart } from './inputs.js';
 import { hasTraceExtension, mayBeTrace } from './trace-files.js';
 import { tryStat } from './walk-files.js';
 
 const kindOf = (file: string): string => join(dirname(file), `*${extname(file)}`);
 
+type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'other';
+
 /**
- * Finds the traces among a repository's files: those with Synod's header. Beside one, a file with its extension counts
- * too if it is empty or damaged. `ignored` are the other files that might have been meant as traces.
+ * Finds the traces among a repository's files: those with Synod's header. An empty file counts too if it has the extension
+ * of traces, and so does an empty or unreadable one with that of a trace beside it.
+ * `ignored` are the other files that might have been meant as traces.
  */
 export async function selectTraces(
   files: readonly string[],
 ): Promise<Record<'traces' | 'ignored', readonly string[]>> {
-  const kinds = new Set<string>();
-  for (const file of files)
-    if (!kinds.has(kindOf(file)) && mayBeTrace(file) && (await inspect(file)) === 'trace')
-      kinds.add(kindOf(file));
-  const dirs = new Set(Array.from(kinds, (kind) => dirname(kind)));
+  const contents = new Map<string, Content>();
+  for (const file of files) if (mayBeTrace(file)) contents.set(file, await inspect(file));
+  const intact = files.filter((file) => contents.get(file) === 'trace');
+  const kinds = new Set(intact.map(kindOf));
+  const dirs = new Set(intact.map((file) => dirname(file)));
   const traces: string[] = [];
   const ignored: string[] = [];
   for (const file of files) {
-    const content =
-      dirs.has(dirname(file)) && (tryStat(file)?.isFile() ?? true) ? await inspect(file) : undefined;
-    if (
-      content === 'trace' ||
-      (kinds.has(kindOf(file)) && (content === 'damaged' || hasTraceExtension(file)))
-    )
-      traces.push(file);
-    else if (content === undefined ? hasTraceExtension(file) : mayBeTrace(file)) ignored.push(file);
+    const isBesideTrace = dirs.has(dirname(file));
+    const mayBeRotated = isBesideTrace && (tryStat(file)?.isFile() ?? true);
+    const content = contents.get(file) ?? (mayBeRotated ? await inspect(file) : undefined);
+    const isTrace = kinds.has(kindOf(file))
+      ? content !== 'other' || hasTraceExtension(file)
+      : content === 'trace' || (content === 'empty' && hasTraceExtension(file));
+    if (isTrace) traces.push(file);
+    else if (content === 'document' || hasTraceExtension(file) || (isBesideTrace && mayBeTrace(file)))
+      ignored.push(file);
   }
   return { traces, ignored };
 }
 
-async function inspect(file: string): Promise<'trace' | 'damaged' | 'other'> {
-  const { header, isSegment, isEmpty, nonTraceReason } = await classify(openInput(file), undefined);
+async function inspect(file: string): Promise<Content> {
+  const input = openInput(file);
+  const { header, isSegment, isDocument, isEmpty, nonTraceReason } = await classify(input, undefined);
   if (header !== undefined || isSegment === true) return 'trace';
-  return isEmpty === true || nonTraceReason === undefined ? 'damaged' : 'other';
+  if (isDocument === true) return 'document';
+  if (isEmpty === true) return 'empty';
+  // A header that is torn or invalid still shows what the file is.
+  const start = await peekStart(input).finally(() => input.close());
+  if (/^\s*\{\s*"trace"\s*:\s*\d/.test(start)) return 'trace';
+  return nonTraceReason === undefined ? 'unreadable' : 'other';
 }

@@ -77,7 +77,7 @@ export function traceFiles(
 export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
   return skipped.map((file) => ({
     file,
-    reason: file.endsWith(sep) ? 'an empty directory' : 'not a trace file name',
+    reason: file.endsWith(sep) ? 'a directory without a trace' : 'not a trace file name',
   }));
 }
 

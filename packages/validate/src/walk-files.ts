@@ -35,7 +35,12 @@ export function* walkFiles(root: string, visited: Set<string>, yieldsEmpty: bool
     }
     const dirs: string[] = [];
     const entries = readSortedEntries(directory).filter(({ name }) => !ignoredFiles.test(name));
-    if (yieldsEmpty && entries.every(({ name }) => readme.test(name))) yield join(directory, sep);
+    // The file of an option counts as visited, so the directory of --spec is no run that wrote nothing.
+    const isEmpty = (): boolean =>
+      entries.every(
+        ({ name }) => isCompanionFile(name) && !visited.has(realPath(join(real ?? '', name)) ?? ''),
+      );
+    if (yieldsEmpty && isEmpty()) yield join(directory, sep);
     for (const entry of entries) {
       const path = join(directory, entry.name);
       // A dangling symlink has no real path, so it is yielded and reported later.

@@ -11,6 +11,9 @@ const targets = {
   validate: ['validate', '--strict', '--invariants'],
 } as const;
 
+/** These say how to read traces. Another option, such as --strict, must not switch off the models beside them. */
+const selectsTraces = /^--(?:spec|model|graph|map|together|per-directory|follow)$/;
+
 /**
  * Rewrites the arguments of `synod check FILE…` to those of the command that checks one module, or traces. Any other
  * arguments are returned as they are.
@@ -53,10 +56,17 @@ async function targetOf(
   }
   const single = /\.(?:tla|cfg)$/i.test(operands[0] ?? '') ? 'explore' : 'validate';
   const forModels = synod.commands.find((other) => other.name() === 'explore')?.options ?? [];
-  if (given.some((flag) => flag !== '--shard' && findOption(forModels, flag) === undefined)) return single;
+  const foreign = given.find((flag) => flag !== '--shard' && findOption(forModels, flag) === undefined);
+  const hasTraceEngine = !/^(?:synod|tlc)$/.test(valueOf('--engine') ?? 'synod');
+  const isForTraces = hasTraceEngine || given.some((flag) => selectsTraces.test(flag));
+  if (single === 'explore' ? foreign !== undefined : isForTraces) return single;
   const { needsRows } = await import('./checker/models/select.js');
   const isSharded = single === 'explore' && given.includes('--shard');
   if (!isSharded && !needsRows(operands, valueOf('--cfg', '--config'))) return single;
+  if (foreign !== undefined)
+    throw usageError(
+      `${foreign} does not apply to models: remove it, or add --spec to check only the traces`,
+    );
   const unsupported = given.find((flag) => findOption(command.options, flag) === undefined);
   if (unsupported === undefined) return 'check';
   throw usageError(

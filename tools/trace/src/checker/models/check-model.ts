@@ -80,8 +80,8 @@ function withExpectation(row: Row, report: Report, expected: Check, { place }: D
   checklist.include({ ...found, verdict: 'passed', passed: [], violated: [], unchecked }, '');
   const conclusion = checklist.conclude({ isInterrupted: found.isInterrupted });
   const wanted = expected.kind === 'deadlock' ? 'a deadlock' : `a violation of ${expected.name}`;
-  const outcome =
-    conclusion.verdict === 'passed' ? `${row.outcome}, as expected` : `${row.outcome}; expected ${wanted}`;
+  const doubt = conclusion.verdict === 'passed' ? '' : ', but other checks are undecided';
+  const outcome = isMet ? `${row.outcome}, as expected${doubt}` : `${row.outcome}; expected ${wanted}`;
   const { name, seconds } = row.test;
   const text = `${outcome}\n${detailText(row)}`;
   return {

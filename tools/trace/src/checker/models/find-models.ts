@@ -1,6 +1,6 @@
 // Finds the models that the arguments of `synod check` name.
-import { existsSync, readdirSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, normalize, relative } from 'node:path';
 import { InputError } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node';
@@ -26,6 +26,18 @@ export const defaultCfg = (module: string): string => `${module.slice(0, -4)}.cf
 
 export function readDirectives(cfg: string): Directives {
   return parseDirectives(readTextSync(cfg), cfg);
+}
+
+/** Whether the cfg file with a module's name says that it belongs to another module. */
+export function isCfgReassigned(module: string): boolean {
+  const cfg = defaultCfg(module);
+  try {
+    if (!statSync(cfg, { bigint: true }).isFile() || readDirectives(cfg).module === undefined) return false;
+  } catch {
+    // The check of the module reports the error.
+    return false;
+  }
+  return new ModelFinder([module]).moduleOf(cfg) !== normalize(module);
 }
 
 export function listFiles(path: string): readonly Entry[] {

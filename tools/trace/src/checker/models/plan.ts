@@ -12,6 +12,7 @@ import {
   defaultCfg,
   type Entry,
   isCfg,
+  isCfgReassigned,
   isModule,
   listFiles,
   type Model,
@@ -73,7 +74,8 @@ function onlyModel(
   given: string | undefined,
 ): Model | undefined {
   const cfg = given ?? defaultCfg(module);
-  if (others.length === 0 && isModule(module) && (given !== undefined || existsSync(cfg)))
+  const isAlone = others.length === 0 && isModule(module);
+  if (isAlone && (given !== undefined || (existsSync(cfg) && !isCfgReassigned(module))))
     return { module, cfg };
   if (given === undefined) return undefined;
   throw new InputError(
@@ -108,7 +110,7 @@ function findModels(
   const used = new Set([...modules, ...roots].flatMap(referencesOf));
   const unused = modules.filter((module) => !roots.has(resolve(module)) && !used.has(nameOf(module)));
   const message =
-    'this module has no valid cfg file, and no other uses it. To leave it out, name its directory';
+    'no valid cfg file belongs to this module, and no other module of this check uses it. To leave it out, name its directory';
   const named = unused.filter((file) => paths.some((path) => resolve(path) === resolve(file)));
   return {
     jobs: [

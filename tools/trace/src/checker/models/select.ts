@@ -2,7 +2,15 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, normalize } from 'node:path';
 import type { InputError } from '@synod/tla';
 import { expandPatterns, isDirectory, isPattern } from '../../terminal/patterns.js';
-import { defaultCfg, isCfg, isModule, listFiles, ModelFinder, readDirectives } from './find-models.js';
+import {
+  defaultCfg,
+  isCfg,
+  isCfgReassigned,
+  isModule,
+  listFiles,
+  ModelFinder,
+  readDirectives,
+} from './find-models.js';
 
 /** Whether `synod check` reports a row per model, because `explore` could not do what the arguments ask for. */
 export function needsRows(operands: readonly string[], given: string | undefined): boolean {
@@ -11,6 +19,7 @@ export function needsRows(operands: readonly string[], given: string | undefined
   if (others.some((path) => listFiles(path).some(({ file }) => isModule(file) || isCfg(file)))) return true;
   const [module] = modules;
   if (module === undefined || operands.length > 1) return modules.length > 1;
+  if (given === undefined && isCfgReassigned(module)) return true;
   const cfg = given ?? defaultCfg(module);
   if (existsSync(cfg)) return hasExpectation(cfg);
   const finder = new ModelFinder(modules);

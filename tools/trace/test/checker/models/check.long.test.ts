@@ -103,6 +103,35 @@ describe('a folder of models', () => {
     expect(json.executions).toEqual([]);
   });
 
+  it.each([
+    ['module C', 'C.tla', 0],
+    ['module Other', 'C.tla', 2],
+    ['module Other', 'C.tla --cfg C.cfg', 0],
+    ['module Other', 'C.cfg', 1],
+    ['module Missing\n\\* synod: expect deadlock', 'C.tla', 2],
+  ])('with "%s" in C.cfg, check %s exits with %i', async (directive, args, status) => {
+    const files = {
+      'C.tla': counter,
+      'Other.tla': counter.replace('MODULE C', 'MODULE Other').replace('n >= 0', 'n < 1'),
+      'C.cfg': `\\* synod: ${directive}\n${counting(directive.includes('deadlock') ? 'Stops' : 'Cycles')}`,
+    };
+    expect((await check(files, args)).status).toBe(status);
+  });
+
+  it.each([
+    ['run.ndjson', '', 2],
+    ['run.ndjson', '{"trace":1,"spe', 2],
+    ['run.log', '', 0],
+  ])('with only %s beside the models, which holds %j, it exits with %i', async (name, content, status) => {
+    expect((await check({ ...dock, [name]: content }, '.')).status).toBe(status);
+  });
+
+  it('lists an ITF trace, which names no module', async () => {
+    const itf = JSON.stringify({ '#meta': { format: 'ITF' }, vars: ['x'], states: [{ x: 0 }] });
+    const { json } = await check({ ...dock, 'run.itf.json': itf, 'package.json': '{"name":"x"}' }, '.');
+    expect(json).toMatchObject({ exitCode: 0, ignoredFiles: ['run.itf.json'] });
+  });
+
   it('a nearer module does not hide one with the exact name', async () => {
     const files = {
       'C.tla': counter,
@@ -152,6 +181,9 @@ describe('a folder of models', () => {
     ['specs/Dock.tla extra', `arguments for 'check'`],
     ['specs/Dock.tla --zzz', 'synod check --help'],
     ['run.ndjson --zzz', 'synod check --help'],
+    ['specs --strict', '--strict does not apply to models'],
+    ['specs --fresh', '--fresh does not apply to models'],
+    ['specs --tlc', '--tlc does not apply to models'],
     ['specs --walks 3', '--walks requires --simulate'],
     ['specs --junit specs/Dock.cfg/out.xml', 'cannot write the report'],
     ['specs/Dock.tla --html specs', 'cannot write the report'],
@@ -293,7 +325,17 @@ describe('a folder of traces', () => {
   it('may hold a README and the specification', async () => {
     expect((await check(folder, '. --spec Dock.tla')).status).toBe(0);
     expect((await check(folder, '* --spec Dock.tla')).status).toBe(0);
+    expect((await check(folder, '. --engine spec')).status).toBe(0);
     expect((await check({ ...folder, 'run.out': '' }, '. --spec Dock.tla')).status).toBe(2);
+  });
+
+  it.each([
+    [{}, 0],
+    [{ 'b/node.cfg': '' }, 2],
+    [{ 'b/Dock.tla': dock['Dock.tla'], 'b/README.md': '' }, 2],
+  ])('counts a directory without a trace as a run that wrote nothing: %j', async (extra, status) => {
+    const files = { ...specs, 'a/run.ndjson': trace('Dock', 'Hail'), 'a/node.cfg': '', ...extra };
+    expect((await check(files, '. --per-directory --spec specs/Dock.tla')).status).toBe(status);
   });
 
   it.each([
