@@ -41,9 +41,16 @@ describe('the traces and models inputs', () => {
   };
   const spec = 'm/Flag.tla';
 
-  it('calls check with each path once', () => {
-    const { output } = run(files, { traces: 't/*.json t/a.json\n  ./t/a.json MCVoting\n' }, printArguments);
-    expect(output).toMatch(/^check\n/);
+  it.each([
+    ['check', { spec: 'A.tla' }],
+    ['validate', {}],
+  ])('calls %s with each path once for %j', (command, inputs) => {
+    const { output } = run(
+      files,
+      { ...inputs, traces: 't/*.json t/a.json\n  ./t/a.json MCVoting\n' },
+      printArguments,
+    );
+    expect(output.split('\n')[0]).toBe(command);
     expect(output.split('\n--\n')[1]).toBe('t/*.json\nt/a.json\n./MCVoting\n');
   });
 
