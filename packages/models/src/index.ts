@@ -15,12 +15,14 @@ export {
 } from './live.js';
 export { majorities } from './majorities.js';
 export { constantTexts, type Model, openModel } from './model.js';
+export { type Ballot, ballotAdvice, ballotRanks, compareBallots, readBallot } from './open/ballots.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
 export { fitToTlc } from './open/fit-to-tlc.js';
 export { openFitting } from './open/fitting.js';
 export { loggedAcceptors } from './open/infer-constants.js';
+export { canonicalText, elementsOf, nameText } from './open/json-values.js';
 export { raftTarget } from './open/raft-target.js';
 export { renamingTarget } from './open/renaming-target.js';
 export {

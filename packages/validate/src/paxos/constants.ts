@@ -1,9 +1,15 @@
 // Reads the header of a trace of ObservedPaxos.
 
+import {
+  type Ballot,
+  ballotAdvice,
+  canonicalText,
+  elementsOf,
+  nameText,
+  readBallot,
+} from '@synod/models/internal';
 import { didYouMean, type TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Json } from '@synod/tla';
-import { type Ballot, ballotAdvice, readBallot } from './ballots.js';
-import { canonicalText, elementsOf, nameText } from './json-values.js';
 import { rules } from './rules.js';
 
 /** Any `size` acceptors are a quorum, and so is each of `sets`. */

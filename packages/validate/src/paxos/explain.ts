@@ -1,6 +1,6 @@
 // Finds the lines behind a rule that the module has found violated.
 
-import { compareBallots } from './ballots.js';
+import { compareBallots } from '@synod/models/internal';
 import { acceptorNames, type Change } from './configurations.js';
 import { type History, highest, isBelow, isSameBallot, nodesOf } from './history.js';
 import { sentence, valueText } from './line-text.js';

@@ -1,6 +1,7 @@
 // Rewrites a trace of Paxos.tla or MultiPaxos.tla as one of ObservedPaxos.
 
 import type { Project } from '@synod/models/internal';
+import { elementsOf, nameText } from '@synod/models/internal';
 import { isArray, type ResultCache } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
 import {
@@ -12,7 +13,6 @@ import {
   type TraceReport,
 } from '@synod/trace-validation/internal';
 import { checkRun } from './check-run.js';
-import { elementsOf, nameText } from './json-values.js';
 import type { Action } from './lines.js';
 import { loadObservedPaxos } from './slot-model.js';
 

@@ -1,5 +1,5 @@
+import { compareBallots } from '@synod/models/internal';
 import { getOrCreate } from '@synod/state-space/internal';
-import { compareBallots } from './ballots.js';
 import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
 import { hasQuorum, type PaxosConstants } from './constants.js';
 import { type Action, isSlotLine, type Line } from './lines.js';

@@ -1,11 +1,17 @@
 // Reads the events of a trace as actions of ObservedPaxos.
 
+import {
+  type Ballot,
+  ballotAdvice,
+  canonicalText,
+  elementsOf,
+  nameText,
+  readBallot,
+} from '@synod/models/internal';
 import { didYouMean } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
-import { type Ballot, ballotAdvice, readBallot } from './ballots.js';
 import type { PaxosConstants } from './constants.js';
-import { canonicalText, elementsOf, nameText } from './json-values.js';
 import { cached } from './storage/cached.js';
 
 export const signatures = {

@@ -1,9 +1,9 @@
 // Follows one behaviour of ObservedPaxos. It keeps the state slot by slot, and the module checks every line.
 
+import { type Ballot, ballotRanks, compareBallots } from '@synod/models/internal';
 import { type Conjunct, getOrCreate } from '@synod/state-space/internal';
 import { interval, set, type TlaValue } from '@synod/tla';
 import { type SearchOptions, timeoutError } from '@synod/trace-validation/internal';
-import { type Ballot, ballotRanks, compareBallots } from './ballots.js';
 import { acceptorNames, type Change, Configurations, changeOf } from './configurations.js';
 import type { Quorums } from './constants.js';
 import { isAcceptorLine, isSlotLine, type Line } from './lines.js';

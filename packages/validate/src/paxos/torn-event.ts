@@ -1,9 +1,8 @@
 // Reads what is left of a line that a crash tore.
 
+import { canonicalText, nameText, readBallot } from '@synod/models/internal';
 import type { Json } from '@synod/tla';
 import { tryParse } from '@synod/trace-validation/internal';
-import { readBallot } from './ballots.js';
-import { canonicalText, nameText } from './json-values.js';
 import { type Action, type LineFields, signatures } from './lines.js';
 
 /** An absent field stands for any value. */

@@ -1,8 +1,8 @@
 // Prepares a checked run for the web UI, which knows neither the order of ballots nor the quorums.
 
+import { compareBallots } from '@synod/models/internal';
 import { getOrCreate } from '@synod/state-space/internal';
 import type { PaxosStep, PaxosView } from '@synod/trace-validation/internal';
-import { compareBallots } from './ballots.js';
 import type { CheckedRun } from './check-run.js';
 import type { PaxosConstants } from './constants.js';
 import { History } from './history.js';

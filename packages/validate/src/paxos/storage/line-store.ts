@@ -1,6 +1,6 @@
+import type { Ballot } from '@synod/models/internal';
 import type { Json } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
-import type { Ballot } from '../ballots.js';
 import { type Action, type Line, type LineFields, type Logged, signatures } from '../lines.js';
 import { cached } from './cached.js';
 import { PagedArray, Pager } from './pager.js';

@@ -1,8 +1,8 @@
 // Encodes ballots so that their order is the lexicographic order of short sequences of small integers. Unlike a rank,
 // the encoding does not depend on the other ballots of the run, which a growing trace has yet to show.
 
+import { longNumberText } from '@synod/conformance/internal';
 import type { Json } from '@synod/tla';
-import { longNumberText } from '@synod/trace-validation/internal';
 import { canonicalText, elementsOf } from './json-values.js';
 
 export interface Ballot {

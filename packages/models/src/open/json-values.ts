@@ -1,8 +1,7 @@
 // Names, slots and values are only compared for equality, so each is reduced to a canonical text.
 
-import { isArray } from '@synod/state-space/internal';
+import { isArray, longNumberText } from '@synod/conformance/internal';
 import { InputError, type Json } from '@synod/tla';
-import { longNumberText } from '@synod/trace-validation/internal';
 
 /** JSON with sorted keys, and with all the digits of long numbers. */
 export function canonicalText(json: Json): string {
