@@ -13,7 +13,7 @@ export {
   type LivenessModelEntry,
   openLivenessModel,
 } from './live.js';
-export { majorities } from './majorities.js';
+export { majorities, subsets } from './majorities.js';
 export { constantTexts, type Model, openModel } from './model.js';
 export { type Ballot, ballotAdvice, ballotRanks, compareBallots, readBallot } from './open/ballots.js';
 export type { BundledModelHooks } from './open/bundled.js';

@@ -3,7 +3,7 @@ export function majorities<T>(members: readonly T[]): readonly (readonly T[])[] 
   return subsets(members, Math.floor(members.length / 2) + 1);
 }
 
-function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
+export function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   if (size === 0) return [[]];
   return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
 }

@@ -156,15 +156,19 @@ async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): P
 }
 
 /** The user's module that the header names: beside the trace, or in a library directory. */
-function namedModule(
-  { header: { spec = '', place } }: Trace,
-  { library = [], ballots }: Settings,
-  otherwise: InputError,
-): string {
-  const file = [dirname(place.file ?? ''), ...library]
+export function findNamedModule(
+  { spec = '', place }: Trace['header'],
+  { library = [] }: Settings,
+): string | undefined {
+  return [dirname(place.file ?? ''), ...library]
     .flatMap((dir) => [join(dir, `${spec}.tla`), join(dir, `${spec}.TLA`)])
     .find(existsSync);
-  if (!/^\w+$/.test(spec) || ballots !== undefined) throw otherwise;
+}
+
+function namedModule({ header }: Trace, options: Settings, otherwise: InputError): string {
+  const { spec = '' } = header;
+  const file = findNamedModule(header, options);
+  if (!/^\w+$/.test(spec) || options.ballots !== undefined) throw otherwise;
   if (file !== undefined) return file;
   throw new InputError(
     otherwise.code,

@@ -40,7 +40,18 @@ export interface EngineContext extends ValidationContext {
   readonly mapping: Mapping | undefined;
   /** Files that are skipped if they turn out not to be traces. */
   readonly ambiguousFiles: ReadonlySet<string>;
+  /** Passes the cases to `validate`, perhaps together with those of other runs, so that they share a JVM. */
+  readonly batched: <Case>(
+    validate: BatchValidator<Case>,
+    cases: readonly Case[],
+  ) => Promise<readonly TraceReport[]>;
 }
+
+/** Returns one report per case, in the same order. */
+export type BatchValidator<Case> = (
+  cases: readonly Case[],
+  context: ValidationContext,
+) => Promise<readonly TraceReport[]>;
 
 /** Connects an engine to the reader of a growing trace. */
 export interface Following {
@@ -59,6 +70,11 @@ export function searchOptions({
     expired: deadlineAt(performance.now() + timeoutMs),
     ...(maxFrontier === undefined ? {} : { maxFrontier }),
   };
+}
+
+/** The time left, for TLC's own limit. */
+export function remainingSeconds({ at }: Deadline): number | undefined {
+  return Number.isFinite(at) ? Math.max(0, at - performance.now()) / 1000 : undefined;
 }
 
 /** Extends the deadline, so that the events read before it can still be validated. */

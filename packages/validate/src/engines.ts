@@ -1,6 +1,8 @@
 // The one place that decides which engine validates an input.
 
+import { existsSync } from 'node:fs';
 import type { TraceReport } from '@synod/trace-validation/internal';
+import { findNamedModule } from './choose-target.js';
 import type { EngineContext, Findings, Following } from './context.js';
 import type { ClassifiedInput } from './inputs.js';
 import { followLogRun, validateLogRuns } from './log-runs.js';
@@ -43,8 +45,7 @@ const followWithSearch: TraceEngine['follow'] = async (input, context, following
 const engines: readonly TraceEngine[] = [
   {
     select: runsWith(
-      (input, { options: { engine } }) =>
-        hasUnboundedSpec(input, 'ObservedPaxos') && engine !== 'tlc' && engine !== 'graph',
+      (input, context) => hasUnboundedSpec(input, 'ObservedPaxos') && !hasOwnTlcModel(input, context),
     ),
     options: paxosPolicy,
     validate: async (inputs, context) =>
@@ -90,6 +91,12 @@ const engines: readonly TraceEngine[] = [
 /** Whether the header names one of the specifications, and no bounded model of it. */
 function hasUnboundedSpec({ header }: ClassifiedInput, ...specs: readonly string[]): boolean {
   return header?.model === undefined && specs.includes(header?.spec ?? '');
+}
+
+/** TLC takes the user's own module of that name, if it has a cfg file. */
+function hasOwnTlcModel({ header }: ClassifiedInput, { options }: EngineContext): boolean {
+  const module = options.engine === 'tlc' && header ? findNamedModule(header, options) : undefined;
+  return module !== undefined && existsSync(module.replace(/tla$/i, 'cfg'));
 }
 
 /** Selects the accepted inputs. With `together` it adds the rest of their run, so that a damaged part is not left out. */

@@ -55,7 +55,7 @@ export const observedPolicy: OptionPolicy = {
   invariants: 'apply',
 };
 
-export const paxosPolicy: OptionPolicy = { ...observedPolicy, engine: 'ignore' };
+export const paxosPolicy: OptionPolicy = { ...observedPolicy, engine: 'apply' };
 
 export const logPolicy: OptionPolicy = {
   ...everyMonitor,

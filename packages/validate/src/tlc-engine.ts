@@ -1,4 +1,4 @@
-import { type Deadline, getOrCreate } from '@synod/state-space/internal';
+import { getOrCreate } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
@@ -25,7 +25,7 @@ import {
   validateEachWithTlc,
 } from '@synod/trace-validation/node/internal';
 import type { Target, TlcChoice } from './choose-target.js';
-import { reportOptions, type ValidationContext } from './context.js';
+import { remainingSeconds, reportOptions, type ValidationContext } from './context.js';
 import type { Execution } from './executions.js';
 import { openTlcChecks, type TlcChecks } from './tlc-checks.js';
 
@@ -125,11 +125,6 @@ async function validateGroup(
       throw error;
     },
   );
-}
-
-/** The time left, for TLC's own limit. */
-function remainingSeconds({ at }: Deadline): number | undefined {
-  return Number.isFinite(at) ? Math.max(0, at - performance.now()) / 1000 : undefined;
 }
 
 async function matchOutcome(

@@ -57,7 +57,8 @@ export async function searchExecutions(
   // TLC validates all its traces in one process.
   const tlcCases = executions.filter((result) => 'execution' in result);
   const tlc = tlcCases.length === 0 ? undefined : await import('./tlc-engine.js');
-  const tlcReports = [...((await tlc?.validateWithTlcEngine(tlcCases, context)) ?? [])];
+  const tlcReports =
+    tlc === undefined ? [] : [...(await context.batched(tlc.validateWithTlcEngine, tlcCases))];
   const reports: TraceReport[] = [];
   for (const result of executions) {
     if ('error' in result)

@@ -10,6 +10,7 @@ import {
   reportedVerdicts,
   type TraceReport,
 } from '@synod/trace-validation/internal';
+import { mapBatched } from './batched.js';
 import { concludeReports } from './conclude.js';
 import {
   type EngineContext,
@@ -112,7 +113,8 @@ async function validatePaths(paths: readonly string[], context: ValidationContex
   assertValidOptions(files, options);
   const mapping = map === undefined ? undefined : await loadMapping(map);
   assertSupportsPartition(mapping, options);
-  const engineContext = { ...context, paths, mapping, ambiguousFiles: inputs.ambiguousFiles };
+  const batched: EngineContext['batched'] = (validate, cases) => validate(cases, context);
+  const engineContext = { ...context, paths, mapping, ambiguousFiles: inputs.ambiguousFiles, batched };
   if (options.follow === true) {
     const { followFile } = await import('./follow.js');
     return { executions: [await followFile(files[0] as string, engineContext)], skippedFiles: [] };
@@ -129,8 +131,10 @@ async function validateDirectories(inputs: TraceFiles, context: EngineContext): 
   const runs = shard === undefined ? all : runsOfShard(inputs, shard);
   const executions: TraceReport[] = [];
   const skippedFiles = [...skippedByName(inputs)];
-  for (const files of runs) {
-    const found = await validateFiles({ ...inputs, files, skipped: [] }, { ...context, paths: files });
+  const findings = await mapBatched(runs, context, (files, batched) =>
+    validateFiles({ ...inputs, files, skipped: [] }, { ...context, paths: files, batched }),
+  );
+  for (const found of findings) {
     // The events of other runs must not make up for a store's trace that has none.
     const isEmpty = found.executions.every(({ verdict, matched }) => verdict === 'conforms' && matched === 0);
     for (const report of found.executions)

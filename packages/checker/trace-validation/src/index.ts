@@ -5,8 +5,10 @@
  * @packageDocumentation
  */
 
-export { type Logs, passOf } from './causal/passes.js';
+export { type Logs, passHeader, passOf } from './causal/passes.js';
+export { ProcessLogs } from './causal/process-logs.js';
 export { findUnheard } from './causal/unheard.js';
+export { combinePasses } from './causal/validator.js';
 export * from './core-internal.js';
 export { parametersJson, payloadJson } from './events.js';
 export { explainViolation } from './explain/violation.js';

@@ -6,7 +6,9 @@
  */
 
 export { tail } from './read/tail.js';
+export { StringTable, tupleText } from './tlc/codegen.js';
 export { explainWithTlc } from './tlc/explain.js';
+export { jvmOptions, toBatches, withTimeout } from './tlc/jvm.js';
 export type { TlcModel } from './tlc/model.js';
 export {
   type TlcRunner,

@@ -35,6 +35,8 @@ export interface PaxosRun {
 export interface CheckedRun {
   readonly lines: RunLines;
   readonly merged: Merge;
+  /** Whether `merged` was found with AdoptsHighestVote waived. */
+  readonly allowsLuck: boolean;
   readonly cause?: Violation | undefined;
   readonly evidence?: readonly Line[] | undefined;
 }
@@ -95,7 +97,8 @@ function checkLines(
   // Trying the stricter rule first lists a proposal as lucky only if the run does not conform with it.
   const strict = attempt(options);
   const lucky = strict.violations.find(({ rule }) => rule === 'AdoptsHighestVote');
-  const merged = lucky === undefined ? strict : attempt({ ...options, allowsLuck: true });
+  const allowsLuck = lucky !== undefined;
+  const merged = allowsLuck ? attempt({ ...options, allowsLuck }) : strict;
   const rejected =
     merged.violations.length === 0 ? undefined : rejection({ trace, lines, match }, merged, options.strict);
   const misordered = trace.header.order === 'total' ? lines.lineOrder.warnings : orderWarnings(trace);
@@ -121,7 +124,13 @@ function checkLines(
     const unchecked = [...(report.unchecked ?? []), ...uncheckedProperties(merged, history, luck)];
     report = { ...report, unchecked, situations: countSituations(history) };
   }
-  options.onChecked?.(report, { lines, merged, cause: rejected?.cause, evidence: rejected?.evidence });
+  options.onChecked?.(report, {
+    lines,
+    merged,
+    allowsLuck,
+    cause: rejected?.cause,
+    evidence: rejected?.evidence,
+  });
   return report;
 }
 

@@ -1,7 +1,7 @@
 import { getOrCreate } from '@synod/state-space/internal';
 import { partitionPoint } from '@synod/trace-validation/internal';
 import type { PaxosConstants } from './constants.js';
-import type { Line } from './lines.js';
+import type { Line, LineFields } from './lines.js';
 
 /** A Configure line. */
 export interface Change {
@@ -11,12 +11,19 @@ export interface Change {
   readonly acceptors: readonly string[];
 }
 
-export function changeOf(line: Line, { acceptors, phase1, phase2 }: PaxosConstants): Change {
+export function changeOf(line: Line, constants: PaxosConstants): Change {
+  return { line, start: Number(line.slot), acceptors: acceptorsOf(line, constants) };
+}
+
+export function acceptorsOf(
+  line: LineFields,
+  { acceptors, phase1, phase2 }: PaxosConstants,
+): Change['acceptors'] {
   const hasMajorities = [phase1, phase2].every(
     ({ size, sets }) => sets.length === 0 && size === (acceptors.length >> 1) + 1,
   );
   const isInitial = hasMajorities && line.value === JSON.stringify(acceptors.toSorted());
-  return { line, start: Number(line.slot), acceptors: isInitial ? [] : (JSON.parse(line.value) as string[]) };
+  return isInitial ? [] : (JSON.parse(line.value) as string[]);
 }
 
 export function acceptorNames(change: Change | undefined, constants: PaxosConstants): readonly string[] {

@@ -1,5 +1,6 @@
 // Reads runs of ObservedPaxos, complete or growing.
 
+import { InputError } from '@synod/tla';
 import type { TraceReport } from '@synod/trace-validation/internal';
 import { type EngineContext, type Findings, type ValidationContext, withGrace } from '../context.js';
 import { openTraceStream, type ReadFailure, sourceOf } from '../executions.js';
@@ -13,6 +14,7 @@ import { checkRun, type PaxosOptions } from './check-run.js';
 import { acceptorCapacity, LineMatcher } from './matcher.js';
 import { RunLines } from './run-lines.js';
 import { loadObservedPaxos, type ModelLoader } from './slot-model.js';
+import type { Claim } from './tlc/confirm.js';
 import { paxosView } from './view.js';
 
 /** After any other error, the files are read again in memory, which may avoid it. */
@@ -39,6 +41,9 @@ export async function validatePaxosRuns(
   context: EngineContext,
 ): Promise<Findings> {
   const { options, mapping, progress } = context;
+  const runs = options.together === true ? [inputs] : inputs.map((input) => [input]);
+  if (options.engine === 'graph')
+    return { executions: runs.map((run) => noGraphReport(run, context)), skippedFiles: [] };
   const settings = await paxosOptions(context);
   const logsOf = (files: readonly string[]): RunLines['logs'] =>
     mapping !== undefined && options.together === true
@@ -54,28 +59,33 @@ export async function validatePaxosRuns(
       if (!kitErrors.has(asInputError(error).code)) throw error;
       return unreadableReport({ files }, asInputError(error), 'spec');
     });
-  const results: (ReadFailure | TraceReport)[] = [];
-  for (const run of options.together === true ? [inputs] : inputs.map((input) => [input])) {
+  const tlc = options.engine === 'tlc' ? await import('./tlc/confirm.js') : undefined;
+  const results: (ReadFailure | TraceReport | Claim)[] = [];
+  for (const run of runs) {
     for (const result of await readOrValidate(run, context, validate, {
       rawParameters: true,
       unordered: true,
     })) {
-      if ('trace' in result) progress(`${result.files.join(', ')}: ${result.trace.events.length} events`);
-      results.push(
-        'trace' in result ? checkRun({ trace: result.trace, logs: logsOf(result.files) }, settings) : result,
-      );
+      if ('trace' in result) {
+        progress(`${result.files.join(', ')}: ${result.trace.events.length} events`);
+        const read = { trace: result.trace, logs: logsOf(result.files) };
+        results.push(tlc?.claimOf(read, settings, context) ?? checkRun(read, settings));
+      } else results.push(result);
     }
   }
-  const { executions, skipped } = separateNonTraces<TraceReport>(results);
-  return {
-    executions: executions.map((result) =>
-      'error' in result ? unreadableReport({ files: result.files }, result.error, 'spec') : result,
-    ),
-    skippedFiles: skipped,
-  };
+  const { executions, skipped } = separateNonTraces<TraceReport | Claim>(results);
+  const claims = executions.filter((result) => 'report' in result);
+  const confirmed = tlc === undefined ? [] : [...(await context.batched(tlc.confirmWithTlc, claims))];
+  const reports = executions.map((result) => {
+    if ('error' in result)
+      return unreadableReport({ files: result.files }, result.error, tlc ? 'tlc' : 'spec');
+    return 'report' in result ? (confirmed.shift() as TraceReport) : result;
+  });
+  return { executions: reports, skippedFiles: skipped };
 }
 
 export async function followPaxosRun(input: ClassifiedInput, context: EngineContext): Promise<TraceReport> {
+  if (context.options.engine === 'graph') return noGraphReport([input], context);
   const settings = { ...(await paxosOptions(context)), search: withGrace(context.search) };
   const stream = await openTraceStream(context.mapping, { ...sourceOf(input), rawParameters: true });
   return checkStream(stream, [[input.path]], settings, async (lines) => {
@@ -87,6 +97,13 @@ export async function followPaxosRun(input: ClassifiedInput, context: EngineCont
       context.progress(`${input.name}: ${lines.length} events so far; waiting for more`);
     }
   });
+}
+
+function noGraphReport(run: readonly ClassifiedInput[], { options }: ValidationContext): TraceReport {
+  const onTlc = options.follow === true ? '' : 'with --engine tlc, which needs Java, or ';
+  const message = `the Paxos kit has no exported states. Run the same command ${onTlc}without --engine.`;
+  const known = { files: run.map(({ path }) => path), spec: 'ObservedPaxos' };
+  return unreadableReport(known, new InputError('options', message, { file: run[0]?.name }), 'graph');
 }
 
 async function checkStream(

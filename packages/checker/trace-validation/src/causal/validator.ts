@@ -90,7 +90,7 @@ export class CausalValidator implements StreamValidator {
       for (const end of ends) {
         if (end === 'paused') continue;
         const run = this.#reportEnd(end, matcher);
-        worst = worst === undefined ? run : combine(worst, run);
+        worst = worst === undefined ? run : combinePasses(worst, run);
         const hasFailed = end.status === 'failed' && run.report.verdict === 'diverges';
         if (hasFailed || isErrorOfEveryPass(run)) break;
       }
@@ -152,7 +152,7 @@ function isOwnPass({ divergence }: TraceReport): boolean {
 }
 
 /** The worse of two passes. If both conform, it also lists what the other has found. */
-function combine(...runs: [StreamedRun, StreamedRun]): StreamedRun {
+export function combinePasses<Run extends Pick<StreamedRun, 'report'>>(...runs: [Run, Run]): Run {
   const [worse] = runs.toSorted((a, b) => bySeverity(a.report, b.report)) as typeof runs;
   if (worse.report.verdict !== 'conforms') return worse;
   const union = <T>(

@@ -21,6 +21,7 @@ import { maximalAmong } from '../search/partial/partial-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './generate-module.js';
 import { invariantReports } from './invariants.js';
+import { jvmOptions, toBatches, withTimeout } from './jvm.js';
 import { readTlcModel, type TlcModel } from './model.js';
 import { cutOf, parseReachedCut, type ReachedCut, type TlcOutcome, tlcOutcome } from './reached-cuts.js';
 
@@ -119,7 +120,7 @@ export async function validateEachWithTlc(
       };
       const traces = [...ordered, ...exact.values()];
       const batchesOf = (all: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] =>
-        hasRegisters ? all.map((trace) => [trace]) : toBatches(all);
+        hasRegisters ? all.map((trace) => [trace]) : toBatches(all, ({ trace }) => trace.events.length);
       for (const batch of batchesOf(traces)) await runBatchWithRetries(batch, model, run, results);
       const doubtful = ordered.filter(({ trace }) => diverges(results.get(trace)) && usesArrays(trace));
       for (const batch of batchesOf(doubtful)) await retryZeroBased(batch, model, run, results);
@@ -213,43 +214,6 @@ async function runBatchWithRetries(
 
 const maxFailures = 5;
 
-/**
- * The batch size. Starting TLC costs a second, but doubling the batch would cost more than that in SANY parsing time.
- */
-const maxEventsPerRun = 8000;
-
-function toBatches(traces: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] {
-  const batches: OrderedTrace[][] = [];
-  let events = Number.POSITIVE_INFINITY;
-  for (const trace of traces) {
-    const size = trace.trace.events.length;
-    if (events + size > maxEventsPerRun) {
-      batches.push([]);
-      events = 0;
-    }
-    batches.at(-1)?.push(trace);
-    events += size;
-  }
-  return batches;
-}
-
-/** Runs a task with a signal that is aborted on timeout, on cancellation or on a termination signal. */
-async function withTimeout(
-  { signal, timeout }: TlcRequest,
-  interrupted: AbortSignal,
-  work: (signal: AbortSignal) => Promise<void>,
-): Promise<void> {
-  const deadline = timeout === undefined ? undefined : AbortSignal.timeout(Math.ceil(timeout * 1000));
-  const signals = [interrupted, signal, deadline].filter((item) => item !== undefined);
-  try {
-    await work(AbortSignal.any(signals));
-  } catch (error) {
-    if (deadline?.aborted !== true || interrupted.aborted || signal?.aborted === true) throw error;
-    const message = 'timed out before TLC had validated all traces. Increase --timeout.';
-    throw new InputError('limit', message);
-  }
-}
-
 /** Validates a batch in a single TLC run. @throws the errors of {@link runModule} */
 async function runBatch(
   traces: readonly OrderedTrace[],
@@ -313,12 +277,6 @@ interface TlcRun {
   /** Receives each of TLC's `Progress` lines. */
   readonly onProgress: (text: string) => void;
 }
-
-/**
- * Most runs are too short for the optimizing JIT compiler to pay off. By default, the JVM also refuses to compile
- * methods as large as TLC's expression evaluator.
- */
-const jvmOptions = ['-XX:TieredStopAtLevel=1', '-XX:-DontCompileHugeMethods'];
 
 const printedFile = 'printed.txt';
 
