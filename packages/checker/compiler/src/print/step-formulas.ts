@@ -94,6 +94,8 @@ export function stepFormulas(
   const { lowering } = printScope;
   const { facts: analysis } = lowering;
   const nextText = lazily(() => print(next, printScope));
+  // Finding them inlines definitions, which counts towards the limit on a specification's size.
+  const paths = lazily(() => actionPaths(nextBody, lowering));
   const isStateFunction = ({ parameters, body }: Definition): boolean =>
     parameters.length === 0 && analysis.reads(body).next.size === 0 && !analysis.isTemporal(body);
   const operators = lazily(() =>
@@ -119,7 +121,7 @@ export function stepFormulas(
     occurrences: (action) => {
       if (nextName === action) return [{ arguments: [], step: nextText }];
       if (!actions.has(action)) return undefined;
-      return actionPaths(nextBody, lowering)
+      return paths()
         .filter((path) => path.action === action)
         .map((path) => occurrenceOf(path, printScope));
     },
