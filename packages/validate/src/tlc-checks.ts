@@ -1,7 +1,7 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
 
 import { join } from 'node:path';
-import { checkHeader, type ExtendedSpace, modulesModel, once } from '@synod/state-space/internal';
+import { checkHeader, type ExtendedSpace, type Model, modulesModel, once } from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
 import { type Config, formatError, InputError, parseValue } from '@synod/tla';
 import {
@@ -21,6 +21,7 @@ import {
 import type { TlcModel, TlcTraceOutcome } from '@synod/trace-validation/node/internal';
 
 export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
+  readonly compiled: () => Promise<Model>;
   readonly moduleWarnings: readonly string[];
   /** Says if the trace has other constants than the cfg file, which is all that TLC reads. */
   readonly constantWarnings: (trace: Trace) => readonly string[];
@@ -64,6 +65,7 @@ export async function openTlcChecks(
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
     checks: { modules, root: module, config, events, assumptions: [], ignoredConjuncts },
+    compiled,
     moduleWarnings: [...modules.values()].flatMap(({ warnings = [] }) => warnings),
     constantWarnings({ header }) {
       // A bundled model takes its constants from the trace.
@@ -117,6 +119,7 @@ async function findDoubts(
   const activity = new Activity().add(trace.events);
   // Only the initial states are needed, and only if no event names an action.
   const result =
-    activity.observations && (await validate({ header: trace.header, events: [], warnings: [] }));
+    activity.observations &&
+    (await validate({ header: { ...trace.header, order: 'total' }, events: [], warnings: [] }));
   return doubtsOf(activity, trace.header, typeof result === 'object' ? result.validation.space : undefined);
 }
