@@ -4,6 +4,7 @@ import type { Json } from '@synod/tla';
 import {
   createPatternReader,
   type EventArchive,
+  keepingAnyJson,
   type PatternReader,
   partitionPoint,
   type TraceEvent,
@@ -49,7 +50,8 @@ export function createArchive(): EventArchive {
       .split('\n')
       .slice(0, -1)
       .flatMap((line) => JSON.parse(line) as readonly Row[]);
-    return rows.map((row) => fromRow(row, restored, patterns));
+    const reader = keepingAnyJson(patterns);
+    return rows.map((row) => fromRow(row, restored, reader));
   };
   const archive = {
     length: 0,

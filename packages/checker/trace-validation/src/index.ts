@@ -21,6 +21,7 @@ export { type InstanceTrace, splitInstances } from './partition/instances.js';
 export { SharedSearch } from './partition/shared-search.js';
 export { assertSingleRun } from './partition/single-run.js';
 export { InstanceValidator } from './partition/validator.js';
+export { keepingAnyJson } from './pattern/any-json.js';
 export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
 export {
   createPatternReader,

@@ -1,7 +1,7 @@
 import type { Waiver } from '@synod/checklist/internal';
 import type { ConfigWithEvents, ModelChecks } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
-import type { TlaValue } from '@synod/tla';
+import type { Place, TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import type { EventFacts } from '../model/event-facts.js';
 import type { Obligations } from './obligations.js';
@@ -94,6 +94,10 @@ export interface StateSpace {
  * assignable to it.
  */
 export interface ExtendedSpace extends StateSpace {
+  /** Converts what is logged for a variable, an operator or a parameter, if the space has its own way to read it. */
+  readonly interpret?: ((pattern: Pattern, name: string, place: Place) => Pattern) | undefined;
+  /** Whether a report should list an enabled step among the results of a query. Default: always. */
+  readonly isListed?: ((label: Label, query: StepQuery) => boolean) | undefined;
   /** What the model asks to have checked; undefined if its module and cfg file are not known. */
   readonly checks?: SpaceChecks | undefined;
   /**

@@ -2,6 +2,7 @@ import { differences } from '@synod/state-space/core/internal';
 import type {
   Conjunct,
   ExplainGuards,
+  ExtendedSpace,
   Guards,
   StatePart,
   StateSpace,
@@ -147,12 +148,16 @@ export function isTruncated(space: StateSpace, states: readonly number[], query:
 }
 
 /** The distinct, sorted labels of the transitions that match a query. */
-export function labelsOf(space: StateSpace, states: readonly number[], query: StepQuery): readonly string[] {
+export function labelsOf(
+  space: ExtendedSpace,
+  states: readonly number[],
+  query: StepQuery,
+): readonly string[] {
   const labels = new Set<string>();
   let examined = 0;
   for (const state of states) {
     for (const { label } of space.steps(state, query)) {
-      labels.add(label.key);
+      if (space.isListed?.(label, query) !== false) labels.add(label.key);
       if (++examined > maxSteps) return [...labels].toSorted();
     }
   }

@@ -2,6 +2,7 @@ import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { JsonValueError } from '@synod/tla/internal';
 import { checkOrder } from '../order.js';
+import { keepingAnyJson, takesAnyJson } from '../pattern/any-json.js';
 import { createPatternReader } from '../pattern/read.js';
 import { inBatches, maxBatchEvents, readyBatches } from '../read/batches.js';
 import { readEvent } from '../read/parse-line.js';
@@ -113,7 +114,8 @@ async function readEvents(
 
 /** Parses mapped events and checks their sequence numbers. */
 function createEventReader({ header, file }: Mapping, source: LogSource) {
-  const patternReader = createPatternReader(source);
+  const strict = createPatternReader(source);
+  const patternReader = takesAnyJson(header.spec) ? keepingAnyJson(strict) : strict;
   // Events that are ordered by time get their `process` and `seq` when they are sorted.
   const order = header.byTime === true ? 'total' : header.order;
   // Each instance of a partitioned log is numbered on its own, and checked when it is validated.

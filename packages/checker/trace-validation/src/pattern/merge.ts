@@ -3,6 +3,7 @@ import { type Json, set, toJson } from '@synod/tla';
 
 /** Returns a pattern that matches exactly when both patterns do, or undefined if they contradict each other. */
 export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
+  if (a.type === 'resembles' && JSON.stringify(a.json) === JSON.stringify(b.json)) return a;
   if (a.type === 'whole') return matchesExact(b, a) ? a : undefined;
   if (b.type === 'whole') return matchesExact(a, b) ? b : undefined;
   if (a.type === 'at' && b.type === 'at') return mergeEntries(a.entries, b.entries);

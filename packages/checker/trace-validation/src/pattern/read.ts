@@ -15,7 +15,7 @@ import type { EventParameters } from '../trace.js';
 import { arePlain, LazyParameters, LazyPatterns } from './plain-values.js';
 
 /** The same nesting limit as in every other reader of values. */
-const maxDepth = 500;
+export const maxDepth = 500;
 
 /**
  * Parses a pattern from trace JSON. Objects, `#map` and `#contains` constrain part of a value; everything inside

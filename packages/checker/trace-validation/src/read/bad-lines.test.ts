@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fileOf, rejectionOf } from '../../test/traces.js';
 import { readTrace } from './parser.js';
 
-const minimalHeader = '{"trace":1,"spec":"Paxos"}';
+const minimalHeader = '{"trace":1,"spec":"Lock"}';
 const step = '{"action":"Phase1a"}';
 
 const read = (...lines: string[]): ReturnType<typeof readTrace> =>

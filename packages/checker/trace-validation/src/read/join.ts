@@ -1,6 +1,7 @@
 import { getOrCreate } from '@synod/state-space/core/internal';
 import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
+import { readOrKeep } from '../pattern/any-json.js';
 import { mergePatterns } from '../pattern/merge.js';
 import { readCompleteValue } from '../pattern/read.js';
 import { sumRecords } from '../report/record-counts.js';
@@ -158,9 +159,10 @@ function checkAgreement(first: TraceHeader, part: TraceHeader): void {
 
 function constantText({ constants, place }: TraceHeader, name: string): string {
   const value = constants.get(name);
-  return value === undefined
-    ? 'not set'
-    : key(asSets(readCompleteValue(value, formatFieldPath(['constants', name]), place)));
+  if (value === undefined) return 'not set';
+  const read = (): string =>
+    key(asSets(readCompleteValue(value, formatFieldPath(['constants', name]), place)));
+  return readOrKeep(value, read, () => JSON.stringify(value));
 }
 
 /** In constants, an array may denote a set, whose elements may come in any order. */

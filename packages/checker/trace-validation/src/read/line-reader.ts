@@ -1,6 +1,7 @@
 import type { TraceHeader } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
+import { keepingAnyJson, takesAnyJson } from '../pattern/any-json.js';
 import { createPatternReader, type PatternReader } from '../pattern/read.js';
 import { noteDropped } from '../report/dropped-values.js';
 import type { SkippedLines, TraceEvent } from '../trace.js';
@@ -41,7 +42,7 @@ export class TraceLineReader {
   });
   /** A key with different values in the JSON that was scanned last. */
   #repeatedKey: JsonPath | undefined;
-  readonly #patternReader: PatternReader;
+  #patternReader: PatternReader;
   #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
   /** The lengths of the longest line after the header, and of the longest skipped one. */
@@ -102,6 +103,7 @@ export class TraceLineReader {
       else if (this.#repeatedKey !== undefined) throw repeatedKeyError(this.#repeatedKey, item.place);
       else if (this.header === undefined) {
         this.header = { ...readHeader(item.json, this.#patternReader, item.place), dropped: [this.#dropped] };
+        if (takesAnyJson(this.header.spec)) this.#patternReader = keepingAnyJson(this.#patternReader);
         this.#scanner.allowsRestarts = this.header.spec === 'ObservedPaxos';
         this.#headerText = withoutMeta(item.json);
         if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);

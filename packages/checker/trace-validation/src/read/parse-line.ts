@@ -2,6 +2,7 @@ import type { TraceHeader } from '@synod/state-space/internal';
 import { InputError, type Json, type Place } from '@synod/tla';
 import { zod } from '#zod';
 import { isMidRun } from '../events.js';
+import { isComparable, keepingAnyJson, takesAnyJson } from '../pattern/any-json.js';
 import { type PatternReader, readCompleteValue } from '../pattern/read.js';
 import type { TraceEvent } from '../trace.js';
 import { checkFields } from './check-fields.js';
@@ -94,14 +95,16 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     ? json
     : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
   const constants = new Map(Object.entries(header.constants ?? {}) as [string, Json][]);
+  const isLenient = takesAnyJson(header.spec);
   for (const [name, value] of constants)
-    readCompleteValue(value, formatFieldPath(['constants', name]), place);
+    if (!isLenient || !isComparable(value))
+      readCompleteValue(value, formatFieldPath(['constants', name]), place);
   return {
     format: 'synod',
     spec: header.spec,
     constants,
     model: header.model,
-    init: values.observation(header.init, 'init', place),
+    init: (isLenient ? keepingAnyJson(values) : values).observation(header.init, 'init', place),
     hidden: [...new Set(header.hidden)],
     ...(header.repeatable === undefined ? {} : { repeatable: [...new Set(header.repeatable)] }),
     order: header.order ?? 'total',

@@ -15,6 +15,7 @@ import type {
   TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
+import { readPattern } from '../pattern/read.js';
 import type { EventParameters, Trace, TraceEvent } from '../trace.js';
 import { actionRemedy, variableRemedy } from './name-remedies.js';
 
@@ -74,7 +75,7 @@ export function satisfiesChecks(checks: readonly Check[], state: number): boolea
  */
 export class Binder {
   readonly kinds: EventKind[] = [];
-  readonly #space: StateSpace;
+  readonly #space: ExtendedSpace;
   /** The name of the state space in error messages. */
   readonly #name: string;
   readonly #format: TraceHeader['format'];
@@ -113,8 +114,12 @@ export class Binder {
     const { state, derived, place } = event;
     const question = this.#query(event);
     const checks = this.observation(state, place) as Check[];
-    for (const [name, pattern] of derived) checks.push(...this.#derived(name, pattern, place));
-    const after = this.#space.variables.map((name) => state.get(name));
+    for (const [name, pattern] of derived)
+      checks.push(...this.#derived(name, this.#interpret(pattern, 'derived', name, place), place));
+    const after = this.#space.variables.map((name) => {
+      const logged = state.get(name);
+      return logged && this.#interpret(logged, 'state', name, place);
+    });
     const steps = {
       action: question?.action,
       parameters: question?.parameters ?? [],
@@ -200,9 +205,17 @@ export class Binder {
         throw new InputError('unknown-variable', message, place);
       }
       const read = this.#readers[index] as Check['read'];
-      checks.push({ name, pattern: this.#arrays.bind(logged, { name, read }, place), read, source: index });
+      const pattern = this.#arrays.bind(this.#interpret(logged, field, name, place), { name, read }, place);
+      checks.push({ name, pattern, read, source: index });
     });
     return checks;
+  }
+
+  /** @throws InputError if the reader has kept JSON that is no TLA+ value, and the space cannot interpret it */
+  #interpret(logged: Pattern, field: string, name: string, place: TraceEvent['place']): Pattern {
+    const pattern = this.#space.interpret?.(logged, name, place) ?? logged;
+    const isKept = pattern.type === 'resembles' && this.#format === 'synod';
+    return isKept ? readPattern(pattern.json, `${field}.${name}`, place) : pattern;
   }
 
   /** Returns the query for any transition of an action. */
@@ -247,9 +260,11 @@ export class Binder {
     this.#assertLabelled(action, 'action', place);
     const [name, signature] = this.#requireAction(action, 'action', place);
     const patterns = parameters === undefined ? [] : this.#parameters(name, signature, parameters, place);
-    const bound = patterns.map(
-      (pattern, parameter) => pattern && this.#arrays.bind(pattern, { action: name, parameter }, place),
-    );
+    const bound = patterns.map((logged, parameter) => {
+      const pattern =
+        logged && this.#interpret(logged, 'params', signature.formals?.[parameter] ?? '', place);
+      return pattern && this.#arrays.bind(pattern, { action: name, parameter }, place);
+    });
     return { action: name, parameters: bound, or: this.#wildcardLabels };
   }
 

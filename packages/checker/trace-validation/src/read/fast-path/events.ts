@@ -5,6 +5,7 @@ import { droppedPaths } from '@synod/tla/internal';
 import { readPattern } from '../../pattern/read.js';
 import type { EventParameters, EventPayload, TraceEvent } from '../../trace.js';
 import { entryOverhead } from '../bounded-cache.js';
+import { mayHaveLongNumber } from '../exact-numbers.js';
 import { mayRepeatKeys } from '../repeated-keys.js';
 import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 
@@ -238,6 +239,8 @@ export class FastEventParser {
       const text = this.#decoder.decode(bytes.subarray(start, span.end));
       const json = JSON.parse(text) as Json;
       if (mayRepeatKeys(text, json)) return undefined;
+      // A long fraction may have been rounded to an integer.
+      if (text.includes('.') && mayHaveLongNumber(text)) return undefined;
       const pattern = readPattern(json, '', {});
       this.size += text.length + entryOverhead;
       this.#values.add(bytes, start, span, pattern);
