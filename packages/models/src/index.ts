@@ -15,7 +15,14 @@ export {
 } from './live.js';
 export { majorities, subsets } from './majorities.js';
 export { constantTexts, type Model, openModel } from './model.js';
-export { type Ballot, ballotAdvice, ballotRanks, compareBallots, readBallot } from './open/ballots.js';
+export {
+  type Ballot,
+  ballotAdvice,
+  ballotRanks,
+  compareBallots,
+  formMismatch,
+  readBallot,
+} from './open/ballots.js';
 export type { BundledModelHooks } from './open/bundled.js';
 export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
 export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';

@@ -128,3 +128,16 @@ it('allows a retransmission in Paxos only on request', async () => {
   expect(await outcome(assertSchedules('Paxos', scenario))).toMatch(/^diverges/);
   expect(await outcome(assertSchedules('Paxos', scenario, { repeatable: ['Phase1b'] }))).toBe('passed');
 });
+
+it('takes pairs as ballots of Paxos, and compares its values in full', async () => {
+  const run = (b: unknown, voted: unknown): Line[] => [
+    ['Phase1a', { b }],
+    ...three.map((a): Line => ['Phase1b', { a }]),
+    ['Phase2a', { b, v: { op: 'put', old: null } }],
+    ['Phase2b', { a: three[0] }, { maxVal: { [three[0] as string]: voted } }],
+  ];
+  const right = [1, 2].map((round) => run([round, 'p'], { old: null, op: 'put' }));
+  expect(await outcome(assertSchedules('Paxos', anyOf(...right)))).toBe('passed');
+  const wrong = run([1, 'p'], { op: 'put' });
+  expect(await outcome(assertSchedules('Paxos', anyOf(...right, wrong)))).toMatch(/^diverges/);
+});

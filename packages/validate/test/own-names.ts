@@ -51,7 +51,7 @@ const ballotSets = [
 /** A random behaviour that logs some of its state. Half of them then lose, repeat or move an event. */
 export function randomRun(
   spec: string,
-  naming: (typeof namings)[number],
+  naming: { acceptors: unknown[]; values: unknown[]; ballots?: unknown[] },
   ballots: number,
   random: () => number,
 ) {
@@ -83,11 +83,15 @@ export function randomRun(
     const taken = events.length > 1 && random() < 0.7 ? events.splice(i, 1) : events.slice(i, i + 1);
     if (random() < 0.7) events.splice(below(events.length), 0, ...taken);
   }
-  const own = pick(ballotSets);
+  const picked = pick(ballotSets);
+  const own = naming.ballots ?? picked;
   const nameOf = (kind: string, i: string) => (kind === 'a' ? naming.acceptors : naming.values)[Number(i)];
   // So far, the only numbers are ballots.
-  const text = JSON.stringify(events, (_, json) => (typeof json === 'number' ? (own[json] ?? json) : json))
-    .replaceAll(/"@a(\d)":/g, (_, i) => `"${nameOf('a', i)}":`)
+  const text = JSON.stringify(events, (_, json) =>
+    typeof json === 'number' && json >= 0 ? `@b${json}` : json,
+  )
+    .replaceAll(/"@b(\d)"/g, (_, i) => JSON.stringify(own[Number(i)]))
+    .replaceAll(/"@a(\d)":/g, (_, i) => `"${String(nameOf('a', i))}":`)
     .replaceAll(/"@([av])(\d)"/g, (_, kind, i) => JSON.stringify(nameOf(kind, i)));
   const constants = { Value: naming.values, ...(spec !== 'Consensus' && { Acceptor: naming.acceptors }) };
   return [{ spec, constants }, ...(JSON.parse(text) as object[])];

@@ -19,6 +19,10 @@ export interface Ballot {
 export const ballotAdvice =
   'an integer, or an array that starts with an integer and is compared from left to right, such as [3, "node-1"]. In a mapping, convert text with "as": "int"';
 
+export function formMismatch(ballot: Ballot, sample: Ballot): string {
+  return `ballot ${ballot.text} cannot be compared with ${sample.text}; expected the form ${sample.form}`;
+}
+
 /** Returns undefined if the order of such values is not evident, as with `"10"` and `"9"`, or the fields of an object. */
 export function readBallot(json: Json): Ballot | undefined {
   const parts = partsOf(json);
@@ -33,7 +37,7 @@ export function readBallot(json: Json): Ballot | undefined {
   };
 }
 
-function partsOf(json: Json): readonly (bigint | string | undefined)[] {
+export function partsOf(json: Json): readonly (bigint | string | undefined)[] {
   if (typeof json === 'string') return [json];
   if (typeof json === 'number') return [Number.isInteger(json) ? BigInt(canonicalText(json)) : undefined];
   const digits = longNumberText(json);

@@ -13,6 +13,7 @@ import type { ExplainedDivergence } from '@synod/conformance/text';
 import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
+import type { ScalarRun } from './scalar-run.js';
 import { guardsWithStandIns } from './stand-ins.js';
 
 /** Explains each divergence in a model that ships with Synod, by finding the conjuncts that cause it. */
@@ -52,13 +53,14 @@ function createEvaluator(modules: Modules, module: string, model: Pick<Model, 'c
 export async function guardExplainerFactory(
   project: Project,
   module: string,
-): Promise<(constants: Model['constants'], space: StateSpace) => ExplainGuards> {
+): Promise<(constants: Model['constants'], space: StateSpace, show?: ScalarRun['show']) => ExplainGuards> {
   const modules = await loadModulesOnce(project, module);
-  return (constants, space) => {
+  return (constants, space, show) => {
     const guards = guardsWithStandIns(
       (given) => createEvaluator(modules, module, { constants: given }),
       constants,
       space,
+      show,
     );
     return (...query) => {
       const explanation = guards(...query);

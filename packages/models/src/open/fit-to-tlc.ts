@@ -1,10 +1,12 @@
 import { type Trace, traceKey } from '@synod/conformance/internal';
 import type { Constants } from '@synod/spec';
 import { interval, modelValue, set } from '@synod/tla';
-import { ballotsOf, type Fitting, membersOf } from './fitting.js';
+import { ballotsOf, type Fitting } from './fitting.js';
 import { ballotFields } from './ranked-space.js';
-import { type Rename, renamedTrace } from './rename.js';
-import { runConstants } from './run-constants.js';
+import { type Rename, renamePattern } from './rename.js';
+import { membersOf, runConstants } from './run-constants.js';
+import { scalarRun } from './scalar-run.js';
+import { mapPatterns } from './terms.js';
 
 const valueFields = new Set(['v', 'val', 'mval', 'maxVal', 'chosen']);
 
@@ -19,12 +21,13 @@ export function fitToTlc(
   { model, defaults }: Fitting,
 ): { readonly trace: Trace; readonly constants: Constants; readonly assumptions: readonly string[] } {
   const { specification } = model.transcription;
-  const { constants, bound, assumptions } = runConstants(trace, specification, defaults);
+  const run = scalarRun(trace, specification.name);
+  const { constants, bound, assumptions } = runConstants(run, specification, defaults);
   specification.constants({ ...model.constants, ...constants });
   const declared = bound === undefined ? undefined : interval(0, bound).elements;
   const ofModel = membersOf(model.constants, 'Ballot');
   // Each unnamed ballot doubles the states of hidden steps, so a gap gets only one.
-  const needed = ballotsOf(trace, model, 1, undefined).all;
+  const needed = ballotsOf(run, model, run.ballots?.areListed === true ? Infinity : 1, undefined).all;
   const ballots = declared ?? (needed.every((ballot) => ofModel.includes(ballot)) ? ofModel : needed);
   const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
   const values = new Map(membersOf(constants, 'Value').map((value, i) => [traceKey(value), `v${i + 1}`]));
@@ -37,8 +40,10 @@ export function fitToTlc(
     const isBallot = field === 'b' || ballotFields.has(field);
     return isBallot && scalar !== -1 ? (ranks.get(scalar) ?? ranks.size) : scalar;
   };
+  const renamed = mapPatterns(run.trace, (pattern, field) => renamePattern(pattern, field, rename));
   return {
-    trace: renamedTrace(trace, specification, rename),
+    // The header's constants have the old names.
+    trace: { ...renamed, header: { ...renamed.header, constants: new Map() } },
     constants: { ...others, Value, ...('Ballot' in model.constants && { Ballot: set(ranks.values()) }) },
     assumptions,
   };

@@ -1,7 +1,7 @@
 // Names, slots and values are only compared for equality, so each is reduced to a canonical text.
 
 import { isArray, longNumberText } from '@synod/conformance/internal';
-import { InputError, type Json } from '@synod/tla';
+import { fromJson, InputError, type Json, set, type TlaValue } from '@synod/tla';
 
 /** JSON with sorted keys, and with all the digits of long numbers. */
 export function canonicalText(json: Json): string {
@@ -43,4 +43,19 @@ export function elementsOf(json: Json, tag: '#set' | '#tup'): readonly Json[] | 
   if (isArray(json)) return json;
   const tagged = json[tag];
   return tagged !== undefined && isArray(tagged) && Object.keys(json).length === 1 ? tagged : undefined;
+}
+
+/**
+ * A TLA+ value that differs for different canonical texts. What TLA+ lacks, or a pattern could mistake for something
+ * else, keeps its text: `[json |-> "null"]`.
+ */
+export function tlaValueOf(json: Json): TlaValue {
+  if (typeof json === 'string' || typeof json === 'boolean') return json;
+  const text = canonicalText(json);
+  if (/^(?:0|-?[1-9]\d{0,400})$/.test(text)) return fromJson({ '#bigint': text });
+  const parts = (elementsOf(json, '#tup') ?? elementsOf(json, '#set'))?.map(tlaValueOf);
+  if (parts !== undefined) return text.startsWith('[') ? parts : set(parts);
+  const fields = Object.entries<Json>((json ?? {}) as { readonly [name: string]: Json });
+  if (fields.length === 0 || fields.some(([name]) => /^(?:json$|[-#\d])/.test(name))) return { json: text };
+  return Object.fromEntries(fields.map(([name, part]) => [name, tlaValueOf(part)]));
 }

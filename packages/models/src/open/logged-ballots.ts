@@ -5,18 +5,19 @@ import type { Specification } from '@synod/spec';
 import { formatError, InputError, type Json } from '@synod/tla';
 import { entries } from './infer-constants.js';
 import { ballotFields, baseName, voteFields } from './ranked-space.js';
+import type { ScalarRun } from './scalar-run.js';
 
 /** The ballots of a trace. */
 export interface LoggedBallots {
   /** The ballots that the trace names, in ascending order. */
   readonly logged: readonly bigint[];
-  /** The same, and 0. */
+  /** The same, and the lowest possible ballot. */
   readonly named: readonly bigint[];
   /** If any behaviour matches the trace, so does one with at most this many other ballots. Infinite if unknown. */
   readonly unnamed: number;
 }
 
-export function loggedBallots(trace: Trace, specification: Specification): LoggedBallots {
+export function loggedBallots({ trace, ballots }: ScalarRun, specification: Specification): LoggedBallots {
   const named = new Set<bigint>();
   const add = (name: string, { json }: Pattern): void => collect(json, baseName(name), named);
   for (const [name, pattern] of trace.header.init) add(name, pattern);
@@ -27,7 +28,11 @@ export function loggedBallots(trace: Trace, specification: Specification): Logge
     for (const [name, pattern] of [...event.state, ...event.derived]) add(name, pattern);
   }
   const logged = [...named].filter((ballot) => ballot >= 0n).toSorted((a, b) => (a < b ? -1 : 1));
-  return { logged, named: [...new Set([0n, ...logged])], unnamed: maxUnnamed(trace, specification) };
+  return {
+    logged,
+    named: [...new Set([ballots?.lowest ?? 0n, ...logged])],
+    unnamed: maxUnnamed(trace, specification),
+  };
 }
 
 /** If a rejected event has a tuple or a record as its ballot, says that it could not be compared, and what to do. */
@@ -44,7 +49,7 @@ export function compoundBallotReason(
     ...observed.map(([, json]) => json),
   ].find((json) => typeof json === 'object' && integerOf(json) === undefined);
   if (ballot === undefined) return undefined;
-  const message = `the ballot ${JSON.stringify(ballot)} is not an integer, which ${specification.name} requires. Convert ballots to integers in the same order, such as 10 * round + the proposer's number (see docs/reference/paxos-step-by-step.md for a mapping), or use "spec": "ObservedPaxos", which takes tuples as they are.`;
+  const message = `the ballot ${JSON.stringify(ballot)} is not an integer, which ${specification.name} requires. Convert ballots to integers in the same order, such as 10 * round + the proposer's number, or use "spec": "ObservedPaxos", which takes tuples as they are.`;
   return formatError(new InputError('trace-value', message, event.place));
 }
 

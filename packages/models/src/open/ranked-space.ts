@@ -2,7 +2,7 @@
 // So they run on the ranks of a trace's ballots, behind a state space that has the ballots themselves.
 import { modelSpace, type StateSpace } from '@synod/conformance/internal';
 import { type Constants, instantiate, type Specification, type TransitionSystem } from '@synod/spec';
-import { interval, isTuple, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { equal, interval, isTuple, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 
 /** The variables and record fields whose integers are ballots. */
 export const ballotFields: ReadonlySet<string> = new Set(['maxBal', 'maxVBal', 'bal', 'mbal']);
@@ -36,38 +36,39 @@ export interface RankedSpace {
  * Creates the state space of a specification.
  *
  * @param ballots in ascending order
+ * @param show converts the ballots and values of the run, if they are stand-ins
  * @throws InputError if the constants are invalid
  */
 export function rankedSpace(
   specification: Specification,
   others: Constants,
   ballots: readonly bigint[],
+  show: (value: TlaValue) => TlaValue,
 ): RankedSpace {
   const values = ballots.map(ballotValue);
-  const rankConstants = { ...others, Ballot: interval(0, values.length - 1) };
+  const hasBallots = specification.constantNames.includes('Ballot');
+  const rankConstants = { ...others, ...(hasBallots && { Ballot: interval(0, values.length - 1) }) };
   const system = instantiate(withRanges(specification), rankConstants);
-  if (values.at(-1) === values.length - 1) return { space: modelSpace(system), constants: rankConstants };
-  const ranks = new Map<TlaValue, number>(values.map((value, rank) => [value, rank]));
-  const positions = new Map(
-    system.actions.map(({ name, formals }) => [
-      name,
-      formals.findIndex(({ constant }) => constant === 'Ballot'),
-    ]),
-  );
-  const converter =
-    (convert: (ballot: TlaValue) => TlaValue | undefined) =>
-    (action: string, parameters: readonly TlaValue[]): readonly TlaValue[] =>
-      parameters.map((value, i) => (i === positions.get(action) ? (convert(value) as TlaValue) : value));
-  const toRanks = converter((ballot) => ranks.get(ballot));
-  const toBallots = converter((rank) => values[rank as number]);
+  if (values.every((ballot, rank) => ballot === rank) && equal(show(others), others))
+    return { space: modelSpace(system), constants: rankConstants };
+  const restore = createRestorer(values, show);
+  const actions = system.actions.map((action) => ({
+    ...action,
+    formals: action.formals.map((formal) => {
+      const field = formal.constant === 'Ballot' ? 'bal' : '';
+      const showPart = (rank: TlaValue): TlaValue => (typeof rank === 'object' ? rank : restore(rank, field));
+      const ranks = new Map(formal.domain.map((rank) => [showPart(rank), rank]));
+      return { ...formal, domain: [...ranks.keys()], showPart, ranks };
+    }),
+  }));
+  const formals = new Map(actions.map((action) => [action.name, action.formals]));
+  const toRanks = (action: string, parameters: readonly TlaValue[]): readonly TlaValue[] =>
+    parameters.map((value, i) => formals.get(action)?.[i]?.ranks.get(value) ?? value);
+  const toBallots = (action: string, parameters: readonly TlaValue[]): readonly TlaValue[] =>
+    parameters.map((value, i) => formals.get(action)?.[i]?.showPart(value) ?? value);
   const withBallotParameters: TransitionSystem = {
     ...system,
-    actions: system.actions.map((action) => ({
-      ...action,
-      formals: action.formals.map((formal) =>
-        formal.constant === 'Ballot' ? { ...formal, domain: values } : formal,
-      ),
-    })),
+    actions,
     perform: (state, action, parameters) => system.perform(state, action, toRanks(action, parameters)),
     *next(state) {
       for (const step of system.next(state))
@@ -75,7 +76,6 @@ export function rankedSpace(
     },
   };
   const inner = modelSpace(withBallotParameters);
-  const restore = createRestorer(values);
   const space: StateSpace = {
     ...inner,
     values: (state) => inner.values(state).map((value, i) => restore(value, inner.variables[i] as string)),
@@ -108,11 +108,14 @@ function withRanges(specification: Specification): Specification {
 }
 
 /** Returns a function that replaces the ranks in a value. Successive states share most parts, so it caches them. */
-function createRestorer(ballots: readonly TlaValue[]): (value: TlaValue, field: string) => TlaValue {
+function createRestorer(
+  ballots: readonly TlaValue[],
+  show: (value: TlaValue) => TlaValue,
+): (value: TlaValue, field: string) => TlaValue {
   const caches = new Map<string, WeakMap<object, TlaValue>>();
   const restore = (value: TlaValue, field: string): TlaValue => {
-    if (typeof value === 'number') return ballotFields.has(field) ? (ballots[value] ?? value) : value;
-    if (typeof value !== 'object') return value;
+    if (typeof value === 'number') return ballotFields.has(field) ? show(ballots[value] ?? value) : value;
+    if (typeof value !== 'object') return show(value);
     const cache = caches.get(field) ?? new WeakMap<object, TlaValue>();
     caches.set(field, cache);
     const restored = cache.get(value) ?? restoreParts(value, field);

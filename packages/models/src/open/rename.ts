@@ -1,26 +1,12 @@
 // Renames the states and events of Consensus, Voting and Paxos. An integer may be a ballot, an acceptor or a value, so
 // only its position tells which.
-import {
-  type ExtendedSpace,
-  matchesQuery,
-  memoize,
-  type Observation,
-  type Pattern,
-  type Trace,
-  type TraceEvent,
-} from '@synod/conformance/internal';
-import { type Label, labelKey, type Specification } from '@synod/spec';
-import { isTuple, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { baseName } from './ranked-space.js';
+import { type ExtendedSpace, matchesQuery, memoize, type Pattern } from '@synod/conformance/internal';
+import { type Label, labelKey } from '@synod/spec';
+import { isTuple, type Json, key, mapping, set, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { components } from './terms.js';
 
 /** @param field the variable, parameter or field that holds the scalar */
 export type Rename = (scalar: TlaValue, field: string) => TlaValue;
-
-/** What the components of a tuple hold. */
-const components = new Map([
-  ['vote', ['bal', 'val']],
-  ['vars', ['maxBal', 'maxVBal', 'maxVal', 'msgs']],
-]);
 
 /** What a function holds at an argument. The elements of a set have the field of the set. */
 function fieldAt(field: string, argument: TlaValue): string {
@@ -29,7 +15,7 @@ function fieldAt(field: string, argument: TlaValue): string {
   return field === 'votes' ? 'vote' : (components.get(field)?.[Number(name) - 1] ?? field);
 }
 
-function renameValue(value: TlaValue, field: string, rename: Rename): TlaValue {
+export function renameValue(value: TlaValue, field: string, rename: Rename): TlaValue {
   if (typeof value !== 'object') return rename(value, field);
   if (value instanceof TlaSet) return set(value.elements.map((part) => renameValue(part, field, rename)));
   const at = (argument: TlaValue, part: TlaValue): TlaValue =>
@@ -76,35 +62,26 @@ export function renamedSpace(space: ExtendedSpace, names: ReadonlyMap<TlaValue, 
   };
 }
 
-/** Renames what a trace logs. Its header loses the constants, which have the old names. */
-export function renamedTrace(trace: Trace, { actions }: Specification, rename: Rename): Trace {
-  const renameAll = (values: Observation): Observation =>
-    new Map(Array.from(values, ([name, pattern]) => [name, renamePattern(pattern, baseName(name), rename)]));
-  const events = trace.events.map((event): TraceEvent => {
-    const { action = '', parameters, state, derived } = event;
-    const renamed = { ...event, state: renameAll(state), derived: renameAll(derived) };
-    if (parameters?.by !== 'position')
-      return { ...renamed, parameters: parameters && { by: 'name', values: renameAll(parameters.values) } };
-    const formals = Object.keys(actions[action]?.formals ?? {});
-    const values = parameters.values.map((pattern, i) => renamePattern(pattern, formals[i] ?? '', rename));
-    return { ...renamed, parameters: { by: 'position', values } };
-  });
-  const header = { ...trace.header, constants: new Map(), init: renameAll(trace.header.init) };
-  return { ...trace, header, events, log: undefined };
-}
-
-/** The pattern keeps its JSON, which is what messages quote. */
-function renamePattern(pattern: Pattern, field: string, rename: Rename): Pattern {
-  if (pattern.type === 'resembles') throw new Error("expected a trace in Synod's format");
+/** @param renameJson converts the pattern's JSON, which is what messages quote */
+export function renamePattern(
+  given: Pattern,
+  field: string,
+  rename: Rename,
+  renameJson = (json: Json): Json => json,
+): Pattern {
+  const pattern = { ...given, json: renameJson(given.json) };
+  const inner = (part: Pattern, at = field): Pattern => renamePattern(part, at, rename, renameJson);
+  // It is no TLA+ value, which is reported when it is matched.
+  if (pattern.type === 'resembles') return pattern;
   if (pattern.type === 'contains')
-    return { ...pattern, elements: pattern.elements.map((part) => renamePattern(part, field, rename)) };
+    return { ...pattern, elements: pattern.elements.map((part) => inner(part)) };
   if (pattern.type === 'whole') {
     const value = renameValue(pattern.value, field, rename);
     return { ...pattern, value, key: key(value) };
   }
   const entries = pattern.entries.map((entry) => ({
     ...entry,
-    pattern: renamePattern(entry.pattern, fieldAt(field, entry.argument), rename),
+    pattern: inner(entry.pattern, fieldAt(field, entry.argument)),
   }));
   return { ...pattern, entries };
 }

@@ -9,12 +9,13 @@ import {
   validateAgainstSpace,
 } from '@synod/conformance/internal';
 import type { Constants } from '@synod/spec';
-import { counted, InputError, key, set, type TlaSet, type TlaValue } from '@synod/tla';
+import { counted, fromJson, InputError, key, set, type TlaSet, type TlaValue } from '@synod/tla';
 import type { Model } from '../model.js';
-import { ballotsOf, type Fitting, membersOf } from './fitting.js';
-import { loggedValues } from './infer-constants.js';
+import { ballotsOf, type Fitting } from './fitting.js';
+import { mentioned } from './infer-constants.js';
 import { renamedSpace } from './rename.js';
-import { runConstants } from './run-constants.js';
+import { membersOf, runConstants } from './run-constants.js';
+import { scalarRun } from './scalar-run.js';
 
 /** Pairs of a model's name and a run's. */
 type Names = readonly (readonly [TlaValue, TlaValue])[];
@@ -31,21 +32,24 @@ function validateRenamed(
   options: SearchOptions,
 ): ModelValidation {
   const { specification } = model.transcription;
-  const { constants, bound, assumptions } = runConstants(trace, specification, defaults);
+  const run = scalarRun(trace, specification.name);
+  const { show, interpret } = run;
+  const { constants, bound, assumptions } = runConstants(run, specification, defaults);
   specification.constants({ ...model.constants, ...constants });
   const members = (constant: string): readonly TlaValue[] => membersOf(model.constants, constant);
   const acceptors = pairAcceptors(trace, model, constants);
-  const { used, kept } = chooseValues(trace, membersOf(constants, 'Value'), members('Value').length);
-  const { logged, all } = ballotsOf(trace, model, members('Ballot').length, bound);
+  const { used, kept } = chooseValues(run.trace, membersOf(constants, 'Value'), members('Value').length);
+  const { logged, all } = ballotsOf(run, model, members('Ballot').length, bound);
   const results = ballotChoices(logged, all, members('Ballot').length).map((ballots): ModelValidation => {
     const names = [
       ...acceptors,
-      ...pair(members('Value'), kept.elements),
-      ...pair(members('Ballot'), ballots),
+      ...pair(members('Value'), kept.elements.map(show)),
+      ...pair(members('Ballot'), ballots.map(show)),
     ];
-    const none = [model.constants['None'], constants['None']] as [TlaValue, TlaValue];
-    const target = { space: renamedSpace(space, new Map([...names, none])), guards: undefined, constants };
-    const result = validateAgainstSpace(trace, target, options);
+    const none = [model.constants['None'], show(constants)['None']] as [TlaValue, TlaValue];
+    const renamed = { ...renamedSpace(space, new Map([...names, none])), interpret };
+    const target = { space: renamed, guards: undefined, constants: show(constants) };
+    const result = validateAgainstSpace(run.shown, target, options);
     return { ...result, assumptions: [...assumptions, ...renamingText(name, names)] };
   });
   const best = results.reduce((a, b) => (matched(b) > matched(a) ? b : a));
@@ -100,7 +104,7 @@ function chooseValues(
   room: number,
 ): { used: number; kept: TlaSet } {
   const byKey = new Map(declared.map((value) => [traceKey(value), value]));
-  const logged = loggedValues(trace).map((value) => byKey.get(key(value)));
+  const logged = mentioned(trace, 'Value').map((json) => byKey.get(key(fromJson(json))));
   const used = new Set(logged.filter((value) => value !== undefined));
   return { used: used.size, kept: set([...new Set([...used, ...declared])].slice(0, room)) };
 }
@@ -119,11 +123,11 @@ function excess({ constants, entry }: Model, constant: string, count: number): r
   return count > length ? [text] : [];
 }
 
-function withRemedy(cause: string, { header }: Trace): string {
-  const isCausal = header.order === 'causal' || header.observer !== undefined;
-  return isCausal || header.partition !== undefined
-    ? `${cause}. Use --engine model without --model: TLC cannot validate a causal or partitioned log.`
-    : `${cause}. Run the same command with --engine tlc, which gives TLC the run's own constants and needs Java.`;
+function withRemedy(cause: string, { events }: Trace): string {
+  // The header of an instance no longer has the partition.
+  return events[0]?.key !== undefined
+    ? `${cause}. Use --engine model without --model: TLC cannot validate a partitioned log.`
+    : `${cause}. Run the same command with --engine tlc, which gives TLC the run's own constants. It needs Java, and cannot --follow.`;
 }
 
 function renamingText(model: string, names: Names): readonly string[] {

@@ -1,7 +1,7 @@
-import type { Trace } from '@synod/conformance/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { TlaSet, type TlaValue } from '@synod/tla';
 import { inferConstants, inferredConstantsText } from './infer-constants.js';
+import type { ScalarRun } from './scalar-run.js';
 import { traceConstants } from './trace-constants.js';
 
 export interface RunConstants {
@@ -17,12 +17,16 @@ export interface RunConstants {
  *
  * @throws InputError if a constant is unknown or cannot be inferred, or the ballots are not 0..n
  */
-export function runConstants(trace: Trace, specification: Specification, defaults?: Constants): RunConstants {
+export function runConstants(
+  { trace, showJson }: ScalarRun,
+  specification: Specification,
+  defaults?: Constants,
+): RunConstants {
   const { constantNames, name: module } = specification;
   const fromHeader = traceConstants(trace, constantNames);
   const { Ballot: _, ...specified } = { ...defaults, ...fromHeader };
   const missing = constantNames.filter((name) => name !== 'Ballot' && specified[name] === undefined);
-  const inferred = missing.length === 0 ? new Map() : inferConstants(trace, missing, module);
+  const inferred = missing.length === 0 ? new Map<string, never>() : inferConstants(trace, missing, module);
   const header = { ...trace.header, constants: inferred };
   const constants = { ...traceConstants({ header }, constantNames), ...specified };
   const { Ballot } = fromHeader;
@@ -31,10 +35,15 @@ export function runConstants(trace: Trace, specification: Specification, default
   return {
     constants,
     bound: Ballot instanceof TlaSet ? Ballot.size - 1 : undefined,
-    assumptions: inferred.size === 0 ? [] : [inferredConstantsText(inferred)],
+    assumptions: inferred.size === 0 ? [] : [inferredConstantsText(inferred, showJson)],
   };
 }
 
 function isBallotRange(ballots: TlaValue): boolean {
   return ballots instanceof TlaSet && ballots.elements.every((ballot, i) => ballot === i);
+}
+
+export function membersOf(constants: Constants, name: string): readonly TlaValue[] {
+  const value = constants[name];
+  return value instanceof TlaSet ? value.elements : [];
 }

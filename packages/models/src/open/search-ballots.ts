@@ -1,9 +1,10 @@
 // Validates a trace with as few ballots as give the same answer as all of 0..bound.
-import type { ModelValidation, Trace, Validation } from '@synod/conformance/internal';
+import type { ModelValidation, Validation } from '@synod/conformance/internal';
 import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import { chooseBallots, type LoggedBallots, loggedBallots } from './logged-ballots.js';
+import { chooseBallots, type LoggedBallots } from './logged-ballots.js';
 import { baseName } from './ranked-space.js';
+import type { ScalarRun } from './scalar-run.js';
 
 /** The limit on ballots that the trace does not name. */
 const maxUnnamed = 5000;
@@ -16,7 +17,8 @@ const maxEagerBound = 16;
 
 /** A trace, and how to validate it with a given set of ballots. */
 export interface BallotSearch {
-  readonly trace: Trace;
+  readonly run: ScalarRun;
+  readonly logged: LoggedBallots;
   readonly specification: Specification;
   /** All constants except `Ballot`. */
   readonly constants: Constants;
@@ -33,10 +35,12 @@ export interface BallotSearch {
  * @throws InputError if the trace cannot be validated, or a limit is reached before any divergence is found
  */
 export function searchBallots(search: BallotSearch): ModelValidation {
-  const { trace, isDeclared } = search;
-  const logged = loggedBallots(trace, search.specification);
+  const { run, logged } = search;
+  if (run.ballots !== undefined && search.bound !== undefined)
+    throw new InputError('options', '--ballots cannot bound arrays; list them in constants.Ballot');
+  const isDeclared = search.isDeclared || run.ballots !== undefined;
   const maxSeen = maxMentioned(search, logged);
-  const bound = search.bound === undefined ? maxSeen : BigInt(search.bound);
+  const bound = run.ballots?.highest ?? BigInt(search.bound ?? maxSeen);
   const { validate, isComplete } = createValidator(search, logged, bound);
   let result: ModelValidation | undefined;
   // The JSON field is a number, which cannot hold every bound.
@@ -66,8 +70,9 @@ export function searchBallots(search: BallotSearch): ModelValidation {
 }
 
 /** Returns a function that validates the trace with `perGap` unnamed ballots in each gap, up to a highest ballot. */
-function createValidator(search: BallotSearch, { named, unnamed }: LoggedBallots, bound: bigint) {
-  const { trace, specification } = search;
+function createValidator(search: BallotSearch, { logged, named, unnamed }: LoggedBallots, bound: bigint) {
+  const { run, specification } = search;
+  const { trace } = run;
   // An operator such as Promises(b, Q) exists once for each ballot, and has that ballot in its name.
   const operators = Object.entries(specification.operators).filter(
     ([, { each, formals }]) => each !== true || !Object.values(formals).includes('Ballot'),
@@ -80,9 +85,11 @@ function createValidator(search: BallotSearch, { named, unnamed }: LoggedBallots
   );
   const choose = (highest: bigint, perGap: number): readonly bigint[] => {
     const usesAll = needsAll || (highest === bound && bound <= maxSmallBound);
-    const chosen = chooseBallots(named, highest, usesAll ? Number.POSITIVE_INFINITY : perGap, maxUnnamed);
+    const needed = usesAll || unnamed > 0 || !logged.some((ballot) => ballot <= highest) ? named : logged;
+    const chosen = chooseBallots(needed, highest, usesAll ? Number.POSITIVE_INFINITY : perGap, maxUnnamed);
     if (chosen !== undefined) return chosen;
-    const message = `the trace may need more than ${maxUnnamed} ballots that it does not name. Log the ballot of each step, or set the highest ballot with --ballots.`;
+    const remedy = run.ballots ? 'list all in constants.Ballot' : 'set the highest ballot with --ballots';
+    const message = `the trace may need more than ${maxUnnamed} ballots that it does not name. Log the ballot of each step, or ${remedy}.`;
     throw new InputError('limit', message, trace.header.place);
   };
   let last: { readonly ballots: readonly bigint[]; readonly result: ModelValidation } | undefined;
@@ -96,7 +103,8 @@ function createValidator(search: BallotSearch, { named, unnamed }: LoggedBallots
       return last.result;
     },
     /** Whether more ballots up to the bound cannot change the result. */
-    isComplete: (perGap: number): boolean => perGap >= unnamed || last?.ballots.length === Number(bound) + 1,
+    isComplete: (perGap: number): boolean =>
+      perGap >= unnamed || last?.ballots.length === Number(bound - (named[0] as bigint)) + 1,
   };
 }
 
@@ -117,7 +125,10 @@ function locationOf({ validation }: ModelValidation): string {
  * The default bound: the highest named ballot. A trace of a log that leaves ballots open may name none, so its slots
  * count too.
  */
-function maxMentioned({ trace, constants }: BallotSearch, { named, unnamed }: LoggedBallots): bigint {
+function maxMentioned(
+  { run: { trace }, constants }: BallotSearch,
+  { named, unnamed }: LoggedBallots,
+): bigint {
   let highest = named.at(-1) as bigint;
   if (unnamed === 0 || constants['Slot'] === undefined) return highest;
   const visit = (json: unknown): void => {

@@ -3,22 +3,20 @@ import {
   type ExtendedSpace,
   interruptible,
   type ModelValidation,
-  modelSpace,
   type SearchOptions,
-  type StateSpace,
-  type Trace,
   type TraceValidator,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
-import { type Constants, instantiate } from '@synod/spec';
+import { type Constants, type Specification } from '@synod/spec';
 import { key, TlaSet, type TlaValue } from '@synod/tla';
 import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
 import { guardExplainerFactory } from './explain-bundled.js';
-import { compoundBallotReason } from './logged-ballots.js';
-import { type RankedSpace, rankedSpace } from './ranked-space.js';
-import { type RunConstants, runConstants } from './run-constants.js';
+import { compoundBallotReason, loggedBallots } from './logged-ballots.js';
+import { ballotValue, type RankedSpace, rankedSpace } from './ranked-space.js';
+import { membersOf, type RunConstants, runConstants } from './run-constants.js';
+import { type ScalarRun, scalarRun, singleDecree } from './scalar-run.js';
 import { searchBallots } from './search-ballots.js';
 
 /**
@@ -38,31 +36,43 @@ export async function typeScriptTarget(
   const { constantNames } = specification;
   const createGuardExplainer = await guardExplainerFactory(project, module);
   const validateWithBallots = (
-    trace: Trace,
+    run: ScalarRun,
     options: SearchOptions,
     { constants: bounds, bound }: RunConstants,
   ): ModelValidation => {
-    const validateIn = (open: () => RankedSpace): ModelValidation => {
-      const opened = interruptible(options.expired, open);
+    const { show, interpret } = run;
+    const logged = loggedBallots(run, specification);
+    const ofModel = membersOf(model?.constants ?? {}, 'Ballot');
+    const known = new Set([...logged.logged.map(ballotValue).map(show), ...ofModel]);
+    // A ballot that the user never had is of interest only if an event of this action may be in one.
+    const isListed: ExtendedSpace['isListed'] = ({ action, parameters }, query) => {
+      const ballot =
+        parameters[Object.values(specification.actions[action]?.formals ?? {}).indexOf('Ballot')];
+      const mayBeUnnamed = query.action !== undefined && logged.unnamed > 0;
+      return ballot === undefined || (bound ?? ballots) !== undefined || mayBeUnnamed || known.has(ballot);
+    };
+    const validate = (trimmed: Specification, chosen: readonly bigint[]): ModelValidation => {
+      const opened = interruptible(options.expired, () => rankedSpace(trimmed, bounds, chosen, show));
       const target = {
-        space: withTheorems(opened.space),
-        guards: guardsFor(opened, createGuardExplainer),
-        constants: bounds,
+        space: withTheorems({ ...opened.space, interpret, isListed }),
+        guards: guardsFor(opened, createGuardExplainer, show),
+        constants: show(bounds),
       };
-      return validateAgainstSpace(trace, target, options, {
+      return validateAgainstSpace(run.shown, target, options, {
         advice: (name, value) => headerAdvice(module, bounds, name, value),
       });
     };
-    if (!constantNames.includes('Ballot'))
-      return validateIn(() => ({ space: modelSpace(instantiate(specification, bounds)), constants: bounds }));
+    if (!constantNames.includes('Ballot')) return validate(specification, []);
     const result = searchBallots({
-      trace,
+      run,
+      logged,
       specification,
       constants: bounds,
       bound: bound ?? ballots,
       isDeclared: bound !== undefined,
-      validate: (trimmed, chosen) => validateIn(() => rankedSpace(trimmed, bounds, chosen)),
+      validate,
     });
+    if (singleDecree.has(module)) return result;
     const reason = compoundBallotReason(result.validation.outcome.first, specification);
     return reason === undefined ? result : { ...result, reason, code: 'trace-value' };
   };
@@ -70,8 +80,9 @@ export async function typeScriptTarget(
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const run = runConstants(trace, specification, model?.constants);
-      return { ...validateWithBallots(trace, options, run), assumptions: run.assumptions };
+      const run = scalarRun(trace, module);
+      const constants = runConstants(run, specification, model?.constants);
+      return { ...validateWithBallots(run, options, constants), assumptions: constants.assumptions };
     },
   };
 }
@@ -88,9 +99,10 @@ function withTheorems(space: ExtendedSpace): ExtendedSpace {
 
 function guardsFor(
   { space, constants, ranked }: RankedSpace,
-  createGuardExplainer: (constants: Constants, space: StateSpace) => ExplainGuards,
+  createGuardExplainer: Awaited<ReturnType<typeof guardExplainerFactory>>,
+  show: ScalarRun['show'],
 ): ExplainGuards {
-  const guards = createGuardExplainer(constants, space);
+  const guards = createGuardExplainer(constants, space, show);
   if (ranked === undefined || !space.actions.has('VoteFor')) return guards;
   // A guard of VoteFor enumerates all lower ballots. It is evaluated on ranks, which must not be shown.
   const onRanks = createGuardExplainer(ranked.constants, ranked.space);
@@ -109,9 +121,11 @@ function guardsFor(
 
 /** Suggests a header that lists all set-valued constants, since one may depend on another, as `Quorum` does on `Acceptor`. */
 function headerAdvice(module: string, constants: Constants, incomplete: string, value: TlaValue): string {
+  // Other values are not written in JSON as they are in TLA+.
+  const missing = ['object', 'boolean'].includes(typeof value) ? '' : `${key(value)},`;
   const fields = Object.entries(constants).flatMap(([name, set]) => {
     if (name === incomplete && !(set instanceof TlaSet)) return [`"${name}":...`];
-    return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? `${key(value)},` : ''}...]`] : [];
+    return set instanceof TlaSet ? [`"${name}":[${name === incomplete ? missing : ''}...]`] : [];
   });
   return `Specify the run's constants in the trace header: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
 }

@@ -5,6 +5,7 @@ import {
   ballotAdvice,
   canonicalText,
   elementsOf,
+  formMismatch,
   nameText,
   readBallot,
 } from '@synod/models/internal';
@@ -80,11 +81,7 @@ export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent)
   const ballotOf = (json: Json, event: TraceEvent): Ballot => {
     const ballot = parseBallot(JSON.stringify(json)) ?? fail(event, `ballot must be ${ballotAdvice}`);
     sample ??= ballot;
-    if (ballot.form !== sample.form)
-      fail(
-        event,
-        `ballot ${ballot.text} cannot be compared with ${sample.text}; expected the form ${sample.form}`,
-      );
+    if (ballot.form !== sample.form) fail(event, formMismatch(ballot, sample));
     return ballot;
   };
   return (event) => {

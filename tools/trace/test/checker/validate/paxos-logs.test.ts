@@ -136,11 +136,10 @@ it.each([
   );
 });
 
-it('says what to do with ballots that are pairs', async () => {
+it('takes ballots that are pairs', async () => {
   const pairs = oneVote.map((line) => line.replace(' 1', ' [1,"p"]'));
-  const advice = /^exit 2.*run.log:1: the ballot \[1,"p"\].*Convert.*"spec": "ObservedPaxos"/s;
-  expect(await run(pairs)).toMatch(advice);
-  expect(await run(pairs.slice(1), { hidden: ['Phase1a'] })).toMatch(advice);
+  expect(await run(pairs)).toMatch(/^exit 0/);
+  expect(await run(pairs.slice(1), { hidden: ['Phase1a'] })).toMatch(/^exit 0/);
 });
 
 describe('a divergence from Paxos.tla', slow, () => {
