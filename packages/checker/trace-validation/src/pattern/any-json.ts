@@ -29,17 +29,18 @@ function byName(values: object = {}): Map<string, Pattern> {
   return new Map(Object.entries(values).map(([name, json]) => [name, rawPattern(json as Json)]));
 }
 
+function rawParameters(params: object): EventParameters {
+  if (Array.isArray(params)) return { by: 'position', values: params.map(rawPattern) };
+  return { by: 'name', values: byName(params) };
+}
+
 export function keepingAnyJson(reader: PatternReader): PatternReader {
-  const kept = (params: object): EventParameters =>
-    Array.isArray(params)
-      ? { by: 'position', values: params.map(rawPattern) }
-      : { by: 'name', values: byName(params) };
   return {
     parameters: (params, place) =>
       readOrKeep(
         params,
         () => reader.parameters(params, place),
-        () => kept(params),
+        () => rawParameters(params),
       ),
     observation: (values, field, place) =>
       readOrKeep(
