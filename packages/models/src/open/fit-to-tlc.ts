@@ -1,14 +1,19 @@
 import { type Trace, traceKey } from '@synod/conformance/internal';
-import type { Constants } from '@synod/spec';
+import type { Constants, Specification } from '@synod/spec';
 import { interval, modelValue, set } from '@synod/tla';
 import { ballotsOf, type Fitting } from './fitting.js';
-import { ballotFields } from './ranked-space.js';
+import { loggedBallots } from './logged-ballots.js';
+import { ballotFields, baseName } from './ranked-space.js';
 import { type Rename, renamePattern } from './rename.js';
 import { membersOf, runConstants } from './run-constants.js';
-import { scalarRun } from './scalar-run.js';
+import { type ScalarRun, scalarRun } from './scalar-run.js';
 import { mapPatterns } from './terms.js';
 
 const valueFields = new Set(['v', 'val', 'mval', 'maxVal', 'chosen']);
+
+/** Only runs with equal constants share a JVM, so the sizes are rounded up to these multiples. */
+const ballotMultiple = 12;
+const valueMultiple = 6;
 
 /**
  * The constants and the trace for TLC. The modules need the ballots to be 0..n. Values are renamed because TLC lacks
@@ -31,20 +36,36 @@ export function fitToTlc(
   const ballots = declared ?? (needed.every((ballot) => ofModel.includes(ballot)) ? ofModel : needed);
   const ranks = new Map(ballots.map((ballot, i) => [ballot, i]));
   const values = new Map(membersOf(constants, 'Value').map((value, i) => [traceKey(value), `v${i + 1}`]));
-  const Value = set(Array.from(values.values(), (name) => modelValue(name)));
+  const isPadded = allowsSpares(run, specification);
+  const indexes = (count: number, multiple: number): readonly number[] =>
+    Array.from({ length: isPadded ? multiple * Math.ceil(count / multiple) : count }, (_, i) => i);
+  const Value = set(indexes(values.size, valueMultiple).map((i) => modelValue(`v${i + 1}`)));
+  const Ballot = set(indexes(ranks.size, ballotMultiple));
   const { None, ...others } = constants;
   if (None !== undefined) values.set(traceKey(None), 'None');
   // What is not in the constants must not be mistaken for a new name.
   const rename: Rename = (scalar, field) => {
     if (valueFields.has(field)) return values.get(traceKey(scalar)) ?? 'unknown';
     const isBallot = field === 'b' || ballotFields.has(field);
-    return isBallot && scalar !== -1 ? (ranks.get(scalar) ?? ranks.size) : scalar;
+    return isBallot && scalar !== -1 ? (ranks.get(scalar) ?? Ballot.size) : scalar;
   };
   const renamed = mapPatterns(run.trace, (pattern, field) => renamePattern(pattern, field, rename));
   return {
     // The header's constants have the old names.
     trace: { ...renamed, header: { ...renamed.header, constants: new Map() } },
-    constants: { ...others, Value, ...('Ballot' in model.constants && { Ballot: set(ranks.values()) }) },
+    constants: { ...others, Value, ...('Ballot' in model.constants && { Ballot }) },
     assumptions,
   };
+}
+
+/** Whether spare ballots and values cannot change the verdict, or multiply the states of hidden steps. */
+function allowsSpares(run: ScalarRun, specification: Specification): boolean {
+  const { header, events } = run.trace;
+  // An operator such as Message would show them.
+  const operators = events.flatMap(({ derived }) => Array.from(derived.keys(), baseName));
+  return (
+    header.hidden.length === 0 &&
+    loggedBallots(run, specification).unnamed === 0 &&
+    operators.every((name) => name === 'chosen' || name === 'votes')
+  );
 }
