@@ -10,6 +10,7 @@ import { partitionBenchmarks } from './partition.js';
 import { raftKitBenchmarks } from './raft-kit.js';
 import { reducerBenchmark } from './reducer.js';
 import type { BenchContext, Benchmark, Group } from './row.js';
+import { tlcBatchBenchmarks } from './tlc-batches.js';
 import { validateBenchmarks } from './validate.js';
 import {
   exploreVariant,
@@ -30,7 +31,12 @@ export async function createBenchmarks(
     explore: () => exploreBenchmarks(bench, withLarge),
     check: () => Promise.resolve(checkBenchmarks(bench)),
     read: () => exportReadingBenchmarks(bench),
-    validate: () => Promise.resolve([...validateBenchmarks(bench), ...longTraceBenchmarks(bench)]),
+    validate: () =>
+      Promise.resolve([
+        ...validateBenchmarks(bench),
+        ...tlcBatchBenchmarks(bench),
+        ...longTraceBenchmarks(bench),
+      ]),
     prove: () => Promise.resolve([proveBenchmark(bench)]),
     concurrent: () => Promise.resolve(concurrentBenchmarks(bench)),
     raft: () => Promise.resolve(raftKitBenchmarks(bench)),
