@@ -24,7 +24,7 @@ testPages([
   ['docs/check/linearizability.md'],
   ['docs/check/traces.md'],
   ['docs/check/logs.md'],
-  ['docs/check/paxos.md'],
+  ['docs/check/paxos.md', undefined, 'TLC'],
   ['docs/reference/model-based-testing.md', undefined, undefined, 'docs/start/validate-your-program.md'],
   ['docs/reference/paxos-step-by-step.md'],
   ['docs/internals/simulator.md'],

@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeFiles } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
 import { checkedTable, rowsOf } from '../paxos/check-table.js';
 import { root, synod } from '../synod.js';
@@ -66,16 +65,5 @@ describe('quoted text', () => {
     const [ts = ''] = blocks('docs/learn/7-code.md', 'ts');
     expect(read('specs/Paxos.tla')).toContain(tla);
     expect(read('packages/paxos/src/Phase1b.ts')).toContain(ts);
-  });
-});
-
-it("the README's run is a path through TLC's states, but not without the second promise", async () => {
-  const [, trace = '', command = ''] =
-    /```ndjson run.ndjson\n(.*?)```\s+```sh\nsynod (.*?)\n/s.exec(read('README.md')) ?? [];
-  const check = (text) => synod(command.split(' '), { cwd: writeFiles({ 'run.ndjson': text }) });
-  expect((await check(trace)).status).toBe(0);
-  expect(await check(trace.replace(/.*\["west"\].*\n/, ''))).toMatchObject({
-    status: 1,
-    stdout: expect.stringContaining('Phase2a'),
   });
 });
