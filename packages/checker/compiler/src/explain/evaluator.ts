@@ -4,6 +4,7 @@ import {
   EvaluationError,
   InputError,
   key,
+  modelValue,
   type Place,
   type TlaValue,
 } from '@synod/tla';
@@ -245,7 +246,10 @@ export function prepareEvaluation(
     prepareLowering(modules, root, config),
   );
   const { variables } = linked;
-  const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
+  // `a = a` only declares a model value.
+  const unknown = Object.keys(constants).find(
+    (name) => !lowering.constants.has(name) && constants[name] !== modelValue(name),
+  );
   if (unknown !== undefined)
     throw new InputError('tla-constant', `${unknown} is not an assignable constant of module ${root}`);
   const nextPlaceholders = variables.map((name) => missingValue(`${name}'`));
