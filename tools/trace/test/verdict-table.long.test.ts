@@ -410,6 +410,10 @@ const inner = (body: string): string => `---- MODULE Inner ----\n${body}\n====\n
 const instance = (k: number): Fault => ({
   definitions: `${inner('CONSTANT K ASSUME Positive == K > 0')}I(p) == INSTANCE Inner WITH K <- ${k}\n`,
 });
+const refinement = (k: number): Fault => ({
+  definitions: `${inner("CONSTANT K ASSUME Positive == K > 0 Moves == [][n' # n + 5]_n")}I == INSTANCE Inner WITH K <- ${k}\nP == I!Moves\n`,
+  cfg: 'PROPERTY P',
+});
 const property = (formula: string): Fault => ({ definitions: `P == ${formula}\n`, cfg: 'PROPERTY P' });
 const statement = (text: string): Fault => ({ definitions: `${text}\n` });
 const terminating = statement(
@@ -425,6 +429,20 @@ const omissions: readonly [string, Letters, Fault, Fault, RegExp][] = [
     { explore: 'W', page: 'W', toConformTo: 'W', assertEquivalent: 'W' },
     instance(0),
     instance(1),
+    /Positive/,
+  ],
+  [
+    'a false ASSUME of a refined instance',
+    {
+      explore: 'F',
+      page: 'F',
+      enforcing: 'F',
+      toConformTo: 'F',
+      assertEquivalent: 'F',
+      ...(hasTlc && { tlc: 'F' }),
+    },
+    refinement(0),
+    refinement(1),
     /Positive/,
   ],
   [

@@ -1,4 +1,5 @@
 import { type Config, InputError } from '@synod/tla';
+import { falsePremises } from './checklist/assumptions.js';
 import { emitProgram } from './codegen/program.js';
 import { allowDeltas } from './deltas/eligibility.js';
 import type { Engine, OperatorRequest } from './engine.js';
@@ -84,6 +85,7 @@ export function compileLowered(
   plain: Lowered,
   {
     modules,
+    root,
     config,
     labels = false,
     countSteps,
@@ -94,7 +96,8 @@ export function compileLowered(
   }: CompileOptions,
 ): CompiledModel {
   rejectChangingConstants(plain, modules, config);
-  const withSymmetry = constantsSymmetry ? inferSymmetry(plain) : plain;
+  const assumptions = [...plain.assumptions, ...falsePremises(modules, root, config)];
+  const withSymmetry = { ...(constantsSymmetry ? inferSymmetry(plain) : plain), assumptions };
   const lowered =
     queryFormals === undefined ? withSymmetry : specializeForQueries(withSymmetry, queryFormals);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;

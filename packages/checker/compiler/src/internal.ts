@@ -5,7 +5,7 @@
  */
 
 export { isSkipWarning } from './builtins/skipping.js';
-export { assumptionEvaluator } from './checklist/assumptions.js';
+export { assumptionEvaluator, falsePremises } from './checklist/assumptions.js';
 export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { compileLowered } from './compile.js';
 export { defineExpression } from './define-expression.js';

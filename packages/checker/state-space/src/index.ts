@@ -27,7 +27,7 @@ export { createLabelReader } from './graph/read/labels.js';
 export { type Degree, type GraphStatistics, graphStatistics } from './graph/statistics.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write.js';
 export { interruptible } from './interrupt.js';
-export { engineAssumptions } from './model/assumptions.js';
+export { assertPremises, engineAssumptions } from './model/assumptions.js';
 export type { CheckedSpace } from './model/checklist.js';
 export { conjunctChecks, engineChecklist, ignoredConjunctReason, modelChecklist } from './model/checklist.js';
 export { infinityIn, stateLimitError } from './model/enumeration.js';

@@ -203,8 +203,8 @@ export const waivers = {
   /** All but `prove`: The cfg file assigns a name that the module lacks, or one whose uses are all inside an `INSTANCE`. */
   'unused-override': 'this entry of the cfg file has no effect',
   /**
-   * All: An `ASSUME` of an instantiated module is false after substitution. TLC does not evaluate these. Correct the
-   * substitution or the constants.
+   * All: An `ASSUME` of an instantiated module is false after substitution, and no property refines that instance.
+   * TLC does not evaluate these. Correct the substitution or the constants.
    */
   'instance-assumption':
     'it is false, but as in TLC it is not enforced. Correct the substitution or the constants',

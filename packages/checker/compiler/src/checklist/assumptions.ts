@@ -5,12 +5,14 @@ import { bindInternTable } from '../codegen/run.js';
 import { compileQuery } from '../explain/query.js';
 import { contains } from '../ir/analysis.js';
 import { builtin, constant, type Formula } from '../ir/formula.js';
+import type { Lowered } from '../ir/model.js';
 import { inlineCall } from '../ir/substitute.js';
+import type { Lowering } from '../lower/environment.js';
 import { lowerDefinition } from '../lower/expression.js';
 import { prepareLowering } from '../lower/model.js';
-import { type Linked, liftDefinition } from '../resolve/link.js';
+import { assumptionsIn, type Linked, liftDefinition, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { newDefinition } from '../resolve/scope.js';
+import { type InstanceContext, newDefinition } from '../resolve/scope.js';
 import { withTimeLimit } from '../search/deadline.js';
 import { withContext } from '../values/context.js';
 import { InternTable } from '../values/intern-table.js';
@@ -20,6 +22,7 @@ type Truth = boolean | string | SynodError;
 
 interface AssumptionEvaluator {
   readonly linked: Linked;
+  readonly lowering: Lowering;
   readonly evaluate: (assumption: Linked['assumptions'][number]) => Truth;
 }
 
@@ -56,10 +59,50 @@ export function assumptionEvaluator(modules: Modules, root: string, config: Conf
   };
   return {
     linked,
+    lowering,
     evaluate: (assumption) =>
       withinBudget(() => orReason(() => evaluate(assumption)))?.value ??
       `the assumptions take more than ${budgetMs / 1000} s to evaluate`,
   };
+}
+
+export function instanceAssumptionName(
+  { scope, statement }: Linked['assumptions'][number],
+  { instance, around }: InstanceContext,
+): string {
+  const name = `the assumption ${statement.name ?? `on line ${statement.span.line}`} of ${scope.module.name}`;
+  return `${name}, for the INSTANCE on line ${instance.span.line} of ${around.module.name}`;
+}
+
+const aboutSteps = new Set<Formula['op']>(['prime', 'unchanged', 'always', 'eventually', 'fair']);
+
+/**
+ * The false ASSUMEs of the instances from which a property takes an action or a temporal formula. They count as the
+ * model's own, because whatever refines such an instance inherits none of its theorems.
+ */
+export function falsePremises(modules: Modules, root: string, config: Config): Lowered['assumptions'] {
+  if (config.properties.length === 0) return [];
+  if (link(modules, root, config).scope.context.instances.flatMap(assumptionsIn).length === 0) return [];
+  const { linked, lowering, evaluate } = assumptionEvaluator(modules, root, config);
+  const { names, context } = linked.scope;
+  // Lowering is lazy, so it then knows just the definitions that the properties use.
+  for (const entity of config.properties.map((name) => names.get(name)))
+    if (entity?.type === 'definition') lowerDefinition(entity, lowering);
+  const sources = new Set(
+    [...lowering.known].flatMap(([entity, { body }]) =>
+      'scope' in entity && contains(body, ({ op }) => aboutSteps.has(op)) ? entity.scope.context : [],
+    ),
+  );
+  return context.instances
+    .filter((instance) => sources.has(instance))
+    .flatMap((instance) =>
+      assumptionsIn(instance)
+        .filter((assumption) => evaluate(assumption) === false)
+        .map((assumption) => {
+          const { span } = assumption.statement;
+          return { name: instanceAssumptionName(assumption, instance), body: constant(false, span), span };
+        }),
+    );
 }
 
 /** Printing does not count, because its output is discarded. */

@@ -8,7 +8,7 @@ import type { Modules } from '../resolve/load-modules.js';
 import { namesIn } from '../resolve/lookup.js';
 import { hasTarget } from '../resolve/override.js';
 import type { Scope } from '../resolve/scope.js';
-import { assumptionEvaluator } from './assumptions.js';
+import { assumptionEvaluator, instanceAssumptionName } from './assumptions.js';
 
 interface Finding extends Check {
   readonly waiver: Waiver;
@@ -19,10 +19,12 @@ interface Finding extends Check {
 const findings = new WeakMap<Modules, WeakMap<Config, readonly Finding[]>>();
 
 export function listIgnoredInput(checklist: Checklist, modules: Modules, root: string, config: Config): void {
+  const enforced = new Set(checklist.pending('assumption').map(({ name }) => name));
   const byConfig = getOrCompute(findings, modules, () => new WeakMap<Config, readonly Finding[]>());
   for (const { waiver, reason, ...check } of getOrCompute(byConfig, config, () =>
     find(modules, root, config),
   )) {
+    if (enforced.has(check.name)) continue;
     checklist.add(check);
     checklist.waive(check, waiver, reason);
   }
@@ -50,10 +52,7 @@ function instanceAssumptions(modules: Modules, root: string, config: Config): re
     assumptionsIn(context).flatMap((assumption): readonly Finding[] => {
       const truth = evaluate(assumption);
       if (truth === true) return [];
-      const { scope, statement } = assumption;
-      const name = `the assumption ${statement.name ?? `on line ${statement.span.line}`} of ${scope.module.name}`;
-      const instance = `the INSTANCE on line ${context.instance.span.line} of ${context.around.module.name}`;
-      const check = { kind: 'assumption', name: `${name}, for ${instance}` } as const;
+      const check = { kind: 'assumption', name: instanceAssumptionName(assumption, context) } as const;
       if (truth !== false)
         return [
           {

@@ -1,5 +1,5 @@
 import type { Engine } from '@synod/compiler';
-import { assumptionEvaluator } from '@synod/compiler/internal';
+import { assumptionEvaluator, falsePremises } from '@synod/compiler/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import { limitOf } from '@synod/tla/internal';
 import { once } from '../memoize.js';
@@ -40,6 +40,7 @@ export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModu
  * @throws InputError `assumption` if one is false
  */
 export function exportAssumptions(spec: OpenedModule): Assumptions {
+  assertPremises(spec);
   const outcome = attempt(() => spec.text?.assumptions() ?? []);
   if (outcome instanceof Error)
     return [{ name: 'the assumptions', error: reasonOf(outcome), isExported: true }];
@@ -47,6 +48,12 @@ export function exportAssumptions(spec: OpenedModule): Assumptions {
     if (!holds) throw falseAssumption(name, spec);
     return { name };
   });
+}
+
+/** @throws InputError `assumption` if a property refines an instance with a false one, which TLC ignores */
+export function assertPremises(spec: Pick<OpenedModule, 'modules' | 'root' | 'config'>): void {
+  const premise = attempt(() => spec.config && falsePremises(spec.modules, spec.root, spec.config)[0]?.name);
+  if (typeof premise === 'string') throw falseAssumption(premise, spec);
 }
 
 /** Returns the value, or the error that explains why there is none. */
@@ -66,7 +73,7 @@ function reasonOf(failure: string | Error): string {
 }
 
 /** With a false ASSUME, the constants are not a model of the specification, so there is nothing to conform to. */
-function falseAssumption(name: string, { root, config }: OpenedModule): InputError {
+function falseAssumption(name: string, { root, config }: Pick<OpenedModule, 'root' | 'config'>): InputError {
   const subject = name.includes(' ') ? name : `assumption ${name}`;
   const message = `${subject} is false with these constants, so they are not a model of ${root}`;
   return new InputError('assumption', message, { file: config?.file });

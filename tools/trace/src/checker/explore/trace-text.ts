@@ -53,7 +53,7 @@ function headline({ result, search: { outcome }, flags }: Report): string {
     case 'assertion':
       return `assertion failed${counterexample.steps.length === 0 ? '' : ' in the last state of this behaviour, or in a step from it'}: ${violation.message}`;
     case 'assumption':
-      return `ASSUME ${name} is false`;
+      return `${name?.includes(' ') ? '' : 'ASSUME '}${name} is false`;
     case 'postcondition':
       return `POSTCONDITION ${name} is false`;
     case 'dead-end':
