@@ -132,3 +132,136 @@ describe('bundled modules', () => {
     expect(warnings).toEqual(bundled.map((name) => expect.stringContaining(`bundled module ${name}`)));
   });
 });
+
+const paxosCfg = (quorums = '{a, b}, {a, c}, {b, c}'): string =>
+  `CONSTANTS Value = {v, w} Acceptor = {a, b, c} Quorum = {${quorums}} Ballot = {0, 1} None = None SPECIFICATION S PROPERTY R`;
+
+describe('a step with a wrong effect is blamed on the acceptor that took it', () => {
+  const add = "votes' = [votes EXCEPT ![n] = @ \\cup {<<k, x>>}]";
+  const raise = "maxBal' = [maxBal EXCEPT ![n] = k]";
+  const canVote = 'ENABLED VoteFor(n, k, x)';
+  const hasVoted = 'votes[n] # {}';
+  const refine = (conjuncts: readonly string[], property = 'I!Spec'): Promise<CheckResult> => {
+    // The step has no arguments, and its acceptor is the last, so no tie is broken in its favour.
+    const body = String.raw`EXTENDS Voting CONSTANT n
+      Bug == TRUE /\ \E k \in Ballot, x \in Value : ${conjuncts.map((text) => `(${text})`).join(' /\\ ')}
+      S == Init /\ [][Next \/ Bug]_<<votes, maxBal>>
+      I == INSTANCE Voting
+      P(i) == INSTANCE Voting WITH votes <- <<votes>>[i], maxBal <- <<maxBal>>[i]
+      R == ${property}`;
+    return check({ M: module('M', body) }, `CONSTANT n = c ${paxosCfg()}`);
+  };
+  const keep = [canVote, add, 'UNCHANGED maxBal'];
+  const replace = [canVote, "votes' = [votes EXCEPT ![n] = {<<k, x>>}]", raise];
+
+  it.each([
+    ['a vote keeps the promise', keep, /action VoteFor\(c, 0, v\), but `maxBal' =/],
+    [
+      'a vote ignores the promise',
+      ['maxBal[n] > k', add, 'UNCHANGED maxBal'],
+      /VoteFor\(c, 0, v\), but `maxBal\[a\] <= b`/,
+    ],
+    [
+      'a vote promises too much',
+      [canVote, add, "maxBal' = [maxBal EXCEPT ![n] = k + 1]"],
+      /^no .* maxBal\[c\] from 0 to 1.*VoteFor\(c, 0/,
+    ],
+    [
+      'a vote clears the promise',
+      [canVote, 'maxBal[n] = k', add, "maxBal' = [maxBal EXCEPT ![n] = -1]"],
+      /^no .*changes maxBal\[c\] from 0 to -1.*VoteFor\(c, 0, v/,
+    ],
+    [
+      'a vote replaces the earlier one',
+      replace,
+      /^no .*changes votes\[c\] from \{<<0, v>>\} to \{<<1, v>>\}.*\(c, 1/,
+    ],
+    [
+      'a vote is for both values',
+      [canVote, "votes' = [votes EXCEPT ![n] = {k} \\X Value]", raise],
+      /^no .*changes votes\[c\].*\(c, 0/,
+    ],
+    [
+      'a vote is for no value',
+      [canVote, "votes' = [votes EXCEPT ![n] = {<<k, n>>}]", raise],
+      /^no .*changes votes\[c\].*\(c, 0/,
+    ],
+    [
+      'a restart loses the votes',
+      [hasVoted, "votes' = [votes EXCEPT ![n] = {}]", 'UNCHANGED maxBal'],
+      /^no .*changes votes\[c\] from \{<<0, v>>\} to \{\};.*\(c, /,
+    ],
+    [
+      'a restart loses the promise',
+      ["maxBal' = [maxBal EXCEPT ![n] = -1]", 'UNCHANGED votes'],
+      /^no .*changes maxBal\[c\] from 0 to -1;.*IncreaseMaxBal\(c, /,
+    ],
+    [
+      'a promise loses the votes',
+      [hasVoted, 'k > maxBal[n]', "votes' = [votes EXCEPT ![n] = {}]", raise],
+      /^no .*changes votes\[c\].*IncreaseMaxBal\(c, 1/,
+    ],
+    [
+      'a promise is made for all',
+      ["maxBal' = [m \\in Acceptor |-> k]", 'UNCHANGED votes'],
+      /^no .*maxBal\[a\].*maxBal\[c\].*IncreaseMaxBal/,
+    ],
+    ['a promise is lowered', [raise, 'UNCHANGED votes'], /effect of IncreaseMaxBal\(c, 0\)/],
+  ])('%s', async (_, conjuncts, message) => {
+    for (const property of ['I!Spec', 'Spec', '\\A i \\in {1} : P(i)!Spec']) {
+      const { counterexample } = await refine(conjuncts, property);
+      expect(counterexample?.abstractStep?.message, property).toMatch(message);
+    }
+  });
+
+  it('accepts the correct vote', async () => {
+    expect((await refine([canVote, add, raise])).verdict).toBe('holds');
+  });
+});
+
+describe('a false assumption of an instance', () => {
+  const A = module(
+    'A',
+    "CONSTANT K VARIABLE x ASSUME Set == K\nIsBit == x \\in BOOLEAN\nNext == x' = ~x\nSpec == IsBit /\\ [][Next]_x",
+  );
+  const B = module('B', 'CONSTANT K VARIABLE x I == INSTANCE A\nSpec == I!Spec');
+  const checkWith = (claim: string, K: string): Promise<CheckResult> =>
+    check(
+      { A, B, M: module('M', `CONSTANT K VARIABLE x\nS == x = TRUE /\\ [][x' = ~x]_x\n${claim}`) },
+      `CONSTANT K = ${K} SPECIFICATION S PROPERTY Spec`,
+    );
+
+  it.each([
+    'I == INSTANCE A Spec == I!Spec',
+    'I == INSTANCE A Spec == [][I!Next]_x',
+    'I == INSTANCE B Spec == I!Spec',
+    'I(p) == INSTANCE A Spec == \\A p \\in {1} : I(p)!Spec',
+    'Spec == LET I == INSTANCE A IN I!Spec',
+    'INSTANCE A',
+  ])('fails %s', async (claim) => {
+    expect((await checkWith(claim, 'FALSE')).violation).toEqual({
+      kind: 'assumption',
+      name: expect.stringContaining('Set of A'),
+    });
+    expect((await checkWith(claim, 'TRUE')).verdict).toBe('holds');
+  });
+
+  it.each([
+    'I == INSTANCE A Spec == []I!IsBit',
+    'I == INSTANCE A J == INSTANCE A WITH K <- TRUE Spec == J!Spec',
+  ])('is only listed for %s', async (claim) => {
+    expect(await checkWith(claim, 'FALSE')).toMatchObject({
+      verdict: 'holds',
+      message: expect.stringContaining('Set of A'),
+    });
+  });
+
+  it('leaves the search for two chosen values possible', async () => {
+    const M = module(
+      'M',
+      'CONSTANTS Value, Acceptor, Quorum, Ballot VARIABLES votes, maxBal\nV == INSTANCE Voting S == V!Spec R == V!C!Spec',
+    );
+    expect((await check({ M }, paxosCfg('{a}, {b}'))).violation?.kind).toBe('property');
+    expect((await check({ M }, paxosCfg())).verdict).toBe('holds');
+  });
+});

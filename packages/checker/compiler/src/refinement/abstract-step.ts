@@ -6,7 +6,8 @@ import { contains } from '../ir/analysis.js';
 import type { Formula, Local } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
 import { parsedRange, type Span } from '../parse/syntax.js';
-import { within } from './levels.js';
+import { type Change, changesOf, ruledOut } from './changes.js';
+import { type StepObligation, within } from './levels.js';
 import {
   type Inputs,
   type Queries,
@@ -37,6 +38,8 @@ export interface AbstractStep {
   readonly conditions: readonly Condition[];
   /** The labels of the other actions with as many false guards and effects, closest first. */
   readonly ties?: readonly string[];
+  /** What the step changes, if no action makes all those changes. Those that the closest one rules out come first. */
+  readonly changes?: readonly Change[];
 }
 
 /** One disjunct of a next-state relation. */
@@ -62,11 +65,12 @@ const maxCandidates = 2000;
 
 /**
  * Returns a function that finds the disjunct of a next-state relation or an initial predicate that holds. If none does,
- * it prefers one that has the right effect and a false guard, because that is the step that the implementation attempted.
+ * it prefers one that makes the step's changes, because that is the step that the implementation attempted. An effect
+ * that holds by changing nothing is no such evidence.
  * Among equals, it prefers the one whose next values most resemble the actual ones.
  */
 export function stepFinder(
-  relation: Formula,
+  { action: relation, unchanged }: StepObligation,
   queries: Queries,
 ): (inputs: Inputs) => AbstractStep | undefined {
   const top = { formula: relation, call: undefined, locals: [], wrap: identity, union: identity };
@@ -82,20 +86,36 @@ export function stepFinder(
     const steps = (taken ? [taken] : candidates.slice(0, maxCandidates)).flatMap(
       ({ describe, inputs }) => attempt(() => describe(inputs)) ?? [],
     );
+    const changes = (taken || !unchanged ? [] : attempt(() => changesOf(unchanged, queries, states))) ?? [];
     const [closest, ...others] = steps
-      .map((step) => ({ step, distance: effectDistance(step) - sharedArguments(step, states) / 1000 }))
-      .toSorted((a, b) => byFalseConjuncts(a.step, b.step) || a.distance - b.distance)
-      .map(({ step }) => step);
+      .map((step) => ({
+        step,
+        missed: ruledOut(changes, effects(step), queries),
+        distance: effectDistance(step) - sharedArguments(step, states) / 1000,
+      }))
+      .toSorted((a, b) => byFit(a, b) || a.distance - b.distance);
     if (closest === undefined) return undefined;
-    const ties = others.filter(
-      (step) => step.label !== closest.label && byFalseConjuncts(step, closest) === 0,
-    );
-    return { ...closest, ties: [...new Set(ties.map(({ label }) => label))] };
+    const { step, missed } = closest;
+    const ties = others.filter((other) => byFit(other, closest) === 0).map((other) => other.step.label);
+    return {
+      ...step,
+      ties: [...new Set(ties)].filter((label) => label !== step.label),
+      ...(missed.length > 0 && { changes: [...new Set([...missed, ...changes])] }),
+    };
   };
 }
 
-const byFalseConjuncts = (a: AbstractStep, b: AbstractStep): number =>
-  effects(a) - effects(b) || a.conditions.length - b.conditions.length;
+type Fit = { readonly step: AbstractStep; readonly missed: readonly Change[] };
+
+const byFit = (a: Fit, b: Fit): number =>
+  a.missed.length - b.missed.length ||
+  foreignChanges(a) - foreignChanges(b) ||
+  effects(a.step).length - effects(b.step).length ||
+  a.step.conditions.length - b.step.conditions.length;
+
+/** A wrong change of `votes[a2]` is more likely an action of a2 than of a1. */
+const foreignChanges = ({ step, missed }: Fit): number =>
+  missed.filter(({ at = '' }) => !argumentTokens(step.label).includes(at)).length;
 
 /** Breaks ties: a concrete step of node 2 is more likely an abstract step of node 2 than of node 1. */
 const sharedArguments = ({ label }: AbstractStep, { step = '' }: Inputs): number =>
@@ -104,9 +124,8 @@ const sharedArguments = ({ label }: AbstractStep, { step = '' }: Inputs): number
 const argumentTokens = (label: string): readonly string[] => label.replace(/^[^(]*/, '').match(/\w+/g) ?? [];
 
 /** Each false effect counts from 0 to 1, by how much its two sides differ. */
-function effectDistance({ conditions }: AbstractStep): number {
-  const explanations = conditions.filter(({ isGuard }) => !isGuard).map(({ explanation }) => explanation);
-  return innermostConjuncts(explanations).reduce(
+function effectDistance(step: AbstractStep): number {
+  return innermostConjuncts(effects(step)).reduce(
     (sum, { sides: [left, right] = [] }) =>
       sum + (left && right ? valueDistance(left.value, right.value) : 1),
     0,
@@ -125,7 +144,8 @@ function valueDistance(left: string, right: string): number {
   return 1 - (2 * shared) / total;
 }
 
-const effects = ({ conditions }: AbstractStep): number => conditions.filter((item) => !item.isGuard).length;
+const effects = ({ conditions }: AbstractStep): readonly Conjunct[] =>
+  conditions.filter(({ isGuard }) => !isGuard).map(({ explanation }) => explanation);
 
 const identity: Wrap = (formula) => formula;
 

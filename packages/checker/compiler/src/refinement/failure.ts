@@ -4,6 +4,7 @@ import type { Formula } from '../ir/formula.js';
 import { splitProperty } from '../lower/specification.js';
 import type { Scope } from '../resolve/scope.js';
 import { type AbstractStep, stepFinder } from './abstract-step.js';
+import type { Change } from './changes.js';
 import { either, entersInstance, LevelFinder, type StepObligation } from './levels.js';
 import type { Inputs, Queries } from './queries.js';
 
@@ -18,7 +19,7 @@ export interface Failure {
 export function failureOf(claim: Formula, scope: Scope, queries: Queries, at: Inputs): Failure | undefined {
   const obligations = obligationsOf(claim, scope, queries, at.next !== undefined);
   const violated = obligations.find(({ allows }) => queries.compile(allows).value(at) === false);
-  const step = violated && stepFinder(violated.action, queries)(at);
+  const step = violated && stepFinder(violated, queries)(at);
   return step?.holds === false ? describe(step, at.next !== undefined) : undefined;
 }
 
@@ -34,17 +35,29 @@ function obligationsOf(body: Formula, scope: Scope, queries: Queries, isStep: bo
   finder.addProperty('', body);
   return [
     ...finder.finish().flatMap((level) => (level.properties.size > 0 ? level.steps : [])),
-    ...steps.map(({ action, unchanged }) => ({ action, allows: either([unchanged, action]) })),
+    ...steps.map(({ action, unchanged }) => ({ action, unchanged, allows: either([unchanged, action]) })),
   ];
 }
 
-function describe({ label, conditions, ties = [] }: AbstractStep, isStep: boolean): Failure {
+function describe({ label, conditions, ties = [], changes }: AbstractStep, isStep: boolean): Failure {
   const hasEffect = isStep && conditions.every(({ isGuard }) => isGuard);
   const relation = hasEffect ? 'has the effect of' : 'is closest to the abstract action';
   const subject = isStep ? `this step ${relation} ${label}` : 'this must be an abstract initial state';
   const others = ties.length > 0 ? ` (other candidates: ${ties.slice(0, 3).join(', ')})` : '';
-  const message = `${subject}, but \`${conditions[0]?.text ?? label}\` is false${isStep ? others : ''}`;
+  const message = changes
+    ? `no abstract action allows a step that changes ${changesText(changes)}; the closest is ${label}`
+    : `${subject}, but \`${conditions[0]?.text ?? label}\` is false${isStep ? others : ''}`;
   const causes = conditions.flatMap(({ explanation }) => explanation.because);
   const conjuncts = [...conditions.map(({ explanation }) => ({ ...explanation, because: [] })), ...causes];
   return { summary: { action: label, hasEffect, message }, conjuncts };
+}
+
+function changesText(changes: readonly Change[]): string {
+  const more = changes.length > 4 ? [`${changes.length - 4} more`] : [];
+  return [...changes.slice(0, 4).map(changeText), ...more].join(', and ');
+}
+
+function changeText({ variable, at, from, to }: Change): string {
+  const values = from.length + to.length > 200 ? '' : ` from ${from} to ${to}`;
+  return `${variable}${at === undefined ? '' : `[${at}]`}${values}`;
 }

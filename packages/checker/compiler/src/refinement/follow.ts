@@ -11,7 +11,7 @@ import type { Modules } from '../resolve/load-modules.js';
 import { callOf, type DefinitionEntity } from '../resolve/scope.js';
 import { type AbstractStep, stepFinder } from './abstract-step.js';
 import { type Guard, guardsOf } from './guards.js';
-import { type Level, LevelFinder } from './levels.js';
+import { type Level, LevelFinder, type StepObligation } from './levels.js';
 import { createQueries, type Inputs, type Queries } from './queries.js';
 
 /** What a refinement mapping substitutes for one abstract variable. */
@@ -108,12 +108,12 @@ function toAbstraction(level: Level, queries: Queries): Abstraction {
   });
   const stateOf = (now: State): State =>
     Object.fromEntries(variables.map(([variable, query]) => [variable, query.value({ now })]));
-  const compile = (allows: Formula, action: Formula): Obligation => {
-    const query = queries.compile(allows);
-    return { holds: (inputs) => query.value(inputs) === true, find: stepFinder(action, queries) };
+  const compile = (obligation: StepObligation): Obligation => {
+    const query = queries.compile(obligation.allows);
+    return { holds: (inputs) => query.value(inputs) === true, find: stepFinder(obligation, queries) };
   };
-  const initial = level.initial.map((formula) => compile(formula, formula));
-  const steps = level.steps.map(({ allows, action }) => compile(allows, action));
+  const initial = level.initial.map((formula) => compile({ allows: formula, action: formula }));
+  const steps = level.steps.map(compile);
   return {
     name,
     module: context.instance.module,

@@ -28,6 +28,8 @@ export interface StepObligation {
   readonly allows: Formula;
   /** The next-state relation of the instance. */
   readonly action: Formula;
+  /** The `UNCHANGED v` of its `[Next]_v`. */
+  readonly unchanged?: Formula | undefined;
 }
 
 /** An abstract specification that the model is claimed to refine. */
@@ -157,7 +159,13 @@ export class LevelFinder {
     if (action === undefined || unchanged?.op !== 'unchanged' || third !== undefined)
       this.#omit(formula, position, 'is neither the initial predicate nor the [][Next]_vars of an INSTANCE');
     else if (instance === undefined) this.#visit(action, { ...position, unchanged: wrap(unchanged) });
-    else this.#addStep(instance, position, wrap(action), either([wrap(action), wrap(unchanged)]));
+    else
+      this.#addStep(
+        instance,
+        { ...position, unchanged: wrap(unchanged) },
+        wrap(action),
+        either([wrap(action), wrap(unchanged)]),
+      );
   }
 
   /** Handles an action outside any instance, such as `UNCHANGED x \/ V(1)!Next`. */
@@ -183,7 +191,8 @@ export class LevelFinder {
   #addStep(instance: Instantiation, position: Position, action: Formula, allows: Formula): void {
     const level = this.#levelOf(instance, position);
     // Two theorems may make the same claim.
-    if (position.property !== undefined || level?.steps.length === 0) level?.steps.push({ action, allows });
+    if (position.property !== undefined || level?.steps.length === 0)
+      level?.steps.push({ action, allows, unchanged: position.unchanged });
   }
 
   /** Returns undefined if a theorem names a level that a property has already defined. */
