@@ -8,7 +8,7 @@ import { createArchive } from './event-archive.js';
 type Constants = Pick<ModelValidation, 'constants'>;
 
 const deviation =
-  'the Paxos kit accepts the promises, proposals, votes and decisions of this run; it compares no other state. If the program is meant to take this step, use "spec": "ObservedPaxos" (docs/check/paxos.md)';
+  'the Paxos kit accepts the promises, proposals, votes and decisions of this run, and the logged state agrees with them. If the program is meant to take this step, use "spec": "ObservedPaxos" (docs/check/paxos.md)';
 
 /**
  * Says so if a run that diverges from Paxos.tla or MultiPaxos.tla conforms to ObservedPaxos. The verdict stays.
@@ -32,7 +32,9 @@ export async function withSafeDeviation(
   const order = trace.header.observer === undefined ? trace.header.order : 'causal';
   const header = { ...trace.header, order, constants: new Map([...defaults, ...trace.header.constants]) };
   try {
-    const { stepChecker } = await import('./paxos/from-steps.js');
+    const { stateFollowsFromLines, stepChecker } = await import('./paxos/from-steps.js');
+    // The kit sees no state, so it would miss an acceptor that forgot its vote.
+    if (!stateFollowsFromLines({ ...trace, header })) return report;
     const check = await stepChecker(await host.openProject(), host.cacheFor?.('ObservedPaxos'));
     const isAccepted = check({ ...trace, header }, files, withGrace(search))?.verdict === 'conforms';
     return isAccepted ? { ...report, divergence: { ...divergence, deviation } } : report;

@@ -1,7 +1,7 @@
 // Rewrites a trace of Paxos.tla or MultiPaxos.tla as one of ObservedPaxos.
 
 import type { Project } from '@synod/models/internal';
-import { elementsOf, nameText } from '@synod/models/internal';
+import { canonicalText, elementsOf, nameText } from '@synod/models/internal';
 import { isArray, type ResultCache } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
 import {
@@ -61,6 +61,36 @@ function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace 
   );
   const fields = { spec: 'ObservedPaxos', constants, loggedClocks, init: none, hidden: [], repeatable: [] };
   return { header: { ...header, ...fields }, events, warnings, leftOut };
+}
+
+/** Whether all logged state follows from the promises and votes so far. State that they do not determine, such as `msgs`, does not. */
+export function stateFollowsFromLines({ header, events }: Trace): boolean {
+  const initial = { maxBal: -1, maxVBal: -1, maxVal: header.constants.get('None') ?? 'None' };
+  const acceptors = new Map<string, Readonly<Record<string, Json | undefined>>>();
+  const left = new Set<string | undefined>();
+  const stateOf = (name: string): ReturnType<typeof acceptors.get> => acceptors.get(name) ?? initial;
+  const agrees = ([variable, logged]: [string, Json]): boolean =>
+    variable in initial &&
+    Object.entries(logged ?? {}).every(([name, value]: [string, Json]) => {
+      const expected = stateOf(name)?.[variable];
+      return expected !== undefined && canonicalText(value) === canonicalText(expected);
+    });
+  const ordered = header.order === 'total' ? events : events.toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0));
+  return ordered.every((event) => {
+    const [action, node, ...rest] = lineOf(event, header.spec === 'MultiPaxos');
+    const name = nameText(node ?? null);
+    const [ballot, value] = rest.slice(-2);
+    if (action === 'Accept' || action === 'Promise' || action === 'PromiseAll') {
+      const [from, to] = [stateOf(name)?.['maxBal'], ballot].map((b) => canonicalText([name, b ?? null]));
+      // The kit takes a return to an earlier ballot for a retransmission, but logged as state it is a lost promise.
+      if (left.has(to) && event.state.size > 0) return false;
+      if (from !== to) left.add(from);
+      const vote = action === 'Accept' && { maxVBal: ballot, maxVal: value };
+      acceptors.set(name, { ...stateOf(name), maxBal: ballot, ...vote });
+    }
+    if (action !== 'Decide' && event.derived.size > 0) return false;
+    return Object.entries(payloadJson(event).state ?? {}).every(agrees);
+  });
 }
 
 function lineOf(event: TraceEvent, hasSlots: boolean): readonly [Action?, ...(Json | undefined)[]] {
