@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { impliedActionsOf } from './implied-actions.js';
 export {
   type CheckedLivenessModel,
   cfgDroppingConjunct,

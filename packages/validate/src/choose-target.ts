@@ -4,6 +4,7 @@ import {
   chooseModels,
   type fitToTlc,
   folderOf,
+  impliedActionsOf,
   type ModelEntry,
   noSpecificationError,
   openBundled,
@@ -214,6 +215,7 @@ function bundledTlcModel(project: Project, entry: ModelEntry, constants: Config[
     module: entry.name,
     cfg: join(folderOf(project, entry), `${entry.name}.cfg`),
     spec: entry.module,
+    impliedActions: impliedActionsOf(entry.module),
     constants: new Map(Object.entries(constants).map(([name, value]) => [name, key(value)])),
   };
 }

@@ -159,6 +159,8 @@ export interface SpaceChecks extends ModelChecks {
   }[];
   /** The conjuncts of the specification that may exclude a finite behaviour, but do not affect the state space. */
   readonly ignoredConjuncts?: readonly string[] | undefined;
+  /** For an action, another one that its step includes, with the same parameters. `repeatable` counts both as taken. */
+  impliedActions?: ReadonlyMap<string, string> | undefined;
   /** The name of the next-state relation. */
   readonly nextName?: string | undefined;
 }

@@ -166,17 +166,11 @@ export class Binder {
     seen?: Pick<Set<string>, 'has' | 'add'>,
   ): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
-    const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
-    const steps = seen ?? new Set<string>();
+    const isRepeat = repeatDetector(this, this.#space, { repeatable, place }, seen);
     return (id, event) => {
       const kind = this.kinds[id] as EventKind;
-      if (!actions.has(kind.question?.action)) return id;
-      const step = this.stepKey(event());
-      if (step === undefined) return id;
-      if (steps.has(step))
-        return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
-      steps.add(step);
-      return id;
+      if (!isRepeat(kind, event)) return id;
+      return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
     };
   }
 
@@ -335,6 +329,27 @@ export class Binder {
     const message = `derived.${requested}: ${this.#name} has no parameterless operator ${requested}${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
     throw new InputError('unknown-operator', message, place);
   }
+}
+
+/** Returns a function that takes the events in order, and tells whether each repeats a step of a repeatable action. */
+export function repeatDetector(
+  binder: Binder,
+  { checks }: ExtendedSpace,
+  { repeatable = [], place }: Pick<TraceHeader, 'repeatable' | 'place'>,
+  steps: Pick<Set<string>, 'has' | 'add'> = new Set(),
+): (kind: EventKind, event: () => TraceEvent) => boolean {
+  const actions = new Set(repeatable.map((name, i) => binder.action(name, `repeatable[${i}]`, place).action));
+  const take = (step: string | undefined): boolean => {
+    if (step === undefined) return false;
+    if (steps.has(step)) return true;
+    steps.add(step);
+    return false;
+  };
+  return ({ question }, event) => {
+    const implied = checks?.impliedActions?.get(question?.action ?? '');
+    if (actions.has(implied)) take(binder.stepKey({ ...event(), action: implied }));
+    return actions.has(question?.action) && take(binder.stepKey(event()));
+  };
 }
 
 /** The name of a state space in messages. A graph loaded without its module may have no name. */

@@ -2,7 +2,7 @@
 import { inStoredOrder, partialOrderOf } from '../order.js';
 import { usesWildcard } from '../pattern/empty-objects.js';
 import type { StoredRun } from '../run/run.js';
-import type { Binder, EventKind } from '../search/bind.js';
+import { type Binder, type EventKind, repeatDetector } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
 import { AccessIndex } from '../search/partial/access-index.js';
 import type { PartiallyOrderedEvents } from '../search/partial/partial-order-successors.js';
@@ -19,11 +19,8 @@ export function bindStoredRun(
   original: Matcher,
 ): PartiallyOrderedEvents {
   const { events, processes, checkpoint } = stored;
-  const actions = new Set(
-    header.repeatable?.map((name) => binder.action(name, 'repeatable', header.place).action),
-  );
-  const taken = new Set<string>();
-  const asRepeat = binder.markRepeats(header, taken);
+  const isRepeat = repeatDetector(binder, original.space, header);
+  const asRepeat = binder.markRepeats(header, { has: () => true, add: () => new Set() });
   const repeats = new Set<number>();
   const resolve = (position: number): EventKind => {
     const kind = binder.resolve(events.at(position) as TraceEvent);
@@ -45,9 +42,7 @@ export function bindStoredRun(
       binder.kinds.push(resolved);
       hasWildcard = true;
     }
-    const step = actions.has(resolved.question?.action) ? binder.stepKey(event) : undefined;
-    if (step !== undefined && taken.has(step)) repeats.add(position);
-    if (step !== undefined) taken.add(step);
+    if (isRepeat(resolved, () => event)) repeats.add(position);
     const plain = binder.kinds.length < maxUnstreamedEvents ? binder.kind(event) : ~position;
     const kind = plain >= 0 && repeats.has(position) ? asRepeat(plain, () => event) : plain;
     kinds[process]?.push(kind);

@@ -1,6 +1,6 @@
 import type { StepFormulas } from '@synod/compiler';
 import { getOrCreate } from '@synod/state-space/core/internal';
-import type { StateSpace, StepQuery } from '@synod/state-space/internal';
+import type { ExtendedSpace, StateSpace, StepQuery } from '@synod/state-space/internal';
 import type { TlaValue } from '@synod/tla';
 import { type EventOrder, orderWarnings } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';
@@ -107,13 +107,18 @@ export interface ModuleSignature {
 }
 
 /** @param module the specification's name in messages */
-export function moduleSignature(module: string, formulas: StepFormulas): ModuleSignature {
+export function moduleSignature(
+  module: string,
+  formulas: StepFormulas,
+  impliedActions?: ReadonlyMap<string, string>,
+): ModuleSignature {
   const operators = new Map<Check['read'], string>();
   const actions = Array.from(
     formulas.actions,
     ([name, formals]) => [name, { formals, arity: formals.length }] as const,
   );
-  const space: StateSpace = {
+  const space: ExtendedSpace = {
+    checks: impliedActions && { modules: new Map(), config: undefined, assumptions: [], impliedActions },
     name: module,
     variables: formulas.variables,
     actions: new Map(actions),

@@ -79,7 +79,8 @@ export function traceModule(
   const name = names.fresh(`${root}Traces`);
   const { definitions, call } = standardOperators(names);
   const constants = constantTexts(config, model.constants, formulas.constants, names, call);
-  const signature = moduleSignature(model.spec, formulas);
+  const { impliedActions }: TraceModel & { impliedActions?: ReadonlyMap<string, string> } = model;
+  const signature = moduleSignature(model.spec, formulas, impliedActions);
   const matchers = createMatchers(names, call, constants.modelValues, model.allowsZeroBased);
   const events = createEventFormulas(formulas, signature, matchers, names, config.actionConstraints);
   const tables = buildEventTables(traces, signature.space, events);

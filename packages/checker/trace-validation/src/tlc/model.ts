@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
 import { readConfig } from '@synod/state-space/files/internal';
-import { writesRegisters } from '@synod/state-space/internal';
+import { assertPremises, writesRegisters } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { TraceModel } from './generate-module.js';
 
@@ -18,6 +18,8 @@ export interface TlcModel {
   readonly library?: readonly string[] | undefined;
   /** The name of the specification in messages (default: the module name). */
   readonly spec?: string;
+  /** See `SpaceChecks`. */
+  readonly impliedActions?: ReadonlyMap<string, string> | undefined;
   /** Constant values as TLA+ text. They override those of the cfg file. */
   readonly constants?: ReadonlyMap<string, string>;
 }
@@ -45,6 +47,7 @@ export async function readTlcModel({
   library,
   spec,
   constants,
+  impliedActions,
   timeout,
 }: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
   const config = await readConfig(cfg);
@@ -57,6 +60,7 @@ export async function readTlcModel({
     if (!(error instanceof InputError) || error.code !== 'no-module') throw error;
     throw new InputError('tla-unknown-module', `cannot find module ${module}`, {}, { cause: error });
   });
+  if (constants === undefined) assertPremises({ modules, root: module, config });
   const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);
   const formulas = stepFormulas(modules, module, config, identifiers);
@@ -66,6 +70,7 @@ export async function readTlcModel({
     formulas,
     config,
     constants: constants ?? new Map(),
+    impliedActions,
     taken: identifiers,
   };
   return {

@@ -146,10 +146,12 @@ describe('a divergence from Paxos.tla', slow, () => {
   const late = [...oneVote, 'n3 accepted 1 red', 'n3 promise 1'];
 
   it.each([[[]], [['--follow']]])('says that the kit would accept it, with %j', async (args) => {
-    expect(await run([...late, 'p decided 1 red'], {}, ...args)).toMatch(/^exit 1\n.*safe deviation\?/s);
+    expect(await run([...late, 'p decided 1 red'], { repeatable: [] }, ...args)).toMatch(
+      /^exit 1\n.*safe deviation\?/s,
+    );
   });
 
   it.each(['p decided 1 blue', 'n3 promise 0'])('does not say so if it is followed by %s', async (line) => {
-    expect(await run([...late, line])).toMatch(/^exit 1\n(?!.*safe deviation)/s);
+    expect(await run([...late, line], { repeatable: [] })).toMatch(/^exit 1\n(?!.*safe deviation)/s);
   });
 });
