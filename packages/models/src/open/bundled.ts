@@ -4,6 +4,7 @@ import type { Model, ResultCache } from '@synod/conformance';
 import { assertConstantsMatch, closestMatch, withDeprecatedFields } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
+import { declareImpliedActions } from '../implied-actions.js';
 import { folderOf, type ModelEntry, type Project } from '../project.js';
 
 /** What a front end adds to the opening of a bundled model. */
@@ -62,6 +63,7 @@ export async function verifyFreshness(
 
 /** Restricts a bundled model to traces of its own module and constants. */
 export function restrictToBundled(model: Model, { name, module }: ModelEntry): Model {
+  declareImpliedActions(model.space, module);
   return withDeprecatedFields({
     ...model,
     spec: module,

@@ -9,6 +9,7 @@ import {
 } from '@synod/conformance/internal';
 import { type Constants, type Specification } from '@synod/spec';
 import { key, TlaSet, type TlaValue } from '@synod/tla';
+import { declareImpliedActions } from '../implied-actions.js';
 import type { Model } from '../model.js';
 import type { Project } from '../project.js';
 import { transcriptionOf } from '../transcriptions.js';
@@ -53,6 +54,7 @@ export async function typeScriptTarget(
     };
     const validate = (trimmed: Specification, chosen: readonly bigint[]): ModelValidation => {
       const opened = interruptible(options.expired, () => rankedSpace(trimmed, bounds, chosen, show));
+      declareImpliedActions(opened.space, module);
       const target = {
         space: withTheorems({ ...opened.space, interpret, isListed }),
         guards: guardsFor(opened, createGuardExplainer, show),
