@@ -41,7 +41,7 @@ export interface TlcChecks extends Pick<ExtendedSpace, 'checks'> {
 
 /** @throws InputError if the model cannot be read */
 export async function openTlcChecks(
-  { dir, module, cfg, library, constants }: TlcModel,
+  { dir, module, cfg, library, constants, impliedActions }: TlcModel,
   search: SearchOptions,
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
@@ -50,8 +50,13 @@ export async function openTlcChecks(
   const { ignoredConjuncts } = opened.formulas;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(async () => {
-    if (config && constants?.size) return modulesModel(modules, module, withConstants(config, constants));
-    return openSpecification({ spec, cfg, library, expired: search.expired });
+    const model =
+      config && constants?.size
+        ? modulesModel(modules, module, withConstants(config, constants))
+        : await openSpecification({ spec, cfg, library, expired: search.expired });
+    const { checks }: ExtendedSpace = model.space;
+    if (checks !== undefined) checks.impliedActions = impliedActions;
+    return model;
   });
   /** Returns the result of the compiled specification, or why there is none. */
   const validate = async (trace: Trace): Promise<ModelValidation | string> => {

@@ -12,6 +12,7 @@ interface Case {
   readonly exit: number;
   /** Substrings of the expected output. */
   readonly output: readonly string[];
+  readonly absent?: readonly string[];
   readonly rationale: string;
 }
 
@@ -23,10 +24,12 @@ it.each(readdirSync(dir))('%s', async (name) => {
     command,
     exit,
     output: expected,
+    absent = [],
     rationale,
   } = JSON.parse(readFileSync(join(cwd, 'case.json'), 'utf8')) as Case;
   const { status, stdout, stderr } = await synod(command.split(' '), { cwd });
   const output = stdout + stderr;
   for (const part of expected) expect(output, rationale).toContain(part);
+  for (const part of absent) expect(output, rationale).not.toContain(part);
   expect(status, `${output}\n${rationale}`).toBe(exit);
 });

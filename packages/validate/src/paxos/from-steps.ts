@@ -65,7 +65,8 @@ function asObserved({ header, events: steps, warnings, leftOut }: Trace): Trace 
 
 /** Whether all logged state follows from the promises and votes so far. State that they do not determine, such as `msgs`, does not. */
 export function stateFollowsFromLines({ header, events }: Trace): boolean {
-  const initial = { maxBal: -1, maxVBal: -1, maxVal: header.constants.get('None') ?? 'None' };
+  const { None = 'None' } = Object.fromEntries(header.constants);
+  const initial = { maxBal: -1, maxVBal: -1, maxVal: None };
   const acceptors = new Map<string, Readonly<Record<string, Json | undefined>>>();
   const left = new Set<string | undefined>();
   const stateOf = (name: string): ReturnType<typeof acceptors.get> => acceptors.get(name) ?? initial;

@@ -1,3 +1,4 @@
+// @module-tag tlc
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
@@ -48,7 +49,7 @@ describe.each<[string, object, string[]]>([
   ['a followed run', { ...bounded, ...own }, ['--follow']],
   ['a causal run', { ...own, order: 'causal' }, []],
   ['a compiled run with clocks', { ...bounded, order: 'clock' }, []],
-  ['TLC', own, ['--engine', 'tlc']],
+  ['TLC', own, ['--engine', 'tlc', '--invariants']],
 ])('with %s', slow, (_, header, args) => {
   it('accepts a late prepare, and the proposal that it makes the proposer repeat', async () => {
     expect(await run([...voted, late, propose(0, 'v1'), ...next], header, args)).toMatch(/^exit 0/);
@@ -76,6 +77,17 @@ describe.each<[string, object, string[]]>([
       /^exit 1.*safe deviation\?/s,
     );
   });
+});
+
+it('calls a late prepare safe with pairs as ballots, and null for no value', slow, async () => {
+  const events = JSON.parse(
+    JSON.stringify([...voted, late])
+      .replaceAll('"None"', 'null')
+      .replaceAll(':0', ':[0,"p"]'),
+  );
+  const header = { constants: { ...own.constants, None: null } };
+  expect(await run(events, header)).toMatch(/^exit 0/);
+  expect(await run(events, { ...header, repeatable: [] })).toMatch(/^exit 1.*safe deviation\?/s);
 });
 
 it("assumes nothing about the actions of a user's module", slow, async () => {
