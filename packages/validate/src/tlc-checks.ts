@@ -1,7 +1,14 @@
 // The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
 
 import { join } from 'node:path';
-import { checkHeader, type ExtendedSpace, type Model, modulesModel, once } from '@synod/state-space/internal';
+import {
+  checkHeader,
+  type ExtendedSpace,
+  type Model,
+  modulesModel,
+  type OpenedModule,
+  once,
+} from '@synod/state-space/internal';
 import { openModule, openSpecification } from '@synod/state-space/node/internal';
 import { type Config, formatError, InputError, parseValue } from '@synod/tla';
 import {
@@ -74,14 +81,7 @@ export async function openTlcChecks(
     moduleWarnings: [...modules.values()].flatMap(({ warnings = [] }) => warnings),
     constantWarnings({ header }) {
       // A bundled model takes its constants from the trace.
-      if (constants !== undefined) return [];
-      try {
-        checkHeader({ header: { ...header, spec: undefined } }, opened, module);
-        return [];
-      } catch (error) {
-        if (error instanceof InputError) return [formatError(error)];
-        throw error;
-      }
+      return constants === undefined ? headerWarnings(header, opened) : [];
     },
     async constraintCause(trace) {
       const names = [...constraints, ...actionConstraints];
@@ -110,6 +110,16 @@ export async function openTlcChecks(
       return { problems: [...outcome.invariants, ...problems], held: [...held, ...rest.held] };
     },
   };
+}
+
+function headerWarnings(header: Trace['header'], opened: OpenedModule): readonly string[] {
+  try {
+    checkHeader({ header: { ...header, spec: undefined } }, opened, opened.root);
+    return [];
+  } catch (error) {
+    if (error instanceof InputError) return [formatError(error)];
+    throw error;
+  }
 }
 
 function withConstants(config: Config, texts: ReadonlyMap<string, string>): Config {
