@@ -31,6 +31,7 @@ export const suspiciousWaivers: readonly Waiver[] = [
   'stopped-timer',
   'overridden-option',
   'separate-groups',
+  'left-out',
 ];
 
 /** Starts the name of a `dropped-value` check that is only suspicious. Unlike a flag, a name survives in stored reports. */

@@ -188,6 +188,11 @@ export const waivers = {
   'no-states': 'the model has no states',
   /** `validate`, `simulate`: `--shard` left these files or seeds to other jobs. */
   'other-shards': 'left to the other shards',
+  /**
+   * `synod check` with files, `validate`: A module, cfg file or trace is [part of no check](ci-details.md#several-models),
+   * or an `expect` comment is in a module. Give it a model, or pass it to `--exclude`.
+   */
+  'left-out': 'it is part of no check',
   /** All: An option that names something to check, such as `--cfg`, `--spec` or `--map`, was repeated, and the last value wins. `synod check` refuses this. */
   'overridden-option': 'overridden by a later option',
   /** All: The PlusCal translator, which needs Java, was not available. */
