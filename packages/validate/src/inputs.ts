@@ -84,9 +84,9 @@ export function withEmptyLogs(run: readonly ClassifiedInput[]): readonly Classif
   });
 }
 
-/** The first few characters, as far as they can be read. */
+/** The first characters, as far as they can be read. */
 export async function peekStart(input: Input): Promise<string> {
-  const length = 32;
+  const length = 1024;
   let start = '';
   try {
     for await (const chunk of input.peek()) {

@@ -45,6 +45,7 @@ async function inspect(file: string): Promise<Content> {
   if (isEmpty === true) return 'empty';
   // A header that is torn or invalid still shows what the file is.
   const start = await peekStart(input).finally(() => input.close());
-  if (/^\s*\{\s*"trace"\s*:\s*\d/.test(start)) return 'trace';
+  const hasVersion = /^\s*\{(?:\s*|.*"spec".*)"trace"\s*:\s*"?\d/.test(start);
+  if (hasVersion || (hasTraceExtension(file) && /^\s*\{\s*"trace"/.test(start))) return 'trace';
   return nonTraceReason === undefined ? 'unreadable' : 'other';
 }

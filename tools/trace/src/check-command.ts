@@ -1,10 +1,9 @@
-import { existsSync } from 'node:fs';
-import type { Project } from '@synod/models/internal';
 import { Command } from 'commander';
 import { addExplore } from './checker/explore/command.js';
 import type { ExploreFlags } from './checker/explore/flags.js';
+import type { Plan } from './checker/models/plan.js';
 import type { CheckOptions } from './paxos/check/handler.js';
-import { type CommandDefinition, defineCheckingCommand } from './terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand, repeatable } from './terminal/define-command.js';
 
 /** The options of `explore` that also apply to several models, besides those in the help. */
 const searchOptions = new Set(
@@ -22,6 +21,7 @@ Check models or traces, as a CI job should. Each cfg file is a model; with the c
 --map <file>         for logs: mapping file that converts their lines to events
 --together           for traces: treat the files as one run, with one trace per process
 --library <path>     additional directory or jar to search for modules; can be repeated
+--exclude <glob>     leave out the matching files and directories, such as '*Large.cfg'; can be repeated
 --timeout <seconds>  time limit for each model, or for all traces
 --shard <i/n>        check only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix
 --json               print the result as JSON
@@ -36,21 +36,18 @@ synod check MCPaxosTiny --json`,
   async (
     { project, color },
     operands: string[],
-    { cfg, ...options }: CheckOptions & ExploreFlags & { readonly cfg?: string },
+    { plan, ...options }: CheckOptions & ExploreFlags & { readonly plan?: Plan; readonly cfg?: string },
   ) => {
-    if (await namesBundledModels(operands, project))
+    if (plan === undefined)
       return (await import('./paxos/check/handler.js')).checkCommand(await project(), operands, {
         ...options,
         color,
       });
-    const config =
-      cfg === undefined
-        ? options.config
-        : (await import('./checker/open/specification.js')).cfgOf({ ...options, cfg });
-    const { checkModelsCommand } = await import('./checker/models/handler.js');
-    return checkModelsCommand(operands, { ...options, ...(config !== undefined && { config }), color });
+    // It rejects --cfg together with another --config.
+    if (options.cfg !== undefined) (await import('./checker/open/specification.js')).cfgOf(options);
+    return (await import('./checker/models/handler.js')).checkModelsCommand(plan, { ...options, color });
   },
-  {},
+  { exclude: repeatable },
   (command) => {
     const explore = new Command();
     addExplore(explore, () => Promise.resolve());
@@ -59,15 +56,3 @@ synod check MCPaxosTiny --json`,
     return command;
   },
 );
-
-/** @param mayBeMisspelt whether a capitalized word that is no file counts too, so that its error suggests a model */
-export async function namesBundledModels(
-  operands: readonly string[],
-  openProject: () => Promise<Project>,
-  mayBeMisspelt = true,
-): Promise<boolean> {
-  if (operands.some((word) => /^-$|[./\\*?[]/.test(word))) return false;
-  if (mayBeMisspelt && operands.every((word) => /^[A-Z]/.test(word) && !existsSync(word))) return true;
-  // A bundled model keeps its meaning beside a directory of that name, such as that of its export.
-  return (await openProject()).models.some(({ name }) => name === operands[0]);
-}

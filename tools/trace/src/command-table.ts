@@ -137,3 +137,6 @@ export const checkingCommands: Names = nameSet(
 export function findCommandName(args: readonly string[]): string | undefined {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
 }
+
+export const helpFlags: readonly string[] = ['-h', '--help'];
+export const versionFlags: readonly string[] = ['-v', '-version', '--version'];

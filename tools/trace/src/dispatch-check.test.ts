@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { temporaryDir } from '@synod/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { dispatchCheck } from './dispatch-check.js';
@@ -28,7 +28,8 @@ it.each([
   process.chdir(temporaryDir());
   onTestFinished(() => process.chdir(cwd));
   for (const name of ['runs', 'MCPaxosTiny']) mkdirSync(name);
-  expect((await dispatchCheck(call.split(' '))).join(' ')).toBe(call.replace('check', target));
+  for (const name of ['Lock.tla', 'Door.tla', 'Small.cfg']) writeFileSync(name, '');
+  expect((await dispatchCheck(call.split(' '))).args.join(' ')).toBe(call.replace('check', target));
 });
 
 it('rejects an option that the bundled models would ignore', async () => {

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 import { url as inspectorUrl } from 'node:inspector';
 import { reportRequest } from './checker/reports/request.js';
-import { findCommandName, memoryIntensiveCommands } from './command-table.js';
+import { findCommandName, helpFlags, memoryIntensiveCommands, versionFlags } from './command-table.js';
+import type { Dispatch } from './dispatch-check.js';
 import { namedFds } from './terminal/supervisor.js';
 
 /** The numbers of the terminating signals. */
@@ -18,20 +19,21 @@ if (process.pid === 1) {
 
 // The command replaces its reports too, but may be killed before it has started.
 const request = reportRequest(process.argv.slice(2));
-if (request?.files.length && !request.words.some((word) => /^-(?:h|v|-help|-?version)$/.test(word)))
+if (request?.files.length && ![...helpFlags, ...versionFlags].some((flag) => request.words.includes(flag)))
   (await import('./checker/reports/no-result.js')).beginReports(request, 'started');
 
 // `check FILE` runs as the command that it stands for.
-let args: readonly string[] = process.argv.slice(2);
+const args = process.argv.slice(2);
+let dispatch: Dispatch | undefined;
 if (findCommandName(args) === 'check') {
   const { dispatchCheck } = await import('./dispatch-check.js');
   // After an error, `run` meets it again, and reports it.
-  args = await dispatchCheck(args).catch(() => args);
+  dispatch = await dispatchCheck(args).catch(() => undefined);
 }
 
 // Except under a debugger, memory-intensive commands run in a worker thread, and `explore` in a supervised process. Choose
 // before loading anything else, so that no module is loaded twice.
-const command = inspectorUrl() === undefined ? findCommandName(args) : undefined;
+const command = inspectorUrl() === undefined ? findCommandName(dispatch?.args ?? args) : undefined;
 // With --watch, this process supervises one check after another.
 const isWatching = command === 'explore' && process.argv.includes('--watch');
 // A supervised process has another standard error, so it would open the wrong file for /dev/stderr.
@@ -40,8 +42,8 @@ if (command === 'explore' && !isWatching && !namedFds().includes(2)) {
   process.exitCode = await supervise();
 } else if (memoryIntensiveCommands.has(command) && !isWatching) {
   const { runInThread } = await import('./run-in-thread.js');
-  process.exitCode = await runInThread();
+  process.exitCode = await runInThread(dispatch);
 } else {
   const { run } = await import('./run.js');
-  await run();
+  await run(dispatch);
 }

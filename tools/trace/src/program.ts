@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { type CommandLine, commandLine } from './command-line.js';
-import { commandLoaders } from './command-table.js';
-import { dispatchCheck } from './dispatch-check.js';
+import { commandLoaders, findCommandName } from './command-table.js';
+import { dispatchCheck, passPlan } from './dispatch-check.js';
 
 const definitions = new Map(
   await Promise.all(
@@ -21,7 +21,11 @@ export function program(finish: (exitCode: number) => void, listAll: boolean = f
   const parseAsync = synod.parseAsync.bind(synod);
   synod.parseAsync = async (argv = process.argv, options) => {
     const start = options?.from === 'user' ? 0 : 2;
-    return parseAsync([...argv.slice(0, start), ...(await dispatchCheck(argv.slice(start)))], options);
+    const args = argv.slice(start);
+    const dispatch =
+      findCommandName(args) === 'check' ? await dispatchCheck(args) : { args, plan: undefined };
+    passPlan(synod, dispatch);
+    return parseAsync([...argv.slice(0, start), ...dispatch.args], options);
   };
   return synod;
 }

@@ -2,15 +2,23 @@ import type { EventEmitter } from 'node:events';
 import { type Command, CommanderError } from 'commander';
 import { isGitHub, reportRequest } from './checker/reports/request.js';
 import { commandLine } from './command-line.js';
-import { checkingCommands, commandLoaders, findCommandName } from './command-table.js';
+import {
+  checkingCommands,
+  commandLoaders,
+  findCommandName,
+  helpFlags,
+  versionFlags,
+} from './command-table.js';
+import type { Dispatch } from './dispatch-check.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 
 /**
  * Runs the command named in `process.argv` and sets the exit code.
  *
+ * @param planned the plan of `synod check`, if this process has it already
  * @param onPrint called when a command that was run with `--json` first writes to standard output
  */
-export async function run(onPrint?: () => void): Promise<void> {
+export async function run(planned?: Dispatch, onPrint?: () => void): Promise<void> {
   const { stdout } = process;
   stdout.on('error', (error: NodeJS.ErrnoException) => {
     // A reader that closes the pipe early, such as `head`, is not an error. It must not turn a failed check into a pass.
@@ -37,14 +45,18 @@ export async function run(onPrint?: () => void): Promise<void> {
 
   const [node = '', file = '', ...given] = process.argv;
   let args: readonly string[] = given;
-  const listAll = /^(?:help|--help|-h) --all$/.test(args.join(' '));
+  const listAll = ['help', ...helpFlags].some((word) => given.join(' ') === `${word} --all`);
   const { synod, define } = commandLine((exitCode) => {
     process.exitCode = exitCode;
   }, listAll);
   rejectVersionPrefix(synod, args);
   try {
-    if (findCommandName(args) === 'check')
-      args = await (await import('./dispatch-check.js')).dispatchCheck(args);
+    if (findCommandName(args) === 'check') {
+      const { dispatchCheck, passPlan } = await import('./dispatch-check.js');
+      const dispatch = planned ?? (await dispatchCheck(args));
+      passPlan(synod, dispatch);
+      args = dispatch.args;
+    }
     // Define only the commands named in the arguments. The one to run, or to show help for, is among them.
     for (const command of synod.commands) {
       const name = command.name() as keyof typeof commandLoaders;
@@ -68,7 +80,7 @@ export async function run(onPrint?: () => void): Promise<void> {
 /** Commander reads TLC's `-view` as `-v -iew`, and would print the version and exit with 0 without checking anything. */
 function rejectVersionPrefix(synod: Command, args: readonly string[]): void {
   const flag = args.find((argument) => argument.startsWith('-v') || argument === '--version');
-  if (flag === undefined || /^-(?:v|-?version)$/.test(flag)) return;
+  if (flag === undefined || versionFlags.includes(flag)) return;
   (synod as Command & EventEmitter).prependListener('option:version', () => {
     throw new CommanderError(2, 'commander.unknownOption', `unknown option '${flag}'`);
   });

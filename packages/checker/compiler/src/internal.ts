@@ -45,6 +45,7 @@ export type { Failure } from './refinement/failure.js';
 export { followRefinements, type Refinements } from './refinement/follow.js';
 export { type Guard, withoutGuards } from './refinement/guards.js';
 export { type ModelWithInstance, withInstanceProperty } from './refinement/instance-property.js';
+export { link } from './resolve/link.js';
 export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
 export { graphOfWalks } from './search/state-graph.js';

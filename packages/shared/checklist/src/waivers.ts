@@ -189,7 +189,7 @@ export const waivers = {
   /** `validate`, `simulate`: `--shard` left these files or seeds to other jobs. */
   'other-shards': 'left to the other shards',
   /**
-   * `synod check` with files, `validate`: A module, cfg file or trace is [part of no check](ci-details.md#several-models),
+   * `synod check` with files, `validate`: A module, cfg file or trace is [part of no check](ci-details.md#files-that-are-left-out),
    * or an `expect` comment is in a module. Give it a model, or pass it to `--exclude`.
    */
   'left-out': 'it is part of no check',

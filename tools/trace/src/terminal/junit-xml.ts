@@ -7,6 +7,8 @@ export interface JunitCase {
   readonly failure?: { readonly message: string; readonly text: string };
   /** Why the result is inconclusive. */
   readonly error?: string;
+  /** Why it was not run. */
+  readonly skipped?: string;
   /** Additional output, written as `system-err`. */
   readonly output?: string;
   /** The line that GitHub annotates. JUnit does not use it. */
@@ -27,13 +29,14 @@ export function junitXml(command: string, cases: readonly JunitCase[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n  <testsuite name="synod ${command}" ${attributes}>\n${body}  </testsuite>\n</testsuites>\n`;
 }
 
-function caseXml(command: string, { name, seconds, failure, error, output }: JunitCase): string {
+function caseXml(command: string, { name, seconds, failure, error, skipped, output }: JunitCase): string {
   const head = `    <testcase classname="synod.${command}" name="${escapeXml(name)}" time="${seconds.toFixed(3)}"`;
   const inner = [
     failure === undefined
       ? ''
       : `      <failure message="${escapeXml(failure.message)}">${escapeXml(failure.text)}</failure>\n`,
     error === undefined ? '' : errorXml(error),
+    skipped === undefined ? '' : `      <skipped message="${escapeXml(skipped)}"/>\n`,
     output === undefined ? '' : `      <system-err>${escapeXml(output)}</system-err>\n`,
   ].join('');
   return inner === '' ? `${head}/>\n` : `${head}>\n${inner}    </testcase>\n`;

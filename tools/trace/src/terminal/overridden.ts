@@ -1,4 +1,5 @@
-// Scripts override an option by repeating it, so the last value wins. If an earlier one names something to check, it is listed.
+// What a command line names, but its command does not check: files that are left out, and overridden options. Scripts
+// override an option by repeating it, so the last value wins.
 import { resolve } from 'node:path';
 import { Checklist, type Conclusion, type DenyOption } from '@synod/checklist/internal';
 import type { GivenOption } from './arguments.js';
@@ -13,9 +14,16 @@ export interface Override {
   readonly by: string;
 }
 
+/** A file, or a comment in one, that `synod check` has found and no job takes. */
+export interface LeftOut {
+  readonly name: string;
+  readonly reason: string;
+}
+
 /** What the command line adds to the options of a checking command. */
 export interface OverriddenOption {
   readonly overridden?: readonly Override[];
+  readonly leftOut?: readonly LeftOut[] | undefined;
 }
 
 export function findOverrides(options: readonly GivenOption[]): readonly Override[] {
@@ -26,12 +34,12 @@ export function findOverrides(options: readonly GivenOption[]): readonly Overrid
   });
 }
 
-/** Adds the overridden options to a command's conclusion. */
+/** Adds the overridden options and the files that are left out to a command's conclusion. */
 export function withOverridden(
   conclusion: Conclusion,
-  { overridden = [], deny }: OverriddenOption & DenyOption,
+  { overridden = [], leftOut = [], deny }: OverriddenOption & DenyOption,
 ): Conclusion {
-  if (overridden.length === 0) return conclusion;
+  if (overridden.length + leftOut.length === 0) return conclusion;
   const checklist = new Checklist();
   checklist.include(conclusion, 'the run');
   for (const { dropped, by } of overridden) {
@@ -39,10 +47,17 @@ export function withOverridden(
     checklist.add(check);
     checklist.waive(check, 'overridden-option', `overridden by ${by}`);
   }
+  for (const { name, reason } of leftOut) {
+    checklist.add({ kind: 'cfg', name });
+    checklist.waive({ kind: 'cfg', name }, 'left-out', reason);
+  }
   return checklist.conclude({ isInterrupted: conclusion.isInterrupted, deny });
 }
 
 /** The entries that `withOverridden` has added. */
 export function overriddenChecks({ unchecked }: Conclusion): Conclusion['unchecked'] {
-  return unchecked.filter(({ waiver, deniedWaiver }) => (waiver ?? deniedWaiver) === 'overridden-option');
+  return unchecked.filter(
+    ({ kind, deniedWaiver, waiver = deniedWaiver }) =>
+      kind === 'cfg' && (waiver === 'overridden-option' || waiver === 'left-out'),
+  );
 }

@@ -1,13 +1,16 @@
 // Glob patterns that no shell has expanded, as on Windows and in the inputs of the GitHub Action. Glob libraries have one
 // setting for hidden files, but here `**` enters hidden directories while `*` passes over hidden files.
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, parse, resolve, sep } from 'node:path';
+import { join, parse, relative, resolve, sep } from 'node:path';
 import { InputError } from '@synod/tla';
 
 export const isPattern = (path: string): boolean => /[*?]|\[.+\]/.test(path) && !existsSync(path);
 
 export const isDirectory = (path: string): boolean =>
   existsSync(path) && statSync(path, { bigint: true }).isDirectory();
+
+export const isRegularFile = (path: string): boolean =>
+  existsSync(path) && statSync(path, { bigint: true }).isFile();
 
 /**
  * Replaces each pattern with its matches. A file is added once, because a repeated trace would repeat its events.
@@ -22,12 +25,7 @@ export function expandPatterns(
   return paths.flatMap((path) => {
     if (!isPattern(path)) return [path];
     const { root } = parse(path);
-    // As in the path filters of a workflow, `**.json` matches at any depth.
-    const parts = path
-      .slice(root.length)
-      .replaceAll(sep, '/')
-      .replaceAll(/(?<=^|\/)\*\*(?=[^/*])/g, '**/*')
-      .split('/');
+    const parts = partsOf(path.slice(root.length));
     const found = parts.reduce((dirs, part) => dirs.flatMap((dir) => matchesIn(dir, part)), [root || '.']);
     const matches = (
       parts.includes('**') ? found.flatMap(descendants).filter((file) => !isDirectory(file)) : found
@@ -35,6 +33,30 @@ export function expandPatterns(
     if (matches.length === 0) throw new InputError('no-file', `no file matches ${path}`);
     return matches.filter((match) => !seen.has(resolve(match)) && seen.add(resolve(match)));
   });
+}
+
+/** As in the path filters of a workflow, `**.json` matches at any depth. */
+function partsOf(pattern: string): readonly string[] {
+  return pattern
+    .replaceAll(sep, '/')
+    .replaceAll(/(?<=^|\/)\*\*(?=[^/*])/g, '**/*')
+    .split('/');
+}
+
+/**
+ * Whether `--exclude` matches a file or one of its directories. As in .gitignore, a pattern that is a single name matches
+ * at any depth, and any other is relative to the working directory.
+ */
+export function exclusionTest(patterns: readonly string[] = []): (file: string) => boolean {
+  const expressions = patterns.filter(Boolean).map((pattern) => {
+    const isName = !partsOf(pattern).slice(1).some(Boolean);
+    const parts = [...(isName ? ['**'] : []), ...partsOf(relative('.', pattern))];
+    return new RegExp(
+      `^${parts.map((part) => (part === '**' ? '(?:[^/]+/)*' : `${nameSource(part)}/`)).join('')}`,
+    );
+  });
+  return (file) =>
+    expressions.some((expression) => expression.test(`${relative('.', file).replaceAll(sep, '/')}/`));
 }
 
 const characterClasses: Readonly<Record<string, string>> = {
@@ -50,17 +72,21 @@ function matchesIn(dir: string, part: string): readonly string[] {
   if (!isDirectory(dir)) return [];
   if (part === '**') return descendants(dir).filter(isDirectory);
   if (!/[*?[]/.test(part)) return [join(dir, part)].filter(existsSync);
-  const ranges = part.replaceAll(/\[:(\w+):\]/g, (whole, name: string) => characterClasses[name] ?? whole);
-  const source = ranges.replaceAll(/\\\W|\[[!^]?(?:\][^\]\\]*|[^\]\\]+)\]|[^\w\u0080-\uffff]/g, (token) => {
-    // As in a shell, a `]` that comes first in a set is one of its characters.
-    if (token.length > 1) return token.replace(/^\[!/, '[^').replace(/^(\[\^?)\]/, '$1\\]');
-    return { '*': '.*', '?': '.' }[token] ?? `\\${token}`;
-  });
-  const name = new RegExp(`^${part.startsWith('.') ? '' : '(?!\\.)'}${source}$`, 's');
+  const name = new RegExp(`^${part.startsWith('.') ? '' : '(?!\\.)'}${nameSource(part)}$`, 's');
   return readdirSync(dir)
     .filter((entry) => name.test(entry))
     .toSorted()
     .map((entry) => join(dir, entry));
+}
+
+/** The regular expression for one name of a pattern. */
+function nameSource(part: string): string {
+  const ranges = part.replaceAll(/\[:(\w+):\]/g, (whole, name: string) => characterClasses[name] ?? whole);
+  return ranges.replaceAll(/\\\W|\[[!^]?(?:\][^\]\\]*|[^\]\\]+)\]|[^\w\u0080-\uffff]/g, (token) => {
+    // As in a shell, a `]` that comes first in a set is one of its characters.
+    if (token.length > 1) return token.replace(/^\[!/, '[^').replace(/^(\[\^?)\]/, '$1\\]');
+    return { '*': '[^/]*', '?': '[^/]' }[token] ?? `\\${token}`;
+  });
 }
 
 /** A path and all that it contains, except links to directories. */

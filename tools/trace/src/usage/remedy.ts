@@ -9,10 +9,11 @@ import { commandForFile, fileRemedy, ownModelRemedy, patternRemedy } from './fil
 import { optionRemedy } from './option-remedy.js';
 
 /** By the label of a formula on the command line, and the message for it. */
-const formulaRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
+const formulaRemedies: readonly (readonly [message: RegExp, remedy: string, label?: string])[] = [
   [
-    /^<--invariant> expected the end of the expression, got `(?:,|[A-Z]\w*)`$/,
+    / expected the end of the expression, got `(?:,|[A-Z]\w*)`$/,
     'for several invariants, repeat --invariant',
+    '<--invariant>',
   ],
   [
     /^<[-\w]+> .*For a string, write/,
@@ -24,12 +25,12 @@ const undefinedInEval =
   'to use the names of a module, add --spec FILE.tla. For a string, write double quotes, and put the whole formula in single quotes';
 
 /** By the message for an invalid value. */
-const valueRemedies: readonly (readonly [message: RegExp, remedy: string])[] = [
+const valueRemedies: readonly (readonly [message: RegExp, remedy: string, flag?: string])[] = [
   [/argument '--\w/, 'its value is missing'],
-  [/'--workers .*'auto'/, 'omit the option to choose the number automatically'],
+  [/argument 'auto'/, 'omit the option to choose the number automatically', '--workers'],
   [/<n>' argument '\d+[,_ekKmM]/, 'write only digits, as in 1000000'],
   [/<(?:seconds|minutes)>' argument '[\d.]+ ?[a-z]+'/, 'convert it to that unit, and write only the number'],
-  [/'--check .*argument '[A-Z]/, 'to check a definition, use --invariant'],
+  [/argument '[A-Z]/, 'to check a definition, use --invariant', '--check'],
 ];
 
 /** Adds what to write instead to an error that the command line caused. Any other error is returned as it is. */
@@ -94,7 +95,9 @@ function withFormulaRemedy(error: InputError, command: Command): InputError {
     const problem = /^(.* is not defined): (?:declare|define) /.exec(message)?.[1];
     if (problem !== undefined) return new InputError(code, `${problem}: ${undefinedInEval}`, place);
   }
-  const remedy = formulaRemedies.find(([pattern]) => pattern.test(`${place.file} ${message}`))?.[1];
+  const remedy = formulaRemedies.find(
+    ([pattern, , label = place.file]) => label === place.file && pattern.test(`${place.file} ${message}`),
+  )?.[1];
   return remedy === undefined ? error : new InputError(code, `${message}; ${remedy}`, place);
 }
 
@@ -154,7 +157,9 @@ async function syntaxRemedy(
     case 'commander.missingMandatoryOptionValue':
       return `add ${quoted} (${command.options.find(({ flags }) => flags === quoted)?.description ?? help})`;
     case 'commander.invalidArgument':
-      return valueRemedies.find(([pattern]) => pattern.test(message))?.[1];
+      return valueRemedies.find(
+        ([pattern, , flag = '']) => quoted.startsWith(flag) && pattern.test(message),
+      )?.[1];
     default:
       return undefined;
   }

@@ -14,6 +14,14 @@ it.each([
   '\\* synod: fails Fits',
   '\\* synod: expect',
   '\\* synod: expect Fits TypeOK',
+  '\\* synod: expect Fits or',
+  '(* synod: expect Fits *)',
+  '\\* synod: expect Fits\n\\* synod: expect TypeOK',
+])('%j is an error', (text) => {
+  expect(() => parseDirectives(text, 'M.cfg')).toThrow(expect.objectContaining({ code: 'directive' }));
+});
+
+it.each([
   '\\* synod expect Fits',
   '\\* Synod: Expect Fits',
   '\\* synod : expect Fits',
@@ -22,14 +30,8 @@ it.each([
   '\\* sinod: expect Fits',
   '\\* synod-expect: Fits',
   '\\** synod: module Dock',
-  '(* synod: expect Fits *)',
-  '(*\n * synod: expect Fits\n *)',
-  '\\* synod: expect Fits\n\\* synod: expect TypeOK',
-])('%j is an error', (text) => {
-  expect(() => parseDirectives(text, 'M.cfg')).toThrow(expect.objectContaining({ code: 'directive' }));
-});
-
-it.each([
+  '\\* synod export MCPaxos',
+  '(* Synod: export MCPaxos *)',
   '\\* Synod: three acceptors',
   '\\* Synod model with three acceptors',
   '\\* Synod model configuration',

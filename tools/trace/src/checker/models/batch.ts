@@ -7,7 +7,9 @@ import { limitHeapGrowth } from '../explore/heap-growth.js';
 import { escapeWorkflowCommands } from '../reports/github.js';
 import { isGitHub } from '../reports/request.js';
 import { checkModel } from './check-model.js';
-import type { Job } from './plan.js';
+import type { Job } from './job.js';
+import { orphanError } from './orphan.js';
+import { problemOf } from './problem.js';
 import { errorRow, type Row } from './row.js';
 
 export interface Batch {
@@ -30,7 +32,13 @@ export async function runBatch(): Promise<void> {
 }
 
 async function runJob(job: Job, flags: ExploreFlags): Promise<readonly Row[]> {
-  if ('test' in job) return [job];
-  if ('traces' in job) return (await import('./check-traces.js')).checkTraces(job.traces, job.library, flags);
-  return [await checkModel(job, flags).catch((error: unknown) => errorRow(job, error))];
+  if (job.type === 'traces')
+    return (await import('./check-traces.js')).checkTraces(job.traces, job.library, flags);
+  if (job.type === 'error') return [errorRow(job.model, job.problem)];
+  try {
+    if (job.type === 'orphan') throw await orphanError(job.model.cfg, job.modules, flags.library);
+    return [await checkModel(job.model, flags)];
+  } catch (error) {
+    return [errorRow(job.model, problemOf(error))];
+  }
 }

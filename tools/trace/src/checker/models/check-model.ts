@@ -19,7 +19,7 @@ import { detailText, type Row } from './row.js';
 export async function checkModel(model: Model, given: ExploreFlags): Promise<Row> {
   const flags = { ...given, config: model.cfg, json: false, color: false };
   const { expect } = readDirectives(model.cfg);
-  const expected = expect && expectedCheck(expect, model.cfg);
+  const expected = expect?.value.split(' or ').map((name) => expectedCheck(name, expect, model.cfg));
   const options = { ...toOptions(flags), onPrint: console.error };
   const run = await checkInTerminal(model.module, flags, options, await selectEngine(flags));
   const report = toReport(run, flags, undefined);
@@ -30,6 +30,7 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
       result.verdict === 'violated'
         ? violationText(report)
         : outcomeText(report).replace(/^inconclusive: /, ''),
+    reason: result.verdict === 'inconclusive' ? result.error?.message : undefined,
     states: result.stats.states,
     notes: [
       ...uncheckedLines(conclusion.unchecked),
@@ -52,7 +53,7 @@ function violationText(report: Report): string {
 }
 
 /** @throws InputError if the model has no such check, so that no search could pass */
-function expectedCheck({ value: name, place }: Directive, cfg: string): Check {
+function expectedCheck(name: string, { place }: Directive, cfg: string): Check {
   const { invariants, properties } = parseConfig(readTextSync(cfg), cfg);
   if (invariants.includes(name)) return { kind: 'invariant', name };
   if (properties.includes(name)) return { kind: 'property', name };
@@ -61,17 +62,21 @@ function expectedCheck({ value: name, place }: Directive, cfg: string): Check {
   throw new InputError('directive', `${name} is no INVARIANT or PROPERTY of this cfg file${hint}`, place);
 }
 
-function withExpectation(row: Row, report: Report, expected: Check, { place }: Directive): Row {
+function withExpectation(row: Row, report: Report, expected: readonly Check[], { place }: Directive): Row {
   const { conclusion: found, result, flags } = report;
-  const isExpected = ({ kind, name }: Check): boolean => kind === expected.kind && name === expected.name;
-  const check = { kind: 'search', name: `the expected violation of ${describeCheck(expected)}` } as const;
+  const hasHeld = ({ kind, name }: Check): boolean =>
+    result.passed.some((other) => other.kind === kind && other.name === name);
+  const check = {
+    kind: 'search',
+    name: `the expected violation of ${expected.map(describeCheck).join(' or ')}`,
+  } as const;
   const checklist = new Checklist([check]);
   const isMet = perViolation(report).every(({ result: { violation } }) => {
     const kind = violation?.kind === 'liveness' ? 'property' : violation?.kind;
-    return kind === expected.kind && (violation?.name ?? kind) === expected.name;
+    return expected.some((other) => kind === other.kind && (violation?.name ?? kind) === other.name);
   });
   if (isMet) checklist.pass(check, { unit: 'runs', count: 1 });
-  else if (found.verdict === 'violated' || result.passed.some(isExpected)) checklist.fail(check);
+  else if (found.verdict === 'violated' || expected.every(hasHeld)) checklist.fail(check);
   else checklist.leaveUndecided(check, row.outcome);
   // The violation ends the search, unless it continues. What it leaves open is no reason to doubt it, but these are.
   const unchecked = found.unchecked.filter(
@@ -79,8 +84,11 @@ function withExpectation(row: Row, report: Report, expected: Check, { place }: D
   );
   checklist.include({ ...found, verdict: 'passed', passed: [], violated: [], unchecked }, '');
   const conclusion = checklist.conclude({ isInterrupted: found.isInterrupted });
-  const wanted = expected.kind === 'deadlock' ? 'a deadlock' : `a violation of ${expected.name}`;
-  const doubt = conclusion.verdict === 'passed' ? '' : ', but other checks are undecided';
+  const wanted = expected
+    .map(({ kind, name }) => (kind === 'deadlock' ? 'a deadlock' : `a violation of ${name}`))
+    .join(' or ');
+  const rest = flags.continue === true ? '' : '; the other checks were not completed';
+  const doubt = conclusion.verdict === 'passed' ? rest : ', but other checks are undecided';
   const outcome = isMet ? `${row.outcome}, as expected${doubt}` : `${row.outcome}; expected ${wanted}`;
   const { name, seconds } = row.test;
   const text = `${outcome}\n${detailText(row)}`;

@@ -27,6 +27,10 @@ export async function checkTraces(
         report.verdict === 'could not tell'
           ? 'not validated'
           : `${report.verdict}, ${counted(report.events, 'event')} against ${report.against}`,
+      reason:
+        report.verdict === 'could not tell'
+          ? report.reason?.replace(`${report.files[0]}`, '').replace(/^[:\d]+ /, '')
+          : undefined,
       notes: test.output?.split('\n') ?? [],
       test,
       annotations: annotations([report]),
@@ -35,6 +39,9 @@ export async function checkTraces(
   });
   return [
     ...rows,
-    ...skippedFiles.map(({ file, reason }) => undecidedRow({}, 'skipped', { name: file, error: reason })),
+    ...skippedFiles.map(({ file, reason }) => ({
+      ...undecidedRow({}, 'skipped', { name: file, error: reason }),
+      reason,
+    })),
   ];
 }

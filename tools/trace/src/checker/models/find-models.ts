@@ -1,6 +1,6 @@
-// Finds the models that the arguments of `synod check` name.
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, normalize, relative } from 'node:path';
+// Pairs cfg files with modules.
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { InputError } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node';
@@ -28,26 +28,13 @@ export function readDirectives(cfg: string): Directives {
   return parseDirectives(readTextSync(cfg), cfg);
 }
 
-/** Whether the cfg file with a module's name says that it belongs to another module. */
-export function isCfgReassigned(module: string): boolean {
-  const cfg = defaultCfg(module);
-  try {
-    if (!statSync(cfg, { bigint: true }).isFile() || readDirectives(cfg).module === undefined) return false;
-  } catch {
-    // The check of the module reports the error.
-    return false;
-  }
-  return new ModelFinder([module]).moduleOf(cfg) !== normalize(module);
-}
-
 export function listFiles(path: string): readonly Entry[] {
   if (!isDirectory(path)) return [{ file: path, name: basename(path) }];
   return Array.from(walkFiles(path, new Set(), false), (file) => ({ file, name: relative(path, file) }));
 }
 
-const remedy = (value: string): string => `add the comment "\\* synod: module ${value}"`;
+export const moduleRemedy = (value: string): string => `add the comment "\\* synod: module ${value}"`;
 
-/** Pairs cfg files with modules. */
 export class ModelFinder {
   readonly #listings = new Map<string, readonly string[]>();
   readonly #modules: readonly string[];
@@ -66,16 +53,16 @@ export class ModelFinder {
       const rival = best && rivals.find((file) => realpathSync(file) !== realpathSync(best));
       if (best !== undefined && rival === undefined) return best;
       if (best !== undefined)
-        return new InputError('directive', `its module may be ${best} or ${rival}: ${remedy('./PATH')}`, {
-          file: cfg,
-        });
+        return new InputError(
+          'directive',
+          `its module may be ${best} or ${rival}: ${moduleRemedy('./PATH')}`,
+          {
+            file: cfg,
+          },
+        );
       if (directive !== undefined)
         return new InputError('directive', `cannot find the module ${wanted}.tla`, directive.place);
-      return new InputError(
-        'no-module',
-        `no module is named ${nameOf(cfg)}, or has a name that it begins with: ${remedy('NAME')}`,
-        { file: cfg },
-      );
+      return new InputError('no-module', 'no module fits its name', { file: cfg });
     } catch (error) {
       return error as Error;
     }
@@ -107,11 +94,20 @@ export class ModelFinder {
   list(dir: string): readonly string[] {
     const listing =
       this.#listings.get(dir) ??
-      (existsSync(dir) ? readdirSync(dir) : [])
+      namesIn(dir)
         .filter((name) => !name.startsWith('.'))
         .toSorted()
         .map((name) => join(dir, name));
     this.#listings.set(dir, listing);
     return listing;
+  }
+}
+
+/** A directory near the arguments may be someone else's. */
+function namesIn(dir: string): readonly string[] {
+  try {
+    return readdirSync(dir);
+  } catch {
+    return [];
   }
 }

@@ -1,25 +1,28 @@
 import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
-import type { Shard } from '@synod/validate';
+import type { Shard, ShardReport } from '@synod/validate';
+import { filesOfShard } from '@synod/validate/internal';
 import { type ChildEnd, holdSignals, lastOutput, runChild } from '../../supervise.js';
+import { withOverridden } from '../../terminal/overridden.js';
 import { batchScript } from '../../terminal/supervisor.js';
 import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import type { Batch } from './batch.js';
-import { filesOf, type Job, type Plan, planChecks } from './plan.js';
+import { filesOf, type Job } from './job.js';
+import type { Plan } from './plan.js';
 import { printResult, rowPrinter } from './report.js';
 import { type Row, undecidedRow } from './row.js';
 
 /** Runs `synod check` for several models, or for one with a directive. */
 export async function checkModelsCommand(
-  operands: readonly string[],
-  { shard, ...flags }: ExploreFlags & { readonly shard?: Shard },
+  plan: Plan,
+  { shard: part, ...flags }: ExploreFlags & { readonly shard?: Shard },
 ): Promise<Conclusion> {
   // A wrong option is one error, and not one in every row.
   toOptions(flags);
   await selectEngine(flags);
-  const plan = await planChecks(operands, flags, shard);
-  const printRow = rowPrinter(plan, flags);
-  const pending = [...plan.jobs];
+  const { jobs, shard } = selectShard(plan, part);
+  const printRow = rowPrinter(jobs, flags);
+  const pending = [...jobs];
   const rows: Row[] = [];
   let startedAt = performance.now();
   const finishJob = (found: readonly Row[]): void => {
@@ -41,30 +44,53 @@ export async function checkModelsCommand(
     isInterrupted ||= end.isInterrupted;
     const [job] = pending;
     if (job !== undefined && !isInterrupted && end.state.exitCode !== 0)
-      finishJob(rowsOfDeath(job, end, (performance.now() - startedAt) / 1000));
+      finishJob(rowsForCrash(job, end, (performance.now() - startedAt) / 1000));
   }
   for (const job of pending.splice(0)) finishJob(unfinishedRows(job, 'interrupted', {}));
-  const conclusion = concludeRows(rows, plan, flags, isInterrupted);
-  await printResult({ rows, plan, conclusion }, flags).finally(release);
+  const conclusion = withOverridden(concludeRows(rows, shard, flags, isInterrupted), {
+    ...flags,
+    leftOut: plan.leftOut,
+  });
+  await printResult({ rows, plan, shard, conclusion }, flags).finally(release);
   return conclusion;
 }
 
-function rowsOfDeath(job: Job, end: ChildEnd, seconds: number): readonly Row[] {
+function selectShard(
+  { jobs, files: found }: Plan,
+  shard: Shard | undefined,
+): { readonly jobs: readonly Job[]; readonly shard?: ShardReport } {
+  if (shard === undefined) return { jobs };
+  const files = jobs.flatMap(filesOf);
+  const namesInDirectory = new Map(found.map(({ file, name }) => [file, name]));
+  const own = new Set(filesOfShard({ files, namesInDirectory }, shard));
+  const isOwn = (file: string): boolean => own.has(file);
+  return {
+    jobs: jobs
+      .map((job) => (job.type === 'traces' ? { ...job, traces: job.traces.filter(isOwn) } : job))
+      .filter((job) => filesOf(job).some(isOwn)),
+    shard: { ...shard, selected: own.size, total: files.length },
+  };
+}
+
+function rowsForCrash(job: Job, end: ChildEnd, seconds: number): readonly Row[] {
   const outcome = end.isOutOfMemory ? 'out of memory' : 'the process ended without a result';
   const details = end.isOutOfMemory ? lastOutput(end)?.stdout : end.state.crashLog;
   return unfinishedRows(job, outcome, { error: `${outcome}\n${details ?? ''}`.trim(), seconds });
 }
 
 function unfinishedRows(job: Job, outcome: string, details: Partial<Row['test']>): readonly Row[] {
-  if ('test' in job) return [job];
   return filesOf(job).map((name) =>
-    undecidedRow('cfg' in job ? job : {}, outcome, { ...details, name, place: { file: name } }),
+    undecidedRow(job.type === 'traces' ? {} : job.model, outcome, {
+      ...details,
+      name,
+      place: { file: name },
+    }),
   );
 }
 
 function concludeRows(
   rows: readonly Row[],
-  { shard }: Plan,
+  shard: ShardReport | undefined,
   { deny }: ExploreFlags,
   isInterrupted: boolean,
 ): Conclusion {

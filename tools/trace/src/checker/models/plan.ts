@@ -1,157 +1,135 @@
-// Turns the arguments of `synod check` into jobs.
-import { existsSync, statSync } from 'node:fs';
+// Decides what `synod check` does with each file. It reads none: `survey.ts` has done that.
 import { dirname, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
-import { readTextSync } from '@synod/tla/node';
-import { referencedModules } from '@synod/tlc';
-import type { Shard, ShardReport } from '@synod/validate';
-import { filesOfShard, isCompanionFile } from '@synod/validate/internal';
-import { expandPatterns, isDirectory } from '../../terminal/patterns.js';
-import type { ExploreFlags } from '../explore/flags.js';
+import { usageError } from '../../terminal/arguments.js';
+import { type Fates, fatesOf } from './fates.js';
+import { defaultCfg, type Model, nameOf } from './find-models.js';
+import type { Job } from './job.js';
 import {
-  defaultCfg,
-  type Entry,
-  isCfg,
-  isCfgReassigned,
-  isModule,
-  listFiles,
-  type Model,
-  ModelFinder,
-  nameOf,
-} from './find-models.js';
-import { errorRow, type Row } from './row.js';
+  type CheckRequest,
+  type Files,
+  type Found,
+  type FoundCfg,
+  isGiven,
+  pathsOf,
+  rootOf,
+} from './survey.js';
 
-/** A model, a row that needs no search, or all traces, which share their compiled modules. */
-export type Job = Model | Row | { readonly traces: readonly string[]; readonly library: readonly string[] };
-
-export interface Plan {
+export interface Plan extends Fates {
+  /** Whose handler runs the jobs. `check` reports a row for each, and `validate` finds its traces itself. */
+  readonly command: 'check' | 'explore' | 'validate';
   readonly jobs: readonly Job[];
-  /** The files that no argument names and no job reads, although they might have been meant. */
-  readonly ignoredFiles: readonly string[];
-  readonly shard: ShardReport | undefined;
 }
 
-export function filesOf(job: Job): readonly string[] {
-  if ('traces' in job) return job.traces;
-  return ['cfg' in job ? job.cfg : job.test.name];
-}
-
-/** @throws InputError if a path is missing, or holds nothing to check */
-export async function planChecks(
-  operands: readonly string[],
-  { config: cfg, library }: ExploreFlags,
-  shard: Shard | undefined,
-): Promise<Plan> {
-  const paths = expandPatterns(operands);
-  for (const path of paths) statSync(path, { bigint: true });
-  const listings = new Map(paths.map((path) => [path, listFiles(path)]));
-  const entries = [...listings.values()].flat();
-  const only = onlyModel(operands, cfg);
-  const modules = distinct(entries.map(({ file }) => file).filter(isModule));
-  const { jobs, ignored } =
-    only === undefined
-      ? findModels(paths, entries, new ModelFinder(modules, library))
-      : { jobs: [only], ignored: [] };
-  const found = await Promise.all(Array.from(listings, ([path, files]) => tracesOf(path, files)));
-  const traces = distinct(found.flatMap((selection) => selection.traces));
-  const files = [...jobs.flatMap(filesOf), ...traces];
-  if (files.length === 0) throw new InputError('no-models', `no cfg file or trace in ${operands.join(', ')}`);
-  const namesInDirectory = new Map(entries.toReversed().map(({ file, name }) => [file, name]));
-  const own = new Set(shard === undefined ? files : filesOfShard({ files, namesInDirectory }, shard));
-  const traceJob = { traces: traces.filter((file) => own.has(file)), library: unambiguousDirs(modules) };
-  return {
-    jobs: [...jobs, traceJob].filter((job) => filesOf(job).some((file) => own.has(file))),
-    ignoredFiles: [...ignored, ...found.flatMap((selection) => selection.ignored)].filter(
-      (file) => !files.includes(file),
-    ),
-    shard: shard && { ...shard, selected: own.size, total: files.length },
-  };
-}
-
-/** A module that is the only argument stands for one model, as it does for `synod explore`. */
-function onlyModel(
-  [module = '', ...others]: readonly string[],
-  given: string | undefined,
-): Model | undefined {
-  const cfg = given ?? defaultCfg(module);
-  const isAlone = others.length === 0 && isModule(module);
-  if (isAlone && (given !== undefined || (existsSync(cfg) && !isCfgReassigned(module))))
-    return { module, cfg };
-  if (given === undefined) return undefined;
-  throw new InputError(
-    'options',
-    '--cfg needs exactly one module: to check several models, name their cfg files',
-  );
-}
-
-function findModels(
-  paths: readonly string[],
-  entries: readonly Entry[],
-  finder: ModelFinder,
-): { readonly jobs: readonly Job[]; readonly ignored: readonly string[] } {
-  const files = distinct(entries.map(({ file }) => file));
-  const modules = files.filter(isModule);
-  const given = new Set(files.map((file) => resolve(file)));
-  const isGiven = (file: string): boolean => given.has(resolve(file));
-  const siblings = paths.filter(isModule).flatMap((module) => finder.list(dirname(module)));
-  const orphans: string[] = [];
-  const jobs = distinct([...files, ...siblings].filter(isCfg)).flatMap((cfg): readonly (Model | Row)[] => {
-    const module = finder.moduleOf(cfg);
-    if (typeof module === 'string') return isGiven(cfg) || isGiven(module) ? [{ cfg, module }] : [];
-    // A cfg file with another error may be that of a named module. All modules of a directory stand for the directory.
-    const isMeant =
-      isGiven(cfg) ||
-      (module as InputError).code !== 'no-module' ||
-      finder.list(dirname(cfg)).filter(isModule).every(isGiven);
-    if (!isMeant) orphans.push(cfg);
-    return isMeant ? [errorRow({ cfg }, module)] : [];
+/** @throws CommanderError or InputError if an option does not fit the files, or there is nothing to check */
+export function planCheck(request: CheckRequest, found: Files): Plan {
+  const files = { ...found, cfgs: relevantCfgs(request, found) };
+  const plan = (command: Plan['command'], jobs: readonly Job[]): Plan => ({
+    command,
+    jobs,
+    ...fatesOf(request, files, jobs),
   });
-  const roots = new Set(jobs.flatMap((job) => ('cfg' in job ? resolve(job.module) : [])));
-  const used = new Set([...modules, ...roots].flatMap(referencesOf));
-  const unused = modules.filter((module) => !roots.has(resolve(module)) && !used.has(nameOf(module)));
-  const message =
-    'no valid cfg file belongs to this module, and no other module of this check uses it. To leave it out, name its directory';
-  const named = unused.filter((file) => paths.some((path) => resolve(path) === resolve(file)));
-  return {
-    jobs: [
-      ...jobs,
-      ...named.map((file) => errorRow({ module: file }, new InputError('no-file', message, { file }))),
-    ],
-    ignored: [...orphans, ...unused],
-  };
-}
-
-function referencesOf(module: string): readonly string[] {
-  try {
-    return referencedModules(readTextSync(module));
-  } catch {
-    // A model that needs the module reports the error.
-    return [];
+  if (request.tracesOnly !== undefined) return plan('validate', []);
+  if (files.modules.length + files.cfgs.length === 0)
+    return { command: 'validate', jobs: [], files: [], leftOut: [] };
+  const { operands, cfg, notForModels, notForRows, needsRows } = request;
+  if (notForModels !== undefined)
+    throw usageError(
+      `${notForModels} does not apply to models: remove it, or add --spec to check only the traces`,
+    );
+  const only = onlyModel(request, files);
+  // `explore` also has the remedies for a stray word after a module.
+  const hasStrayWord =
+    files.modules.length === 1 && files.modules[0]?.file === operands[0] && files.missing.length > 0;
+  const jobs: readonly Job[] = only ? [{ type: 'model', model: only }] : jobsOf(files);
+  if (needsRows !== true && (hasStrayWord || (only && files.ownCfg?.hasExpectation !== true)))
+    return plan('explore', jobs);
+  if (notForRows !== undefined)
+    throw usageError(
+      `${notForRows} needs a single module that expects no violation: use "synod explore FILE.tla ${notForRows}"`,
+    );
+  if (files.missing.length > 0) throw new InputError('no-file', 'no such file', { file: files.missing[0] });
+  if (cfg !== undefined && only === undefined)
+    throw new InputError(
+      'options',
+      '--cfg needs exactly one module: to check several models, name their cfg files',
+    );
+  if (files.empty.length > 0 || jobs.length === 0) {
+    const exception = request.exclude.length > 0 ? ', apart from the excluded files' : '';
+    throw new InputError(
+      'no-models',
+      `no cfg file or trace in ${files.empty[0] ?? operands.join(', ')}${exception}`,
+    );
   }
+  return plan('check', jobs);
 }
 
-/** Beside specifications, other files are expected. Elsewhere, each has to be a trace. */
-async function tracesOf(
-  path: string,
-  entries: readonly Entry[],
-): Promise<Record<'traces' | 'ignored', readonly string[]>> {
-  const others = entries.map(({ file }) => file).filter((file) => !isCompanionFile(file));
-  const hasModels = entries.some(({ file }) => isModule(file) || isCfg(file));
-  if (hasModels && others.length > 0) return (await import('@synod/validate/internal')).selectTraces(others);
-  if (!hasModels && others.length === 0 && isDirectory(path))
-    throw new InputError('no-models', `no cfg file or trace in ${path}`);
-  return { traces: others, ignored: [] };
+/** The cfg files under the arguments, and the nearby ones that may belong to a named module. */
+function relevantCfgs(
+  { cfg: chosen, tracesOnly }: CheckRequest,
+  { modules, cfgs }: Files,
+): readonly FoundCfg[] {
+  const given = pathsOf(modules);
+  const excluded = pathsOf(modules.filter(({ isExcluded }) => isExcluded));
+  const [only, other] = modules.filter(({ isExcluded }) => !isExcluded);
+  return cfgs
+    .filter((cfg) => (isGiven(cfg) ? cfg.isValid || tracesOnly === undefined : chosen === undefined))
+    .filter((cfg) => isGiven(cfg) || rootOf(cfg) === '' || given.has(rootOf(cfg)))
+    .map((cfg) => {
+      const isAdopted =
+        isOrphan(cfg) && cfg.isValid && other === undefined && (isGiven(cfg) || cfg.isCovered);
+      const module = isAdopted && only ? only.file : cfg.module;
+      return { ...cfg, module, isExcluded: cfg.isExcluded || excluded.has(rootOf(cfg)) };
+    });
+}
+
+function isOrphan({ module }: FoundCfg): boolean {
+  return typeof module !== 'string' && module.code === 'no-module';
+}
+
+/** A module that is the only argument stands for one model, as it does for `synod explore`, unless it has only other cfg files. */
+function onlyModel(
+  { operands: [module = '', ...others] }: CheckRequest,
+  { modules, cfgs, ownCfg }: Files,
+): Model | undefined {
+  if (others.length > 0 || modules[0]?.file !== module || modules[0].isExcluded) return undefined;
+  const cfg = ownCfg?.file ?? defaultCfg(module);
+  if (ownCfg === undefined)
+    return cfgs.some((other) => other.origin === 'beside' && rootOf(other) !== '')
+      ? undefined
+      : { cfg, module };
+  return ownCfg.isAvailable ? { cfg, module } : undefined;
+}
+
+function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
+  const included = modules.filter(({ isExcluded }) => !isExcluded);
+  // A cfg file with another error may be that of a named module.
+  const isMeant = (cfg: FoundCfg): boolean =>
+    isGiven(cfg) || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
+  const meant = cfgs.filter(isMeant);
+  const jobs = meant
+    .filter(({ isExcluded }) => !isExcluded)
+    .map((entry): Job => {
+      const { file: cfg, module } = entry;
+      if (typeof module === 'string') return { type: 'model', model: { cfg, module } };
+      if (!isOrphan(entry)) return { type: 'error', model: { cfg }, problem: module };
+      return { type: 'orphan', model: { cfg }, modules: included.map(({ file }) => file) };
+    });
+  const roots = new Set(meant.map(rootOf));
+  const message =
+    'no valid cfg file belongs to this module, and no other module of this check uses it. To leave it out, pass it to --exclude';
+  for (const { file, origin } of included)
+    if (origin === 'named' && !roots.has(resolve(file)) && !referenced.has(nameOf(file)))
+      jobs.push({ type: 'error', model: { module: file }, problem: { message, place: { file } } });
+  const kept = traces.filter(({ isExcluded }) => !isExcluded).map(({ file }) => file);
+  if (kept.length > 0) jobs.push({ type: 'traces', traces: kept, library: unambiguousDirs(modules) });
+  return jobs;
 }
 
 /** Where a trace's module is looked for. If two modules have one name, the trace could mean either. */
-function unambiguousDirs(modules: readonly string[]): readonly string[] {
-  const names = modules.map(nameOf);
-  const twins = modules.filter((file) => names.indexOf(nameOf(file)) < names.lastIndexOf(nameOf(file)));
-  return distinct(modules.map((file) => dirname(file))).filter((dir) =>
-    twins.every((file) => dirname(file) !== dir),
-  );
-}
-
-function distinct(files: readonly string[]): readonly string[] {
-  return [...new Map(files.map((file) => [resolve(file), file])).values()];
+function unambiguousDirs(modules: readonly Found[]): readonly string[] {
+  const names = modules.map(({ file }) => nameOf(file));
+  const twins = modules.filter(({ file }) => names.indexOf(nameOf(file)) < names.lastIndexOf(nameOf(file)));
+  const dirs = new Set(modules.map(({ file }) => dirname(file)));
+  return [...dirs].filter((dir) => twins.every(({ file }) => dirname(file) !== dir));
 }

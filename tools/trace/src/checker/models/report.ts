@@ -1,20 +1,26 @@
 // The output of `synod check` for several models.
-import type { Conclusion } from '@synod/checklist/internal';
-import { thousands } from '@synod/tla';
+
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { counted, thousands } from '@synod/tla';
+import type { ShardReport } from '@synod/validate';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, wrapToTerminal } from '../../terminal/display.js';
 import { escapeXml } from '../../terminal/junit-xml.js';
+import { overriddenChecks } from '../../terminal/overridden.js';
 import { clearStatusLine } from '../../terminal/progress.js';
 import { shardText } from '../../terminal/shard.js';
 import type { ExploreFlags } from '../explore/flags.js';
 import { plainPage, preformatted } from '../reports/plain-page.js';
 import { publishResult } from '../reports/publish.js';
-import { filesOf, type Plan } from './plan.js';
+import type { Fate } from './fates.js';
+import { filesOf } from './job.js';
+import type { Plan } from './plan.js';
 import { detailText, type Row } from './row.js';
 
 interface Result {
   readonly rows: readonly Row[];
   readonly plan: Plan;
+  readonly shard: ShardReport | undefined;
   readonly conclusion: Conclusion;
 }
 
@@ -23,52 +29,69 @@ const colourNames = { violated: 'red', inconclusive: 'yellow', passed: 'green' }
 
 const hasPassed = ({ conclusion }: Row): boolean => conclusion.verdict === 'passed';
 
+/** Returns, for each row in turn, the earlier one that has the same reason. */
+function repeatFinder(): (row: Row) => Row | undefined {
+  const firsts = new Map<string | undefined, Row>();
+  return (row) => {
+    const first = firsts.get(row.reason);
+    if (first === undefined && row.reason !== undefined) firsts.set(row.reason, row);
+    return first;
+  };
+}
+
 /** It names the module unless that is evident. */
-function verdictText({ conclusion, outcome, model: { cfg, module } = {} }: Row): string {
+function verdictText(
+  { conclusion, outcome, reason, model: { cfg, module } = {} }: Row,
+  repeated?: Row,
+): string {
   const isEvident = module === undefined || cfg?.startsWith(module.slice(0, -'.tla'.length)) !== false;
-  return `${labels[conclusion.verdict]}: ${outcome}${isEvident ? '' : ` (${module})`}`;
+  const text = repeated ? `same reason as ${repeated.test.name}` : (reason?.split('\n', 1)[0] ?? outcome);
+  return `${labels[conclusion.verdict]}: ${text}${isEvident ? '' : ` (${module})`}`;
 }
 
 /** Prints the heading, and then each row as soon as it is known. With --json, they are the progress on standard error. */
-export function rowPrinter({ jobs }: Plan, { json, color }: ExploreFlags): (row: Row) => void {
+export function rowPrinter(jobs: Plan['jobs'], { json, color }: ExploreFlags): (row: Row) => void {
   const print = json === true ? console.error : console.log;
   const style = colours(color && json !== true);
   const width = jobs.flatMap(filesOf).reduce((max, { length }) => Math.max(max, length), 'model'.length);
   const line = (name: string, states: string, time: string, verdict: string): string =>
     wrapToTerminal([name.padEnd(width), states.padStart(11), time.padStart(7), verdict].join('  '));
   if (jobs.length > 0) print(style.bold(line('model', 'states', 'time', 'verdict')));
+  const repeated = repeatFinder();
   return (row) => {
-    const { test, states, conclusion } = row;
-    const verdict = style[colourNames[conclusion.verdict]](verdictText(row));
+    const verdict = style[colourNames[row.conclusion.verdict]](verdictText(row, repeated(row)));
     clearStatusLine();
-    print(
-      line(
-        test.name,
-        states === undefined ? '–' : thousands(states),
-        `${test.seconds.toFixed(1)} s`,
-        verdict,
-      ),
-    );
+    print(line(row.test.name, ...figures(row), verdict));
   };
 }
 
+function figures({ states, test }: Row): readonly [states: string, time: string] {
+  return [states === undefined ? '–' : thousands(states), `${test.seconds.toFixed(1)} s`];
+}
+
 export async function printResult(result: Result, flags: ExploreFlags): Promise<void> {
-  const { rows, plan, conclusion } = result;
+  const { rows, conclusion } = result;
   console.log(flags.json === true ? resultJson(result) : resultText(result, flags));
   await publishResult('check', conclusion, flags, {
     // Some CI servers reject a report without a test case, which an empty shard would have.
     cases: () =>
-      rows.length > 0 ? rows.map(({ test }) => test) : [{ name: planLines(plan).join(', '), seconds: 0 }],
+      rows.length > 0 ? rows.map(({ test }) => test) : [{ name: planLines(result).join(', '), seconds: 0 }],
     annotations: () => Promise.resolve(rows.flatMap(({ annotations }) => annotations)),
     html: () => Promise.resolve(resultPage(result)),
   });
 }
 
-function planLines({ shard, ignoredFiles }: Plan): readonly string[] {
+function planLines({ plan, shard, conclusion }: Result): readonly string[] {
+  const excluded = filesWith('excluded', plan).length;
   return [
-    ...(ignoredFiles.length === 0 ? [] : [`not part of any check: ${ignoredFiles.join(', ')}`]),
+    ...uncheckedLines(overriddenChecks(conclusion)),
+    ...(excluded === 0 ? [] : [`excluded: ${counted(excluded, 'file')}`]),
     ...(shard === undefined ? [] : [shardText(shard, 'files')]),
   ];
+}
+
+function filesWith(wanted: Fate, { files }: Plan): readonly string[] {
+  return files.filter(({ fate }) => fate === wanted).map(({ file }) => file);
 }
 
 function totals(rows: readonly Row[]): string {
@@ -79,22 +102,28 @@ function totals(rows: readonly Row[]): string {
   return [...counts, `${rows.length} total`].join(', ');
 }
 
-function resultText({ rows, plan }: Result, { color, coverage }: ExploreFlags): string {
+function resultText(result: Result, { color, coverage }: ExploreFlags): string {
+  const { rows } = result;
   const { bold } = colours(color);
-  const notes = rows
-    .filter(hasPassed)
-    .flatMap((row) => (row.notes ?? []).map((note) => `${row.test.name}: ${note}`));
+  const namesByNote = new Map<string, readonly string[]>();
+  for (const row of rows.filter(hasPassed))
+    for (const note of row.notes ?? [])
+      namesByNote.set(note, [...(namesByNote.get(note) ?? []), row.test.name]);
+  const notes = Array.from(namesByNote, ([note, names]) => `${names.join(', ')}: ${note}`);
+  const repeated = repeatFinder();
+  const isAllSaid = (row: Row): boolean =>
+    [row.outcome, `${row.test.name}: ${row.reason}`].includes(detailText(row));
   const details = rows
-    .filter((row) => (!hasPassed(row) || coverage === true) && detailText(row) !== row.outcome)
+    .filter((row) => (!hasPassed(row) || coverage === true) && repeated(row) === undefined && !isAllSaid(row))
     .map(
       (row) =>
         `${bold(`${labels[row.conclusion.verdict].toUpperCase()} ${row.test.name}`)}\n${detailText(row)}`,
     );
-  const sections = [[...notes, ...planLines(plan)].join('\n'), ...details, bold(totals(rows))];
+  const sections = [[...notes, ...planLines(result)].join('\n'), ...details, bold(totals(rows))];
   return `\n${sections.filter(Boolean).join('\n\n')}`;
 }
 
-function resultJson({ rows, plan: { shard, ignoredFiles }, conclusion }: Result): string {
+function resultJson({ rows, plan, shard, conclusion }: Result): string {
   const models = rows.flatMap(({ model, result, outcome, test, conclusion: own }) => {
     if ((model?.cfg ?? model?.module) === undefined) return [];
     return JSON.parse(
@@ -102,18 +131,31 @@ function resultJson({ rows, plan: { shard, ignoredFiles }, conclusion }: Result)
     ) as unknown;
   });
   const executions = rows.flatMap(({ model, result }) => (model === undefined ? [result] : []));
-  return conclusionJson(conclusion, { shard, models, executions, ignoredFiles });
+  return conclusionJson(conclusion, {
+    shard,
+    models,
+    executions,
+    ignoredFiles: filesWith('left out', plan),
+    excludedFiles: filesWith('excluded', plan),
+  });
 }
 
-function resultPage({ rows, plan }: Result): string {
-  const sections = rows
-    .toSorted((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)))
-    .map((row) => {
-      const summary = `<summary><b>${escapeXml(row.test.name)}</b> ${escapeXml(verdictText(row))}</summary>`;
-      return `<details${hasPassed(row) ? '' : ' open'}>${summary}${preformatted(detailText(row))}</details>`;
-    });
+function resultPage(result: Result): string {
+  const rows = result.rows.toSorted((a, b) => Number(hasPassed(a)) - Number(hasPassed(b)));
+  const repeats = rows.map(repeatFinder());
+  const lines = rows.map((row, i) => {
+    const link = `<a href="#row-${i}">${escapeXml(row.test.name)}</a>`;
+    return `<tr><td>${[link, ...figures(row), escapeXml(verdictText(row, repeats[i]))].join('<td>')}`;
+  });
+  const sections = rows.map((row, i) => {
+    const summary = `<summary><b>${escapeXml(row.test.name)}</b> ${escapeXml(verdictText(row, repeats[i]))}</summary>`;
+    return `<details${hasPassed(row) || repeats[i] ? '' : ' open'}>${summary}${preformatted(detailText(row), ` id="row-${i}"`)}</details>`;
+  });
+  const style =
+    '<style>th, td { padding-right: 1.5rem; text-align: left; vertical-align: top; overflow-wrap: normal }</style>';
+  const table = `${style}<table><tr><th>model<th>states<th>time<th>verdict\n${lines.join('\n')}</table>`;
   return plainPage(
     `synod check: ${totals(rows)}`,
-    [...sections, preformatted(planLines(plan).join('\n'))].join('\n'),
+    [table, preformatted(planLines(result).join('\n')), ...sections].join('\n'),
   );
 }

@@ -1,15 +1,17 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { withExcerpt } from '@synod/tla/internal';
-import { describeFailure } from '../../terminal/describe-failure.js';
 import type { JunitCase } from '../../terminal/junit-xml.js';
 import { caseAnnotations } from '../reports/github.js';
 import type { Model } from './find-models.js';
+import { type Problem, problemText } from './problem.js';
 
 /** The result of a model or a trace. It is plain data, because another process computes it. */
 export interface Row {
   readonly conclusion: Conclusion;
   /** A few words that explain the verdict. */
   readonly outcome: string;
+  /** The error that makes it inconclusive, without a location, because other rows may share it. */
+  readonly reason?: string | undefined;
   readonly states?: number;
   /** The warnings of a row that passed. */
   readonly notes?: readonly string[];
@@ -42,10 +44,11 @@ export function undecidedRow(model: Partial<Model>, outcome: string, details: Pa
   };
 }
 
-export function errorRow(model: Partial<Model>, error: unknown): Row {
-  const { message, place = {} } = describeFailure(error);
-  return undecidedRow(model, 'error', {
-    error: withExcerpt(message, place),
+export function errorRow(model: Partial<Model>, problem: Problem): Row {
+  const { place, message } = problem;
+  const details = {
+    error: withExcerpt(problemText(problem), place),
     ...(place.file !== undefined && { place }),
-  });
+  };
+  return { ...undecidedRow(model, 'error', details), reason: message };
 }

@@ -58,7 +58,8 @@ function jobSummary(command: string, cases: readonly JunitCase[], maxBytes: numb
   const groups = {
     failed: cases.filter(({ failure }) => failure !== undefined),
     inconclusive: cases.filter(({ failure, error }) => failure === undefined && error !== undefined),
-    passed: cases.filter(({ failure, error }) => (failure ?? error) === undefined),
+    skipped: cases.filter(({ skipped }) => skipped !== undefined),
+    passed: cases.filter(({ failure, error, skipped }) => (failure ?? error ?? skipped) === undefined),
   };
   const counts = Object.entries(groups)
     .filter(([, group]) => group.length > 0)
@@ -66,6 +67,7 @@ function jobSummary(command: string, cases: readonly JunitCase[], maxBytes: numb
   const blocks = [
     ...groups.failed.map((test) => codeBlock([caseText('failed', test)])),
     ...groups.inconclusive.map((test) => codeBlock([caseText('inconclusive', test)])),
+    ...groups.skipped.map(({ skipped = '' }) => codeBlock([skipped])),
     ...passedBlocks(groups.passed),
   ];
   let summary = `\n### synod ${command}: ${counts.join(', ')}\n\n`;

@@ -64,8 +64,16 @@ function missingCases(conclusion: Conclusion, cases: readonly JunitCase[]): read
     inconclusive: cases.some(({ error }) => error !== undefined),
   }[conclusion.verdict];
   if (!isShown) return [verdictCase('the whole run', conclusion)];
-  const overridden = uncheckedLines(overriddenChecks(conclusion));
-  return overridden.length === 0 ? [] : [{ name: 'the options', seconds: 0, output: overridden.join('\n') }];
+  const listed = overriddenChecks(conclusion);
+  const leftOut = listed.filter(({ waiver, deniedWaiver }) => (waiver ?? deniedWaiver) === 'left-out');
+  const output = uncheckedLines(listed.filter((check) => !leftOut.includes(check))).join('\n');
+  const text = uncheckedLines(leftOut).join('\n');
+  const outcome = leftOut[0]?.status === 'waived' ? { skipped: text } : { error: text };
+  const isListed = text === '' || cases.some((test) => test.output?.includes(text));
+  return [
+    ...(output === '' ? [] : [{ name: 'the options', seconds: 0, output }]),
+    ...(isListed ? [] : [{ name: 'the files that were left out', seconds: 0, ...outcome }]),
+  ];
 }
 
 /** The test case that a conclusion amounts to. By default, its text names the checks that failed or were not made. */

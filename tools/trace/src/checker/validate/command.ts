@@ -4,6 +4,7 @@ import {
   addSpecification,
   type CommandDefinition,
   defineCheckingCommand,
+  repeatable,
 } from '../../terminal/define-command.js';
 import type { OverriddenOption } from '../../terminal/overridden.js';
 
@@ -43,6 +44,7 @@ export interface ValidateOptions extends DenyOption, OverriddenOption {
   readonly ballots?: number;
   readonly maxFrontier?: number;
   /** In seconds. */
+  readonly exclude?: readonly string[];
   readonly timeout?: number;
   readonly suggestHidden?: boolean;
   readonly shrink?: boolean;
@@ -60,6 +62,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the inputs as one run: one trace per process, or a store's trace directory
 --per-directory      treat the files of each directory as one run, as --together does
+--exclude <glob>     leave out the matching files and directories; can be repeated
 --shard <i/n>        validate only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
@@ -78,6 +81,6 @@ synod validate synod/trace.ndjson --spec synod/Tickets.tla --shrink --html repor
 synod validate --together traces --follow`,
   async ({ project, color }, files: string[], options: Omit<ValidateOptions, 'color'>) =>
     (await import('./handler.js')).validateCommand(project, files, { ...options, color }),
-  { engine: (option) => option.choices(engines) },
+  { engine: (option) => option.choices(engines), exclude: repeatable },
   addSpecification,
 );

@@ -4,13 +4,15 @@ import type { Conclusion } from '@synod/checklist/internal';
 import { escapeInvisible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import type { ValidatedTrace } from '@synod/page';
+import { InputError } from '@synod/tla';
 import type { ValidateTracesOptions } from '@synod/validate';
 import { concludeTraces, isCompanionFile } from '@synod/validate/internal';
 import { colours } from '../../terminal/display.js';
 import { withOverridden } from '../../terminal/overridden.js';
-import { expandPatterns } from '../../terminal/patterns.js';
+import { exclusionTest, expandPatterns } from '../../terminal/patterns.js';
 import { type Progress, terminalProgress } from '../../terminal/progress.js';
 import { onStopRequest } from '../../terminal/stop-request.js';
+import { listFiles } from '../models/find-models.js';
 import { catalogueOf, selectionOf } from '../open/specification.js';
 import { raiseOptimisationThreshold, tuneHeapForStreaming } from '../optimisation-threshold.js';
 import type { ValidateOptions } from './command.js';
@@ -27,14 +29,20 @@ export async function validateCommand(
   options: ValidateOptions,
 ): Promise<Conclusion> {
   const reports = new Set([options.junit ?? [], options.html ?? []].flat().map((file) => resolve(file)));
-  const expanded = expandPatterns(paths, (file) => !isCompanionFile(file) && !reports.has(resolve(file)));
+  const isExcluded = exclusionTest(options.exclude);
+  const matches = expandPatterns(paths, (file) => !isCompanionFile(file) && !reports.has(resolve(file)));
+  const expanded = matches.filter((path) => !isExcluded(path));
+  if (expanded.length === 0) throw new InputError('no-traces', '--exclude leaves no trace to validate');
+  const contained = options.exclude === undefined ? [] : expanded.flatMap(listFiles).map(({ file }) => file);
+  const exclude = [...reports, ...contained.filter(isExcluded)];
   const page = options.html === undefined ? undefined : await import('@synod/page');
   const viewerTraces: ValidatedTrace[] = [];
   const progress = terminalProgress();
   const stop = options.follow === true ? new AbortController() : undefined;
   const removeHandler = stop && onStopRequest(() => stop.abort());
   try {
-    const result = await concludeTraces(expanded, libraryOptions(options, progress, stop?.signal), {
+    const settings = { ...libraryOptions(options, progress, stop?.signal), exclude };
+    const result = await concludeTraces(expanded, settings, {
       ...catalogueOf(openProject, options),
       // For large traces, V8's optimisation threshold is raised only after parsing, which is a hot loop that benefits
       // from early optimisation.
@@ -84,7 +92,6 @@ function libraryOptions(
     shrink,
     shard,
     signal,
-    exclude: [options.junit, options.html].filter((file) => file !== undefined),
     timeoutMs: timeout === undefined ? undefined : timeout * 1000,
     onProgress: progress,
     onWarning(message) {

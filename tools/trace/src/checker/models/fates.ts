@@ -1,0 +1,73 @@
+import { relative, resolve } from 'node:path';
+import type { LeftOut } from '../../terminal/overridden.js';
+import { defaultCfg, nameOf } from './find-models.js';
+import { filesOf, type Job } from './job.js';
+import {
+  type CheckRequest,
+  type Files,
+  type Found,
+  type FoundCfg,
+  isGiven,
+  pathsOf,
+  rootOf,
+} from './survey.js';
+
+/** A file is `checked` if it has a row, even one that is an error, and `used` if a checked file depends on it. */
+export type Fate = 'checked' | 'used' | 'excluded' | 'left out';
+
+export interface Fates {
+  readonly files: readonly (Found & { readonly fate: Fate })[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** Fates follow from the jobs, so a file that the plan has forgotten is left out, and listed. */
+export function fatesOf(
+  { spec, cfg, tracesOnly }: CheckRequest,
+  { modules, cfgs, traces, logs, closures, expectLines }: Files,
+  jobs: readonly Job[],
+): Fates {
+  const closureOf = (roots: readonly (string | undefined)[]): Set<string> =>
+    new Set(roots.flatMap((root) => (root ? (closures.get(resolve(root)) ?? resolve(root)) : [])));
+  const checked = new Set(jobs.flatMap(filesOf).map((file) => resolve(file)));
+  const roots = jobs.flatMap((job) => (job.type === 'model' ? job.model.module : []));
+  const used = closureOf([...roots, spec, cfg ?? (spec && defaultCfg(spec))]);
+  const exclusions = [...modules, ...cfgs, ...traces, ...logs].filter(({ isExcluded }) => isExcluded);
+  const excluded = closureOf([
+    ...pathsOf(exclusions),
+    ...cfgs.filter(({ isExcluded }) => isExcluded).map(rootOf),
+  ]);
+  const fateOf = (path: string): Fate => {
+    if (checked.has(path)) return 'checked';
+    if (used.has(path)) return 'used';
+    return excluded.has(path) ? 'excluded' : 'left out';
+  };
+  const mayBeModel = (entry: FoundCfg): boolean =>
+    isGiven(entry) ||
+    entry.isValid ||
+    modules.some(({ file }) => nameOf(entry.file).startsWith(nameOf(file)));
+  const tracePaths = pathsOf(traces);
+  const groups = [
+    [cfgs.filter(mayBeModel), 'not among the arguments. Name the directory to check every model'],
+    [modules, 'no model uses this module. Add a cfg file, or pass it to --exclude'],
+    [
+      [...traces, ...logs.filter(({ file }) => !tracePaths.has(resolve(file)))],
+      'no trace header. Check it with --spec or --map, or pass it to --exclude',
+    ],
+  ] as const;
+  const files = groups.flatMap(([entries, reason]) =>
+    entries.map((entry) => ({ ...entry, fate: fateOf(resolve(entry.file)), reason })),
+  );
+  const leftOut = files
+    .filter(({ fate }) => fate === 'left out')
+    .map(({ file, reason }) => ({
+      name: file,
+      reason: tracesOnly ? `with ${tracesOnly}, no model is checked` : reason,
+    }));
+  for (const [path, line] of expectLines)
+    if (used.has(path) && tracesOnly === undefined)
+      leftOut.push({
+        name: `the expect comment at ${relative('.', path)}:${line}`,
+        reason: 'it counts only in a cfg file',
+      });
+  return { files, leftOut };
+}

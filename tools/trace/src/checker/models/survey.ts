@@ -1,0 +1,224 @@
+// Reads all that the plan of `synod check` needs to know about the files. It decides nothing about them.
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, normalize, resolve } from 'node:path';
+import { InputError, parseConfig } from '@synod/tla';
+import { readTextSync, specFile } from '@synod/tla/node';
+import { referencedModules } from '@synod/tlc';
+import { isCompanionFile } from '@synod/validate/internal';
+import { exclusionTest, expandPatterns, isDirectory, isRegularFile } from '../../terminal/patterns.js';
+import {
+  defaultCfg,
+  type Entry,
+  isCfg,
+  isModule,
+  listFiles,
+  ModelFinder,
+  readDirectives,
+} from './find-models.js';
+import { type Problem, problemOf } from './problem.js';
+
+/** The parsed command line. */
+export interface CheckRequest {
+  readonly operands: readonly string[];
+  readonly cfg?: string | undefined;
+  readonly spec?: string | undefined;
+  readonly libraries: readonly string[];
+  readonly exclude: readonly string[];
+  /** The option that asks for only the traces to be checked. */
+  readonly tracesOnly?: string | undefined;
+  /** An option that no model takes. */
+  readonly notForModels?: string | undefined;
+  /** An option that only `explore` or `validate` takes. */
+  readonly notForRows?: string | undefined;
+  /** Whether an option selects among the files, which `explore` cannot. */
+  readonly needsRows?: boolean;
+}
+
+export interface Found extends Entry {
+  /** An argument names or contains it, or else it lies beside a named module, or a directory below one. */
+  readonly origin: 'named' | 'contained' | 'beside' | 'below';
+  readonly isExcluded: boolean;
+}
+
+export interface FoundCfg extends Found {
+  /** By its name or its directive. */
+  readonly module: string | Problem;
+  /** False for another program's file, such as setup.cfg. */
+  readonly isValid: boolean;
+  /** Whether the arguments hold all modules of its directory, and so stand for that directory. */
+  readonly isCovered: boolean;
+}
+
+export const isGiven = ({ origin }: Found): boolean => origin === 'named' || origin === 'contained';
+export const pathsOf = (files: readonly Found[]): Set<string> =>
+  new Set(files.map(({ file }) => resolve(file)));
+
+/** The absolute path of its module, or '' if it has none. */
+export const rootOf = ({ module }: FoundCfg): string => (typeof module === 'string' ? resolve(module) : '');
+
+export interface Files {
+  readonly modules: readonly Found[];
+  readonly cfgs: readonly FoundCfg[];
+  readonly traces: readonly Found[];
+  /** Files without Synod's header that might have been meant as traces. */
+  readonly logs: readonly Found[];
+  readonly missing: readonly string[];
+  /** The directories among the arguments that hold nothing to check. */
+  readonly empty: readonly string[];
+  /** The cfg file that `explore` would take for the first argument, if that is a module, and the file exists or is given. */
+  readonly ownCfg:
+    | {
+        readonly file: string;
+        readonly hasExpectation: boolean;
+        /** False if it is excluded, or says that it belongs to another module. */
+        readonly isAvailable: boolean;
+      }
+    | undefined;
+  /** By absolute path: a module and all that it extends or instantiates, directly or not. */
+  readonly closures: ReadonlyMap<string, readonly string[]>;
+  /** The names in any EXTENDS or INSTANCE of those modules. */
+  readonly referenced: ReadonlySet<string>;
+  /** By absolute path, the line of a module's `expect` comment. */
+  readonly expectLines: ReadonlyMap<string, number>;
+}
+
+/** @throws InputError if a pattern matches nothing, or a directory cannot be read */
+export async function findFiles({
+  operands,
+  cfg,
+  spec,
+  libraries,
+  exclude,
+  tracesOnly,
+}: CheckRequest): Promise<Files> {
+  const isExcluded = exclusionTest(exclude);
+  const paths = expandPatterns(operands);
+  const named = new Set(paths.map((path) => resolve(path)));
+  const found = (file: string, origin: Found['origin'], name = basename(file)): Found => ({
+    file,
+    name,
+    origin: named.has(resolve(file)) ? 'named' : origin,
+    isExcluded: isExcluded(file),
+  });
+  const listings = paths.map((path) =>
+    listFiles(path).map(({ file, name }) => found(file, 'contained', name)),
+  );
+  const given = distinct(listings.flat());
+  const modules = given.filter(({ file }) => isModule(file));
+  const modulePaths = new Set(modules.map(({ file }) => resolve(file)));
+  const finder = new ModelFinder(
+    modules.map(({ file }) => file),
+    libraries,
+  );
+  const beside = [...new Set(paths.filter(isModule).map((file) => dirname(file)))].flatMap((dir) =>
+    finder.list(dir),
+  );
+  const below = beside.filter(isDirectory).flatMap((dir) => finder.list(dir));
+  const near = [
+    ...beside.filter(isCfg).map((file) => found(file, 'beside')),
+    ...below.filter(isCfg).map((file) => found(file, 'below')),
+  ].filter(({ file }) => isRegularFile(file) || !existsSync(file));
+  const cfgs = distinct([...given.filter(({ file }) => isCfg(file)), ...near]).map((entry): FoundCfg => {
+    const module = finder.moduleOf(entry.file);
+    const neighbours = finder.list(dirname(entry.file)).filter(isModule);
+    return {
+      ...entry,
+      module: typeof module === 'string' ? module : problemOf(module),
+      isValid: !(attempt(() => parseConfig(textOf(entry.file))) instanceof Error),
+      isCovered: neighbours.every((file) => modulePaths.has(resolve(file))),
+    };
+  });
+  const roots = [spec, ...modulePaths, ...cfgs.map(({ module }) => module)].filter(
+    (root) => typeof root === 'string',
+  );
+  const selections = await Promise.all(tracesOnly === undefined ? listings.map(tracesOf) : []);
+  const isEmpty = (files: readonly Found[] = []): boolean =>
+    files.every(({ file }) => isCompanionFile(file) && !isModule(file) && !isCfg(file));
+  return {
+    modules,
+    cfgs,
+    traces: distinct(selections.flatMap(({ traces }) => traces)),
+    logs: distinct(selections.flatMap(({ logs }) => logs)),
+    missing: paths.filter((path) => !existsSync(path)),
+    empty: paths.filter((path, i) => isDirectory(path) && isEmpty(listings[i])),
+    ownCfg: isModule(operands[0] ?? '') ? ownCfgOf(operands[0] ?? '', cfg, cfgs) : undefined,
+    ...readModules(roots, libraries),
+  };
+}
+
+function ownCfgOf(module: string, given: string | undefined, cfgs: Files['cfgs']): Files['ownCfg'] {
+  const file = given ?? defaultCfg(module);
+  if (given === undefined && !existsSync(file)) return undefined;
+  const directives = isRegularFile(file) ? attempt(() => readDirectives(file)) : {};
+  const isMisspelt = directives instanceof InputError && directives.code === 'directive';
+  const entry = given === undefined ? cfgs.find((cfg) => resolve(cfg.file) === resolve(file)) : undefined;
+  const isReassigned = entry !== undefined && 'module' in directives && entry.module !== normalize(module);
+  return {
+    file,
+    hasExpectation: isMisspelt || 'expect' in directives,
+    isAvailable: !isReassigned && entry?.isExcluded !== true,
+  };
+}
+
+function readModules(
+  roots: readonly string[],
+  libraries: readonly string[],
+): Pick<Files, 'closures' | 'referenced' | 'expectLines'> {
+  const closures = new Map<string, readonly string[]>();
+  const references = new Map<string, readonly string[]>();
+  const expectLines = new Map<string, number>();
+  const read = (file: string): readonly string[] => {
+    const text = textOf(file);
+    const index = text.split('\n').findIndex((line) => /[\\(]\*\s*synod:\s*expect\b/.test(line));
+    if (index >= 0) expectLines.set(file, index + 1);
+    return references.set(file, referencedModules(text)).get(file) ?? [];
+  };
+  for (const root of new Set(roots.map((file) => resolve(file)))) {
+    const closure = new Set([root]);
+    for (const file of closure)
+      for (const name of references.get(file) ?? read(file)) {
+        const places = [
+          specFile(dirname(root), `${name}.tla`),
+          ...libraries.map((dir) => join(dir, `${name}.tla`)),
+        ];
+        closure.add(resolve(places.find(existsSync) ?? root));
+      }
+    closures.set(root, [...closure]);
+  }
+  return { closures, referenced: new Set([...references.values()].flat()), expectLines };
+}
+
+/** Beside specifications, other files are expected. Elsewhere, each has to be a trace. */
+async function tracesOf(listing: readonly Found[]): Promise<Pick<Files, 'traces' | 'logs'>> {
+  const others = new Map(
+    listing.filter(({ file }) => !isCompanionFile(file)).map((entry) => [entry.file, entry]),
+  );
+  const hasModels = listing.some(({ file }) => isModule(file) || isCfg(file));
+  if (!hasModels || others.size === 0) return { traces: [...others.values()], logs: [] };
+  const { traces, ignored } = await (await import('@synod/validate/internal')).selectTraces([
+    ...others.keys(),
+  ]);
+  const entryOf = (file: string): Found => others.get(file) as Found;
+  return { traces: traces.map(entryOf), logs: ignored.map(entryOf) };
+}
+
+/** A pipe can be read only once, so it is left to the job. */
+function textOf(file: string): string {
+  const text = isRegularFile(file) ? attempt(() => readTextSync(file)) : '';
+  return typeof text === 'string' ? text : '';
+}
+
+/** The job that needs the file meets the error again, and reports it. */
+function attempt<T>(read: () => T): T | Error {
+  try {
+    return read();
+  } catch (error) {
+    return error as Error;
+  }
+}
+
+/** Keeps the first entry of each file. */
+function distinct(entries: readonly Found[]): readonly Found[] {
+  const seen = new Set<string>();
+  return entries.filter(({ file }) => !seen.has(resolve(file)) && seen.add(resolve(file)));
+}

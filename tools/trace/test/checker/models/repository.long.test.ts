@@ -1,0 +1,108 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeFiles } from '@synod/testing';
+import { describe, expect, it } from 'vitest';
+import { spawnSynod } from '../../synod.js';
+
+const module = (name, extra = '') => String.raw`---- MODULE ${name} ----
+EXTENDS Naturals
+CONSTANT Max
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % Max
+Fits == n < 3
+Small == n < 4
+Natural == n >= 0
+${extra}
+====`;
+const cfg = (max, invariants = 'Fits') =>
+  `CONSTANT Max = ${max} INIT Init NEXT Next INVARIANT ${invariants}\n`;
+const trace = (header = '"trace":1,"spec":"Dock"', n = 1) =>
+  `{${header}}\n{"action":"Next","state":{"n":${n}}}\n`;
+
+function check(extra, args) {
+  const files = Object.entries({ 'Dock.tla': module('Dock'), 'Dock.cfg': cfg(3), ...extra });
+  const cwd = writeFiles(Object.fromEntries(files.map(([name, text]) => [`specs/${name}`, text])));
+  const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: 'summary.md' };
+  const run = spawnSynod(['check', ...args.split(' ')], { cwd, env });
+  return { ...run, read: (name) => readFileSync(join(cwd, name), 'utf8') };
+}
+
+const crane = { 'Crane.tla': module('Crane', 'Light == n < 9'), 'Crane.cfg': cfg(3) };
+
+describe.each([
+  ['DockFast.tla', { 'DockFast.tla': module('DockFast'), 'Dock_fast.cfg': cfg(3) }, 'specs'],
+  ['DockBig.cfg', { 'DockBig.cfg': cfg(5) }, 'specs/Dock.tla'],
+  ['models/DockBig.cfg', { ...crane, 'models/DockBig.cfg': cfg(5) }, 'specs/Crane.tla specs/Dock.tla'],
+  ['run.ndjson', { 'run.ndjson': '{"action":"Next"}\n' }, 'specs'],
+  ['Crane.tla', { ...crane, 'run.ndjson': trace() }, 'specs --spec specs/Dock.tla'],
+])('%s is left out', (name, files, args) => {
+  it('and is in every report', () => {
+    const { status, stdout, read } = check(files, `${args} --junit out.xml --html out.html`);
+    expect(status).toBe(0);
+    for (const text of [stdout, ...['out.xml', 'out.html', 'summary.md'].map(read)])
+      expect(new RegExp(`not checked: [^\n]*specs/${name}`).test(text), text.slice(0, 200)).toBe(true);
+  });
+
+  it('and can be denied, unless it is excluded', () => {
+    const { status, stdout } = check(files, `${args} --deny suspicious --json`);
+    expect(status).toBe(2);
+    expect(JSON.parse(stdout).unchecked).toContainEqual(
+      expect.objectContaining({ name: `specs/${name}`, deniedWaiver: 'left-out' }),
+    );
+    expect(check(files, `${args} --deny left-out --exclude specs/${name}`).status).toBe(0);
+  });
+});
+
+const either = (names, max) => ({
+  'Dock.cfg': `\\* synod: expect ${names}\n${cfg(max, 'Fits Small Natural')}`,
+});
+const runs = { 'runs/a.ndjson': trace(), 'runs/old/b.ndjson': trace(undefined, 2) };
+
+it.each([
+  [
+    'specs/Dock.tla --deny left-out',
+    2,
+    'expect comment at specs/Dock.tla:10',
+    { 'Dock.tla': module('Dock', '\\* synod: expect Fits') },
+  ],
+  ['specs/Dock.tla --deny left-out', 0, 'no violation', { ...crane, 'setup.cfg': '[flake8]\n' }],
+  ['specs/Dock.tla --cfg specs/Dock.cfg --deny left-out', 0, 'no violation', { 'DockBig.cfg': cfg(5) }],
+  ['specs/Dock.tla', 0, 'no violation', { 'Dock.cfg': `\\* synod export MCPaxos\n${cfg(3)}` }],
+  ['specs', 2, 'inconclusive: trace: unsupported', { 'run.ndjson': trace('"trace":"1","spec":"Dock"') }],
+  ['specs', 2, 'inconclusive: trace: unsupported', { 'run.log': trace('"spec":"Dock","trace":"1"') }],
+  ['specs --deny left-out', 0, '1 total', { 'settings.json': '{"trace":true}' }],
+  ['specs', 1, 'violates Fits (specs/Dock.tla)', { 'big.cfg': cfg(5) }],
+  ['specs', 0, '2 passed', { 'small.cfg': cfg(2) }],
+  ['specs', 2, 'is defined in specs/Crane.tla\n', { ...crane, 'small.cfg': cfg(2, 'Light') }],
+  ['specs', 0, 'as expected; the other checks were not completed', either('Small or Fits', 5)],
+  ['specs --continue', 0, 'as expected\n', either('Small or Fits', 5)],
+  ['specs', 1, 'expected a violation of Natural or a deadlock', either('Natural or deadlock', 5)],
+  ['specs', 1, 'no violation found; expected', either('Small or Fits', 3)],
+  ['specs', 2, 'Fist is no INVARIANT', either('Fits or Fist', 5)],
+  ['specs/Dock.tla specs/runs', 1, '1 failed, 2 passed', runs],
+  ['specs --exclude old', 0, '2 passed', runs],
+  ['specs/runs --spec specs/Dock.tla --exclude old', 0, 'a.ndjson', runs],
+  ['specs/runs --spec specs/Dock.tla --exclude runs', 2, 'leaves no trace', runs],
+  ['specs --exclude *.cfg', 2, 'apart from the excluded files', {}],
+  ['specs --exclde *.large.cfg', 2, "unknown option '--exclde'", {}],
+  ['specs --expect Fits', 2, 'synod: expect NAME', {}],
+  ['specs/Dock.tla specs/runs --spec specs/Dock.tla', 2, '--spec is for traces', runs],
+  ['specs --simulate num=100', 2, 'use --walks 100', {}],
+])('check %s exits with %i, and says %j', (args, code, text, files) => {
+  const { status, stdout, stderr } = check(files, args);
+  expect(stdout + stderr).toContain(text);
+  expect(status).toBe(code);
+});
+
+it('prints a shared reason once, however many rows have it', () => {
+  const cfgs = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`<b>${i}.cfg`, cfg(3)]));
+  const { stdout, read } = check({ ...crane, ...cfgs }, 'specs --html out.html');
+  expect(stdout.match(/synod: module NAME/g)).toHaveLength(1);
+  expect(stdout.match(/inconclusive: same reason as specs\/<b>0.cfg/g)).toHaveLength(29);
+  expect(
+    read('out.html')
+      .split('<details')[0]
+      ?.match(/<tr><td><a [^>]*>specs\/&lt;b&gt;/g),
+  ).toHaveLength(30);
+});
