@@ -2,6 +2,7 @@
 import { type Config, SynodError } from '@synod/tla';
 import { operations, requireBoolean } from '../builtins/table.js';
 import { bindInternTable } from '../codegen/run.js';
+import { oneLine } from '../explain/one-line.js';
 import { compileQuery } from '../explain/query.js';
 import { contains } from '../ir/analysis.js';
 import { builtin, constant, type Formula } from '../ir/formula.js';
@@ -19,6 +20,7 @@ import { InternTable } from '../values/intern-table.js';
 
 /** The value of an ASSUME, or the reason or the error that leaves it unknown. */
 type Truth = boolean | string | SynodError;
+type Premise = Lowered['assumptions'][number] & { readonly advice: string };
 
 interface AssumptionEvaluator {
   readonly linked: Linked;
@@ -80,7 +82,7 @@ const aboutSteps = new Set<Formula['op']>(['prime', 'unchanged', 'always', 'even
  * The false ASSUMEs of the instances from which a property takes an action or a temporal formula. They count as the
  * model's own, because whatever refines such an instance inherits none of its theorems.
  */
-export function falsePremises(modules: Modules, root: string, config: Config): Lowered['assumptions'] {
+export function falsePremises(modules: Modules, root: string, config: Config): readonly Premise[] {
   if (config.properties.length === 0) return [];
   if (link(modules, root, config).scope.context.instances.flatMap(assumptionsIn).length === 0) return [];
   const { linked, lowering, evaluate } = assumptionEvaluator(modules, root, config);
@@ -99,8 +101,10 @@ export function falsePremises(modules: Modules, root: string, config: Config): L
       assumptionsIn(instance)
         .filter((assumption) => evaluate(assumption) === false)
         .map((assumption) => {
-          const { span } = assumption.statement;
-          return { name: instanceAssumptionName(assumption, instance), body: constant(false, span), span };
+          const { span, body } = assumption.statement;
+          const name = instanceAssumptionName(assumption, instance);
+          const advice = `${span.file}:${span.line} assumes ${oneLine(body.span.text)}. A property refines that instance, whose guarantees hold only under its assumptions. Correct the constants, or the substitution of the INSTANCE (docs/check/refinement.md)`;
+          return { name, body: constant(false, span), span, advice };
         }),
     );
 }

@@ -29,6 +29,7 @@ export function engineAssumptions({ assumptions = [] }: Engine, spec: OpenedModu
   return assumptions.map(({ name, holds }, index) => {
     const first = attempt(holds);
     const outcome = isInfinite(first) ? (retry(index) ?? first) : first;
+    if (outcome === false) assertPremises(spec);
     if (outcome === false) throw falseAssumption(name, spec);
     return outcome === true ? { name } : { name, error: reasonOf(outcome), isInfinite: isInfinite(outcome) };
   });
@@ -52,8 +53,11 @@ export function exportAssumptions(spec: OpenedModule): Assumptions {
 
 /** @throws InputError `assumption` if a property refines an instance with a false one, which TLC ignores */
 export function assertPremises(spec: Pick<OpenedModule, 'modules' | 'root' | 'config'>): void {
-  const premise = attempt(() => spec.config && falsePremises(spec.modules, spec.root, spec.config)[0]?.name);
-  if (typeof premise === 'string') throw falseAssumption(premise, spec);
+  const premise = attempt(() => spec.config && falsePremises(spec.modules, spec.root, spec.config)[0]);
+  if (premise === undefined || premise instanceof Error) return;
+  throw new InputError('assumption', `${premise.name} is false: ${premise.advice}`, {
+    file: spec.config?.file,
+  });
 }
 
 /** Returns the value, or the error that explains why there is none. */
@@ -73,7 +77,7 @@ function reasonOf(failure: string | Error): string {
 }
 
 /** With a false ASSUME, the constants are not a model of the specification, so there is nothing to conform to. */
-function falseAssumption(name: string, { root, config }: Pick<OpenedModule, 'root' | 'config'>): InputError {
+function falseAssumption(name: string, { root, config }: OpenedModule): InputError {
   const subject = name.includes(' ') ? name : `assumption ${name}`;
   const message = `${subject} is false with these constants, so they are not a model of ${root}`;
   return new InputError('assumption', message, { file: config?.file });

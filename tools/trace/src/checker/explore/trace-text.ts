@@ -1,3 +1,4 @@
+import { falsePremises } from '@synod/compiler/internal';
 import { changesText, conjunctText, stateText } from '@synod/conformance/text';
 import type {
   AlwaysPossibleResult,
@@ -27,7 +28,7 @@ export function withTraces(report: Report, summary: string): string {
   return sections.map((lines) => lines.join('\n')).join('\n\n');
 }
 
-function headline({ result, search: { outcome }, flags }: Report): string {
+function headline({ result, search: { outcome }, source, flags }: Report): string {
   if (result.verdict === 'holds') return `${flags.until} is TRUE in the last state of this behaviour`;
   if (result.verdict === 'inconclusive') {
     if (outcome.type === 'error' && outcome.assumption !== undefined)
@@ -52,8 +53,11 @@ function headline({ result, search: { outcome }, flags }: Report): string {
       return 'deadlock: the last state of this behaviour has no successor';
     case 'assertion':
       return `assertion failed${counterexample.steps.length === 0 ? '' : ' in the last state of this behaviour, or in a step from it'}: ${violation.message}`;
-    case 'assumption':
-      return `${name?.includes(' ') ? '' : 'ASSUME '}${name} is false`;
+    case 'assumption': {
+      const premises = falsePremises(source.modules, source.root, source.config);
+      const advice = premises.find((other) => other.name === name)?.advice;
+      return `${name?.includes(' ') ? '' : 'ASSUME '}${name} is false${advice ? `: ${advice}` : ''}`;
+    }
     case 'postcondition':
       return `POSTCONDITION ${name} is false`;
     case 'dead-end':

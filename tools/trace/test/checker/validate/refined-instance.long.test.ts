@@ -16,7 +16,7 @@ it.each(['spec', 'tlc'])(
       const { status, stdout, stderr } = await validate([trace, '--spec', 'M.tla', '--engine', engine]);
       return `exit ${status}\n${stdout}${stderr}`;
     };
-    expect(await run('FALSE')).toMatch(/^exit 2.*Set of A/s);
+    expect(await run('FALSE')).toMatch(/^exit 2.*Set of A.*A\.tla:5 assumes K\..*guarantees.*substitution/s);
     expect(await run('TRUE')).toMatch(/^exit 0/);
   },
 );
