@@ -25,6 +25,7 @@ export async function withSafeDeviation(
   if (divergence === undefined || !isPaxos(spec)) return report;
   // The kit would miss a promise whose prepare was not heard, because it has no prepares.
   if (divergence.causal?.unheard !== undefined) return report;
+  if (divergence.prefixes.some(({ next }) => next.some(({ kind }) => kind === 'init'))) return report;
   const defaults = Object.entries(result?.constants ?? {}).map(
     ([name, value]) => [name, toJson(value)] as const,
   );

@@ -1,7 +1,7 @@
 // Rewrites a trace of Paxos.tla or MultiPaxos.tla as one of ObservedPaxos.
 
 import type { Project } from '@synod/models/internal';
-import { canonicalText, elementsOf, nameText } from '@synod/models/internal';
+import { canonicalText, compareBallots, elementsOf, nameText, readBallot } from '@synod/models/internal';
 import { isArray, type ResultCache } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
 import {
@@ -68,7 +68,6 @@ export function stateFollowsFromLines({ header, events }: Trace): boolean {
   const { None = 'None' } = Object.fromEntries(header.constants);
   const initial = { maxBal: -1, maxVBal: -1, maxVal: None };
   const acceptors = new Map<string, Readonly<Record<string, Json | undefined>>>();
-  const left = new Set<string | undefined>();
   const stateOf = (name: string): ReturnType<typeof acceptors.get> => acceptors.get(name) ?? initial;
   const agrees = ([variable, logged]: [string, Json]): boolean =>
     variable in initial &&
@@ -82,10 +81,9 @@ export function stateFollowsFromLines({ header, events }: Trace): boolean {
     const name = nameText(node ?? null);
     const [ballot, value] = rest.slice(-2);
     if (action === 'Accept' || action === 'Promise' || action === 'PromiseAll') {
-      const [from, to] = [stateOf(name)?.['maxBal'], ballot].map((b) => canonicalText([name, b ?? null]));
-      // The kit takes a return to an earlier ballot for a retransmission, but logged as state it is a lost promise.
-      if (left.has(to) && event.state.size > 0) return false;
-      if (from !== to) left.add(from);
+      const [from, to] = [acceptors.get(name)?.['maxBal'], ballot].map((b) => readBallot(b ?? null));
+      // The kit may take a lower ballot for a late message, but logged as state it is a lost promise or vote.
+      if (from && to && compareBallots(to, from) < 0) return event.state.size + event.derived.size === 0;
       const vote = action === 'Accept' && { maxVBal: ballot, maxVal: value };
       acceptors.set(name, { ...stateOf(name), maxBal: ballot, ...vote });
     }
