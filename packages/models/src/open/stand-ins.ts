@@ -45,7 +45,11 @@ export function guardsWithStandIns(
       ...(note !== undefined && { note: restore(note) }),
       ...(sides && { sides: sides.map(({ text, value }) => ({ text, value: restore(value) })) }),
     }));
-    return { ...result, conjuncts };
+    return {
+      ...result,
+      conjuncts,
+      reads: (result.reads ?? []).map((part) => replace({ ...part }, originals)),
+    };
   };
 }
 
