@@ -55,7 +55,7 @@ export function inferConstants(
       ? undefined
       : values.length > 0
         ? values
-        : ['v1'],
+        : ['unloggedValue'],
     Quorum: canListMajorities ? majorities(acceptors) : undefined,
   };
   const unknown = missing.filter(

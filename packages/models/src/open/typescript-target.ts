@@ -5,6 +5,7 @@ import {
   type ModelValidation,
   type SearchOptions,
   type TraceValidator,
+  traceKey,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
 import { type Constants, type Specification } from '@synod/spec';
@@ -61,7 +62,7 @@ export async function typeScriptTarget(
         constants: show(bounds),
       };
       return validateAgainstSpace(run.shown, target, options, {
-        advice: (name, value) => headerAdvice(module, bounds, name, value),
+        advice: (name, value) => headerAdvice(module, show(bounds), name, value),
       });
     };
     if (!constantNames.includes('Ballot')) return validate(specification, []);
@@ -123,6 +124,8 @@ function guardsFor(
 
 /** Suggests a header that lists all set-valued constants, since one may depend on another, as `Quorum` does on `Acceptor`. */
 function headerAdvice(module: string, constants: Constants, incomplete: string, value: TlaValue): string {
+  if (incomplete === 'Value' && 'None' in constants && traceKey(value) === traceKey(constants['None']))
+    return 'That value is None, which means "no value" and cannot be proposed. If it is a real value, choose another "None" in "constants".';
   // Other values are not written in JSON as they are in TLA+.
   const missing = ['object', 'boolean'].includes(typeof value) ? '' : `${key(value)},`;
   const fields = Object.entries(constants).flatMap(([name, set]) => {

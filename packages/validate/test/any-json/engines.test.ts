@@ -109,3 +109,23 @@ it('says what to do with a pair as a ballot of MultiPaxos', async () => {
   const [report] = await reportsOf([[first, step('Phase1a', low)]], { engine: 'model' });
   expect(report?.reason).toMatch(/not an integer.*ObservedPaxos/);
 });
+
+it.each(['model', 'graph'] as const)('marks the value that the %s engine supposes', async (engine) => {
+  const events = [...round(low, put, ['x', 'y']).slice(0, 3), step('Phase2b', 'x')];
+  const runs = [header, { constants: { Acceptor, Value: ['tea'] } }].map((first) => [first, ...events]);
+  const reports = await reportsOf(runs, { engine });
+  expect(reports.map(({ divergence }) => divergence?.prefixes[0]?.enabled?.at(-1))).toEqual([
+    'Phase2a(<<9, "y">>, unloggedValue)',
+    'Phase2a(<<9, "y">>, tea)',
+  ]);
+});
+
+it.each([null, 'None'])('says that %j cannot be proposed if it is None', async (none) => {
+  const runs = [none, 'nil'].map((None) => [
+    { constants: { Acceptor, None } },
+    ...round(low, none, Acceptor),
+  ]);
+  const [refused, twin] = await reportsOf(runs, {});
+  expect(refused?.reason).toContain('cannot be proposed');
+  expect(twin?.verdict).toBe('conforms');
+});
