@@ -147,21 +147,24 @@ export function isTruncated(space: StateSpace, states: readonly number[], query:
   return states.some((state) => space.unfound?.(state, query).leftOut === true);
 }
 
-/** The distinct, sorted labels of the transitions that match a query. */
+/** The distinct, sorted labels of the transitions that match a query. Empty only if there are none. */
 export function labelsOf(
   space: ExtendedSpace,
   states: readonly number[],
   query: StepQuery,
 ): readonly string[] {
   const labels = new Set<string>();
+  const unlisted = new Set<string>();
+  const sorted = (): readonly string[] => [...(labels.size > 0 ? labels : unlisted)].toSorted();
   let examined = 0;
   for (const state of states) {
     for (const { label } of space.steps(state, query)) {
       if (space.isListed?.(label, query) !== false) labels.add(label.key);
-      if (++examined > maxSteps) return [...labels].toSorted();
+      else unlisted.add(`${label.action}(...)`);
+      if (++examined > maxSteps) return sorted();
     }
   }
-  return [...labels].toSorted();
+  return sorted();
 }
 
 type GuardsInState = Guards & { readonly state: number };
