@@ -101,7 +101,7 @@ export function assertConstantsMatch(
   trace: { readonly header: TraceHeader },
   constants: Constants,
   modelName: string,
-  advice: string = 'Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace',
+  advice: string = 'Use the model that the trace was recorded for, or synod validate --engine model, which takes the constants from the trace',
 ): void {
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
     const expected = constants[name] as TlaValue;

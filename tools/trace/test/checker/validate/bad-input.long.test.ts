@@ -65,7 +65,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
   [
     'constants of another model',
     [header('"constants":{"Value":["v1","v2","v3"]}'), step],
-    ':1: constants.Value: the trace has {v1, v2, v3}, but MCPaxosTiny has {v1, v2}. Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace.',
+    ':1: constants.Value: the trace has {v1, v2, v3}, but MCPaxosTiny has {v1, v2}. Use the model that the trace was recorded for, or synod validate --engine model, which takes the constants from the trace.',
   ],
   [
     'a gap in seq',

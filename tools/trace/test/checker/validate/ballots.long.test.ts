@@ -83,7 +83,7 @@ describe('ballot ranges in the TypeScript specification (--engine model)', () =>
   it('are rejected by the default engine if they differ from the model', slow, async () => {
     const { status, stderr } = await validate(['declared.ndjson']);
     expect(stderr).toBe(
-      'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, but MCPaxosTiny has {0, 1}. Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace.\n',
+      'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, but MCPaxosTiny has {0, 1}. Use the model that the trace was recorded for, or synod validate --engine model, which takes the constants from the trace.\n',
     );
     expect(status).toBe(2);
   });
