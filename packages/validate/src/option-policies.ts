@@ -34,6 +34,7 @@ const everyEngine = {
 const everyMonitor = {
   ...everyEngine,
   cfg: 'ignore',
+  constant: 'reject',
   library: 'ignore',
   // It requires `spec`, which no monitor takes.
   events: 'ignore',
@@ -90,6 +91,7 @@ export const searchPolicy: OptionPolicy = {
   map: 'apply',
   invariants: 'apply',
   cfg: 'apply',
+  constant: 'apply',
   library: 'apply',
   events: 'apply',
   tlcOutput: 'apply',
@@ -119,7 +121,7 @@ export function assertSupported(policy: OptionPolicy, options: Settings): void {
   const rejected = givenOptions(policy, 'reject', options);
   if (rejected.length > 0)
     rejectOptions(
-      `the traces of "synod serve" have their own specifications: omit ${rejected.join(' and ')}`,
+      `the traces of the kits, the log and "synod serve" have their own specifications: omit ${rejected.join(' and ')}`,
     );
 }
 

@@ -119,7 +119,8 @@ export function settingsOf(options: ValidateTracesOptions): Settings {
   const all = { ...options };
   const { library, limit } = modelSettings(all);
   const aliases = { libraries: undefined, maxStates: undefined, limit: undefined };
-  const resolved = { ...aliases, library, maxFrontier: all.maxFrontier ?? limit };
+  const constant = all.constant?.length ? all.constant : undefined;
+  const resolved = { ...aliases, constant, library, maxFrontier: all.maxFrontier ?? limit };
   const given = Object.entries<unknown>({ ...all, ...resolved }).filter(
     ([, value]) => value !== undefined && value !== null,
   );
@@ -157,6 +158,8 @@ export function assertValidOptions(files: readonly string[], options: Settings):
     rejectOptions('--spec cannot be used with --model: a bundled model has its own module');
   if (spec === undefined && cfg !== undefined && graph === undefined)
     rejectOptions('--cfg requires --spec or --graph');
+  if (options.constant !== undefined && (model ?? graph) !== undefined)
+    rejectOptions('--constant cannot change a bundled model or an exported graph: use --spec alone');
   if (options.events !== undefined && (spec === undefined || graph !== undefined || engine === 'tlc'))
     rejectOptions('--events requires --spec without --graph or --engine tlc, because TLC has its own labels');
   if (graph === undefined && (tlcOutput ?? variables) !== undefined)

@@ -52,6 +52,7 @@ export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
 export {
+  type ConstantOption,
   eitherOption,
   librariesOf,
   type SpecificationOptions,

@@ -61,6 +61,7 @@ export async function runCheck(
   const { cfg, signal } = options;
   const source = await loadModel(spec, {
     cfg,
+    constant: options.constant,
     libraries: librariesOf(options),
     signal,
     deadline,

@@ -51,7 +51,7 @@ export async function proveModule(
   });
   const source = { modules, root, theory: lowerTheory(modules, root) };
   const tasks = await selectTasks(source, options);
-  const model = await findConfig(file, options);
+  const model = await findConfig(file, source, options);
   const config = model instanceof InputError ? undefined : model;
   // The ASSUMEs are premises of every theorem, so they are not checks.
   const checklist = checklistFor({ modules, config, assumptions: [] }, provePolicy);
@@ -106,13 +106,14 @@ export async function proveModule(
 /** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */
 async function findConfig(
   file: string,
-  { cfg, infer }: ProveOptions,
+  { modules, root }: Source,
+  { cfg, constant, infer }: ProveOptions,
 ): Promise<Config | InputError | undefined> {
-  const isRequired = infer === true || cfg !== undefined;
+  const isRequired = infer === true || cfg !== undefined || Boolean(constant?.length);
   if (!isRequired && !existsSync(file.replace(/\.tla$/i, '.cfg'))) return undefined;
   const description = `the cfg file${infer === true ? ', which invariant inference needs to build a small model' : ''}`;
   try {
-    return (await loadConfig(file, cfg, description)).config;
+    return (await loadConfig(file, cfg, description, { modules, root, constant })).config;
   } catch (error) {
     if (isRequired || !(error instanceof InputError)) throw error;
     return error;

@@ -5,5 +5,12 @@
  * @packageDocumentation
  */
 
-export { type FileReference, graphBytes, pathOf, readConfig, standardInput } from './model/files.js';
+export {
+  type FileReference,
+  graphBytes,
+  pathOf,
+  readConfig,
+  readConfigText,
+  standardInput,
+} from './model/files.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';

@@ -16,6 +16,7 @@ export {
   hidesState,
   isExtraField,
 } from '@synod/options/internal';
+export { assignConstant } from './config/assign.js';
 export { type Directive, type Directives, parseDirectives } from './config/directives.js';
 export {
   type ConfigSection,

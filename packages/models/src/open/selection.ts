@@ -9,6 +9,7 @@ export interface SpecificationSelection {
   readonly graph?: string | undefined;
   readonly spec?: string | undefined;
   readonly cfg?: string | undefined;
+  readonly constant?: readonly string[] | undefined;
   readonly library?: readonly string[] | undefined;
   readonly events?: readonly string[] | undefined;
   readonly tlcOutput?: string | undefined;
@@ -28,12 +29,12 @@ export interface ModelCatalogue extends BundledModelHooks {
  */
 export async function openSelected(
   catalogue: ModelCatalogue,
-  { model, graph, spec, cfg, library, events, tlcOutput, variables }: SpecificationSelection,
+  { model, graph, spec, cfg, constant, library, events, tlcOutput, variables }: SpecificationSelection,
   expired?: () => boolean,
 ): Promise<Model> {
   if (model !== undefined) return openBundled(await catalogue.openProject(), model, catalogue);
   const { openSpecification } = await import('@synod/conformance');
-  const common = { cfg, library, events, expired };
+  const common = { cfg, constant, library, events, expired };
   if (graph !== undefined) return openSpecification({ ...common, graph, spec, log: tlcOutput, variables });
   if (spec !== undefined) return openSpecification({ ...common, spec });
   throw noSpecificationError('given');

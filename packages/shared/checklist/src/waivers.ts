@@ -6,6 +6,7 @@ export const waivers = {
   /**
    * `explore`, `validate`, `drive`, `checkTranscription`, `assertSchedules`: An option disabled or limited the check:
    * `--check`, `--until`, `--no-invariants`, `--cover`, `--max-length`, `--no-refusals`, `except`, `idle`.
+   * In any command, `--constant` replaced a value of the cfg file.
    */
   option: 'disabled by an option',
   /**

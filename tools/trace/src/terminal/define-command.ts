@@ -99,6 +99,7 @@ const parsers: Readonly<Record<string, (text: string, previous: unknown) => unkn
   waivers: (text, previous = []) => [...(previous as DenyList), ...parseWaivers(text)],
   // A comma between parentheses separates parameters.
   events: (text, previous = []) => [...(previous as readonly string[]), ...text.split(/,(?![^(]*\))/)],
+  'name=value': (text, previous = []) => [...(previous as readonly string[]), text],
   path: (path, previous = []) => [...(previous as readonly string[]), path],
 };
 
@@ -110,7 +111,7 @@ function createOption(flags: string, description: string): Option {
   )
     .makeOptionMandatory(description.endsWith(' (required)'))
     .hideHelp(description.endsWith(' (hidden)'));
-  const parser = parsers[/<([a-z/]+)>/.exec(flags)?.[1] ?? ''];
+  const parser = parsers[/<([a-z/=]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
   // The help shows only the new name.
   return formerName === undefined ? option : Object.assign(option, { flags });
@@ -121,6 +122,7 @@ const specificationHelp = `
 --model <name>       bundled model; "synod models" lists them
 --fresh              with --model: reload the model instead of using the cache
 --cfg <file>         TLC cfg file (default: NAME.cfg next to NAME.tla; no default for a TLC dump)
+--constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
 --library <path>     additional directory or jar to search for modules; can be repeated
 --events <events>    the actions that the program knows, such as 'Fail, Assign(ticket, agent)'; can be repeated
 --graph <file>       state graph exported by TLC: a dump, an export directory or a state graph file

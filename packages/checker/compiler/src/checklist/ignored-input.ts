@@ -83,7 +83,7 @@ function unusedOverrides(root: Scope, config: Config): readonly Finding[] {
   });
 }
 
-function whyUnused(path: string, root: Scope, config: Config): string | undefined {
+export function whyUnused(path: string, root: Scope, config: Config): string | undefined {
   const name = path.split('!').at(-1) as string;
   const { all, scopes } = root.context;
   const {

@@ -56,6 +56,11 @@ export function checklistFor({ modules, root, config, assumptions }: ModelChecks
   listTranslations(checklist, modules);
   if (config === undefined) return checklist;
   if (root !== undefined) listIgnoredInput(checklist, modules, root, config);
+  for (const [name, assignment] of Object.entries(config.overridden ?? {})) {
+    const check = { kind: 'cfg', name: `the original value of ${name}` } as const;
+    checklist.add(check);
+    checklist.waive(check, 'option', `overridden by --constant ${assignment}`);
+  }
   for (const section of Object.keys(policy) as ConfigSection[]) {
     const treatment = policy[section];
     if (treatment === 'apply') continue;

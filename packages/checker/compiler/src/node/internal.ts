@@ -16,5 +16,6 @@ export {
   toPath,
   withStarterConfig,
 } from './load.js';
+export { modelConfig } from './model-config.js';
 export { bundledModulesForTlc, modulesForTlc, needsJavaOverride } from './tlc-text.js';
 export { type ModuleTranslation, translateModule } from './translate-module.js';

@@ -2,7 +2,7 @@
 
 import { basename, dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
+import { type Config, describeFileError, InputError } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
 import { bundledFile } from '@synod/tla/node/internal';
 import { starterConfig } from '../diagnose/names.js';
@@ -14,8 +14,10 @@ import {
   type ParseSource,
   type ReadModule,
 } from '../resolve/load-modules.js';
+import type { ConstantOption } from '../specification-options.js';
 import { loadWithFreshTranslations, withDefaultInitValue, withExactFairness } from './fresh-translation.js';
 import { rejectJavaOverrides } from './java-overrides.js';
+import { type ConfigScope, modelConfig } from './model-config.js';
 import { type TranslateOptions, withTranslationStatus } from './translator.js';
 
 export interface LoadOptions extends TranslateOptions {
@@ -48,7 +50,7 @@ export interface LoadedSpecification {
 export interface LoadedModel extends LoadedSpecification {
   /** The path of the cfg file. */
   readonly cfg: string;
-  /** Its text, because a pipe cannot be read again. */
+  /** Its text with the overridden constants, also because a pipe cannot be read again. */
   readonly cfgText: string;
   readonly config: Config;
 }
@@ -109,13 +111,14 @@ export async function loadSpecification(
  */
 export async function loadModel(
   spec: string | URL,
-  options: LoadOptions & { readonly cfg?: string | URL | undefined } = {},
+  options: LoadOptions & ConstantOption & { readonly cfg?: string | URL | undefined } = {},
 ): Promise<LoadedModel> {
   // The module comes first: a misspelled name makes both reads fail, and the module's error is the useful one.
   const specification = await loadSpecification(spec, options);
   const description = 'the cfg file (which specifies Init, Next and the constants)';
   const { file, modules, root } = specification;
-  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description).catch(
+  const scope = { modules, root, constant: options.constant };
+  const { cfg, cfgText, config } = await loadConfig(file, options.cfg, description, scope).catch(
     (error: unknown) => {
       throw withStarterConfig(error, specification);
     },
@@ -152,10 +155,10 @@ export async function loadConfig(
   module: string,
   location: string | URL | undefined,
   description: string,
+  scope: ConfigScope,
 ): Promise<Pick<LoadedModel, 'cfg' | 'cfgText' | 'config'>> {
   const cfg = location === undefined ? module.replace(/\.tla$/i, '.cfg') : toPath(location);
-  const cfgText = await readInput(cfg, description);
-  return { cfg, cfgText, config: parseConfig(cfgText, cfg) };
+  return { cfg, ...modelConfig(await readInput(cfg, description), cfg, scope) };
 }
 
 function modulePath(spec: string | URL): string {

@@ -8,6 +8,7 @@ import { transitionsFrom } from './paths.js';
 
 /** Identifies the decisions, processes and crashes of a specification. */
 export interface ValenceOptions {
+  readonly constant?: readonly string[] | undefined;
   readonly cfg?: string | undefined;
   /** The variable or definition that holds the set of decisions made so far. */
   readonly decided?: string | undefined;
@@ -53,7 +54,7 @@ const defaults = {
  */
 export async function findValence(file: string, options: ValenceOptions = {}): Promise<ValenceGraph> {
   const { maxStates = defaults.maxStates, onProgress } = options;
-  const model = await openEngine({ spec: file, config: options.cfg });
+  const model = await openEngine({ spec: file, config: options.cfg, constant: options.constant });
   const { engine } = model;
   const decided = decisionsName(model, options.decided, file);
   const isCrash = crashPredicate(model, options.crashes);

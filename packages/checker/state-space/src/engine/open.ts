@@ -1,20 +1,20 @@
 import { basename } from 'node:path';
 import { loadEngine, type Modules, type OperatorRequest, parseModule } from '@synod/compiler';
 import { librariesOf, type SpecificationOptions } from '@synod/compiler/internal';
-import { loadSpecification, withStarterConfig } from '@synod/compiler/node/internal';
+import { loadSpecification, modelConfig, withStarterConfig } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import type { Deadline } from '../deadline.js';
 import { whileOpening } from '../interrupt.js';
 import { once } from '../memoize.js';
 import { eventFacts } from '../model/event-facts.js';
-import { type FileReference, pathOf, readConfig } from '../model/files.js';
+import { type FileReference, pathOf, readConfigText } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import type { EventsOption } from '../model/model-options.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 import { checkFileOptions } from '../model/source-options.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
-export interface EngineFiles extends EventsOption, Pick<SpecificationOptions, 'libraries'> {
+export interface EngineFiles extends EventsOption, Pick<SpecificationOptions, 'constant' | 'libraries'> {
   /** The TLA+ module. */
   readonly spec: FileReference;
   /** The cfg file. Default: `<module>.cfg` in the module's directory. */
@@ -54,11 +54,11 @@ function missingCfgError(file: string, error: InputError): InputError {
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   checkFileOptions(files, 'openEngine');
   const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, keep: cache } = files;
-  const { expired, events } = files;
+  const { expired } = files;
   const library = librariesOf(files);
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library, cache, expired, events).catch((error: unknown) => {
+  const opened = await openModule(file, cfg, library, cache, expired, files).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg
       ? missingCfgError(file, error)
@@ -93,7 +93,7 @@ export async function openModule(
   library?: readonly string[],
   cache?: ResultCache,
   expired?: () => boolean,
-  events?: readonly string[],
+  { events, constant }: Pick<EngineFiles, 'events' | 'constant'> = {},
 ): Promise<OpenedModule> {
   if (!/\.tla$/i.test(file))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
@@ -103,12 +103,12 @@ export async function openModule(
     deadline: (expired as Partial<Deadline> | undefined)?.at,
     parse: cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
   });
-  const parsed =
-    cfg === undefined
-      ? undefined
-      : await readConfig(cfg).catch((error: unknown) => {
-          throw withStarterConfig(error, { root, modules });
-        });
+  let parsed: Config | undefined;
+  try {
+    if (cfg !== undefined) parsed = modelConfig(readConfigText(cfg), cfg, { modules, root, constant }).config;
+  } catch (error) {
+    throw withStarterConfig(error, { root, modules });
+  }
   const config = parsed && events ? { ...parsed, events } : parsed;
   return cache === undefined || readsEnvironment(modules)
     ? whileOpening(expired, () => openedModule(root, modules, config))

@@ -16,8 +16,10 @@ export function graphBytes(path: string): AsyncIterable<Uint8Array> {
 
 /** Reads and parses a TLC cfg file. */
 export async function readConfig(file: string): Promise<Config> {
-  return parseConfig(decodeText(readBytesSync(file), { file }), file);
+  return parseConfig(readConfigText(file), file);
 }
+
+export const readConfigText = (file: string): string => decodeText(readBytesSync(file), { file });
 
 /** Converts a file reference to a path. A URL inside the working directory becomes a relative path. */
 export function pathOf(file: FileReference): string {

@@ -61,6 +61,8 @@ export interface OpenModelOptions extends Pick<SpecificationOptions, 'libraries'
 export async function openGraphModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
 ): Promise<Model<V>> {
+  if ((options as Pick<EngineFiles, 'constant'>).constant?.length)
+    throw new InputError('options', '--constant cannot change an exported graph: pass only the module');
   const file = pathOf(options.graph);
   const { name = file, keep: cache, variables } = options;
   // `config` is the alias that a module without a graph accepts.

@@ -1,4 +1,5 @@
 import {
+  type ConstantOption,
   eitherOption,
   librariesOf,
   type SpecificationOptions,
@@ -40,7 +41,7 @@ export const modelOptionKinds: OptionKinds<ModelOptions> = {
 };
 
 /** `ModelOptions` with one name for each option, as `openSpecification` takes them. */
-export interface ModelSettings extends EventsOption {
+export interface ModelSettings extends ConstantOption, EventsOption {
   readonly cfg: FileReference | undefined;
   readonly library: readonly string[] | undefined;
   readonly limit: number | undefined;
@@ -49,9 +50,10 @@ export interface ModelSettings extends EventsOption {
 
 /** Starts the clock of `timeoutMs`. */
 export function modelSettings(options: ModelOptions): ModelSettings {
-  const { cfg, events, timeoutMs } = options;
+  const { cfg, constant, events, timeoutMs } = options;
   return {
     cfg,
+    constant,
     events,
     library: librariesOf(options)?.map(pathOf),
     limit: eitherOption(options, 'maxStates', 'limit'),

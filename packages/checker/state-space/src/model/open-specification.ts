@@ -67,7 +67,9 @@ export async function resolveModel<V extends Vocabulary>(
     const present = Object.entries(settings).filter(([, value]) => value !== undefined);
     return openSpecification<V>({ ...toSpecOptions(model), ...Object.fromEntries(present) });
   }
-  const given = (['cfg', 'library', 'events'] as const).find((name) => settings[name] !== undefined);
+  const given = (['cfg', 'constant', 'library', 'events'] as const).find(
+    (name) => settings[name] !== undefined,
+  );
   if (given !== undefined)
     rejectOptions(
       `the model is already open: pass "${given === 'library' ? 'libraries' : given}" to openSpecification, or pass the path of the module here`,

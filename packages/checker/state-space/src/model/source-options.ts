@@ -11,6 +11,7 @@ const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   config: 'path',
   library: 'paths',
   libraries: 'paths',
+  constant: 'strings',
   events: 'strings',
   maxStates: 'number',
   graph: 'path',

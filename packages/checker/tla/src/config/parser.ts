@@ -39,6 +39,8 @@ export interface Config {
   readonly texts?: readonly string[];
   /** Likely mistakes that TLC accepts, such as two different values for one constant. */
   readonly warnings?: readonly string[];
+  /** The `NAME=VALUE` texts of the option `constant`, by name. They are already applied. */
+  readonly overridden?: { readonly [name: string]: string };
 }
 
 /**

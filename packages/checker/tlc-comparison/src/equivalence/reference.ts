@@ -1,4 +1,5 @@
 // The model that a program is compared with: its state graph, its own checks, and the events to send.
+
 import { type Engine, lower, withSearchEngine } from '@synod/compiler';
 import {
   type ConfigWithEvents,
@@ -24,6 +25,7 @@ import {
 } from '@synod/state-space/internal';
 import { type ModelSettings, openModule, openSpecification, pathOf } from '@synod/state-space/node/internal';
 import { type Config, InputError } from '@synod/tla';
+import { rejectOptions } from '@synod/tla/internal';
 import { type EvaluatedResult, evaluateChecks } from '../checklist.js';
 import { compareWithTlc, type TlcComparison } from '../compare-with-tlc.js';
 import { compileWithRefinements } from '../instance-refinement.js';
@@ -52,9 +54,11 @@ export async function openReference(
   settings: ModelSettings,
   options: EquivalenceOptions,
 ): Promise<Reference> {
-  const { library, expired, events: named } = settings;
+  const { library, expired } = settings;
   const cfg = settings.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(settings.cfg);
-  const opened = await openModule(file, cfg, library, undefined, expired, named);
+  if (options.graph !== undefined && settings.constant?.length)
+    rejectOptions('"constant" cannot change an exported graph: omit one of them');
+  const opened = await openModule(file, cfg, library, undefined, expired, settings);
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
   const model = interruptible(expired, () => exploreModel(file, spec, settings, options));

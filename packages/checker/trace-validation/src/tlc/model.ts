@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
-import { loadSpecification } from '@synod/compiler/node/internal';
-import { readConfig } from '@synod/state-space/files/internal';
+import { loadSpecification, modelConfig } from '@synod/compiler/node/internal';
+import { readConfigText } from '@synod/state-space/files/internal';
 import { assertPremises, writesRegisters } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import type { TraceModel } from './generate-module.js';
@@ -14,6 +14,8 @@ export interface TlcModel {
   readonly module: string;
   /** The path of its cfg file. */
   readonly cfg: string;
+  /** The `NAME=VALUE` texts that edit the cfg file. */
+  readonly constant?: readonly string[] | undefined;
   /** Additional directories and archives to search for modules. */
   readonly library?: readonly string[] | undefined;
   /** The name of the specification in messages (default: the module name). */
@@ -44,13 +46,14 @@ export async function readTlcModel({
   dir,
   module,
   cfg,
+  constant,
   library,
   spec,
   constants,
   impliedActions,
   timeout,
 }: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
-  const config = await readConfig(cfg);
+  const cfgText = readConfigText(cfg);
   const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
     libraries: library,
     searchForRoot: true,
@@ -60,6 +63,7 @@ export async function readTlcModel({
     if (!(error instanceof InputError) || error.code !== 'no-module') throw error;
     throw new InputError('tla-unknown-module', `cannot find module ${module}`, {}, { cause: error });
   });
+  const { config } = modelConfig(cfgText, cfg, { modules, root: module, constant });
   if (constants === undefined) assertPremises({ modules, root: module, config });
   const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);

@@ -17,6 +17,7 @@ export interface CoverageOptions
       | 'cfg'
       | 'config'
       | 'events'
+      | 'constant'
       | 'tlcOutput'
       | 'variables'
       | 'map'

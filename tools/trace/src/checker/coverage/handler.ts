@@ -199,6 +199,7 @@ function validateCommandLine(files: readonly string[], options: CoverageOptions)
     value === undefined ? [] : [`--${name}`, shellQuote(value)],
   );
   const extraArgs = [
+    ...(options.constant ?? []).map((text) => `--constant ${shellQuote(text)}`),
     ...(graph === undefined && spec !== undefined ? ['--engine spec'] : []),
     ...(together === true || options.perDirectory === true ? ['--together'] : []),
   ];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { evaluator, loadModules } from '@synod/compiler';
 import { defineExpression } from '@synod/compiler/internal';
-import { type LoadedModel, loadModel, loadSpecification } from '@synod/compiler/node/internal';
+import { type LoadedModel, loadModel, loadSpecification, modelConfig } from '@synod/compiler/node/internal';
 import { InputError, key, parseConfig } from '@synod/tla';
 import { warn } from '../../terminal/display.js';
 import { cfgOf } from '../open/specification.js';
@@ -10,6 +10,7 @@ export interface EvalFlags {
   readonly spec?: string;
   readonly cfg?: string;
   readonly config?: string;
+  readonly constant?: readonly string[];
   readonly library?: readonly string[];
 }
 
@@ -25,10 +26,11 @@ export async function evalCommand(text: string, flags: EvalFlags): Promise<numbe
 }
 
 async function loadScope(flags: EvalFlags): Promise<Pick<LoadedModel, 'modules' | 'root' | 'config'>> {
-  const { spec, library: libraries } = flags;
+  const { spec, constant, library: libraries } = flags;
   const cfg = cfgOf(flags);
   const config = parseConfig('', '');
   if (spec === undefined) {
+    if (constant !== undefined) throw new InputError('options', '--constant requires --spec FILE.tla');
     if (cfg !== undefined || libraries !== undefined)
       throw new InputError(
         'options',
@@ -37,7 +39,8 @@ async function loadScope(flags: EvalFlags): Promise<Pick<LoadedModel, 'modules' 
     const modules = await loadModules('Eval', () => Promise.resolve(standardScope));
     return { modules, root: 'Eval', config };
   }
-  const options = { cfg, libraries, translate: true, onBundled: warn };
+  const options = { cfg, constant, libraries, translate: true, onBundled: warn };
   if (cfg !== undefined || existsSync(spec.replace(/\.tla$/i, '.cfg'))) return loadModel(spec, options);
-  return { ...(await loadSpecification(spec, options)), config };
+  const loaded = await loadSpecification(spec, options);
+  return { ...loaded, ...modelConfig('', '', { ...loaded, constant }) };
 }

@@ -26,6 +26,7 @@ export function alternatives({ result, source, search, flags }: Report): readonl
   const model = [
     `synod check ${file}`,
     ...(cfg === file.replace(/\.tla$/i, '.cfg') ? [] : [`--cfg ${cfg}`]),
+    ...(flags.constant ?? []).map((text) => `--constant ${shellQuote(text)}`),
     ...(flags.library ?? []).map((library) => `--library ${quote(library)}`),
   ].join(' ');
   const explore = [
@@ -53,7 +54,7 @@ export function alternatives({ result, source, search, flags }: Report): readonl
     ...(runsOnTlc && flags.distributed === undefined ? distributedRun(explore, source.config) : []),
     {
       command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
-      does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
+      does: `checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants${flags.constant ? ', and the values of --constant in the cfg file' : ''}`,
     },
   ];
 }

@@ -7,6 +7,7 @@ export const addExplore: CommandDefinition = defineCheckingCommand(
 Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (a counterexample is printed, by default the shortest), 2 inconclusive or error.
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
 --cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
+--constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
 --library <path>          additional directory or jar to search for modules; can be repeated
 --invariant <formula>     also check this invariant, a definition's name or an expression; can be repeated
 --no-deadlock             allow states without a successor, like CHECK_DEADLOCK FALSE or TLC's -deadlock

@@ -7,6 +7,7 @@ import type { OverriddenOption } from '../../terminal/overridden.js';
 /** The parsed flags of `synod explore`. */
 export interface ExploreFlags extends DenyOption, OverriddenOption {
   readonly config?: string;
+  readonly constant?: readonly string[];
   readonly library?: readonly string[];
   readonly check: { readonly invariants: boolean; readonly refinement: boolean };
   readonly invariant?: readonly string[];
@@ -81,6 +82,7 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     throw new InputError('options', '--without requires --always-possible');
   return {
     cfg: flags.config,
+    constant: flags.constant,
     libraries: flags.library,
     check: { invariants: check.invariants, properties: check.refinement },
     invariants: flags.invariant,

@@ -27,7 +27,7 @@ export async function exploreCommand(
   if (notifySupervisor !== undefined) limitHeapGrowth();
   const options = toOptions(flags);
   const phases = await selectEngine(flags);
-  const { file, bundled } = await resolveModel(openProject, model);
+  const { file, bundled } = await resolveModel(openProject, model, flags);
   // With --json, standard output must contain nothing but the result.
   const onPrint = flags.json === true ? console.error : console.log;
   const run = await checkInTerminal(file, flags, { ...options, onPrint }, phases);

@@ -16,11 +16,14 @@ export interface ResolvedModel {
 export async function resolveModel(
   openProject: () => Promise<Project>,
   model: string,
+  { constant }: { readonly constant?: readonly string[] | undefined },
 ): Promise<ResolvedModel> {
   if (/\.tla$/i.test(model)) return { file: model };
   const project = await openProject();
   const entry =
     project.models.find(({ name }) => name === model) ?? (await rejectUnknownModel(project, model));
+  if (constant !== undefined)
+    throw new InputError('options', '--constant cannot change a bundled model: name a .tla file');
   return { file: join(folderOf(project, entry), `${model}.tla`), bundled: { project, entry } };
 }
 

@@ -20,7 +20,7 @@ export async function watchCommand(
   flags: ExploreFlags,
 ): Promise<Conclusion> {
   await requireWatchable(flags);
-  const { file } = await resolveModel(openProject, model);
+  const { file } = await resolveModel(openProject, model, flags);
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
   while (!stop.signal.aborted) await checkUntilSaved(await trackModelFiles(file, flags), stop.signal);

@@ -149,7 +149,10 @@ function uncheckedOf(model: Model): readonly Unchecked[] {
   waiveDroppedGuards(checklist, model.space, 'innermost');
   return checklist
     .conclude()
-    .unchecked.filter(({ kind }) => ['assumption', 'translation', 'transitions'].includes(kind));
+    .unchecked.filter(
+      ({ kind, waiver }) =>
+        waiver === 'option' || ['assumption', 'translation', 'transitions'].includes(kind),
+    );
 }
 
 export function toStatistics(

@@ -18,6 +18,7 @@ export interface SpecificationOptions {
   readonly cfg?: string;
   /** Alias of `cfg`. */
   readonly config?: string;
+  readonly constant?: readonly string[];
   readonly library?: readonly string[];
   readonly events?: readonly string[];
   readonly tlcOutput?: string;
@@ -40,9 +41,9 @@ export function catalogueOf(
 }
 
 export function selectionOf(options: SpecificationOptions): SpecificationSelection {
-  const { model, graph, spec, library, events, tlcOutput } = options;
+  const { model, graph, spec, constant, library, events, tlcOutput } = options;
   const variables = options.variables?.split(',').map((name) => name.trim());
-  return { model, graph, spec, cfg: cfgOf(options), library, events, tlcOutput, variables };
+  return { model, graph, spec, cfg: cfgOf(options), constant, library, events, tlcOutput, variables };
 }
 
 /**
@@ -80,6 +81,7 @@ export function assertSpecificationOptions(options: SpecificationOptions): void 
     rejectOptions('--spec and --cfg cannot be used with --model: a bundled model has its own module');
   if (graph === undefined && spec === undefined && cfg !== undefined)
     rejectOptions('--cfg requires --spec or --graph');
+  if (options.constant !== undefined && spec === undefined) rejectOptions('--constant requires --spec');
   if (options.events !== undefined && (spec === undefined || graph !== undefined))
     rejectOptions('--events requires --spec without --graph, because TLC has its own labels');
   if (graph === undefined && (tlcOutput ?? variables) !== undefined)

@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
 import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
 import { type ModelSource, pageText } from '@synod/page';
 import { toBehaviour } from '@synod/page/internal';
-import { decodeText, formatError } from '@synod/tla';
+import { formatError } from '@synod/tla';
 
 /**
  * Returns an HTML report with a specification and its counterexample.
@@ -12,11 +11,11 @@ import { decodeText, formatError } from '@synod/tla';
  */
 export function explorationPage(run: CheckRun, checkerOutput: string): string {
   const { source, result } = run;
-  const { modules, root, cfg } = source;
+  const { modules, root, cfgText } = source;
   const error =
     result.verdict === 'inconclusive' && result.error !== undefined ? [formatError(result.error)] : [];
   const specification = {
-    source: modelSource(modules, root, cfg),
+    source: modelSource(modules, root, cfgText),
     ...toBehaviour(result),
     says: [checkerOutput, ...error].join('\n'),
     verdict: strictVerdict(run),
@@ -28,5 +27,5 @@ export function explorationPage(run: CheckRun, checkerOutput: string): string {
 function modelSource(modules: Modules, root: string, cfg: string): ModelSource {
   const userModules = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
   const files = Object.fromEntries(userModules.map(({ name, lines }) => [`${name}.tla`, lines.join('\n')]));
-  return { root, files, cfg: decodeText(readFileSync(cfg), { file: cfg }) };
+  return { root, files, cfg };
 }

@@ -11,6 +11,7 @@ Prove the safety theorems of a TLA+ specification for all values of its constant
 --theorem <name>     prove only this theorem; can be repeated
 --infer              search for conjuncts that make an invariant inductive, and print them
 --cfg <file>         cfg file of a small model, for cross-checking the theorems and for --infer (default: NAME.cfg next to NAME.tla)
+--constant <name=value>  override a constant of the cfg file, such as N=3 or 'Node={a, b}'; can be repeated
 --library <path>     additional directory or jar to search for modules; can be repeated
 --rounds <n>         rounds of solver strategies, from 1 to 5; each has four times the resource limit of the previous one (default: 2)
 --record             write the successful strategies to NAME.proof.json, so that later runs try them first

@@ -10,6 +10,7 @@ export interface ProveFlags extends DenyOption, OverriddenOption {
   readonly theorem?: readonly string[];
   readonly infer?: boolean;
   readonly cfg?: string | undefined;
+  readonly constant?: readonly string[];
   readonly library?: readonly string[];
   readonly rounds?: number;
   readonly record?: boolean;
@@ -21,7 +22,7 @@ export interface ProveFlags extends DenyOption, OverriddenOption {
   readonly color: boolean;
 }
 
-const moduleFlags = ['invariant', 'spec', 'theorem', 'infer', 'cfg', 'library'] as const;
+const moduleFlags = ['invariant', 'spec', 'theorem', 'infer', 'cfg', 'constant', 'library'] as const;
 
 /** @throws InputError `options` for a flag that would have no effect, or a name that is not an identifier */
 export function toOptions(file: string | undefined, flags: ProveFlags): ProveOptions {
@@ -41,6 +42,7 @@ export function toOptions(file: string | undefined, flags: ProveFlags): ProveOpt
     theorems: theorem,
     infer,
     cfg,
+    constant: flags.constant,
     libraries: library,
     rounds,
     record,

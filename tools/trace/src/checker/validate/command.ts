@@ -18,6 +18,7 @@ export interface ValidateOptions extends DenyOption, OverriddenOption {
   readonly engine?: (typeof engines)[number];
   /** The module that `graph` was exported from, or the module to compile. */
   readonly spec?: string;
+  readonly constant?: readonly string[];
   readonly cfg?: string;
   /** Alias of `cfg`. */
   readonly config?: string;

@@ -28,7 +28,7 @@ export async function valenceCommand(
   options: ValenceOptions,
   { json, color }: { readonly json: boolean; readonly color: boolean },
 ): Promise<0> {
-  const { file, bundled } = await resolveModel(openProject, model);
+  const { file, bundled } = await resolveModel(openProject, model, options);
   const progress = terminalProgress();
   let report: Report;
   try {
@@ -44,6 +44,7 @@ export async function valenceCommand(
     progress.done();
   }
   console.log(json ? reportJson(report) : reportText(report, colours(color)));
+  if (!json) for (const text of options.constant ?? []) console.log(`with --constant ${text}`);
   return 0;
 }
 

@@ -28,6 +28,7 @@ export function reportJson({
   const { model, graph, valence, decided, decisions } = valenceGraph;
   const stateAt = (state: number): object => stateJson(stateValues(graph, state));
   return successJson({
+    constant: model.config.overridden && Object.values(model.config.overridden),
     model: model.engine.name,
     outcome,
     decided,
