@@ -19,6 +19,7 @@ import type { Trace, TraceValidator } from '@synod/trace-validation/internal';
 import type { TlcModel } from '@synod/trace-validation/node/internal';
 import type { ValidationContext } from './context.js';
 import type { Settings } from './options.js';
+import { findNamedModule, ownModuleOf, wins } from './own-module.js';
 
 /** The model that a trace is validated against. */
 export type Target = Model | TraceValidator;
@@ -41,22 +42,30 @@ export interface TlcChoice {
 }
 
 /** Returns a function that selects the engine and target for a trace. Opened targets are shared between traces. */
-export function createTargetChooser({
-  options,
-  search: { expired },
-  host,
-}: ValidationContext): (trace: Trace) => Promise<EngineChoice> {
+export function createTargetChooser(context: ValidationContext): (trace: Trace) => Promise<EngineChoice> {
+  const { options, host } = context;
+  const { expired } = context.search;
   const targets = new Map<string, Promise<Target>>();
   const graphs = new Map<string, Promise<Model>>();
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
+  const chooseOwn = (file: string, opened?: Model): Promise<EngineChoice> => {
+    const own = { ...options, spec: file };
+    return chooseForUserFiles(own, () => once(file, async () => opened ?? openSelected(host, own, expired)));
+  };
   return async (trace) => {
     // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined)
       return chooseForUserFiles(options, () => once('user', () => openSelected(host, options, expired)));
+    const own = await ownModuleOf(trace.header, context);
+    if (own && wins(own)) return chooseOwn(own.file, own.model);
+    if (options.constant !== undefined) {
+      const refusal = new InputError('options', '--constant needs your own module: name it with --spec');
+      return chooseOwn(namedModule(trace, options, refusal));
+    }
     const project = await host.openProject();
     const name = currentModelName(options.model ?? trace.header.model, trace);
     const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
@@ -71,10 +80,7 @@ export function createTargetChooser({
     if (fitted !== undefined) return fitted;
     if (name === undefined) {
       const module = await bundledModuleOf(trace, engine);
-      if (module instanceof InputError) {
-        const own = { ...options, spec: namedModule(trace, options, module) };
-        return chooseForUserFiles(own, () => once(own.spec, () => openSelected(host, own, expired)));
-      }
+      if (module instanceof InputError) return chooseOwn(namedModule(trace, options, module));
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
@@ -156,19 +162,9 @@ async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): P
   return new InputError(error.code, message, error.place);
 }
 
-/** The user's module that the header names: beside the trace, or in a library directory. */
-export function findNamedModule(
-  { spec = '', place }: Trace['header'],
-  { library = [] }: Settings,
-): string | undefined {
-  return [dirname(place.file ?? ''), ...library]
-    .flatMap((dir) => [join(dir, `${spec}.tla`), join(dir, `${spec}.TLA`)])
-    .find(existsSync);
-}
-
 function namedModule({ header }: Trace, options: Settings, otherwise: InputError): string {
   const { spec = '' } = header;
-  const file = findNamedModule(header, options);
+  const file = findNamedModule(spec, header.place.file ?? '', options);
   if (!/^\w+$/.test(spec) || options.ballots !== undefined) throw otherwise;
   if (file !== undefined) return file;
   throw new InputError(
@@ -220,7 +216,7 @@ function bundledTlcModel(project: Project, entry: ModelEntry, constants: Config[
   };
 }
 
-function userTlcModel({ spec, cfg, library }: Settings): TlcModel {
+function userTlcModel({ spec, cfg, constant, library }: Settings): TlcModel {
   if (spec === undefined) {
     throw new InputError(
       'options',
@@ -228,5 +224,5 @@ function userTlcModel({ spec, cfg, library }: Settings): TlcModel {
     );
   }
   const module = basename(spec, '.tla');
-  return { dir: dirname(spec), module, cfg: cfg ?? join(dirname(spec), `${module}.cfg`), library };
+  return { dir: dirname(spec), module, cfg: cfg ?? join(dirname(spec), `${module}.cfg`), constant, library };
 }

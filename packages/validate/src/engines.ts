@@ -1,8 +1,6 @@
 // The one place that decides which engine validates an input.
 
-import { existsSync } from 'node:fs';
 import type { TraceReport } from '@synod/trace-validation/internal';
-import { findNamedModule } from './choose-target.js';
 import type { EngineContext, Findings, Following } from './context.js';
 import type { ClassifiedInput } from './inputs.js';
 import { followLogRun, validateLogRuns } from './log-runs.js';
@@ -18,6 +16,7 @@ import {
   storePolicy,
   withIgnoredOptions,
 } from './option-policies.js';
+import { ownModuleOf, wins, withPassedOverModule } from './own-module.js';
 import { logsToStream, validatePartitionedLogs } from './partitioned-logs.js';
 import { rejectFollowedSegment, validateSegmentFiles } from './segments.js';
 import { searchExecutions } from './validate-executions.js';
@@ -44,9 +43,7 @@ const followWithSearch: TraceEngine['follow'] = async (input, context, following
 /** In order of precedence, which is also the order of the reports. */
 const engines: readonly TraceEngine[] = [
   {
-    select: runsWith(
-      (input, context) => hasUnboundedSpec(input, 'ObservedPaxos') && !hasOwnTlcModel(input, context),
-    ),
+    select: runsWith((input) => hasUnboundedSpec(input, 'ObservedPaxos')),
     options: paxosPolicy,
     validate: async (inputs, context) =>
       (await import('./paxos/engine.js')).validatePaxosRuns(inputs, context),
@@ -93,12 +90,6 @@ function hasUnboundedSpec({ header }: ClassifiedInput, ...specs: readonly string
   return header?.model === undefined && specs.includes(header?.spec ?? '');
 }
 
-/** TLC takes the user's own module of that name, if it has a cfg file. */
-function hasOwnTlcModel({ header }: ClassifiedInput, { options }: EngineContext): boolean {
-  const module = options.engine === 'tlc' && header ? findNamedModule(header, options) : undefined;
-  return module !== undefined && existsSync(module.replace(/tla$/i, 'cfg'));
-}
-
 /** Selects the accepted inputs. With `together` it adds the rest of their run, so that a damaged part is not left out. */
 function runsWith(
   accepts: (input: ClassifiedInput, context: EngineContext) => boolean,
@@ -111,12 +102,21 @@ function runsWith(
 }
 
 /** @throws InputError `options` if a chosen engine rejects an option */
-function chooseEngines(inputs: Inputs, context: EngineContext): ReadonlyMap<TraceEngine, Inputs> {
+async function chooseEngines(
+  inputs: Inputs,
+  context: EngineContext,
+): Promise<ReadonlyMap<TraceEngine, Inputs>> {
+  const withOwnModule = new Set<ClassifiedInput>();
+  for (const input of inputs)
+    if (input.header && wins(await ownModuleOf(input.header, context))) withOwnModule.add(input);
+  const needsSpec = (input: ClassifiedInput): boolean =>
+    context.options.together === true ? withOwnModule.size > 0 : withOwnModule.has(input);
   const remaining = new Set(inputs);
   const chosen = new Map<TraceEngine, Inputs>();
   for (const engine of engines) {
     if (givenOptions(engine.options, 'decline', context.options).length > 0) continue;
-    const selected = engine.select([...remaining], context);
+    const offered = [...remaining].filter((input) => engine.options.spec !== 'decline' || !needsSpec(input));
+    const selected = engine.select(offered, context);
     if (selected.length === 0) continue;
     assertSupported(engine.options, context.options);
     chosen.set(engine, selected);
@@ -136,11 +136,15 @@ export async function validateInputs(inputs: Inputs, context: EngineContext): Pr
     .filter((input) => !kept.has(input))
     .map(({ path, nonTraceReason = '' }) => ({ file: path, reason: nonTraceReason }));
   const executions: TraceReport[] = [];
-  for (const [engine, selected] of chooseEngines([...kept], context)) {
+  const headers = new Map(inputs.map(({ path, header }) => [path, header]));
+  for (const [engine, selected] of await chooseEngines([...kept], context)) {
     const found = await engine.validate(selected, context);
     assertAccountedFor(selected, found);
-    for (const report of found.executions)
-      executions.push(withIgnoredOptions(report, engine.options, context.options));
+    for (const report of found.executions) {
+      const header = report.files.map((file) => headers.get(file)).find(Boolean);
+      const listed = await withPassedOverModule(report, header, context);
+      executions.push(withIgnoredOptions(listed, engine.options, context.options));
+    }
     for (const skipped of found.skippedFiles) skippedFiles.push(skipped);
   }
   return { executions, skippedFiles };
@@ -152,9 +156,14 @@ export async function followInput(
   context: EngineContext,
   following: Following,
 ): Promise<TraceReport> {
-  const [engine] = chooseEngines([input], context).keys();
+  const [engine] = (await chooseEngines([input], context)).keys();
   if (engine === undefined) throw new Error('expected the last engine to take every input');
-  return withIgnoredOptions(await engine.follow(input, context, following), engine.options, context.options);
+  const report = await engine.follow(input, context, following);
+  return withIgnoredOptions(
+    await withPassedOverModule(report, input.header, context),
+    engine.options,
+    context.options,
+  );
 }
 
 function assertAccountedFor(inputs: Inputs, { executions, skippedFiles }: Findings): void {
