@@ -30,6 +30,8 @@ inputs:
     default: 'true'
   deny:
     description: 'Waivers that fail the step instead of being listed, separated by commas: their names, vacuous, suspicious or all'
+  args:
+    description: More options, such as --timeout 600 --constant 'Node={a, b}'. Quotes group words, and nothing is expanded
   report:
     description: The directory for report.xml (JUnit) and report.html (the HTML report). With both traces and models, the models get models.xml and models.html
     default: synod-report
@@ -40,12 +42,55 @@ inputs:
 runs:
   using: composite
   steps:
+    - name: Install synod (identify the build)
+      id: build
+      shell: bash
+      env:
+        PACKAGE: ${{ inputs.package }}
+      run: |
+        source=${PACKAGE:-$GITHUB_ACTION_PATH}
+        # Only a commit cannot change under its name, so any other package is installed every time.
+        pinned='^$|#[0-9a-f]{40}$'
+        if [[ $PACKAGE =~ $pinned ]] && [ "$(cat "$RUNNER_TEMP/synod/source" 2>/dev/null)" = "$source" ]; then exit; fi
+        rm -rf "${RUNNER_TEMP:?}/synod"
+        [[ $PACKAGE =~ $pinned ]] || exit 0
+        # "uses" may name a branch, and hashFiles() reads only the workspace.
+        node -e 'const hash = require("node:crypto").createHash("sha256").update(process.argv[1]);
+          const add = (dir) => fs.readdirSync(dir).sort().forEach((name) => {
+            const file = path.join(dir, name), stats = fs.lstatSync(file);
+            if (stats.isFile()) hash.update(file).update(fs.readFileSync(file));
+            else if (stats.isDirectory() && name !== ".git" && name !== "node_modules") add(file);
+          });
+          if (!process.env.PACKAGE) add(process.argv[1]);
+          console.log(["key=synod", process.platform, process.arch, process.version, hash.digest("hex")].join("-"))' "$source" >> "$GITHUB_OUTPUT"
+
+    - name: Install synod (restore the build)
+      id: restore
+      if: steps.build.outputs.key != ''
+      uses: actions/cache/restore@v5
+      continue-on-error: true
+      with:
+        path: ${{ runner.temp }}/synod
+        key: ${{ steps.build.outputs.key }}
+
     - name: Install synod
       shell: bash
       env:
         PACKAGE: ${{ inputs.package }}
       # Install outside the checked-out repository, so that its dependencies are not modified.
-      run: npm install --prefix "$RUNNER_TEMP/synod" --no-save --install-links --allow-git=root "${PACKAGE:-$GITHUB_ACTION_PATH}"
+      run: |
+        [ ! -f "$RUNNER_TEMP/synod/source" ] || exit 0
+        npm install --prefix "$RUNNER_TEMP/synod" --no-save --install-links --allow-git=root "${PACKAGE:-$GITHUB_ACTION_PATH}"
+        printf %s "${PACKAGE:-$GITHUB_ACTION_PATH}" > "$RUNNER_TEMP/synod/source"
+
+    # Before the check, so that a failing job saves its build too.
+    - name: Install synod (save the build)
+      if: steps.build.outputs.key != '' && steps.restore.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v5
+      continue-on-error: true
+      with:
+        path: ${{ runner.temp }}/synod
+        key: ${{ steps.build.outputs.key }}
 
     - name: Check the models and traces
       shell: bash
@@ -62,19 +107,31 @@ runs:
         strict: ${{ inputs.strict }}
         invariants: ${{ inputs.invariants }}
         deny: ${{ inputs.deny }}
+        args: ${{ inputs.args }}
         report: ${{ inputs.report }}
       run: |
         set -f # Synod expands the patterns.
         fail() { echo "synod: $1"; exit 2; }
         # GitHub documents workflow commands only for standard output.
         exec 2>&1
-        synod() { "$RUNNER_TEMP/synod/node_modules/.bin/synod" "$@"; }
+        # xargs reads quotes, but neither expands nor runs anything.
+        words=$(xargs printf '=%s\n' <<< "$args") || fail "args has an unmatched quote"
+        extra=()
+        if [[ $args = *[![:space:]]* ]]; then while IFS= read -r word; do extra+=("${word#=}"); done <<< "$words"; fi
+        synod() { "$RUNNER_TEMP/synod/node_modules/.bin/synod" "$1" "${extra[@]}" "${@:2}"; }
         # Each path once, and none that could be taken for a bundled model.
         paths() { printf '%s\n' $1 | sed -E 's,^\./(.),\1,; s,^[^./]+$,./&,' | awk 'NF && !seen[$0]++'; }
         models=$(paths "$models") traces=$(paths "$traces") status=0
         [ -n "$models$traces" ] || fail "set the input models or traces"
         [ -n "$traces" ] || [ -z "$spec$cfg$graph$model$map" ] || fail "spec, cfg, graph, model and map need the input traces"
         mkdir -p -- "$report" # The input package may name a release that does not.
+        # Only one command can give each option to the models or the traces that have it. Without args, each has its own report.
+        for_traces=$spec$cfg$graph$model$map,$together,$per_directory,$strict,$invariants
+        if [[ $models && $traces && ${#extra[@]} != 0 && $for_traces = ,false,false,true,true ]]; then
+          synod check ${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html" -- $models $traces || status=$?
+          for type in xml html; do cp -- "$report/report.$type" "$report/models.$type" || status=2; done
+          exit $status
+        fi
         if [ -n "$models" ]; then
           out=$report/$([ -n "$traces" ] && echo models || echo report)
           synod check ${deny:+"--deny=$deny"} "--junit=$out.xml" "--html=$out.html" -- $models || status=$?
@@ -87,6 +144,18 @@ runs:
           invariants=false
         fi
         options=("--junit=$report/report.xml" "--html=$report/report.html")
+        # As in "synod check", a trace finds its module among the models, unless two modules have one name.
+        module_dirs() (
+          set +f
+          shopt -s globstar 2>/dev/null || true
+          for path in ${models//\*\*./**/*.}; do
+            [[ $path = /* ]] || path=./$path
+            if [ -d "$path" ]; then find "$(cd "$path" && pwd)/" -mindepth 1 \( -name '.*' -o -name node_modules \) -prune -o -iname '*.tla' -print
+            elif [ -f "$path" ]; then find "$(cd "${path%/*}" && pwd)/" -maxdepth 1 -iname '*.tla'; fi
+          done | tr -s / | sort -u | awk -F/ '{ name = $NF; sub("/[^/]*$", ""); dirs[$0]; if (name in home) { twin[$0]; twin[home[name]] } home[name] = $0 }
+            END { for (dir in dirs) if (!(dir in twin)) print dir }'
+        )
+        [ -n "$spec$graph$model" ] || while IFS= read -r dir; do options+=("--library=${dir#"$PWD"/}"); done < <(module_dirs)
         for name in spec cfg graph model map deny; do options+=(${!name:+"--$name=${!name}"}); done
         for name in together per_directory strict invariants; do
           case ${!name} in true) options+=("--${name/_/-}") ;; false) ;; *) fail "${name/_/-} must be true or false, not ${!name}" ;; esac

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -40,6 +40,27 @@ describe('the traces and models inputs', () => {
     't/x y/b.json': trace,
   };
   const spec = 'm/Flag.tla';
+  const others = {
+    'wrong.json': trace.replace('"Next"', '"Next","state":{"on":false}'),
+    'twin/Flag.tla': files[spec],
+    'twin/Flag.cfg': files['m/Flag.cfg'],
+  };
+
+  it('passes args as text', () => {
+    const args = `--constant 'S={"a", b}'\n$(id) \`id\` $HOME * ~ ; ''`;
+    const words = run(files, { models: 'm', args }, printArguments).output.split('\n');
+    expect(words.slice(1, 10)).toEqual([
+      '--constant',
+      'S={"a", b}',
+      '$(id)',
+      '`id`',
+      '$HOME',
+      '*',
+      '~',
+      ';',
+      '',
+    ]);
+  });
 
   it.each([
     ['check', { spec: 'A.tla' }],
@@ -59,6 +80,14 @@ describe('the traces and models inputs', () => {
     [{ traces: 't/**.json', spec, strict: 'false', report: 'a b/c' }, 0, 't/x y/b.json'],
     [{ models: 'm' }, 0, '2 passed'],
     [{ models: 'm/*.tla', traces: 't', spec, deny: 'vacuous' }, 0, '2 passed'],
+    [{ models: 'm', traces: 't' }, 0, 'conforms'],
+    [{ models: '**/FlagOff.cfg', traces: 't', strict: 'false' }, 0, 'conforms'],
+    [{ models: 'm', traces: 'wrong.json' }, 1, 'diverges'],
+    [{ models: 'm twin', traces: 't' }, 2, 'no specification'],
+    [{ models: 'm', traces: 't', args: '--no-deadlock' }, 0, '4 passed'],
+    [{ models: 'm', traces: 'wrong.json', args: '--timeout 60' }, 1, 'diverges'],
+    [{ traces: 't', args: '--library m' }, 0, 'conforms'],
+    [{ models: 'm', args: '"open' }, 2, 'unmatched quote'],
     [{ models: 'm bad' }, 1, '::error '],
     [{ models: 'm bad', traces: 't', spec }, 1, 'conforms'],
     [{ models: 'm', traces: 't', spec, cfg: 'bad/Flag.cfg' }, 1, 'diverges'],
@@ -68,7 +97,10 @@ describe('the traces and models inputs', () => {
     [{ traces: '$(echo t/a.json)', spec }, 2, 'synod: '],
     [{ traces: ' ' }, 2, 'set the input'],
   ])('%j exits with %i', (inputs, status, text) => {
-    expect(run(files, inputs, installed)).toMatchObject({ status, output: expect.stringContaining(text) });
+    expect(run({ ...files, ...others }, inputs, installed)).toMatchObject({
+      status,
+      output: expect.stringContaining(text),
+    });
   });
 });
 
@@ -154,4 +186,30 @@ NeverNegative == n >= 0
       !isEnforced,
     ]);
   });
+});
+
+it('builds once per job, under a key that follows the source', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-action-'));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  const npm =
+    '#!/bin/sh\necho >> installs; bin=$3/node_modules/.bin; mkdir -p $bin; echo : > $bin/synod; chmod +x $bin/synod';
+  writeFileSync(join(dir, 'npm'), npm, { mode: 0o755 });
+  mkdirSync(join(dir, 'action'));
+  const use = (job: string, source: string, inputs: Texts = {}): number => {
+    writeFileSync(join(dir, 'action/source'), source);
+    const env = {
+      PATH: `${dir}:${process.env['PATH']}`,
+      RUNNER_TEMP: join(dir, job),
+      GITHUB_ACTION_PATH: join(dir, 'action'),
+      GITHUB_OUTPUT: 'keys',
+    };
+    expect(
+      runAction(join(root, 'action.yml'), { dir, env, inputs: { models: 'm', ...inputs } }),
+    ).toMatchObject({ status: 0 });
+    return readFileSync(join(dir, 'installs'), 'utf8').length;
+  };
+  expect([use('a', 'old'), use('a', 'old'), use('b', 'old'), use('c', 'new')]).toEqual([1, 1, 2, 3]);
+  expect([use('c', 'new', { package: 'x.tgz' }), use('c', 'new', { package: 'x.tgz' })]).toEqual([4, 5]);
+  const keys = readFileSync(join(dir, 'keys'), 'utf8').trim().split('\n');
+  expect(keys.map((key) => keys.indexOf(key))).toEqual([0, 0, 2]);
 });
