@@ -84,9 +84,10 @@ async function examine(
   }
 }
 
+const textOf = (path: string): string => readTextSync(path).replaceAll('\r\n', '\n').trim();
+
 /** Whether a module, and the user's copies of those that it uses, have the bundled text. */
 function isExactCopy(root: string, file: string, specs: string, options: Settings): boolean {
-  const textOf = (path: string): string => readTextSync(path).replaceAll('\r\n', '\n').trim();
   const names = new Set([root]);
   for (const name of names) {
     const bundled = join(specs, `${name}.tla`);

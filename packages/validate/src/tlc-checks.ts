@@ -52,7 +52,7 @@ export async function openTlcChecks(
   search: SearchOptions,
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
-  const opened = await openModule(spec, cfg, library, undefined, search.expired, { constant });
+  const opened = await openModule(spec, cfg, library, undefined, search.expired, undefined, constant);
   const { modules, config, events } = opened;
   const { ignoredConjuncts } = opened.formulas;
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};

@@ -51,11 +51,11 @@ const withoutCfg = { 'Consensus.tla': own('Consensus'), 'run.ndjson': trace({ sp
 const model = { ...withoutCfg, 'Consensus.cfg': cfg };
 
 it.each(['check .', 'validate run.ndjson --follow --timeout 20', 'check run.ndjson --together'])(
-  'it wins in %s',
+  'wins in %s',
   (command) => expectRun(model, command, 1, /diverges/),
 );
 
-it('it wins over the bundled model of a header', () =>
+it('wins over the bundled model of a header', () =>
   expectRun(
     { ...model, 'run.ndjson': trace({ spec: 'Consensus', model: 'MCConsensus' }) },
     'check run.ndjson',

@@ -54,16 +54,18 @@ function missingCfgError(file: string, error: InputError): InputError {
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   checkFileOptions(files, 'openEngine');
   const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, keep: cache } = files;
-  const { expired } = files;
+  const { expired, events, constant } = files;
   const library = librariesOf(files);
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library, cache, expired, files).catch((error: unknown) => {
-    const isMissing = error instanceof InputError && error.code === 'missing-file';
-    throw config === undefined && isMissing && error.place.file === cfg
-      ? missingCfgError(file, error)
-      : error;
-  });
+  const opened = await openModule(file, cfg, library, cache, expired, events, constant).catch(
+    (error: unknown) => {
+      const isMissing = error instanceof InputError && error.code === 'missing-file';
+      throw config === undefined && isMissing && error.place.file === cfg
+        ? missingCfgError(file, error)
+        : error;
+    },
+  );
   const compiled = once(() => whileOpening(expired, () => compiledEngine(opened, file, isGoalDirected)));
   if (cache === undefined || opened.config === undefined || readsEnvironment(opened.modules))
     return compiled();
@@ -93,7 +95,8 @@ export async function openModule(
   library?: readonly string[],
   cache?: ResultCache,
   expired?: () => boolean,
-  { events, constant }: Pick<EngineFiles, 'events' | 'constant'> = {},
+  events?: readonly string[],
+  constant?: readonly string[],
 ): Promise<OpenedModule> {
   if (!/\.tla$/i.test(file))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });

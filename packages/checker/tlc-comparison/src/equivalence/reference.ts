@@ -58,7 +58,7 @@ export async function openReference(
   const cfg = settings.cfg === undefined ? file.replace(/\.tla$/i, '.cfg') : pathOf(settings.cfg);
   if (options.graph !== undefined && settings.constant?.length)
     rejectOptions('"constant" cannot change an exported graph: omit one of them');
-  const opened = await openModule(file, cfg, library, undefined, expired, settings);
+  const opened = await openModule(file, cfg, library, undefined, expired, settings.events, settings.constant);
   // A program need not be symmetric, so every permutation of a state is compared.
   const spec = { ...opened, config: { ...(opened.config as Config), symmetry: undefined } };
   const model = interruptible(expired, () => exploreModel(file, spec, settings, options));
