@@ -21,6 +21,7 @@ Check models or traces, as a CI job should. Each cfg file is a model; with the c
 --map <file>         for logs: mapping file that converts their lines to events
 --together           for traces: treat the files as one run, with one trace per process
 --library <path>     additional directory or jar to search for modules; can be repeated
+--constant <name=value>  override a constant of every cfg file, such as N=3; can be repeated
 --exclude <glob>     leave out the matching files and directories, such as '*Large.cfg'; can be repeated
 --timeout <seconds>  time limit for each model, or for all traces
 --shard <i/n>        check only the i-th of n parts of the files, such as 2/4, in one job of a CI matrix

@@ -33,7 +33,7 @@ export async function runBatch(): Promise<void> {
 
 async function runJob(job: Job, flags: ExploreFlags): Promise<readonly Row[]> {
   if (job.type === 'traces')
-    return (await import('./check-traces.js')).checkTraces(job.traces, job.library, flags);
+    return (await import('./check-traces.js')).checkTraces(job.traces, job.modules, flags);
   if (job.type === 'error') return [errorRow(job.model, job.problem)];
   try {
     if (job.type === 'orphan') throw await orphanError(job.model.cfg, job.modules, flags.library);

@@ -80,7 +80,11 @@ function withExpectation(row: Row, report: Report, expected: readonly Check[], {
   else checklist.leaveUndecided(check, row.outcome);
   // The violation ends the search, unless it continues. What it leaves open is no reason to doubt it, but these are.
   const unchecked = found.unchecked.filter(
-    ({ kind }) => flags.continue === true || kind === 'translation' || kind === 'assumption',
+    ({ kind, deniedWaiver, waiver = deniedWaiver }) =>
+      flags.continue === true ||
+      kind === 'translation' ||
+      kind === 'assumption' ||
+      (kind === 'cfg' && waiver === 'option'),
   );
   checklist.include({ ...found, verdict: 'passed', passed: [], violated: [], unchecked }, '');
   const conclusion = checklist.conclude({ isInterrupted: found.isInterrupted });

@@ -1,5 +1,5 @@
 // Decides what `synod check` does with each file. It reads none: `survey.ts` has done that.
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { usageError } from '../../terminal/arguments.js';
 import { type Fates, fatesOf } from './fates.js';
@@ -122,14 +122,10 @@ function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
     if (origin === 'named' && !roots.has(resolve(file)) && !referenced.has(nameOf(file)))
       jobs.push({ type: 'error', model: { module: file }, problem: { message, place: { file } } });
   const kept = traces.filter(({ isExcluded }) => !isExcluded).map(({ file }) => file);
-  if (kept.length > 0) jobs.push({ type: 'traces', traces: kept, library: unambiguousDirs(modules) });
+  const candidates = [...meant.map(({ module }) => module), ...modules.map(({ file }) => file)].filter(
+    (file) => typeof file === 'string',
+  );
+  const byPath = new Map(candidates.map((file) => [resolve(file), file]));
+  if (kept.length > 0) jobs.push({ type: 'traces', traces: kept, modules: [...byPath.values()] });
   return jobs;
-}
-
-/** Where a trace's module is looked for. If two modules have one name, the trace could mean either. */
-function unambiguousDirs(modules: readonly Found[]): readonly string[] {
-  const names = modules.map(({ file }) => nameOf(file));
-  const twins = modules.filter(({ file }) => names.indexOf(nameOf(file)) < names.lastIndexOf(nameOf(file)));
-  const dirs = new Set(modules.map(({ file }) => dirname(file)));
-  return [...dirs].filter((dir) => twins.every(({ file }) => dirname(file) !== dir));
 }

@@ -57,6 +57,13 @@ describe.each([
 const either = (names, max) => ({
   'Dock.cfg': `\\* synod: expect ${names}\n${cfg(max, 'Fits Small Natural')}`,
 });
+const namesakes = {
+  'a/Dock.tla': module('Dock'),
+  'a/Dock.cfg': cfg(3),
+  'a/Consensus.tla': module('Consensus'),
+  'a/Consensus.cfg': cfg(3),
+  'run.ndjson': '{"trace":1,"spec":"Consensus","constants":{"Value":["x"]}}\n{"action":"Next"}\n',
+};
 const runs = { 'runs/a.ndjson': trace(), 'runs/old/b.ndjson': trace(undefined, 2) };
 
 it.each([
@@ -81,6 +88,12 @@ it.each([
   ['specs', 1, 'no violation found; expected', either('Small or Fits', 3)],
   ['specs', 2, 'Fist is no INVARIANT', either('Fits or Fist', 5)],
   ['specs/Dock.tla specs/runs', 1, '1 failed, 2 passed', runs],
+  ['specs --constant Max=5', 1, 'violates Fits', {}],
+  ['specs --constant Max=5', 0, '--constant', either('Fits', 3)],
+  ['specs --constant Max=1', 1, '1 failed, 1 passed', { 'run.ndjson': trace() }],
+  ['specs --constant Mx=1', 2, 'Mx', {}],
+  ['specs/Dock.cfg specs/runs/a.ndjson', 0, '2 passed', runs],
+  ['specs --deny left-out', 2, 'specs/a/Consensus.tla: the trace did not use it', namesakes],
   ['specs --exclude old', 0, '2 passed', runs],
   ['specs/runs --spec specs/Dock.tla --exclude old', 0, 'a.ndjson', runs],
   ['specs/runs --spec specs/Dock.tla --exclude runs', 2, 'leaves no trace', runs],
