@@ -125,9 +125,18 @@ runs:
         [ -n "$models$traces" ] || fail "set the input models or traces"
         [ -n "$traces" ] || [ -z "$spec$cfg$graph$model$map" ] || fail "spec, cfg, graph, model and map need the input traces"
         mkdir -p -- "$report" # The input package may name a release that does not.
-        # Only one command can give each option to the models or the traces that have it. Without args, each has its own report.
+        # The traces need a command of their own if an input applies only to them, if they lie among models, which would
+        # be checked too, or if they are of Synod's replicated log (see below).
         for_traces=$spec$cfg$graph$model$map,$together,$per_directory,$strict,$invariants
-        if [[ $models && $traces && ${#extra[@]} != 0 && $for_traces = ,false,false,true,true ]]; then
+        special_traces() (
+          set +f
+          shopt -s globstar 2>/dev/null || true
+          for path in ${traces//\*\*./**/*.}; do
+            [[ $path = /* ]] || path=./$path
+            find -L "$path" -type f \( -iname '*.tla' -o -iname '*.cfg' -o -exec sh -c 'gzip -cdf "$0" | head -n 1 | grep -q \"ReplicatedLog\"' {} \; \) -print 2>/dev/null || true
+          done
+        )
+        if [[ $models && $traces && $for_traces = ,false,false,true,true && -z $(special_traces) ]]; then
           synod check ${deny:+"--deny=$deny"} "--junit=$report/report.xml" "--html=$report/report.html" -- $models $traces || status=$?
           for type in xml html; do cp -- "$report/report.$type" "$report/models.$type" || status=2; done
           exit $status
@@ -151,9 +160,10 @@ runs:
           for path in ${models//\*\*./**/*.}; do
             [[ $path = /* ]] || path=./$path
             if [ -d "$path" ]; then find "$(cd "$path" && pwd)/" -mindepth 1 \( -name '.*' -o -name node_modules \) -prune -o -iname '*.tla' -print
-            elif [ -f "$path" ]; then find "$(cd "${path%/*}" && pwd)/" -maxdepth 1 -iname '*.tla'; fi
+            elif [ -f "$path" ]; then find "$(cd "${path%/*}" && pwd)/" -maxdepth 1 -iname '*.tla'; fi | grep . ||
+              find "$({ cd "$path" || cd "${path%/*}"; } 2>/dev/null && cd .. && pwd)/" -maxdepth 1 -iname '*.tla' # A cfg file may be below its module.
           done | tr -s / | sort -u | awk -F/ '{ name = $NF; sub("/[^/]*$", ""); dirs[$0]; if (name in home) { twin[$0]; twin[home[name]] } home[name] = $0 }
-            END { for (dir in dirs) if (!(dir in twin)) print dir }'
+            END { for (dir in dirs) if (dir in twin) print "::warning::Traces cannot use the modules in " dir ", because one of them has a namesake. Set spec, or add --library to args." | "cat >&2"; else print dir }'
         )
         [ -n "$spec$graph$model" ] || while IFS= read -r dir; do options+=("--library=${dir#"$PWD"/}"); done < <(module_dirs)
         for name in spec cfg graph model map deny; do options+=(${!name:+"--$name=${!name}"}); done

@@ -6,7 +6,7 @@ import { tryStat } from './walk-files.js';
 
 const kindOf = (file: string): string => join(dirname(file), `*${extname(file)}`);
 
-type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'other';
+type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'headless' | 'other';
 
 /**
  * Finds the traces among a repository's files: those with Synod's header. An empty file counts too if it has the extension
@@ -28,10 +28,14 @@ export async function selectTraces(
     const mayBeRotated = isBesideTrace && (tryStat(file)?.isFile() ?? true);
     const content = contents.get(file) ?? (mayBeRotated ? await inspect(file) : undefined);
     const isTrace = kinds.has(kindOf(file))
-      ? content !== 'other' || hasTraceExtension(file)
+      ? (content !== 'other' && content !== 'headless') || hasTraceExtension(file)
       : content === 'trace' || (content === 'empty' && hasTraceExtension(file));
     if (isTrace) traces.push(file);
-    else if (content === 'document' || hasTraceExtension(file) || (isBesideTrace && mayBeTrace(file)))
+    else if (
+      ['document', 'headless', 'unreadable'].includes(content ?? '') ||
+      hasTraceExtension(file) ||
+      (isBesideTrace && mayBeTrace(file))
+    )
       ignored.push(file);
   }
   return { traces, ignored };
@@ -46,6 +50,8 @@ async function inspect(file: string): Promise<Content> {
   // A header that is torn or invalid still shows what the file is.
   const start = await peekStart(input).finally(() => input.close());
   const hasVersion = /^\s*\{(?:\s*|.*"spec".*)"trace"\s*:\s*"?\d/.test(start);
-  if (hasVersion || (hasTraceExtension(file) && /^\s*\{\s*"trace"/.test(start))) return 'trace';
-  return nonTraceReason === undefined ? 'unreadable' : 'other';
+  const isMisspelt = /^\s*\{\s*"\w+"\s*:\s*"?1"?\s*,\s*"spec"\s*:\s*"/.test(start);
+  if (hasVersion || isMisspelt || (hasTraceExtension(file) && /^\s*\{\s*"trace"/.test(start))) return 'trace';
+  if (nonTraceReason === undefined) return 'unreadable';
+  return /^\s*\{.*"action"\s*:/.test(start) ? 'headless' : 'other';
 }

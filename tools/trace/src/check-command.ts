@@ -37,7 +37,13 @@ synod check MCPaxosTiny --json`,
   async (
     { project, color },
     operands: string[],
-    { plan, ...options }: CheckOptions & ExploreFlags & { readonly plan?: Plan; readonly cfg?: string },
+    {
+      plan,
+      cfg,
+      exclude: _,
+      ...options
+    }: CheckOptions &
+      ExploreFlags & { readonly plan?: Plan; readonly cfg?: string; readonly exclude?: unknown },
   ) => {
     if (plan === undefined)
       return (await import('./paxos/check/handler.js')).checkCommand(await project(), operands, {
@@ -45,7 +51,7 @@ synod check MCPaxosTiny --json`,
         color,
       });
     // It rejects --cfg together with another --config.
-    if (options.cfg !== undefined) (await import('./checker/open/specification.js')).cfgOf(options);
+    if (cfg !== undefined) (await import('./checker/open/specification.js')).cfgOf({ ...options, cfg });
     return (await import('./checker/models/handler.js')).checkModelsCommand(plan, { ...options, color });
   },
   { exclude: repeatable },

@@ -18,6 +18,8 @@ export interface Override {
 export interface LeftOut {
   readonly name: string;
   readonly reason: string;
+  /** The specifications whose traces would use the file. Only reading the traces shows which they name. */
+  readonly usedBy?: readonly string[];
 }
 
 /** What the command line adds to the options of a checking command. */

@@ -51,6 +51,8 @@ export function exclusionTest(patterns: readonly string[] = []): (file: string) 
   const expressions = patterns.filter(Boolean).map((pattern) => {
     const isName = !partsOf(pattern).slice(1).some(Boolean);
     const parts = [...(isName ? ['**'] : []), ...partsOf(relative('.', pattern))];
+    // `dir/**` is what a directory contains, and never a file called dir.
+    if (parts.at(-1) === '**' || pattern.endsWith('/')) parts.push('*');
     return new RegExp(
       `^${parts.map((part) => (part === '**' ? '(?:[^/]+/)*' : `${nameSource(part)}/`)).join('')}`,
     );

@@ -57,11 +57,16 @@ export function fatesOf(
   const files = groups.flatMap(([entries, reason]) =>
     entries.map((entry) => ({ ...entry, fate: fateOf(resolve(entry.file)), reason })),
   );
-  const leftOut = files
+  const usersOf = (path: string): readonly string[] =>
+    [...closures]
+      .filter(([root, closure]) => [defaultCfg(root), ...closure].includes(path))
+      .map(([root]) => nameOf(root));
+  const leftOut: LeftOut[] = files
     .filter(({ fate }) => fate === 'left out')
     .map(({ file, reason }) => ({
       name: file,
       reason: tracesOnly ? `with ${tracesOnly}, no model is checked` : reason,
+      usedBy: spec === undefined ? usersOf(resolve(file)) : [],
     }));
   for (const [path, line] of expectLines)
     if (used.has(path) && tracesOnly === undefined)

@@ -5,7 +5,7 @@ import { InputError } from '@synod/tla';
 import { type Directives, parseDirectives } from '@synod/tla/internal';
 import { readTextSync } from '@synod/tla/node';
 import { walkFiles } from '@synod/validate/internal';
-import { isDirectory } from '../../terminal/patterns.js';
+import { isDirectory, isRegularFile } from '../../terminal/patterns.js';
 
 export interface Model {
   readonly cfg: string;
@@ -24,7 +24,9 @@ export const isCfg = (path: string): boolean => /\.cfg$/i.test(path);
 export const nameOf = (file: string): string => basename(file).slice(0, -4);
 export const defaultCfg = (module: string): string => `${module.slice(0, -4)}.cfg`;
 
+/** A pipe has none, because it can be read only once. */
 export function readDirectives(cfg: string): Directives {
+  if (existsSync(cfg) && !isRegularFile(cfg)) return {};
   return parseDirectives(readTextSync(cfg), cfg);
 }
 

@@ -5,15 +5,7 @@ import { usageError } from '../../terminal/arguments.js';
 import { type Fates, fatesOf } from './fates.js';
 import { defaultCfg, type Model, nameOf } from './find-models.js';
 import type { Job } from './job.js';
-import {
-  type CheckRequest,
-  type Files,
-  type Found,
-  type FoundCfg,
-  isGiven,
-  pathsOf,
-  rootOf,
-} from './survey.js';
+import { type CheckRequest, type Files, type FoundCfg, isGiven, pathsOf, rootOf } from './survey.js';
 
 export interface Plan extends Fates {
   /** Whose handler runs the jobs. `check` reports a row for each, and `validate` finds its traces itself. */
@@ -71,7 +63,7 @@ function relevantCfgs(
 ): readonly FoundCfg[] {
   const given = pathsOf(modules);
   const excluded = pathsOf(modules.filter(({ isExcluded }) => isExcluded));
-  const [only, other] = modules.filter(({ isExcluded }) => !isExcluded);
+  const [only, other] = modules;
   return cfgs
     .filter((cfg) => (isGiven(cfg) ? cfg.isValid || tracesOnly === undefined : chosen === undefined))
     .filter((cfg) => isGiven(cfg) || rootOf(cfg) === '' || given.has(rootOf(cfg)))
@@ -79,7 +71,7 @@ function relevantCfgs(
       const isAdopted =
         isOrphan(cfg) && cfg.isValid && other === undefined && (isGiven(cfg) || cfg.isCovered);
       const module = isAdopted && only ? only.file : cfg.module;
-      return { ...cfg, module, isExcluded: cfg.isExcluded || excluded.has(rootOf(cfg)) };
+      return { ...cfg, module, isExcluded: cfg.isExcluded || excluded.has(rootOf({ ...cfg, module })) };
     });
 }
 
@@ -101,11 +93,12 @@ function onlyModel(
   return ownCfg.isAvailable ? { cfg, module } : undefined;
 }
 
+// A cfg file with another error may be that of a named module.
+const isMeant = (cfg: FoundCfg): boolean =>
+  isGiven(cfg) || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
+
 function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
   const included = modules.filter(({ isExcluded }) => !isExcluded);
-  // A cfg file with another error may be that of a named module.
-  const isMeant = (cfg: FoundCfg): boolean =>
-    isGiven(cfg) || (cfg.origin === 'beside' && (cfg.isCovered || !isOrphan(cfg)));
   const meant = cfgs.filter(isMeant);
   const jobs = meant
     .filter(({ isExcluded }) => !isExcluded)
@@ -122,9 +115,10 @@ function jobsOf({ modules, cfgs, traces, referenced }: Files): readonly Job[] {
     if (origin === 'named' && !roots.has(resolve(file)) && !referenced.has(nameOf(file)))
       jobs.push({ type: 'error', model: { module: file }, problem: { message, place: { file } } });
   const kept = traces.filter(({ isExcluded }) => !isExcluded).map(({ file }) => file);
-  const candidates = [...meant.map(({ module }) => module), ...modules.map(({ file }) => file)].filter(
-    (file) => typeof file === 'string',
-  );
+  const candidates = [
+    ...jobs.flatMap((job) => (job.type === 'model' ? job.model.module : [])),
+    ...included.map(({ file }) => file),
+  ];
   const byPath = new Map(candidates.map((file) => [resolve(file), file]));
   if (kept.length > 0) jobs.push({ type: 'traces', traces: kept, modules: [...byPath.values()] });
   return jobs;

@@ -102,6 +102,9 @@ function totals(rows: readonly Row[]): string {
   return [...counts, `${rows.length} total`].join(', ');
 }
 
+const isAllSaid = (row: Row): boolean =>
+  [row.outcome, `${row.test.name}: ${row.reason}`].includes(detailText(row));
+
 function resultText(result: Result, { color, coverage }: ExploreFlags): string {
   const { rows } = result;
   const { bold } = colours(color);
@@ -111,8 +114,6 @@ function resultText(result: Result, { color, coverage }: ExploreFlags): string {
       namesByNote.set(note, [...(namesByNote.get(note) ?? []), row.test.name]);
   const notes = Array.from(namesByNote, ([note, names]) => `${names.join(', ')}: ${note}`);
   const repeated = repeatFinder();
-  const isAllSaid = (row: Row): boolean =>
-    [row.outcome, `${row.test.name}: ${row.reason}`].includes(detailText(row));
   const details = rows
     .filter((row) => (!hasPassed(row) || coverage === true) && repeated(row) === undefined && !isAllSaid(row))
     .map(

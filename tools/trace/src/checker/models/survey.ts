@@ -1,5 +1,5 @@
 // Reads all that the plan of `synod check` needs to know about the files. It decides nothing about them.
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, normalize, resolve } from 'node:path';
 import { InputError, parseConfig } from '@synod/tla';
 import { readTextSync, specFile } from '@synod/tla/node';
@@ -132,24 +132,25 @@ export async function findFiles({
     (root) => typeof root === 'string',
   );
   const selections = await Promise.all(tracesOnly === undefined ? listings.map(tracesOf) : []);
-  const isEmpty = (files: readonly Found[] = []): boolean =>
-    files.every(({ file }) => isCompanionFile(file) && !isModule(file) && !isCfg(file));
   return {
     modules,
     cfgs,
     traces: distinct(selections.flatMap(({ traces }) => traces)),
     logs: distinct(selections.flatMap(({ logs }) => logs)),
     missing: paths.filter((path) => !existsSync(path)),
-    empty: paths.filter((path, i) => isDirectory(path) && isEmpty(listings[i])),
+    empty: paths.filter((path, i) => isDirectory(path) && !isExcluded(path) && isEmpty(listings[i])),
     ownCfg: isModule(operands[0] ?? '') ? ownCfgOf(operands[0] ?? '', cfg, cfgs) : undefined,
     ...readModules(roots, libraries),
   };
 }
 
+const isEmpty = (files: readonly Found[] = []): boolean =>
+  files.every(({ file }) => isCompanionFile(file) && !isModule(file) && !isCfg(file));
+
 function ownCfgOf(module: string, given: string | undefined, cfgs: Files['cfgs']): Files['ownCfg'] {
   const file = given ?? defaultCfg(module);
   if (given === undefined && !existsSync(file)) return undefined;
-  const directives = isRegularFile(file) ? attempt(() => readDirectives(file)) : {};
+  const directives = attempt(() => readDirectives(file));
   const isMisspelt = directives instanceof InputError && directives.code === 'directive';
   const entry = given === undefined ? cfgs.find((cfg) => resolve(cfg.file) === resolve(file)) : undefined;
   const isReassigned = entry !== undefined && 'module' in directives && entry.module !== normalize(module);
@@ -183,7 +184,10 @@ function readModules(
         ];
         closure.add(resolve(places.find(existsSync) ?? root));
       }
-    closures.set(root, [...closure]);
+    closures.set(
+      root,
+      [...closure].flatMap((file) => (existsSync(file) ? [file, realpathSync(file)] : file)),
+    );
   }
   return { closures, referenced: new Set([...references.values()].flat()), expectLines };
 }

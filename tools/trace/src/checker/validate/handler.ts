@@ -60,7 +60,10 @@ export async function validateCommand(
       onPaxosRun: page && ((report, view) => void viewerTraces.push({ report, start: undefined, ...view })),
     });
     progress.done();
-    const conclusion = withOverridden(result.conclusion, options);
+    const leftOut = options.leftOut?.filter(
+      ({ usedBy }) => !result.executions.some(({ spec }) => usedBy?.includes(spec)),
+    );
+    const conclusion = withOverridden(result.conclusion, { ...options, leftOut });
     await printReports({ ...result, conclusion }, options, colours(options.color), viewerTraces);
     return conclusion;
   } finally {

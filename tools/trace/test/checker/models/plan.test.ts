@@ -74,6 +74,8 @@ it.each([
   ['*.large.cfg', 'specs/a/Dock.large.cfg', 'specs/Dock_large.cfg'],
   ['nightly/', 'specs/nightly/Dock.cfg', 'specs/nightly.cfg'],
   ['specs/*.cfg', './specs/Dock.cfg', 'specs/a/Dock.cfg'],
+  ['specs/*/**', 'specs/a/Dock.cfg', 'specs/Dock.cfg'],
+  ['specs/*/', 'specs/a/Dock.cfg', 'specs/Dock.cfg'],
   ['./Dock.cfg', 'Dock.cfg', 'specs/Dock.cfg'],
   ['specs/**/D?ck[0-9].cfg', 'specs/Dock1.cfg', 'a/specs/Dock1.cfg'],
   ['specs/**', join(process.cwd(), 'specs/a/Dock.cfg'), 'specs2/Dock.cfg'],

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+// @module-tag tlc
+import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFiles } from '@synod/testing';
 import { describe, expect, it } from 'vitest';
@@ -94,6 +95,14 @@ it.each([
   ['specs --constant Mx=1', 2, 'Mx', {}],
   ['specs/Dock.cfg specs/runs/a.ndjson', 0, '2 passed', runs],
   ['specs --deny left-out', 2, 'specs/a/Consensus.tla: the trace did not use it', namesakes],
+  ['specs/Dock.tla --engine tlc', 0, 'not checked: specs/DockBig.cfg', { 'DockBig.cfg': cfg(5) }],
+  ['specs/Dock.tla --cfg specs/Dock.cfg --engine tlc --exclude old', 0, '1 passed', {}],
+  ['specs --together --deny left-out', 0, 'conforms', { 'run.ndjson': trace() }],
+  ['specs --together --deny left-out', 2, 'specs/Crane.tla', { ...crane, 'run.ndjson': trace() }],
+  ['specs', 2, '1 inconclusive', { 'run.log': trace('"Trace":1,"spec":"Dock"') }],
+  ['specs', 0, 'not checked: specs/run.log', { 'run.log': '{"action":"Next"}\n' }],
+  ['specs --exclude Dock.tla', 2, '1 inconclusive', { ...crane, 'small.cfg': cfg(2) }],
+  ['specs --exclude twin --exclude old', 0, '2 passed', { ...runs, 'twin/Dock.tla': module('Dock') }],
   ['specs --exclude old', 0, '2 passed', runs],
   ['specs/runs --spec specs/Dock.tla --exclude old', 0, 'a.ndjson', runs],
   ['specs/runs --spec specs/Dock.tla --exclude runs', 2, 'leaves no trace', runs],
@@ -118,4 +127,10 @@ it('prints a shared reason once, however many rows have it', () => {
       .split('<details')[0]
       ?.match(/<tr><td><a [^>]*>specs\/&lt;b&gt;/g),
   ).toHaveLength(30);
+});
+
+it('counts the target of a linked module as used', () => {
+  const cwd = writeFiles({ 'common/Dock.tla': module('Dock'), 'specs/Dock.cfg': cfg(3) });
+  symlinkSync('../common/Dock.tla', join(cwd, 'specs/Dock.tla'));
+  expect(spawnSynod(['check', '.', '--deny', 'left-out'], { cwd }).status).toBe(0);
 });

@@ -14,7 +14,7 @@ const prerequisites: readonly (readonly [Flag, Flag])[] = [
 const supported: ReadonlySet<string> = new Set<Flag>([
   ...(['engine', 'checkpoint', 'checkpointEvery', 'recover', 'distributed', 'workers', 'timeout'] as const),
   ...(['config', 'library', 'check', 'json', 'junit', 'deny', 'html', 'saveTrace', 'color'] as const),
-  ...(['constant', 'invariant', 'deadlock'] as const),
+  ...(['constant', 'invariant', 'deadlock', 'leftOut'] as const),
 ]);
 
 const spelling = (flag: string): string =>
