@@ -25,3 +25,13 @@ export function encoderOf({ successor }: Engine): Encoder {
 export function missesOf({ successor }: Engine): number {
   return internals.get(successor)?.misses?.() ?? 0;
 }
+
+/** What random walks need of a compiled engine. */
+export interface WalkSupport {
+  readonly memoBytes: () => number;
+  /** Creates an engine that has only the constants of this one. Undefined if they cannot be carried over. */
+  readonly resume: () => Engine | undefined;
+}
+
+/** By the engine itself, so that a copy with other checks or actions has none. */
+export const walkSupport: WeakMap<Engine, WalkSupport> = new WeakMap();

@@ -2,12 +2,12 @@ import { labelKey } from '@synod/spec';
 import { EvaluationError, type TlaValue } from '@synod/tla';
 import { lazily } from './cache.js';
 import type { Program, ProgramData } from './codegen/program.js';
-import { bindInternTable, copyConstants, createTable, runCode } from './codegen/run.js';
+import { bindInternTable, canResume, copyConstants, createTable, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
 import { attachHeap } from './engine-heap.js';
-import { attachInternals } from './engine-internals.js';
+import { attachInternals, walkSupport } from './engine-internals.js';
 import { createInit, type GeneratedInit } from './load-init.js';
 import { createOperators, type OperatorCode } from './load-operators.js';
 import { createAtoms, type GeneratedAtom } from './memo/atoms.js';
@@ -67,18 +67,30 @@ export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
 }
 
 /** @param previous the table of an engine that this one replaces, whose evaluated constants it takes over */
-function instantiate(program: Program, shared?: SharedEncoding, previous?: InternTable): Engine {
+function instantiate(
+  program: Program,
+  shared?: SharedEncoding,
+  previous?: InternTable,
+  isResumed?: true,
+): Engine {
   const data = program.data as ProgramData;
   const table = createTable(data);
   const withTable = bindInternTable(table);
   // A closure would keep the previous table alive, through the scope that it shares with those below.
-  if (previous !== undefined) withTable(copyConstants.bind(undefined, previous, data));
+  if (previous !== undefined) withTable(copyConstants.bind(undefined, previous, data, isResumed));
   const layout = unpackedLayout(data.engine.variables.length);
   const plainMemoizer = lazily(() => new Memoizer(layout));
   const { engine, parts } = createEngine(program.code, data, withTable, layout, plainMemoizer);
   // Likewise, a saved state would keep the engine's views alive.
   attachHeap(engine, table, instantiate.bind(undefined, program, undefined, table));
-  if (!data.isMemoized) return engine;
+  const walkable = (finished: Engine): Engine => {
+    walkSupport.set(finished, {
+      memoBytes: () => plainMemoizer().usage.bytes,
+      resume: () => (canResume(table, data) ? instantiate(program, undefined, table, true) : undefined),
+    });
+    return finished;
+  };
+  if (!data.isMemoized) return walkable(engine);
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
     const loaded: LoadedProgram = {
@@ -97,7 +109,7 @@ function instantiate(program: Program, shared?: SharedEncoding, previous?: Inter
   };
   if (shared !== undefined) return search();
   const checks = withTable(() => memoizeChecks(engine, parts, plainMemoizer(), withTable));
-  return { ...engine, ...checks, forSearch: search };
+  return walkable({ ...engine, ...checks, forSearch: search });
 }
 
 function unpackedLayout(width: number): Memoizer['layout'] {

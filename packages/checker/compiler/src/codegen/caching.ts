@@ -1,3 +1,4 @@
+import { operations } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
 import { contains } from '../ir/analysis.js';
 import { type Formula, type FormulaBound, type Local, localUse, newLocal } from '../ir/formula.js';
@@ -31,14 +32,23 @@ export function evaluatedOnce(
  * in the generated code.
  */
 export function constantBody(w: CodeWriter, formula: Formula, write: (inner: CodeWriter) => string): Body {
-  // A constant with side effects is not shared, so that its output (from `Print`, for example) appears in every search.
-  if (contains(formula, (part) => w.analysis.hasEffects(part))) return evaluatedOnce(w, w.topLevel, write);
   const result = w.fresh('result');
-  w.topLevel.push(`let ${result} = C.${result};`);
+  // A constant with side effects is not shared, so that its output (from `Print`, for example) appears in every search.
+  // Only an engine that resumes a run takes it over; see `copyConstants`.
+  const hasEffects = contains(formula, (part) => w.analysis.hasEffects(part));
+  const kind = hasEffects && contains(formula, isUnrepeatable) ? 'once' : 'seeded';
+  const key = hasEffects ? `${kind}_${result}` : result;
+  w.topLevel.push(`let ${result} = ${hasEffects ? 'C.isResumed && ' : ''}C.${key};`);
   return (inner) => {
     inner.push(`if (${result} !== undefined) return ${result};`);
-    return `${result} = C.${result} = ${write(inner)}`;
+    return `${result} = C.${key} = ${write(inner)}`;
   };
+}
+
+/** A random constant is seeded with its name, so evaluating it again changes nothing. */
+function isUnrepeatable(formula: Formula): boolean {
+  if (formula.op !== 'builtin' || formula.name.startsWith('Random')) return false;
+  return operations.get(formula.name)?.hasEffects === true;
 }
 
 /**

@@ -62,14 +62,28 @@ export function createTable({ texts, cachesMembership, isIncremental }: ProgramD
   return new InternTable(texts, cachesMembership, isIncremental ? new TreeStore() : undefined);
 }
 
-/** Copies the evaluated constants of a program to the current intern table, so that they are not evaluated again. */
-export function copyConstants(source: InternTable, data: CodeData): void {
+/**
+ * Copies the evaluated constants of a program to the current intern table, so that they are not evaluated again.
+ *
+ * @param isResumed whether the same run goes on, so that constants with side effects keep their values too
+ */
+export function copyConstants(source: InternTable, data: CodeData, isResumed?: true): void {
   const copy = copierFrom(source);
   // Field names come first, because small ids make looking them up faster.
   for (const text of data.constants) fromTla(parseValue(text));
-  const entries = Object.entries(evaluatedConstants.get(source)?.get(data) ?? {}) as [string, Value][];
-  const copies = entries.flatMap(([name, value]) => (isLazy(value) ? [] : [[name, copy(value)]]));
-  evaluatedConstants.set(internTable, new WeakMap([[data, Object.fromEntries(copies) as object]]));
+  const copies = constantsIn(source, data).flatMap(([name, value]) =>
+    isLazy(value) ? [] : [[name, copy(value)]],
+  );
+  evaluatedConstants.set(internTable, new WeakMap([[data, { ...Object.fromEntries(copies), isResumed }]]));
+}
+
+/** A lazy value cannot be copied. False if evaluating one again would repeat a side effect, or read another time. */
+export function canResume(source: InternTable, data: CodeData): boolean {
+  return !constantsIn(source, data).some(([name, value]) => name.startsWith('once_') && isLazy(value));
+}
+
+function constantsIn(table: InternTable, data: CodeData): readonly [string, Value][] {
+  return Object.entries(evaluatedConstants.get(table)?.get(data) ?? {});
 }
 
 /** Returns a function that runs code with this intern table as the current one. */

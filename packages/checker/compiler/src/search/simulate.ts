@@ -2,14 +2,11 @@ import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import { collectWarnings } from '../values/context.js';
 import { seededGenerator } from '../values/random.js';
-import { selectChecks } from './checks.js';
+import { Renewal } from '../walks/renewal.js';
+import { Stepper } from '../walks/stepper.js';
 import { runTimeSliced } from './deadline.js';
-import { createExpander, type Expander } from './expand.js';
-import { checkAssumptions, outcomeOf } from './failure.js';
-import { batchEntry } from './insert.js';
-import type { Rows } from './seen-set.js';
+import { checkAssumptions, outcomeOf, type SearchFailure } from './failure.js';
 import { type ExploredGraph, graphOfWalks } from './state-graph.js';
-import { stateKeys } from './state-keys.js';
 import type { Ending, EngineExploreOptions } from './types.js';
 
 export interface SimulationOptions
@@ -71,102 +68,89 @@ export async function simulateEngine(engine: Engine, options: SimulationOptions 
 const batchStates = 20_000;
 
 class RandomWalks {
-  readonly #onWalks: SimulationOptions['onWalks'];
-  #batch: Int32Array[][] = [];
-  #batchStates = 0;
-  readonly #engine: Engine;
-  readonly #expander: Expander;
+  readonly #options: SimulationOptions;
   readonly #limits: { readonly walks: number; readonly depth: number };
   readonly #random: () => number;
-  #initial: Int32Array[] | undefined;
+  readonly #stats = { walks: 0, states: 0, depth: 0 };
+  #stepper: Stepper;
+  #renewal: Renewal | undefined;
+  #initial: readonly Int32Array[] | undefined;
   #walk: Int32Array[] = [];
-  /** The successor chosen so far, and the number of candidates. */
-  #next: Int32Array | undefined;
-  #choices = 0;
-  readonly #stats = { walks: 0, states: 0, generated: 0, depth: 0 };
+  #batch: Int32Array[][] = [];
+  #batchStates = 0;
 
-  constructor(model: Engine, { check, seed = 0, walks = 1000, depth = 100, onWalks }: SimulationOptions) {
-    // A walk continues from the actual state, not from its representative under VIEW or SYMMETRY.
-    const engine = { ...model, view: undefined, representative: undefined };
-    const checks = selectChecks(engine, check);
-    const rows: Rows = {
-      layout: stateKeys(engine).layout,
-      rows: 0,
-      segment: (row) => this.#walk[row] as Int32Array,
-      start: () => 0,
-      prefetch: () => undefined,
-    };
-    const add = (entries: Int32Array, at: number): number => {
-      const state = entries.subarray(at + batchEntry.row, at + batchEntry.row + engine.width);
-      if (this.#walk.length === 0) this.#initial?.push(state.slice());
-      // Reservoir sampling: each successor is equally likely to be chosen.
-      else if (this.#random() * ++this.#choices < 1) this.#next = state.slice();
-      return 0;
-    };
-    this.#engine = engine;
-    this.#expander = createExpander(engine, rows, undefined, checks, {
-      add,
-      defersChecks: false,
-      limit: Number.POSITIVE_INFINITY,
-      reserve: () => undefined,
-      exclude: () => undefined,
-    });
+  constructor(engine: Engine, options: SimulationOptions) {
+    const { check, seed = 0, walks = 1000, depth = 100 } = options;
+    this.#options = options;
     this.#limits = { walks, depth };
-    this.#onWalks = onWalks;
     this.#random = randomNumbers(seed);
+    this.#stepper = new Stepper(engine, check, this.#random);
   }
 
   get stats(): Omit<Simulation, 'ending'> {
-    const { generated, actionSteps } = this.#expander;
-    return {
-      ...this.#stats,
-      generated: this.#stats.generated + generated,
-      ...(this.#engine.actionPaths && { actionSteps: Array.from(actionSteps) }),
-    };
+    const { engine, generated, actionSteps } = this.#stepper;
+    return { ...this.#stats, generated, ...(engine.actionPaths && { actionSteps: Array.from(actionSteps) }) };
   }
 
   /** Extends the current walk by one step, or starts a new one. @returns the outcome, once the simulation is over */
   step(): Ending | undefined {
-    if (this.#initial === undefined) {
-      this.#initial = [];
-      return checkAssumptions(this.#engine) ?? this.#expand();
-    }
-    const stats = this.#stats;
-    this.#next = undefined;
-    if (this.#walk.length === 0) {
-      if (stats.walks === this.#limits.walks || this.#initial.length === 0) return { type: 'walked' };
-      stats.walks++;
-      this.#next = this.#initial[Math.floor(this.#random() * this.#initial.length)];
-    } else if (this.#walk.length < this.#limits.depth) {
-      const ending = this.#expand();
-      if (ending !== undefined) return ending;
-    }
-    if (this.#next === undefined) return this.#endWalk();
-    stats.states++;
-    stats.depth = Math.max(stats.depth, this.#walk.push(this.#next));
+    if (this.#initial === undefined) return this.#start();
+    if (this.#renewal?.isDue === true) this.#renew(this.#renewal);
+    const last = this.#walk.at(-1);
+    if (last === undefined) return this.#beginWalk(this.#initial);
+    if (this.#walk.length >= this.#limits.depth) return this.#endWalk();
+    const failure = this.#stepper.step(last);
+    if (failure !== undefined) return this.#outcome(failure);
+    if (this.#stepper.chosen === undefined) return this.#endWalk();
+    this.#append(this.#stepper.chosen);
     return undefined;
   }
 
+  #start(): Ending | undefined {
+    const { engine, initial } = this.#stepper;
+    const ending = checkAssumptions(engine) ?? this.#outcome(this.#stepper.start());
+    this.#initial = initial;
+    this.#renewal = Renewal.of(engine);
+    return ending;
+  }
+
+  #beginWalk(initial: readonly Int32Array[]): Ending | undefined {
+    if (this.#stats.walks === this.#limits.walks || initial.length === 0) return { type: 'walked' };
+    this.#stats.walks++;
+    const state = initial[Math.floor(this.#random() * initial.length)] as Int32Array;
+    this.#append(this.#renewal?.import(state) ?? state);
+    return undefined;
+  }
+
+  #append(state: Int32Array): void {
+    this.#stats.states++;
+    this.#stats.depth = Math.max(this.#stats.depth, this.#walk.push(state));
+  }
+
   #endWalk(): Ending | undefined {
+    const { onWalks } = this.#options;
     const walk = this.#walk;
     this.#walk = [];
-    if (this.#onWalks === undefined) return undefined;
+    if (onWalks === undefined) return undefined;
     this.#batch.push(walk);
     this.#batchStates += walk.length;
     if (this.#batchStates < batchStates && this.#stats.walks < this.#limits.walks) return undefined;
-    const graph = graphOfWalks(this.#engine, this.#batch);
+    const unreduced = { ...this.#stepper.engine, view: undefined, representative: undefined };
+    const graph = graphOfWalks(unreduced, this.#batch);
     this.#batch = [];
     this.#batchStates = 0;
-    return this.#onWalks(graph) ? undefined : { type: 'walked' };
+    return onWalks(graph) ? undefined : { type: 'walked' };
   }
 
-  #expand(): Ending | undefined {
-    this.#choices = 0;
-    this.#stats.generated += this.#expander.generated;
-    const { length } = this.#walk;
-    const failure = this.#expander.expand(length - 1, length);
-    if (failure === undefined) return undefined;
-    const path = this.#walk.map((state) => this.#engine.decode(state, 0));
-    return outcomeOf(this.#engine, failure, path);
+  #renew(renewal: Renewal): void {
+    const engine = renewal.renew(new Set([...this.#walk, ...this.#batch.flat()]));
+    if (engine === undefined) return;
+    this.#stepper = new Stepper(engine, this.#options.check, this.#random, this.#stepper);
+  }
+
+  #outcome(failure: SearchFailure | undefined): Ending | undefined {
+    const { engine } = this.#stepper;
+    const path = this.#walk.map((state) => engine.decode(state, 0));
+    return failure && outcomeOf(engine, failure, path);
   }
 }
