@@ -25,11 +25,13 @@ const entries = {
   'member-process': 'tools/selfcheck/trials/dist/member-process.js',
   'server-process': 'tools/trace/dist/cluster/serve/server-process.js',
   'explore-worker': 'packages/checker/compiler/dist/search/worker.js',
+  'walk-worker': 'packages/checker/explorer/dist/simulation/worker.js',
   'load-program': 'packages/checker/compiler/dist/load-program.js',
 };
 
 /** Matches the chunks that have the inner loops of a search, by the comment that esbuild puts before each module. */
-const hotCode = /^\/\/ packages\/checker\/(?:liveness|compiler\/dist\/(?:values|builtins|memo|search))\//m;
+const hotCode =
+  /^\/\/ packages\/checker\/(?:liveness|compiler\/dist\/(?:values|builtins|memo|search|walks))\//m;
 
 const { outputFiles } = await build({
   absWorkingDir: workspace,

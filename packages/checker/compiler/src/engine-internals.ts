@@ -28,6 +28,8 @@ export function missesOf({ successor }: Engine): number {
 
 /** What random walks need of a compiled engine. */
 export interface WalkSupport {
+  /** Together they emit what `Engine.next` does. They must be called through `EngineHeap.enter`. */
+  readonly disjuncts: () => readonly Engine['next'][];
   readonly memoBytes: () => number;
   /** Creates an engine that has only the constants of this one. Undefined if they cannot be carried over. */
   readonly resume: () => Engine | undefined;

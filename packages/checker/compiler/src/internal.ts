@@ -33,6 +33,7 @@ export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { subformulas } from './ir/traverse.js';
 export { evaluatedFormulas, isRecordSource, usedBuiltins, usedConstants } from './ir/used-formulas.js';
+export { loadEngine } from './load-program.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { lower } from './lower/model.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
@@ -48,6 +49,7 @@ export { type ModelWithInstance, withInstanceProperty } from './refinement/insta
 export { link } from './resolve/link.js';
 export { checkAssumptions } from './search/failure.js';
 export { heapLimit, machineMemory } from './search/memory.js';
+export { takeWalks } from './search/simulate.js';
 export { graphOfWalks } from './search/state-graph.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';
@@ -67,3 +69,6 @@ export { asymmetricConstant, hiddenVariable, sampledChoice } from './vacuity/red
 export { notSwitchedOff } from './vacuity/switched-off.js';
 export { withContext } from './values/context.js';
 export type { ConcreteValue } from './values/types.js';
+export { isPure } from './walks/purity.js';
+export { type Finding, replay, toFinding } from './walks/replay.js';
+export { wideRandom } from './walks/wide-random.js';

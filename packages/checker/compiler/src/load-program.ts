@@ -85,6 +85,7 @@ function instantiate(
   attachHeap(engine, table, instantiate.bind(undefined, program, undefined, table));
   const walkable = (finished: Engine): Engine => {
     walkSupport.set(finished, {
+      disjuncts: () => parts.leaves.map(({ run }) => run),
       memoBytes: () => plainMemoizer().usage.bytes,
       resume: () => (canResume(table, data) ? instantiate(program, undefined, table, true) : undefined),
     });

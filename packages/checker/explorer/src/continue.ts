@@ -18,7 +18,9 @@ const moreViolationsWarning = (cause: string): string => `there may be more viol
 /** Combines the result of the last search with the violations that the earlier ones found. */
 export function withViolations(last: CheckResult, earlier: readonly FoundViolation[]): CheckResult {
   const { violation, counterexample, message } = last;
-  const violations = violation === undefined ? earlier : [...earlier, { violation, counterexample, message }];
+  const seed = last.stats.simulation && { seed: last.stats.simulation.seed };
+  const violations =
+    violation === undefined ? earlier : [...earlier, { violation, counterexample, message, ...seed }];
   const [first] = violations;
   if (first === undefined) return last;
   const { model, stats, passed, unchecked, ignored, symmetry, alwaysPossible, unfairLoops, coverage } = last;

@@ -80,10 +80,15 @@ export interface CheckModelOptions extends DenyOption, SpecificationOptions {
   readonly until?: string | undefined;
   /**
    * Takes random walks instead of exploring all states: by default 1,000 `walks` of `depth` 100, with `seed` 0. A simulation can find
-   * violations in a model that is too large to explore. If it finds none, the verdict is `inconclusive`.
+   * violations in a model that is too large to explore. If it finds none, the verdict is `inconclusive`, unless it has a `durationMs`.
    */
   readonly simulate?:
     | {
+        /**
+         * Takes guided walks on all `workers` for this long, or until there have been `walks` of them. If they find no
+         * violation, the verdict is `holds`, and `unchecked` lists the checks as `partial`.
+         */
+        readonly durationMs?: number | undefined;
         readonly walks?: number | undefined;
         readonly depth?: number | undefined;
         readonly seed?: number | undefined;
@@ -118,6 +123,7 @@ export type OptionName =
   | 'memoryPercent'
   | 'simulate'
   | 'simulate.depth'
+  | 'simulate.durationMs'
   | 'simulate.walks'
   | 'until'
   | 'workers';
@@ -134,6 +140,11 @@ export interface Host {
 
 /** The shared kind `boolean` accepts null, which would silently select the default here. */
 const boolean: OptionRule = ['true or false', (value) => typeof value === 'boolean'];
+
+const duration: OptionRule = [
+  'a positive, finite number',
+  (value) => Number.isFinite(value) && Number(value) > 0,
+];
 
 const kinds: OptionKinds<CheckModelOptions> = {
   ...specificationOptionKinds,
@@ -169,7 +180,11 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
   checkOptions(options, kinds, 'checkModel');
   const { check, alwaysPossible, simulate, until, maxStates, workers } = options;
   checkOptions(check, { invariants: boolean, properties: boolean }, 'the option check');
-  checkOptions(simulate, { walks: 'count', depth: 'count', seed: 'count' }, 'the option simulate');
+  checkOptions(
+    simulate,
+    { walks: 'count', depth: 'count', seed: 'count', durationMs: duration },
+    'the option simulate',
+  );
   checkOptions(alwaysPossible, { name: 'string', without: 'strings' }, 'the option alwaysPossible');
   const [simulation, walks, depth] = [
     optionName('simulate'),
@@ -191,8 +206,10 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
       );
     if (options.memoryPercent !== undefined)
       rejectOptions(`${simulation} stores no states: remove ${optionName('memoryPercent')}`);
-    if (workers !== undefined)
-      rejectOptions(`${simulation} is single-threaded: remove ${optionName('workers')}`);
+    if (workers !== undefined && simulate.durationMs === undefined)
+      rejectOptions(
+        `${simulation} is single-threaded: remove ${optionName('workers')}, or add ${optionName('simulate.durationMs')}`,
+      );
     if (simulate.walks === 0 || simulate.depth === 0)
       rejectOptions(`${walks} and ${depth} must be at least 1`);
   }

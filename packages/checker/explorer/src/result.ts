@@ -5,7 +5,10 @@ import type { Trace } from './trace.js';
 /** The result of `checkModel`. Only the verdict `holds` is a pass. */
 export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
 
-/** All reachable states were explored and every check passed. With the `until` option, it means only that a target state is reachable. */
+/**
+ * All reachable states were explored and every check passed. With the `until` option, it means only that a target state is reachable,
+ * and with `simulate.durationMs`, only that the walks found no violation.
+ */
 export interface HoldsResult extends ResultDetails {
   readonly verdict: 'holds';
   /** With `until`: a path to the target state. It is a shortest path, except in a simulation and with `depthFirst`. */
@@ -124,6 +127,8 @@ export interface ResultDetails {
 
 /** A violated check, with its counterexample. */
 export interface FoundViolation {
+  /** In a simulation with a `durationMs`: the seed that finds it with `workers: 1`. */
+  readonly seed?: number;
   readonly violation: Violation;
   readonly counterexample: Trace;
   /** A one-line summary. Its wording may change. */
@@ -150,6 +155,15 @@ export interface Stats {
   readonly depth: number;
   /** The number of random walks. Undefined unless this was a simulation. */
   readonly walks: number | undefined;
+  /** Present after a simulation with a `durationMs`. */
+  readonly simulation?: {
+    /** The steps that the walks of all threads took. */
+    readonly steps: number;
+    /** The seed of the thread that ended the run, which takes the same walks with `workers: 1`. Otherwise the given seed. */
+    readonly seed: number;
+    /** The actions of which no step was checked. */
+    readonly neverTaken: readonly string[];
+  };
   /** For a trace specification: the most records that one behaviour matched, and the length of its logs. */
   readonly records?: { readonly matched: number; readonly total: number };
   /** The number of threads that were used, including the calling one. */

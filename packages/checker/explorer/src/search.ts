@@ -5,6 +5,7 @@ import {
   type EngineExploration,
   type EngineExploreOptions,
   exploreEngine,
+  type SimulationOptions,
   simulateEngine,
 } from '@synod/compiler/explore';
 import { evaluatedFormulas, isRecordSource, machineMemory } from '@synod/compiler/internal';
@@ -16,6 +17,9 @@ import type { LivenessResult } from './liveness/check.js';
 /** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
 export interface Search extends EngineExploration {
   readonly walks?: number;
+  /** These two are present after a simulation with a duration. */
+  readonly steps?: number;
+  readonly seed?: number;
   /** Present if another program did the search, such as `TLC 2.18`. */
   readonly externalEngine?: string;
   /** Present if the temporal properties were already decided during the search. */
@@ -118,19 +122,35 @@ async function runSimulation(
   const { model, host, options } = job;
   const { simulate, onProgress, onPrint } = options;
   requireSimulatable(job);
-  const checker = hasTemporalProperties(model)
-    ? (await import('./liveness/check.js')).walkChecker(model, host.optionName('simulate.depth'))
-    : undefined;
-  const { states, ...simulation } = await simulateEngine(model.engine, {
+  const depthOption = host.optionName('simulate.depth');
+  const settings = {
     ...stop,
     ...simulate,
     ...(onPrint === undefined ? {} : { onPrint }),
     check: engineChecks(job),
-    onWalks: checker?.onWalks,
     onProgress: ({ states: distinct, walks, generated = 0, depth = 0 }) => {
       onProgress?.({ states: distinct, walks });
       onSearch({ ...notStarted, distinct, walks, generated, depth });
     },
+  } satisfies SimulationOptions;
+  const durationMs = simulate?.durationMs;
+  if (durationMs !== undefined) {
+    const { simulateTimed } = await import('./simulation/timed.js');
+    const threads = Math.min(options.workers ?? job.processors, maxWorkers);
+    const { states, ...timed } = await simulateTimed(model, {
+      ...settings,
+      durationMs,
+      threads,
+      depthOption,
+    });
+    return { ...timed, distinct: states, bytes: 0 };
+  }
+  const checker = hasTemporalProperties(model)
+    ? (await import('./liveness/check.js')).walkChecker(model, depthOption)
+    : undefined;
+  const { states, ...simulation } = await simulateEngine(model.engine, {
+    ...settings,
+    onWalks: checker?.onWalks,
   });
   return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
 }

@@ -53,7 +53,11 @@ async function resultOf(
   }
   if (holds(job, decision.conclusion)) {
     if (outcome.type !== 'reached') {
-      const message = withModelName(`no violation in ${thousands(search.distinct)} states`);
+      const extent =
+        search.steps === undefined
+          ? `${thousands(search.distinct)} states`
+          : `${thousands(search.steps)} steps of random walks, which are not exhaustive`;
+      const message = withModelName(`no violation in ${extent}`);
       return { verdict: 'holds', message, ...details };
     }
     const witness = await traceOf(job, results);
@@ -106,11 +110,12 @@ const caveats: ReadonlySet<Waiver | undefined> = new Set<Waiver>([
 
 const isCaveat = ({ kind, waiver }: Unchecked): boolean => kind === 'translation' || caveats.has(waiver);
 
-/** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested. */
+/** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested, and the sampling that a duration asks for. */
 function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
   const isAccepted = (check: Unchecked): boolean =>
     isCaveat(check) ||
     check.waiver === 'not-applied' ||
+    (check.waiver === 'simulation' && options.simulate?.durationMs !== undefined) ||
     (check.waiver === 'option' && options.until !== undefined);
   return verdict === 'passed' && unchecked.every(isAccepted);
 }
@@ -219,6 +224,9 @@ async function detailsOf(
 ): Promise<Omit<ResultDetails, 'message'>> {
   const { search, alwaysPossible, durationMs } = results;
   const { model, source } = job;
+  const { steps = 0, seed } = search;
+  const coverage = actionCoverage(model.engine, search);
+  const neverTaken = coverage.filter((action) => action.steps === 0).map(({ name }) => name);
   return {
     model: source.root,
     stats: {
@@ -226,6 +234,7 @@ async function detailsOf(
       generated: search.uncounted === undefined ? search.generated : undefined,
       depth: search.depth,
       walks: search.walks,
+      ...(seed !== undefined && { simulation: { steps, seed, neverTaken } }),
       ...(results.logs && { records: results.logs.records }),
       workers: search.threads,
       stateBytes: search.bytes,
@@ -238,7 +247,7 @@ async function detailsOf(
     symmetry: symmetryName(job),
     alwaysPossible,
     unfairLoops: await unfairLoopsOf(job, results),
-    ...(job.options.coverage === true && { coverage: actionCoverage(model.engine, search) }),
+    ...(job.options.coverage === true && { coverage }),
   };
 }
 

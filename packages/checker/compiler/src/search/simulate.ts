@@ -4,6 +4,8 @@ import { collectWarnings } from '../values/context.js';
 import { seededGenerator } from '../values/random.js';
 import { Renewal } from '../walks/renewal.js';
 import { Stepper } from '../walks/stepper.js';
+import { Strategy } from '../walks/strategy.js';
+import { wideRandom } from '../walks/wide-random.js';
 import { runTimeSliced } from './deadline.js';
 import { checkAssumptions, outcomeOf, type SearchFailure } from './failure.js';
 import { type ExploredGraph, graphOfWalks } from './state-graph.js';
@@ -35,6 +37,8 @@ export interface Simulation {
   readonly walks: number;
   /** The number of states on the walks, including repeats. */
   readonly states: number;
+  /** The number of steps that the walks took. Present only if the simulation had a duration. */
+  readonly steps?: number;
   /** The number of initial states and successors that were checked, including those that no walk continued from. */
   readonly generated: number;
   /** The number of successors that were checked, for each of `Engine.actionPaths`. */
@@ -53,9 +57,26 @@ export interface Simulation {
  * @throws any exception other than an evaluation error, which is reported in `ending`
  */
 export async function simulateEngine(engine: Engine, options: SimulationOptions = {}): Promise<Simulation> {
-  const context = { print: options.onPrint, registers: new Map(), random: seededGenerator(options.seed) };
+  return takeWalks(engine, options);
+}
+
+/** Makes a simulation stop after a time, and mix several kinds of walks. */
+interface Timing {
+  readonly durationMs: number;
+  /** Requires a model for which `isPure` holds. */
+  readonly isGuided: boolean;
+}
+
+/** The implementation of {@link simulateEngine}, and of one thread of a timed simulation. */
+export async function takeWalks(
+  engine: Engine,
+  options: SimulationOptions,
+  timing?: Timing,
+): Promise<Simulation> {
+  const random = timing ? wideRandom(options.seed ?? 0, 'operators') : seededGenerator(options.seed);
+  const context = { print: options.onPrint, registers: new Map(), random };
   return collectWarnings(context, async (inContext) => {
-    const run = new RandomWalks(engine, options);
+    const run = new RandomWalks(engine, options, timing);
     const afterSlice = (): void => {
       if (run.stats.generated > 0) options.onProgress?.(run.stats);
     };
@@ -72,6 +93,12 @@ class RandomWalks {
   readonly #limits: { readonly walks: number; readonly depth: number };
   readonly #random: () => number;
   readonly #stats = { walks: 0, states: 0, depth: 0 };
+  readonly #timing: Timing | undefined;
+  #strategy: Strategy | undefined;
+  #stopAt: number | undefined;
+  #steps = 0;
+  /** The length at which the current walk ends. */
+  #end = 0;
   #stepper: Stepper;
   #renewal: Renewal | undefined;
   #initial: readonly Int32Array[] | undefined;
@@ -79,17 +106,23 @@ class RandomWalks {
   #batch: Int32Array[][] = [];
   #batchStates = 0;
 
-  constructor(engine: Engine, options: SimulationOptions) {
+  constructor(engine: Engine, options: SimulationOptions, timing: Timing | undefined) {
     const { check, seed = 0, walks = 1000, depth = 100 } = options;
     this.#options = options;
     this.#limits = { walks, depth };
-    this.#random = randomNumbers(seed);
+    this.#timing = timing;
+    this.#random = timing ? wideRandom(seed, 'walks') : randomNumbers(seed);
     this.#stepper = new Stepper(engine, check, this.#random);
   }
 
   get stats(): Omit<Simulation, 'ending'> {
     const { engine, generated, actionSteps } = this.#stepper;
-    return { ...this.#stats, generated, ...(engine.actionPaths && { actionSteps: Array.from(actionSteps) }) };
+    return {
+      ...this.#stats,
+      ...(this.#timing && { steps: this.#steps }),
+      generated,
+      ...(engine.actionPaths && { actionSteps: Array.from(actionSteps) }),
+    };
   }
 
   /** Extends the current walk by one step, or starts a new one. @returns the outcome, once the simulation is over */
@@ -98,12 +131,22 @@ class RandomWalks {
     if (this.#renewal?.isDue === true) this.#renew(this.#renewal);
     const last = this.#walk.at(-1);
     if (last === undefined) return this.#beginWalk(this.#initial);
-    if (this.#walk.length >= this.#limits.depth) return this.#endWalk();
-    const failure = this.#stepper.step(last);
+    if (this.#isTimeUp()) return this.#endWalk({ isLast: true }) ?? { type: 'walked' };
+    if (this.#walk.length >= this.#end) return this.#endWalk();
+    const failure = this.#strategy ? this.#strategy.step(this.#stepper, last) : this.#stepper.step(last);
     if (failure !== undefined) return this.#outcome(failure);
     if (this.#stepper.chosen === undefined) return this.#endWalk();
+    this.#steps++;
     this.#append(this.#stepper.chosen);
     return undefined;
+  }
+
+  /** The time starts with the first step, so that slow initial states cannot use it up. */
+  #isTimeUp(): boolean {
+    if (this.#timing === undefined) return false;
+    const now = performance.now();
+    this.#stopAt ??= now + this.#timing.durationMs;
+    return now > this.#stopAt;
   }
 
   #start(): Ending | undefined {
@@ -117,6 +160,11 @@ class RandomWalks {
   #beginWalk(initial: readonly Int32Array[]): Ending | undefined {
     if (this.#stats.walks === this.#limits.walks || initial.length === 0) return { type: 'walked' };
     this.#stats.walks++;
+    this.#strategy ??= this.#timing && new Strategy(this.#stepper, this.#random, this.#timing.isGuided);
+    const { prefix = [], end = this.#limits.depth } = this.#strategy?.nextWalk(this.#stepper) ?? {};
+    this.#walk = prefix;
+    this.#end = Math.min(end, this.#limits.depth);
+    if (prefix.length > 0) return undefined;
     const state = initial[Math.floor(this.#random() * initial.length)] as Int32Array;
     this.#append(this.#renewal?.import(state) ?? state);
     return undefined;
@@ -125,16 +173,18 @@ class RandomWalks {
   #append(state: Int32Array): void {
     this.#stats.states++;
     this.#stats.depth = Math.max(this.#stats.depth, this.#walk.push(state));
+    // No walk could continue from the last level.
+    if (this.#walk.length < this.#limits.depth) this.#strategy?.guide?.visit(state, this.#walk.length);
   }
 
-  #endWalk(): Ending | undefined {
+  #endWalk({ isLast = this.#stats.walks >= this.#limits.walks } = {}): Ending | undefined {
     const { onWalks } = this.#options;
     const walk = this.#walk;
     this.#walk = [];
     if (onWalks === undefined) return undefined;
     this.#batch.push(walk);
     this.#batchStates += walk.length;
-    if (this.#batchStates < batchStates && this.#stats.walks < this.#limits.walks) return undefined;
+    if (this.#batchStates < batchStates && !isLast) return undefined;
     const unreduced = { ...this.#stepper.engine, view: undefined, representative: undefined };
     const graph = graphOfWalks(unreduced, this.#batch);
     this.#batch = [];
@@ -143,8 +193,10 @@ class RandomWalks {
   }
 
   #renew(renewal: Renewal): void {
-    const engine = renewal.renew(new Set([...this.#walk, ...this.#batch.flat()]));
+    const saved = this.#strategy?.guide?.states ?? [];
+    const engine = renewal.renew(new Set([...this.#walk, ...this.#batch.flat(), ...saved]));
     if (engine === undefined) return;
+    this.#strategy?.afterRenewal(renewal.liveBytes);
     this.#stepper = new Stepper(engine, this.#options.check, this.#random, this.#stepper);
   }
 

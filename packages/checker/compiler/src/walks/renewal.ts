@@ -8,6 +8,8 @@ const garbageBytes = isStressTest ? 2 ** 12 : 24 * 2 ** 20;
 
 /** The succession of engines of one simulation. */
 export class Renewal {
+  /** The memory of the states that the last renewal kept. */
+  liveBytes = 0;
   readonly #first: EngineHeap;
   #heap: EngineHeap;
   #support: WalkSupport;
@@ -44,7 +46,9 @@ export class Renewal {
     this.#maxBytes = Number.POSITIVE_INFINITY;
     if (engine === undefined) return undefined;
     const heap = heapOf(engine) as EngineHeap;
+    const constantBytes = heap.bytes;
     for (const state of live) state.set(heap.copyState(this.#heap, state));
+    this.liveBytes = heap.bytes - constantBytes;
     this.#heap = heap;
     this.#support = walkSupport.get(engine) as WalkSupport;
     // The factor keeps the copying proportional to the walking.

@@ -1,10 +1,20 @@
 import type { Engine } from '../engine.js';
+import { type EngineHeap, heapOf } from '../engine-heap.js';
+import { type WalkSupport, walkSupport } from '../engine-internals.js';
 import { type CheckOptions, selectChecks } from '../search/checks.js';
 import { createExpander, type Expander } from '../search/expand.js';
 import type { SearchFailure } from '../search/failure.js';
 import { batchEntry } from '../search/insert.js';
 import type { Rows } from '../search/seen-set.js';
 import { stateKeys } from '../search/state-keys.js';
+
+/** Most disjuncts fail at their first guard, so building and checking a successor costs as much as several of them. */
+const checkCost = 8;
+
+export interface Successor {
+  readonly state: Int32Array;
+  readonly label: number;
+}
 
 /** Generates and checks the successors of one state at a time, with the code of the exhaustive search. */
 export class Stepper {
@@ -15,13 +25,23 @@ export class Stepper {
   chosen: Int32Array | undefined;
   readonly #expander: Expander;
   #from: Int32Array | undefined;
+  #only: Successor | undefined;
+  #disjuncts: readonly Engine['next'][] | undefined;
+  readonly #heap: EngineHeap | undefined;
+  #evaluations: number;
+  #expansions: number;
   #choices = 0;
   #generated = 0;
 
   /** @param previous a stepper whose counts this one continues */
   constructor(engine: Engine, check: CheckOptions | undefined, random: () => number, previous?: Stepper) {
+    const next: Engine['next'] = (states, at, emit) => {
+      if (this.#only === undefined) return engine.next(states, at, emit);
+      engine.successor.set(this.#only.state);
+      return emit(this.#only.label);
+    };
     // A walk continues from the actual state, not from its representative under VIEW or SYMMETRY.
-    const unreduced: Engine = { ...engine, view: undefined, representative: undefined };
+    const unreduced: Engine = { ...engine, next, view: undefined, representative: undefined };
     const rows: Rows = {
       layout: stateKeys(unreduced).layout,
       rows: 0,
@@ -44,6 +64,9 @@ export class Stepper {
       reserve: () => undefined,
       exclude: () => undefined,
     });
+    this.#heap = heapOf(engine);
+    this.#evaluations = previous === undefined ? 0 : previous.#evaluations;
+    this.#expansions = previous === undefined ? 0 : previous.#expansions;
     this.#generated = previous?.generated ?? 0;
     this.actionSteps.set(previous?.actionSteps ?? []);
   }
@@ -56,11 +79,33 @@ export class Stepper {
     return this.#expander.actionSteps;
   }
 
+  /** The disjuncts of Next. Only an engine straight from the compiler has them. */
+  get disjuncts(): readonly Engine['next'][] {
+    return (this.#disjuncts ??= (walkSupport.get(this.engine) as WalkSupport).disjuncts());
+  }
+
+  /** A repeatable stand-in for the time spent so far. */
+  get work(): number {
+    return this.#evaluations + this.#expansions * this.disjuncts.length + checkCost * this.generated;
+  }
+
+  /** Appends the successors of one disjunct, unchecked. @throws EvaluationError */
+  generate(disjunct: number, from: Int32Array, successors: Successor[]): void {
+    const run = this.disjuncts[disjunct] as Engine['next'];
+    const emit = (label: number): void =>
+      void successors.push({ state: this.engine.successor.slice(), label });
+    this.#evaluations++;
+    (this.#heap as EngineHeap).enter(() => run(from, 0, emit));
+  }
+
   start(): SearchFailure | undefined {
     return this.#expander.expand(-1, 0);
   }
 
-  step(from: Int32Array): SearchFailure | undefined {
+  /** @param only the one successor to consider, from `generate` */
+  step(from: Int32Array, only?: Successor): SearchFailure | undefined {
+    if (only === undefined) this.#expansions++;
+    this.#only = only;
     this.#from = from;
     this.chosen = undefined;
     this.#choices = 0;

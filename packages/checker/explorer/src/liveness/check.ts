@@ -112,7 +112,10 @@ export interface WalkChecker {
  *
  * @param depthOption the name of the option that limits the length of a walk
  */
-export function walkChecker({ unchecked }: CompiledModel, depthOption: string): WalkChecker {
+export function walkChecker(
+  { unchecked }: Pick<CompiledModel, 'unchecked'>,
+  depthOption: string,
+): WalkChecker {
   let violation: LivenessViolation | undefined;
   let reason: string | undefined =
     `no walk contains a fair loop or a state in which stuttering forever is fair; try a larger ${depthOption}`;

@@ -37,7 +37,8 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --html <file>             write an HTML report with the specification and any counterexample
 --save-trace <file>       write the counterexample as a trace, for "synod validate" and "synod drive --replay"
 --simulate                run random walks instead of an exhaustive search; can find violations in very large models, but cannot prove their absence
---walks <n>               with --simulate: number of walks (default: 1000)
+--duration <seconds>      with --simulate: take guided walks on all cores for this long, and pass if they find no violation
+--walks <n>               with --simulate: number of walks (default: 1000, or no limit with --duration)
 --depth <n>               with --simulate: maximum number of states per walk (default: 100)
 --seed <n>                with --simulate: random seed (default: 0)
 synod explore synod/Tickets.tla

@@ -33,6 +33,8 @@ export interface ExploreFlags extends DenyOption, OverriddenOption {
   readonly continue?: boolean;
   readonly until?: string;
   readonly simulate?: boolean;
+  /** In seconds. */
+  readonly duration?: number;
   readonly seed?: number;
   readonly walks?: number;
   readonly depth?: number;
@@ -65,6 +67,7 @@ export const flagNames: Readonly<Record<OptionName, string>> = {
   memoryPercent: '--memory',
   simulate: '--simulate',
   'simulate.depth': '--depth',
+  'simulate.durationMs': '--duration',
   'simulate.walks': '--walks',
   until: '--until',
   workers: '--workers',
@@ -75,11 +78,12 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
   const { check, timeout, alwaysPossible, without = [], simulate = false, walks, depth, seed } = flags;
   const ineffectiveFlag = simulate
     ? undefined
-    : (['seed', 'walks', 'depth'] as const).find((name) => flags[name] !== undefined);
+    : (['seed', 'walks', 'depth', 'duration'] as const).find((name) => flags[name] !== undefined);
   if (ineffectiveFlag !== undefined)
     throw new InputError('options', `--${ineffectiveFlag} requires --simulate`);
   if (alwaysPossible === undefined && without.length > 0)
     throw new InputError('options', '--without requires --always-possible');
+  const durationMs = flags.duration === undefined ? undefined : flags.duration * 1000;
   return {
     cfg: flags.config,
     constant: flags.constant,
@@ -100,6 +104,6 @@ export function toOptions(flags: ExploreFlags): CheckModelOptions {
     alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
     until: flags.until,
     deny: flags.deny,
-    simulate: simulate ? { walks, depth, seed } : undefined,
+    simulate: simulate ? { walks, depth, seed, durationMs } : undefined,
   };
 }

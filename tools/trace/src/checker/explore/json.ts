@@ -26,7 +26,7 @@ export function reportJson(report: Report): string {
     says: outcomeLine(report),
     ...causeJson(report),
     until,
-    walks: walks === undefined ? undefined : { walks, seed, states: stats.states },
+    walks: walks === undefined ? undefined : { walks, seed, states: stats.states, ...stats.simulation },
     distinct: walks === undefined ? stats.states : null,
     generated: stats.generated ?? null,
     uncounted: search.uncounted ?? [],
@@ -57,7 +57,8 @@ export function reportJson(report: Report): string {
 /** Each violation has the fields that describe the first one at the top level. */
 function violationsJson(report: Report): readonly object[] {
   if (report.result.verdict !== 'violated') return [];
-  return perViolation(report).map((single) => ({
+  return perViolation(report).map((single, index) => ({
+    seed: report.result.violations?.[index]?.seed,
     outcome: outcomeName(single),
     ...causeJson(single),
     ...traceJson(mainTrace(single.result)),

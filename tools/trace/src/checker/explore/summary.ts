@@ -26,7 +26,8 @@ export function summaryText(report: Report): string {
           'states',
           `${thousands(states)} distinct, ${generatedText}, ${flags.depthFirst === true ? 'longest path' : 'depth'} ${depth}`,
         ]
-      : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
+      : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with ${reproduction(report)}`],
+    ...stepRows(report),
     ...(flags.depthFirst === true ? [['order', orderText(report)] as const] : []),
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
     ...(records === undefined
@@ -64,6 +65,22 @@ export function summaryText(report: Report): string {
     ...coverageLines(report),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
+}
+
+/** The flags that repeat the walks: of the thread that found something, or else of all threads. */
+function reproduction({ result, search, flags }: Report): string {
+  const { simulation, workers } = result.stats;
+  if (simulation === undefined) return `--seed ${flags.seed ?? 0}`;
+  const isFound = result.verdict === 'violated' || 'path' in search.outcome;
+  const seeds = new Set((result.violations ?? [simulation]).map(({ seed }) => seed));
+  return Array.from(seeds, (seed) => `--seed ${seed} --workers ${isFound ? 1 : workers}`).join(' and ');
+}
+
+function stepRows({ result: { stats } }: Report): readonly (readonly [string, string])[] {
+  if (stats.simulation === undefined) return [];
+  const { steps, neverTaken } = stats.simulation;
+  const actions = neverTaken.length === 0 ? '' : `; actions never taken: ${neverTaken.join(', ')}`;
+  return [['steps', `${thousands(steps)}${actions}`]];
 }
 
 /** The checks that failed, and those that passed or, in a simulation, did not fail. */

@@ -1,0 +1,65 @@
+import type { SearchFailure } from '../search/failure.js';
+import { ActionSampler } from './action-sampler.js';
+import { Guide } from './guide.js';
+import type { Stepper } from './stepper.js';
+
+/**
+ * Each kind of walk finds bugs that the others miss, so each gets a share of the work.
+ *
+ * - `sampled` starts in an initial state, and evaluates one random action per step.
+ * - `restarted` does so for a few steps from a state with a rare value.
+ * - `uniform` checks every successor, like the walks of a simulation without a duration.
+ */
+const shares = { sampled: 0.25, restarted: 0.6, uniform: 0.15 };
+type Kind = keyof typeof shares;
+
+const restartSteps = 20;
+const maxWeightSpan = 8;
+/** A guide that outgrows one of these limits starts afresh. */
+const maxSavedStates = 50_000;
+const maxLiveBytes = 32 * 2 ** 20;
+
+/** Decides how each walk of a timed simulation goes. It counts evaluations and reads no clock, so a seed repeats it. */
+export class Strategy {
+  guide: Guide | undefined;
+  readonly #sampler: ActionSampler;
+  readonly #random: () => number;
+  readonly #work: Record<Kind, number>;
+  #kind: Kind = 'sampled';
+  #workBefore: number;
+  #isGuideTooLarge = false;
+
+  constructor(stepper: Stepper, random: () => number, isGuided: boolean) {
+    this.guide = isGuided ? new Guide(stepper.engine.width) : undefined;
+    this.#sampler = new ActionSampler(stepper, random);
+    this.#random = random;
+    this.#workBefore = stepper.work;
+    // In a slow model, one uniform walk could take the whole run, so the first is paid for in advance.
+    const uniform = 100 * stepper.disjuncts.length;
+    this.#work = { sampled: 0, restarted: isGuided ? 0 : Number.POSITIVE_INFINITY, uniform };
+  }
+
+  /** @returns the behaviour that the next walk continues, if any, and the length at which it stops */
+  nextWalk({ work, engine }: Stepper): { readonly prefix: Int32Array[]; readonly end: number } {
+    this.#work[this.#kind] += 1 + work - this.#workBefore;
+    this.#workBefore = work;
+    const used = (kind: Kind): number => this.#work[kind] / shares[kind];
+    for (const kind of Object.keys(shares) as Kind[]) if (used(kind) < used(this.#kind)) this.#kind = kind;
+    if (this.guide !== undefined) {
+      if (this.#isGuideTooLarge || this.guide.size > maxSavedStates) this.guide = new Guide(engine.width);
+      this.#isGuideTooLarge = false;
+      this.#sampler.drawWeights(maxWeightSpan * this.#random());
+    }
+    const prefix = (this.#kind === 'restarted' && this.guide?.restart(this.#random)) || [];
+    return { prefix, end: prefix.length === 0 ? Number.POSITIVE_INFINITY : prefix.length + restartSteps };
+  }
+
+  step(stepper: Stepper, from: Int32Array): SearchFailure | undefined {
+    return this.#kind === 'uniform' ? stepper.step(from) : this.#sampler.step(stepper, from);
+  }
+
+  afterRenewal(liveBytes: number): void {
+    this.guide?.reindex();
+    this.#isGuideTooLarge = liveBytes > maxLiveBytes;
+  }
+}
