@@ -25,6 +25,7 @@ import {
   type VariantResult,
 } from './rows/row.js';
 import { servicesCommand } from './services/command.js';
+import { simulateCommand } from './simulation/command.js';
 import { tracingCommand } from './tracing/command.js';
 
 interface Options {
@@ -84,6 +85,7 @@ const program = new Command('bench')
   .addCommand(corpusCommand(root))
   .addCommand(threadsCommand(root))
   .addCommand(proofsCommand(root))
+  .addCommand(simulateCommand(root))
   .addCommand(logCommand(root))
   .addCommand(servicesCommand(root))
   .addCommand(tracingCommand(root));

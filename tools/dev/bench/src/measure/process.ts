@@ -62,7 +62,7 @@ export async function measure(request: MeasuredCommand, signal?: AbortSignal): P
 }
 
 /** The CPU time of the child processes that have ended. Available only on Linux. */
-function childCpuSeconds(): number | undefined {
+export function childCpuSeconds(): number | undefined {
   if (!existsSync('/proc/self/stat')) return undefined;
   // cutime and cstime in proc(5), in hundredths of a second.
   const [user, system] = readFileSync('/proc/self/stat', 'utf8')

@@ -1,0 +1,69 @@
+// The bugs that `bench simulate` times. The public models are not part of this repository, so a bug is a list of edits.
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { InputError } from '@synod/tla';
+
+type Edit = readonly [file: string, before: string, after: string];
+
+export interface Bug {
+  readonly id: string;
+  /** The model's folder in the directory of clones. Absent for a bundled model. */
+  readonly folder?: string;
+  readonly module: string;
+  /** The default is the module's name. */
+  readonly cfg?: string;
+  readonly edits?: readonly Edit[];
+}
+
+const raft = (id: string, before: string, after: string): Bug => ({
+  id,
+  folder: 'raft-tlaplus/specifications/standard-raft',
+  module: 'Raft',
+  edits: [
+    ['Raft.cfg', '{ v1 }', '{ v1, v2, v3 }'],
+    ['Raft.cfg', 'MaxElections = 2', 'MaxElections = 4'],
+    ['Raft.cfg', 'MaxRestarts = 0', 'MaxRestarts = 1'],
+    ['Raft.tla', before, after],
+  ],
+});
+
+const agreement = String.raw`IsChosen(v) == \E b \in Ballot, Q \in Quorum : \A a \in Q :
+  [type |-> "2b", acc |-> a, bal |-> b, val |-> v] \in msgs
+OneValue == \A v, w \in Value : IsChosen(v) /\ IsChosen(w) => v = w`;
+
+const paxos = (id: string, before: string, after: string): Bug => ({
+  id,
+  module: 'MCPaxosFive',
+  edits: [
+    ['MCPaxosFive.cfg', '{0, 1}', '{0, 1, 2}'],
+    ['MCPaxosFive.cfg', 'TypeOK Inv\nPROPERTIES ImplementsVoting ImplementsConsensus', 'OneValue'],
+    ['MCPaxosFive.tla', 'ImplementsVoting == V!Spec', agreement],
+    ['Paxos.tla', before, after],
+  ],
+});
+
+const specula = (id: string): Bug => ({ id, folder: `specula-case-studies/${id}/spec`, module: 'MC' });
+
+export const bugs: readonly Bug[] = [
+  raft('raft-vote', 'm.mlastLogTerm > LastTerm(log[i])', 'm.mlastLogIndex >= Len(log[i])'),
+  raft('raft-append', 'm.mprevLogTerm = log[i][m.mprevLogIndex].term', 'TRUE'),
+  paxos('paxos-proposal', String.raw`\A mm \in Q1bv : m.mbal >= mm.mbal`, 'TRUE'),
+  paxos('paxos-promise', "[maxBal EXCEPT ![a] = m.bal]\n      /\\ maxVBal'", "maxBal\n      /\\ maxVBal'"),
+  { ...specula('braft'), edits: [['MC.cfg', 'PendingPersistStateInv', '']] },
+  { ...specula('dragonboat'), edits: [['MC.cfg', 'PendingConfigChangeConsistency', '']] },
+  { ...specula('cometbft'), cfg: 'MC_ve' },
+  { id: 'pbft', folder: 'pbft-tlaplus', module: 'MCpbft' },
+];
+
+/** Copies a model, and applies the edits. @throws InputError unless each edit matches exactly once */
+export async function plantBug({ edits = [] }: Bug, source: string, target: string): Promise<void> {
+  await mkdir(target);
+  for (const file of await readdir(source))
+    if (/\.(?:tla|cfg)$/.test(file)) await copyFile(join(source, file), join(target, file));
+  for (const [file, before, after] of edits) {
+    const parts = (await readFile(join(target, file), 'utf8')).split(before);
+    if (parts.length !== 2)
+      throw new InputError('corpus', `${join(source, file)} must contain exactly once: ${before}`);
+    await writeFile(join(target, file), parts.join(after));
+  }
+}
