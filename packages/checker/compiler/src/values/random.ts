@@ -1,5 +1,6 @@
 import { randomNumbers } from '@synod/spec';
 import { hashOfKey } from '@synod/tla';
+import { getOrCompute } from '../cache.js';
 import { evaluationContext, withContext } from './context.js';
 import { formatValue } from './format.js';
 import { internTable } from './intern-table.js';
@@ -11,9 +12,13 @@ export function seededGenerator(seed = 0): () => number {
   return randomNumbers(seed + 1);
 }
 
+/** The calls of `randomBelow` so far. A difference measures the cost of an evaluation that builds random sets. */
+export let drawCount = 0;
+
 /** Draws from the generator of the run or, outside a run, from one that restarts with each call of the engine. */
 export function randomBelow(end: number): number {
   const random = evaluationContext.random ?? (internTable.random ??= seededGenerator());
+  drawCount++;
   return Math.floor(random() * end);
 }
 
@@ -40,5 +45,13 @@ export function seedByState(state: () => readonly ConcreteValue[]): void {
 /** Wraps `compute` with a seed that is drawn now, so that the random numbers in each call depend only on the argument. */
 export function seededByArgument<Result>(compute: (argument: ConcreteValue) => Result): typeof compute {
   const seed = randomBelow(2 ** 32);
-  return (argument) => withSeed(seed ^ hashOfKey(formatValue(argument)), () => compute(argument));
+  return (argument) => withSeed(seed ^ textHash(argument), () => compute(argument));
+}
+
+/** `RandomSetOfSubsets` filters the same elements many times, and formatting them would take most of its time. */
+const textHashes = new WeakMap<object, number>();
+
+function textHash(value: ConcreteValue): number {
+  const compute = (): number => hashOfKey(formatValue(value));
+  return typeof value === 'object' ? getOrCompute(textHashes, value, compute) : compute();
 }

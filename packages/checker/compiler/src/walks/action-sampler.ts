@@ -1,6 +1,10 @@
 import { getOrCompute } from '../cache.js';
 import { failureFromError, type SearchFailure } from '../search/failure.js';
+import { drawCount } from '../values/random.js';
 import type { Stepper, Successor } from './stepper.js';
+
+/** An action that draws more random numbers than this is tried less often, in proportion to its cost. */
+const cheapDraws = 1000;
 
 interface Action {
   /** Indices in `Stepper.disjuncts`. */
@@ -31,7 +35,9 @@ export class ActionSampler {
     let isEnabled = false;
     stepper.chosen = undefined;
     for (let actionsLeft = this.#actions.length; actionsLeft > 0; actionsLeft--) {
-      const { instances } = this.#drawAction(actionsLeft);
+      const action = this.#drawAction(actionsLeft);
+      const { instances } = action;
+      const drawsBefore = drawCount;
       for (let left = instances.length; left > 0; left--) {
         const successors: Successor[] = [];
         try {
@@ -39,6 +45,7 @@ export class ActionSampler {
         } catch (error) {
           return failureFromError(error, { row: 0, generated: 0 });
         }
+        if (drawCount > drawsBefore) action.weight = Math.min(1, cheapDraws / (drawCount - drawsBefore));
         isEnabled ||= successors.length > 0;
         for (let untried = successors.length; untried > 0; untried--) {
           const failure = stepper.step(from, this.#draw(successors, untried));

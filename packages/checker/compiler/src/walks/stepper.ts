@@ -28,8 +28,8 @@ export class Stepper {
   #only: Successor | undefined;
   #disjuncts: readonly Engine['next'][] | undefined;
   readonly #heap: EngineHeap | undefined;
-  #evaluations: number;
-  #expansions: number;
+  #evaluations = 0;
+  #expansions = 0;
   #choices = 0;
   #generated = 0;
 
@@ -65,8 +65,6 @@ export class Stepper {
       exclude: () => undefined,
     });
     this.#heap = heapOf(engine);
-    this.#evaluations = previous === undefined ? 0 : previous.#evaluations;
-    this.#expansions = previous === undefined ? 0 : previous.#expansions;
     this.#generated = previous?.generated ?? 0;
     this.actionSteps.set(previous?.actionSteps ?? []);
   }
@@ -84,7 +82,7 @@ export class Stepper {
     return (this.#disjuncts ??= (walkSupport.get(this.engine) as WalkSupport).disjuncts());
   }
 
-  /** A repeatable stand-in for the time spent so far. */
+  /** A repeatable stand-in for a clock: only differences have a meaning. */
   get work(): number {
     return this.#evaluations + this.#expansions * this.disjuncts.length + checkCost * this.generated;
   }

@@ -1,4 +1,5 @@
 import type { SearchFailure } from '../search/failure.js';
+import { drawCount } from '../values/random.js';
 import { ActionSampler } from './action-sampler.js';
 import { Guide } from './guide.js';
 import type { Stepper } from './stepper.js';
@@ -26,36 +27,40 @@ export class Strategy {
   readonly #random: () => number;
   readonly #work: Record<Kind, number>;
   #kind: Kind = 'sampled';
-  #workBefore: number;
+  #walkWork = 0;
+  #totalWork = 0;
   #isGuideTooLarge = false;
 
   constructor(stepper: Stepper, random: () => number, isGuided: boolean) {
     this.guide = isGuided ? new Guide(stepper.engine.width) : undefined;
     this.#sampler = new ActionSampler(stepper, random);
     this.#random = random;
-    this.#workBefore = stepper.work;
-    // In a slow model, one uniform walk could take the whole run, so the first is paid for in advance.
-    const uniform = 100 * stepper.disjuncts.length;
-    this.#work = { sampled: 0, restarted: isGuided ? 0 : Number.POSITIVE_INFINITY, uniform };
+    this.#work = { sampled: 0, restarted: isGuided ? 0 : Number.POSITIVE_INFINITY, uniform: 0 };
   }
 
   /** @returns the behaviour that the next walk continues, if any, and the length at which it stops */
-  nextWalk({ work, engine }: Stepper): { readonly prefix: Int32Array[]; readonly end: number } {
-    this.#work[this.#kind] += 1 + work - this.#workBefore;
-    this.#workBefore = work;
+  nextWalk({ engine }: Stepper): { readonly prefix: Int32Array[]; readonly end: number } {
+    this.#work[this.#kind] += 1 + this.#walkWork;
+    this.#totalWork += this.#walkWork;
+    this.#walkWork = 0;
     const used = (kind: Kind): number => this.#work[kind] / shares[kind];
     for (const kind of Object.keys(shares) as Kind[]) if (used(kind) < used(this.#kind)) this.#kind = kind;
     if (this.guide !== undefined) {
       if (this.#isGuideTooLarge || this.guide.size > maxSavedStates) this.guide = new Guide(engine.width);
       this.#isGuideTooLarge = false;
-      this.#sampler.drawWeights(maxWeightSpan * this.#random());
     }
+    this.#sampler.drawWeights(this.guide === undefined ? 0 : maxWeightSpan * this.#random());
     const prefix = (this.#kind === 'restarted' && this.guide?.restart(this.#random)) || [];
     return { prefix, end: prefix.length === 0 ? Number.POSITIVE_INFINITY : prefix.length + restartSteps };
   }
 
   step(stepper: Stepper, from: Int32Array): SearchFailure | undefined {
-    return this.#kind === 'uniform' ? stepper.step(from) : this.#sampler.step(stepper, from);
+    // In a slow model, one uniform walk could take the whole run, so it takes cheap steps once it has had its share.
+    const isUniform = this.#kind === 'uniform' && this.#walkWork <= shares.uniform * this.#totalWork;
+    const before = stepper.work + drawCount;
+    const failure = isUniform ? stepper.step(from) : this.#sampler.step(stepper, from);
+    this.#walkWork += stepper.work + drawCount - before;
+    return failure;
   }
 
   afterRenewal(liveBytes: number): void {
