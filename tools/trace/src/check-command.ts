@@ -7,7 +7,7 @@ import { type CommandDefinition, defineCheckingCommand, repeatable } from './ter
 
 /** The options of `explore` that also apply to several models, besides those in the help. */
 const searchOptions = new Set(
-  'invariant no-deadlock check workers depth-first no-memo symmetry continue coverage limit memory engine simulate walks depth seed'.split(
+  'invariant no-deadlock check workers depth-first no-memo symmetry continue coverage limit memory engine simulate duration walks depth seed'.split(
     ' ',
   ),
 );

@@ -83,6 +83,11 @@ function stepRows({ result: { stats } }: Report): readonly (readonly [string, st
   return [['steps', `${thousands(steps)}${actions}`]];
 }
 
+/** What a folder check, which prints no summary of a model that passed, says about a simulation with a duration. */
+export function simulationNotes(report: Report): readonly string[] {
+  return stepRows(report).map(([label, text]) => `${label}: ${text}; reproduce with ${reproduction(report)}`);
+}
+
 /** The checks that failed, and those that passed or, in a simulation, did not fail. */
 function checkRows({ conclusion, result }: Report): readonly (readonly [string, string])[] {
   const violated = checkedText(conclusion.violated);

@@ -9,7 +9,7 @@ import { type ExploreFlags, toOptions } from '../explore/flags.js';
 import { checkInTerminal } from '../explore/handler.js';
 import { reportJson } from '../explore/json.js';
 import { perViolation, type Report, toReport } from '../explore/report.js';
-import { outcomeText } from '../explore/summary.js';
+import { outcomeText, simulationNotes } from '../explore/summary.js';
 import { selectEngine } from '../explore/tlc/select.js';
 import { caseAnnotations } from '../reports/github.js';
 import { verdictCase } from '../reports/publish.js';
@@ -33,6 +33,7 @@ export async function checkModel(model: Model, given: ExploreFlags): Promise<Row
     reason: result.verdict === 'inconclusive' ? result.error?.message : undefined,
     states: result.stats.states,
     notes: [
+      ...simulationNotes(report),
       ...uncheckedLines(conclusion.unchecked),
       ...otherWarnings(report).map((text) => `warning: ${text}`),
     ],

@@ -184,12 +184,27 @@ describe('a folder of models', () => {
     ['specs --strict', '--strict does not apply to models'],
     ['specs --fresh', '--fresh does not apply to models'],
     ['specs --tlc', '--tlc does not apply to models'],
+    ['specs --duration 3', '--duration requires --simulate'],
     ['specs --walks 3', '--walks requires --simulate'],
     ['specs --junit specs/Dock.cfg/out.xml', 'cannot write the report'],
     ['specs/Dock.tla --html specs', 'cannot write the report'],
   ])('check %s fails before any search', async (args, error) => {
     const { json } = await check({ ...specs, 'empty/.gitkeep': '' }, args);
     expect(json).toMatchObject({ exitCode: 2, error: expect.stringContaining(error) });
+  });
+
+  it('simulates each model for a duration, and an expected violation must be found', async () => {
+    const files = {
+      'C.tla': counter,
+      'CHolds.cfg': counting('Grows'),
+      'CFails.cfg': counting('Grows', 'Small'),
+      'CFound.cfg': expecting('Small', counting('Grows', 'Small')),
+      'CMissed.cfg': expecting('Natural', counting('Grows')),
+    };
+    const { codes, json } = await check(files, '. --simulate --duration 9999 --walks 2 --workers 2 --seed 7');
+    expect(codes).toEqual({ 'CHolds.cfg': 0, 'CFails.cfg': 1, 'CFound.cfg': 0, 'CMissed.cfg': 2 });
+    const { result } = json.models.find(({ cfg }) => cfg === 'CHolds.cfg');
+    expect(result).toMatchObject({ threads: 2, walks: { seed: 7, steps: 198, neverTaken: [] } });
   });
 
   it('the shards have each model once, and an empty one passes', async () => {
