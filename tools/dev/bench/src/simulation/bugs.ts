@@ -53,6 +53,36 @@ export const bugs: readonly Bug[] = [
   { ...specula('dragonboat'), edits: [['MC.cfg', 'PendingConfigChangeConsistency', '']] },
   { ...specula('cometbft'), cfg: 'MC_ve' },
   { id: 'pbft', folder: 'pbft-tlaplus', module: 'MCpbft' },
+  // The search was not tuned on the following models.
+  {
+    id: 'unseen-kraft',
+    folder: 'raft-tlaplus/specifications/pull-raft',
+    module: 'KRaft',
+    // A longer log counts as newer, whatever its last epoch.
+    edits: [
+      ['KRaft.cfg', '{ v1 }', '{ v1, v2, v3 }'],
+      ['KRaft.cfg', 'MaxElections = 2', 'MaxElections = 4'],
+      ['KRaft.tla', 'epoch1 = epoch2 /\\ offset1 > offset2', 'offset1 > offset2'],
+    ],
+  },
+  {
+    id: 'unseen-multipaxos',
+    folder: 'Examples/specifications/MultiPaxos-SMR',
+    module: 'MultiPaxos_MC',
+    // A replica accepts despite a higher promise. The first edit keeps Synod from translating the PlusCal again.
+    edits: [
+      ['MultiPaxos.tla', '--algorithm', 'algorithm'],
+      ['MultiPaxos.tla', 'm.bal >= node[self].balMaxKnown', 'TRUE'],
+      ['MultiPaxos_MC.cfg', 'CHECK_DEADLOCK TRUE', ''],
+    ],
+  },
+  {
+    id: 'unseen-mutex',
+    folder: 'Examples/specifications/lamport_mutex',
+    module: 'MCLamportMutex',
+    // A clock does not catch up with that of a request.
+    edits: [['LamportMutex.tla', 'IF c > clock[p] THEN c + 1 ELSE @ + 1', '@ + 1']],
+  },
 ];
 
 /** Copies a model, and applies the edits. @throws InputError unless each edit matches exactly once */
