@@ -33,7 +33,6 @@ export class ActionSampler {
   /** Like `Stepper.step`, but checks only the successors that it tries. */
   step(stepper: Stepper, from: Int32Array): SearchFailure | undefined {
     let isEnabled = false;
-    stepper.chosen = undefined;
     for (let actionsLeft = this.#actions.length; actionsLeft > 0; actionsLeft--) {
       const action = this.#drawAction(actionsLeft);
       const { instances } = action;

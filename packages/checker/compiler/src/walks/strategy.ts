@@ -11,10 +11,11 @@ import type { Stepper } from './stepper.js';
  * - `restarted` does so for a few steps from a state with a rare value.
  * - `uniform` checks every successor, like the walks of a simulation without a duration.
  */
-const shares = { sampled: 0.25, restarted: 0.6, uniform: 0.15 };
+const shares = { sampled: 0.15, restarted: 0.75, uniform: 0.1 };
 type Kind = keyof typeof shares;
 
-const restartSteps = 20;
+/** No one length suits all models, so each restart draws its own. */
+const restartSteps = [5, 10, 20, 40];
 const maxWeightSpan = 8;
 /** A guide that outgrows one of these limits starts afresh. */
 const maxSavedStates = 50_000;
@@ -51,7 +52,9 @@ export class Strategy {
     }
     this.#sampler.drawWeights(this.guide === undefined ? 0 : maxWeightSpan * this.#random());
     const prefix = (this.#kind === 'restarted' && this.guide?.restart(this.#random)) || [];
-    return { prefix, end: prefix.length === 0 ? Number.POSITIVE_INFINITY : prefix.length + restartSteps };
+    if (prefix.length === 0) return { prefix, end: Number.POSITIVE_INFINITY };
+    const steps = restartSteps[Math.floor(this.#random() * restartSteps.length)] as number;
+    return { prefix, end: prefix.length + steps };
   }
 
   step(stepper: Stepper, from: Int32Array): SearchFailure | undefined {
