@@ -136,7 +136,7 @@ async function runSimulation(
   const durationMs = simulate?.durationMs;
   if (durationMs !== undefined) {
     const { simulateTimed } = await import('./simulation/timed.js');
-    const threads = Math.min(options.workers ?? job.processors, maxWorkers);
+    const threads = options.memoize === false ? 1 : Math.min(options.workers ?? job.processors, maxWorkers);
     const { states, ...timed } = await simulateTimed(model, {
       ...settings,
       durationMs,

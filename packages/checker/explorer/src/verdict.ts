@@ -115,7 +115,9 @@ function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
   const isAccepted = (check: Unchecked): boolean =>
     isCaveat(check) ||
     check.waiver === 'not-applied' ||
-    (check.waiver === 'simulation' && options.simulate?.durationMs !== undefined) ||
+    (check.waiver === 'simulation' &&
+      options.simulate?.durationMs !== undefined &&
+      options.simulate.depth !== 1) ||
     (check.waiver === 'option' && options.until !== undefined);
   return verdict === 'passed' && unchecked.every(isAccepted);
 }

@@ -50,6 +50,20 @@ describe('a planted violation', () => {
     expect((await simulate(`N == 10\n${text}`, cfg)).verdict).toBe('holds');
   });
 
+  it('is found in the first walk if it is one of many successors of an action', async () => {
+    const wide = (bad: number): Promise<CheckResult> =>
+      simulate(`Next == x' \\in (x + 1)..(x + 5000)\nP == x # ${bad}`, 'INVARIANT P', {
+        simulate: { walks: 1 },
+      });
+    expect(valuesOf(await wide(20_000))?.at(-1)).toBe(20_000);
+    expect((await wide(-1)).verdict).toBe('holds');
+  });
+
+  it('is not passed over by walks without a step', async () => {
+    const result = await simulate(`${wander}P == x # 1`, 'INVARIANT P', { simulate: { depth: 1 } });
+    expect(result.verdict).toBe('inconclusive');
+  });
+
   it('is found at the depth, and not beyond', async () => {
     const within = (depth: number): Promise<CheckResult> =>
       simulate(`${wander}P == x # 9`, 'INVARIANT P', { simulate: { depth } });
@@ -115,7 +129,7 @@ it('keeps the loops of a model with side effects, in one thread', async () => {
 
 describe('with two threads', () => {
   // The only walk of each thread picks one of many values, and then alternates between it and its negation.
-  const pick = "Next == IF x = 0 THEN x' \\in 1..1000 ELSE x' = -x\n";
+  const pick = "Next == IF x = 0 THEN x' \\in 1..50 ELSE x' = -x\n";
   const two = { workers: 2, simulate: { walks: 2 } };
   const onlyMainPasses = async (): Promise<string> => {
     const [, value] = valuesOf(await simulate(pick, '', { until: 'x > 0' })) ?? [];

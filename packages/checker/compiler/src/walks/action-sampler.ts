@@ -6,6 +6,9 @@ import type { Stepper, Successor } from './stepper.js';
 /** An action that draws more random numbers than this is tried less often, in proportion to its cost. */
 const cheapDraws = 1000;
 
+/** Building more successors than this is most of a step's cost, so they are all checked. */
+const maxUnchecked = 64;
+
 interface Action {
   /** Indices in `Stepper.disjuncts`. */
   readonly instances: number[];
@@ -46,8 +49,9 @@ export class ActionSampler {
         }
         if (drawCount > drawsBefore) action.weight = Math.min(1, cheapDraws / (drawCount - drawsBefore));
         isEnabled ||= successors.length > 0;
-        for (let untried = successors.length; untried > 0; untried--) {
-          const failure = stepper.step(from, this.#draw(successors, untried));
+        const groups = successors.length > maxUnchecked ? [successors] : successors.map((one) => [one]);
+        for (let untried = groups.length; untried > 0; untried--) {
+          const failure = stepper.step(from, this.#draw(groups, untried));
           if (failure !== undefined || stepper.chosen !== undefined) return failure;
         }
       }

@@ -89,7 +89,7 @@ function replayStep(
     }
     const successor = successors.splice(0).find(({ state }) => isSame(state, to));
     if (successor !== undefined)
-      return stepper.step(from, successor) ?? (stepper.chosen ? undefined : refute());
+      return stepper.step(from, [successor]) ?? (stepper.chosen ? undefined : refute());
   }
   return otherError ?? (to === undefined ? stepper.step(from) : undefined) ?? refute();
 }

@@ -25,7 +25,7 @@ export class Stepper {
   chosen: Int32Array | undefined;
   readonly #expander: Expander;
   #from: Int32Array | undefined;
-  #only: Successor | undefined;
+  #only: readonly Successor[] | undefined;
   #disjuncts: readonly Engine['next'][] | undefined;
   readonly #heap: EngineHeap | undefined;
   #evaluations = 0;
@@ -37,8 +37,10 @@ export class Stepper {
   constructor(engine: Engine, check: CheckOptions | undefined, random: () => number, previous?: Stepper) {
     const next: Engine['next'] = (states, at, emit) => {
       if (this.#only === undefined) return engine.next(states, at, emit);
-      engine.successor.set(this.#only.state);
-      return emit(this.#only.label);
+      return this.#only.forEach(({ state, label }) => {
+        engine.successor.set(state);
+        emit(label);
+      });
     };
     // A walk continues from the actual state, not from its representative under VIEW or SYMMETRY.
     const unreduced: Engine = { ...engine, next, view: undefined, representative: undefined };
@@ -92,16 +94,16 @@ export class Stepper {
     const run = this.disjuncts[disjunct] as Engine['next'];
     const emit = (label: number): void =>
       void successors.push({ state: this.engine.successor.slice(), label });
-    this.#evaluations++;
     (this.#heap as EngineHeap).enter(() => run(from, 0, emit));
+    this.#evaluations += 1 + successors.length;
   }
 
   start(): SearchFailure | undefined {
     return this.#expander.expand(-1, 0);
   }
 
-  /** @param only the one successor to consider, from `generate` */
-  step(from: Int32Array, only?: Successor): SearchFailure | undefined {
+  /** @param only the successors to consider, from `generate` */
+  step(from: Int32Array, only?: readonly Successor[]): SearchFailure | undefined {
     if (only === undefined) this.#expansions++;
     this.#only = only;
     this.#from = from;
