@@ -6,7 +6,8 @@ import { tryStat } from './walk-files.js';
 
 const kindOf = (file: string): string => join(dirname(file), `*${extname(file)}`);
 
-type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'headless' | 'other';
+/** A `headless` or `damaged` file has events, and is otherwise like an `other` or `unreadable` one. */
+type Content = 'trace' | 'empty' | 'unreadable' | 'document' | 'headless' | 'damaged' | 'other';
 
 /**
  * Finds the traces among a repository's files: those with Synod's header. An empty file counts too if it has the extension
@@ -32,7 +33,9 @@ export async function selectTraces(
       : content === 'trace' || (content === 'empty' && hasTraceExtension(file));
     if (isTrace) traces.push(file);
     else if (
-      ['document', 'headless', 'unreadable'].includes(content ?? '') ||
+      content === 'document' ||
+      content === 'headless' ||
+      content === 'damaged' ||
       hasTraceExtension(file) ||
       (isBesideTrace && mayBeTrace(file))
     )
@@ -52,6 +55,7 @@ async function inspect(file: string): Promise<Content> {
   const hasVersion = /^\s*\{(?:\s*|.*"spec".*)"trace"\s*:\s*"?\d/.test(start);
   const isMisspelt = /^\s*\{\s*"\w+"\s*:\s*"?1"?\s*,\s*"spec"\s*:\s*"/.test(start);
   if (hasVersion || isMisspelt || (hasTraceExtension(file) && /^\s*\{\s*"trace"/.test(start))) return 'trace';
-  if (nonTraceReason === undefined) return 'unreadable';
-  return /^\s*\{.*"action"\s*:/.test(start) ? 'headless' : 'other';
+  const hasEvent = /^\s*\{.*"action"\s*:/m.test(start);
+  if (nonTraceReason === undefined) return hasEvent ? 'damaged' : 'unreadable';
+  return hasEvent ? 'headless' : 'other';
 }

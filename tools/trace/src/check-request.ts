@@ -56,7 +56,7 @@ export async function parseCheck(args: readonly string[]): Promise<CheckRequest 
     const likely: Name = startsWithModel ? 'explore' : isDirectory(first) ? 'check' : 'validate';
     return { command: [likely, ...names].find((name) => unknownTo(name).length === 0) ?? likely };
   }
-  const [, walks] = /^(?:num=)?(\d+)/.exec(operands.find((word) => !existsSync(word)) ?? '') ?? [];
+  const [, walks] = /^(?:num=)?(\d+)(?:,|$)/.exec(operands.find((word) => !existsSync(word)) ?? '') ?? [];
   if (walks !== undefined && values('--simulate').length > 0)
     throw usageError(`--simulate takes no value: use --walks ${walks}`);
   const hasTraceEngine = !['synod', 'tlc'].includes(values('--engine').at(-1) ?? 'synod');

@@ -15,6 +15,7 @@ import type {
   TraceHeader,
 } from '@synod/state-space/internal';
 import { InputError, type TlaValue } from '@synod/tla';
+import { takesAnyJson } from '../pattern/any-json.js';
 import { readPattern } from '../pattern/read.js';
 import type { EventParameters, Trace, TraceEvent } from '../trace.js';
 import { actionRemedy, variableRemedy } from './name-remedies.js';
@@ -83,11 +84,18 @@ export class Binder {
   readonly #readers: readonly Check['read'][];
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
+  readonly #mayHaveKeptJson: boolean;
   readonly #arrays: ArrayStarts;
 
   /** @param wildcardLabels labels that match any action */
-  constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, wildcardLabels?: ReadonlySet<string>) {
+  constructor(
+    space: StateSpace,
+    header: Pick<TraceHeader, 'format'> & Partial<Pick<TraceHeader, 'spec'>>,
+    wildcardLabels?: ReadonlySet<string>,
+  ) {
     this.#space = space;
+    this.#mayHaveKeptJson =
+      header.format === 'synod' && (header.spec === undefined || takesAnyJson(header.spec));
     this.#arrays = new ArrayStarts(space);
     this.#wildcardLabels = wildcardLabels;
     this.#name = spaceName(space);
@@ -208,7 +216,7 @@ export class Binder {
   /** @throws InputError if the reader has kept JSON that is no TLA+ value, and the space cannot interpret it */
   #interpret(logged: Pattern, field: string, name: string, place: TraceEvent['place']): Pattern {
     const pattern = this.#space.interpret?.(logged, name, place) ?? logged;
-    const isKept = pattern.type === 'resembles' && this.#format === 'synod';
+    const isKept = pattern.type === 'resembles' && this.#mayHaveKeptJson;
     return isKept ? readPattern(pattern.json, `${field}.${name}`, place) : pattern;
   }
 

@@ -110,6 +110,7 @@ it.each([
   ['specs --exclde *.large.cfg', 2, "unknown option '--exclde'", {}],
   ['specs --expect Fits', 2, 'synod: expect NAME', {}],
   ['specs/Dock.tla specs/runs --spec specs/Dock.tla', 2, '--spec is for traces', runs],
+  ['2pc/*.cfg --simulate', 2, 'no file matches', {}],
   ['specs --simulate num=100', 2, 'use --walks 100', {}],
 ])('check %s exits with %i, and says %j', (args, code, text, files) => {
   const { status, stdout, stderr } = check(files, args);
