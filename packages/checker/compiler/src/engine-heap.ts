@@ -1,7 +1,7 @@
 // An intern table frees nothing. Trace validation reclaims values by moving the live states to a new engine.
 import { type Label, labelKey } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import { itemAt, itemOf } from './builtins/functions.js';
+import { itemAt } from './builtins/functions.js';
 import { getOrCompute } from './cache.js';
 import { bindInternTable } from './codegen/run.js';
 import type { Engine } from './engine.js';
@@ -9,16 +9,9 @@ import type { Span } from './parse/syntax.js';
 import { fromTla, toTla } from './values/convert.js';
 import { copierFrom } from './values/copy.js';
 import { unknownSpan } from './values/errors.js';
-import {
-  type InternTable,
-  internTable,
-  positionIn,
-  textOf,
-  type WithTable,
-  wordOf,
-} from './values/intern-table.js';
+import { type InternTable, positionIn, type WithTable, wordOf } from './values/intern-table.js';
 import { isIn } from './values/primitives.js';
-import { type ConcreteValue, type InternedValue, isEnumerated, isFunction, MODEL } from './values/types.js';
+import { type ConcreteValue, type InternedValue, isEnumerated, isFunction } from './values/types.js';
 
 /** By `Engine.successor`, which copies of an engine share. */
 const heaps = new WeakMap<Int32Array, EngineHeap>();
@@ -101,8 +94,6 @@ interface ValueReader {
   readonly decode: (value: ConcreteValue) => TlaValue;
   readonly entry: (f: ConcreteValue, argument: TlaValue) => ConcreteValue | undefined;
   readonly has: (set: ConcreteValue, element: TlaValue) => boolean;
-  /** Whether a value is a logged scalar, or has the fields of a logged object. False may also mean that this is unclear. */
-  readonly hasJson: (value: ConcreteValue, json: unknown) => boolean;
 }
 
 export const internedValues: ValueReader = {
@@ -114,24 +105,4 @@ export const internedValues: ValueReader = {
     return position < 0 ? undefined : (itemAt(f, position, interned, unknownSpan) as ConcreteValue);
   },
   has: (set, element) => isEnumerated(set) && isIn(fromTla(element), set, unknownSpan),
-  hasJson,
 };
-
-function hasJson(value: ConcreteValue, json: unknown): boolean {
-  if (typeof value !== 'object') return value === json;
-  if (typeof json !== 'object') return value.kind <= MODEL && textOf(value) === json;
-  if (!isFunction(value)) return false;
-  for (const name in json) {
-    const asString = positionOf(value, internTable.strings.get(name));
-    const asModelValue = positionOf(value, internTable.modelValues.get(name));
-    const isUnambiguous = asString < 0 !== asModelValue < 0;
-    if (!isUnambiguous) return false;
-    if (!hasJson(itemOf(value, Math.max(asString, asModelValue)), json[name as keyof typeof json]))
-      return false;
-  }
-  return true;
-}
-
-function positionOf({ shape }: InternedValue, argument: ConcreteValue | undefined): number {
-  return argument === undefined ? -1 : positionIn(shape, argument);
-}

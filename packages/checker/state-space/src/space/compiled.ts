@@ -11,8 +11,6 @@ import { EvaluationError, InputError, key, product, type TlaValue } from '@synod
 import type { Conjunct } from '../conjunct.js';
 import { getOrCreate, memoize } from '../memoize.js';
 import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
-import { compiledStep } from './compiled-step.js';
-import { setDirectStep } from './direct-step.js';
 import { engineRenewal } from './engine-renewal.js';
 import { footprintsOf } from './footprints.js';
 import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
@@ -129,10 +127,6 @@ function createSpace(
     return heap.enter(() => matchesInterned(pattern, value, modelValue));
   });
   if (options.hasRegisters !== false) return space;
-  if (isGoalDirected && isRenewed) {
-    const stepOf = timedByAction(stopwatch, compiledStep(engine, heap, states, modelValue));
-    setDirectStep(space, (state, event) => stepOf(event.action)(state, event));
-  }
   return withRenewal(space, {
     ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
     footprints: isGoalDirected && lowered ? () => footprintsOf(lowered(), modelValue) : undefined,
@@ -150,9 +144,9 @@ function queryTranslator(
   return (query) => translateQuery(query, indices.get(query.action), modelValue);
 }
 
-function timedByAction<Operands extends unknown[], Result>(
+function timedByAction(
   stopwatch: Stopwatch,
-  step: (...operands: Operands) => Result,
+  step: typeof filteredSteps,
 ): (action: string | undefined) => typeof step {
   return memoize((action: string | undefined) =>
     stopwatch.timed(action === undefined ? 'the next-state relation' : `the action ${action}`, step),

@@ -1,7 +1,7 @@
-import type { Pattern, PlainEvent, PlainValues } from '@synod/state-space/core/internal';
+import type { Pattern } from '@synod/state-space/core/internal';
 import type { Observation } from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
-import type { EventParameters, TraceEvent } from '../trace.js';
+import type { EventParameters } from '../trace.js';
 
 /** Whether the values of an object or an array are plain, so that reading them cannot fail and may be put off. */
 export function arePlain(values: object, levels = 8): boolean {
@@ -19,14 +19,14 @@ export function arePlain(values: object, levels = 8): boolean {
   return true;
 }
 
-/** Builds its patterns on demand, because an event that takes a direct step needs none. */
-export class LazyPatterns implements Observation, PlainValues {
-  readonly json: PlainValues['json'];
+/** Builds its patterns on demand, because an event that is matched in place needs none. */
+export class LazyPatterns implements Observation {
+  readonly json: { readonly [name: string]: Json };
   readonly #read: (json: Json) => Pattern;
   #patterns: Map<string, Pattern> | undefined;
 
   constructor(json: object, read: (json: Json) => Pattern) {
-    this.json = json as PlainValues['json'];
+    this.json = json as LazyPatterns['json'];
     this.#read = read;
   }
 
@@ -82,15 +82,4 @@ export class LazyParameters {
   get values(): EventParameters['values'] {
     return this.by === 'name' ? this.patterns : [...this.patterns.values()];
   }
-}
-
-/** Undefined unless the event is a step of an action, with only plain values. */
-export function plainEvent({ action, parameters, step, state, derived }: TraceEvent): PlainEvent | undefined {
-  if (action === undefined || step === false || derived.size > 0) return undefined;
-  const plainParameters = parameters instanceof LazyParameters ? parameters.patterns : undefined;
-  const plainState = state instanceof LazyPatterns ? state : undefined;
-  if (plainParameters === undefined && parameters !== undefined) return undefined;
-  return plainState === undefined && state.size > 0
-    ? undefined
-    : { action, parameters: plainParameters, state: plainState };
 }

@@ -1,12 +1,10 @@
 import {
-  directStepOf,
   type ExtendedSpace,
   getOrCreate,
   Obligations,
   renewalOf,
   type SavedState,
   type SpaceProperty,
-  setDirectStep,
   setVariableMatcher,
   variableMatcherOf,
   withRenewal,
@@ -76,12 +74,6 @@ export function withMonitors(space: ExtendedSpace, properties: readonly SpacePro
     properties: () => lifted,
   };
   setVariableMatcher(product, lift(variableMatcherOf(space)));
-  const direct = directStepOf(space);
-  if (direct !== undefined)
-    setDirectStep(product, (state, event) => {
-      const to = direct(originalOf(state), event);
-      return to === undefined ? undefined : successor(state, to);
-    });
   return withRenewal(product, {
     ...renewal,
     load,

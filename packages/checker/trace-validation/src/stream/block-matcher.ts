@@ -42,9 +42,7 @@ import { TakenSteps } from './taken-steps.js';
 interface BoundBlock {
   readonly from: Checkpoint;
   readonly events: readonly TraceEvent[];
-  /** An event that takes a direct step needs no kind, so these may be filled in on demand. */
-  readonly kinds: (number | undefined)[];
-  readonly kindAt: (index: number) => number;
+  readonly kinds: readonly number[];
   readonly lookahead?: readonly number[];
   readonly maxStates?: number | undefined;
 }
@@ -154,22 +152,16 @@ export class BlockMatcher {
    */
   advance(from: Checkpoint, events: readonly TraceEvent[], guess?: Guess): Checkpoint | BlockFailure {
     const taken = new Set<string>();
-    const kindOf = this.#binderAfter(from, taken);
-    const isLazy = this.#epoch.hasDirectSteps && (this.#header.repeatable ?? []).length === 0;
     const block = {
-      ...boundBlock(from, events, kindOf, isLazy),
+      from,
+      events,
+      kinds: events.map(this.#binderAfter(from, taken)),
       lookahead: this.#bindLookahead(guess),
       maxStates: guess?.maxStates,
     };
     const { renewal, matcher } = this.#epoch;
     const before = renewal.size();
-    let reached: Reached | MatchFailure | undefined;
-    try {
-      reached = this.#match(block, from.states, matcher);
-    } finally {
-      // An unknown name in a later event takes precedence, as it does if all are bound first.
-      if (reached === undefined || 'event' in reached) events.forEach((_, index) => block.kindAt(index));
-    }
+    const reached = this.#match(block, from.states, matcher);
     this.cost = renewal.size() - before;
     this.rejected = 'event' in reached ? reached.event : undefined;
     if ('event' in reached) return from.isExhaustive ? 'rejected' : 'undecided';
@@ -201,7 +193,7 @@ export class BlockMatcher {
       return next.length > 0;
     });
     if (hidden.length + repeatable.length + from.findings.failedNames.size > 0) return chosen;
-    const block = boundBlock(from, chosen.events, kindOf, false);
+    const block = { from, events: chosen.events, kinds: chosen.events.map(kindOf) };
     const reached = { states, isExhaustive: true, hiddenBudget: from.hiddenBudget };
     return { ...chosen, checkpoint: this.#checkpointAfter(block, reached, []) };
   }
@@ -284,7 +276,7 @@ export class BlockMatcher {
   }
 
   #match(
-    { from, events, kinds, kindAt, lookahead = [], maxStates = Infinity }: BoundBlock,
+    { from, events, kinds, lookahead = [], maxStates = Infinity }: BoundBlock,
     starts: readonly SavedState[],
     matcher: Matcher,
   ): Reached | MatchFailure {
@@ -310,10 +302,7 @@ export class BlockMatcher {
       for (; index < kinds.length; index++) {
         if (index % 16 === 0 && expired?.() === true)
           throw timeoutError(from.position + index, events[index]?.place);
-        const isDirect = kinds[index] === undefined && states.length === 1 && matcher === epoch.matcher;
-        const next =
-          (isDirect ? epoch.directStep(states[0] as number, events[index] as TraceEvent) : undefined) ??
-          step(kindAt(index));
+        const next = step(kinds[index] as number);
         if (next === undefined) break;
         if (next.length === 0) return { event: events[index] };
         states = next;
@@ -322,7 +311,8 @@ export class BlockMatcher {
         return { states, isExhaustive: true, hiddenBudget: Math.min(budget(), 50 * patience) };
       const maxFrontier = Math.min(this.#options.maxFrontier ?? defaultMaxFrontier, maxStates);
       const search = new BestFirstSearch(matcher, states, { ...this.#options, maxFrontier });
-      for (; index < kinds.length; index++) if (!search.push(kindAt(index))) return { event: events[index] };
+      for (; index < kinds.length; index++)
+        if (!search.push(kinds[index] as number)) return { event: events[index] };
       return {
         states: promisingStates(search, lookahead),
         isExhaustive: false,
@@ -354,15 +344,10 @@ export class BlockMatcher {
     const { binder, evaluator } = epoch;
     const firstWildcard =
       from.firstWildcard ??
-      events.find(
-        (_, index) => kinds[index] !== undefined && usesWildcard(binder.kinds[kinds[index]] as EventKind),
-      );
+      events.find((_, index) => usesWildcard(binder.kinds[kinds[index] as number] as EventKind));
     const restrictions = restrictionsOf(evaluator);
     // Whether a check may be violated depends on every behaviour, not on a sample.
     if (restrictions.length > 0 && !reached.isExhaustive) return undefined;
-    // The exact matcher copies the kinds.
-    if (firstWildcard !== undefined || from.restricted.has(exactMatching))
-      events.forEach((_, index) => block.kindAt(index));
     const matchers = new Map(
       restrictions.map((restriction) => [restriction.key, epoch.restrictedMatcher(restriction)]),
     );
@@ -400,9 +385,9 @@ export class BlockMatcher {
     return restricted;
   }
 
-  #violations({ from, events, kindAt }: BoundBlock, { states }: Reached): Checkpoint['violations'] {
+  #violations({ from, events, kinds }: BoundBlock, { states }: Reached): Checkpoint['violations'] {
     const { matcher, evaluator, renewal } = this.#epoch;
-    const order = { kinds: events.map((_, index) => kindAt(index)), event: (index: number) => events[index] };
+    const order = { kinds, event: (index: number) => events[index] };
     const propagate = (earlier: readonly Violation[], checksSteps: boolean): readonly Violation[] => {
       const starts = new Map(from.states.map((state, index) => [renewal.load(state), earlier[index]]));
       const frontier = propagateViolations(matcher, evaluator, starts, order, checksSteps);
@@ -411,16 +396,6 @@ export class BlockMatcher {
     const inStates = propagate(from.violations.inStates, false);
     return { inStates, inSteps: evaluator.checksSteps ? propagate(from.violations.inSteps, true) : inStates };
   }
-}
-
-function boundBlock(
-  from: Checkpoint,
-  events: readonly TraceEvent[],
-  kindOf: (event: TraceEvent) => number,
-  isLazy: boolean,
-): BoundBlock {
-  const kinds = events.map((event) => (isLazy ? undefined : kindOf(event)));
-  return { from, events, kinds, kindAt: (index) => (kinds[index] ??= kindOf(events[index] as TraceEvent)) };
 }
 
 /** Of the states that a search has reached, or can reach, one that leads furthest through the next events. */

@@ -1,13 +1,6 @@
-import {
-  type DirectStep,
-  directStepOf,
-  getOrCreate,
-  type Renewal,
-  renewalOf,
-} from '@synod/state-space/core/internal';
+import { getOrCreate, type Renewal, renewalOf } from '@synod/state-space/core/internal';
 import type { StateSpace } from '@synod/state-space/internal';
 import { exactKind } from '../pattern/empty-objects.js';
-import { plainEvent } from '../pattern/plain-values.js';
 import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
 import type { Binder, EventKind } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
@@ -55,7 +48,6 @@ export class Epoch {
   /** The number of memoized transitions between frontiers. */
   transitions = 0;
   readonly #options: SearchOptions;
-  readonly #direct: DirectStep | undefined;
   readonly #restricted = new Map<string, Matcher>();
   readonly #frontiers = new Map<Matcher, Frontiers>();
   readonly #exactKinds: EventKind[] = [];
@@ -73,22 +65,6 @@ export class Epoch {
       binder.kinds,
     );
     this.#options = options;
-    this.#direct = memoizes || prototype.hides ? undefined : directStepOf(space);
-  }
-
-  get hasDirectSteps(): boolean {
-    return this.#direct !== undefined;
-  }
-
-  /** What `matcher` would find after an event, if that is exactly one state and needs no patterns. */
-  directStep(state: number, event: TraceEvent): readonly number[] | undefined {
-    const plain = plainEvent(event);
-    const to = plain && this.#direct?.(state, plain);
-    if (to === undefined) return undefined;
-    this.evaluator.failuresOn(state, to);
-    this.events += 1;
-    this.transitions += 1;
-    return [to];
   }
 
   /** @param width the number of possible states */
