@@ -75,7 +75,7 @@ export class EngineHeap {
   }
 }
 
-class LazyLabel implements Label {
+export class LazyLabel implements Label {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
 

@@ -29,6 +29,14 @@ export { type StateAtLevel, type TraceLog, traceLogs } from './explain/trace-log
 export { type ViolatingBehaviour, ViolationExplainer } from './explain/violation.js';
 export type { Access } from './footprint/accesses.js';
 export { type Footprint, FootprintAnalysis } from './footprint/footprints.js';
+export {
+  type EncodedState,
+  type InPlaceChecks,
+  InPlaceEngine,
+  type InPlaceOptions,
+  InPlaceState,
+} from './in-place/engine.js';
+export type { JsonEvent } from './in-place/step.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { subformulas } from './ir/traverse.js';

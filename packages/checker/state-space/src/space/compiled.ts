@@ -5,7 +5,13 @@ import {
   type SuccessorQuery,
   withSuccessorQuery,
 } from '@synod/compiler';
-import { type EngineStates, engineStates, forEachSuccessor, heapOf } from '@synod/compiler/internal';
+import {
+  type EngineStates,
+  engineStates,
+  forEachSuccessor,
+  heapOf,
+  InPlaceEngine,
+} from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
@@ -13,12 +19,12 @@ import { getOrCreate, memoize } from '../memoize.js';
 import { hasArrays, retryWithSequences, withSequences } from './array-starts.js';
 import { engineRenewal } from './engine-renewal.js';
 import { footprintsOf } from './footprints.js';
-import { type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
+import { knownValueOf, type ModelValueLookup, translateQuery, valuesOf } from './known-values.js';
 import { matchesInterned } from './match-interned.js';
 import { matches } from './pattern.js';
 import { engineProperties } from './properties.js';
 import { matchesQuery } from './query.js';
-import { type Renewal, withRenewal } from './renewal.js';
+import { isStressTest, type Renewal, withRenewal } from './renewal.js';
 import type {
   ExtendedSpace,
   NoStepReason,
@@ -130,10 +136,27 @@ function createSpace(
   return withRenewal(space, {
     ...engineRenewal(engine, states, (next) => createSpace(next, options, inherited, true), !isRenewed),
     footprints: isGoalDirected && lowered ? () => footprintsOf(lowered(), modelValue) : undefined,
+    inPlace: inPlaceOf(options, inherited),
     size: stepsOf.size,
     takeTimes: () => stopwatch.take(),
     hasExcluded: isRenewed ? stepsOf.hasExcluded : () => hasExcluded,
   });
+}
+
+function inPlaceOf(
+  { asked, lowered, onExcluded, modelValue }: CompiledSpaceOptions,
+  labels: Label[],
+): Renewal['inPlace'] {
+  if (asked !== true || lowered === undefined || onExcluded !== undefined) return undefined;
+  return (names, read) =>
+    new InPlaceEngine(lowered(), {
+      names,
+      modelValue,
+      knownValue: (json) => knownValueOf(read(json), modelValue),
+      maxSmallSize: isStressTest ? 2 : 12,
+      labels,
+      maxLabels: maxInheritedLabels,
+    });
 }
 
 function queryTranslator(

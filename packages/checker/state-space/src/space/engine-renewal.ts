@@ -1,5 +1,11 @@
 import type { Engine } from '@synod/compiler';
-import { type EngineHeap, type EngineStates, heapOf } from '@synod/compiler/internal';
+import {
+  type EncodedState,
+  type EngineHeap,
+  type EngineStates,
+  heapOf,
+  InPlaceState,
+} from '@synod/compiler/internal';
 import { isStressTest, type Renewal } from './renewal.js';
 import type { ExtendedSpace } from './state-space.js';
 
@@ -8,11 +14,6 @@ const slackBytes = 6_000_000;
 
 /** The size at which each engine is replaced. It is set after its first steps, which rebuild its constants and indexes. */
 const limits = new WeakMap<EngineHeap, number>();
-
-interface EncodedState {
-  readonly heap: EngineHeap;
-  readonly words: Int32Array;
-}
 
 /**
  * The renewal of a compiled space. A new space is cheap, but a new engine must copy the live values, so the engine is
@@ -37,7 +38,7 @@ export function engineRenewal(
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),
     save: (state) => ({ state: { heap, words: states.words(state).slice() } }),
     load({ state }) {
-      const saved = state as EncodedState;
+      const saved = state instanceof InPlaceState ? state.encode(heap) : (state as EncodedState);
       engine.successor.set(heap.copyState(saved.heap, saved.words));
       return states.add();
     },

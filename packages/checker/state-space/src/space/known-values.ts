@@ -32,7 +32,7 @@ export function translateQuery(
 }
 
 /** The constraint that a pattern puts on a value. Undefined if the pattern yields no list of candidate values. */
-function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
+export function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
   if (pattern.type === 'at') return new KnownEntries(pattern, modelValue);
   const values = valuesOf(pattern, modelValue);
   if (values === undefined || !hasArrays(pattern)) return values && { values, partial: false };

@@ -1,6 +1,9 @@
 // A space that is explored on demand remembers every state. A long run therefore continues in a new space from time
 // to time, with only the states that it needs, and leaves the old one to the garbage collector. No state ID can dangle.
+import type { InPlaceEngine, InPlaceOptions } from '@synod/compiler/internal';
+import type { Json } from '@synod/tla';
 import type { Footprints } from './footprints.js';
+import type { Pattern } from './pattern.js';
 import type { ExtendedSpace, StateSpace } from './state-space.js';
 
 /** Set by tests, so that short traces cross every threshold that is meant for long ones. */
@@ -37,6 +40,10 @@ export interface Renewal {
   readonly load: (saved: SavedState) => number;
   /** Absent without a compiled module. It is kept here because a copy of the space with other steps must lose it. */
   readonly footprints?: (() => Footprints) | undefined;
+  /** Creates an engine whose states `load` accepts too. Absent without a compiled module. */
+  readonly inPlace?:
+    | ((names: InPlaceOptions['names'], read: (json: Json) => Pattern) => InPlaceEngine)
+    | undefined;
   /** The invariants and properties that have excluded a step so far. Undefined if one could not be evaluated. */
   readonly enforced?: () => readonly string[] | undefined;
 }

@@ -10,7 +10,7 @@ import { timeoutError } from '../search/search.js';
 import { BlockMatcher } from '../stream/block-matcher.js';
 import { CausalBuffer } from '../stream/causal-order.js';
 import type { StreamValidator } from '../stream/run-validator.js';
-import { maxExplainedEvents } from '../stream/sizes.js';
+import { maxExplainedEvents, maxUnstreamedEvents } from '../stream/sizes.js';
 import { reportError, reportWindow, type StreamedRun } from '../stream/window-report.js';
 import type { TraceEvent } from '../trace.js';
 import { ProcessLogs } from './process-logs.js';
@@ -109,7 +109,9 @@ export class CausalValidator implements StreamValidator {
     const { space } = onDemandOf(model) ?? model;
     headerCheckOf(model)?.(log);
     assertSameSpec(log, space);
-    return new BlockMatcher({ ...log.header, order: 'total' }, space, options);
+    const matcher = new BlockMatcher({ ...log.header, order: 'total' }, space, options);
+    matcher.isLong = this.#logs.length > maxUnstreamedEvents;
+    return matcher;
   }
 
   #reportEnd({ observer, clean }: PassEnd, matcher: BlockMatcher | undefined): StreamedRun {
@@ -127,7 +129,7 @@ export class CausalValidator implements StreamValidator {
       uncompared: matcher.warnings,
       orderWarnings: orderWarnings(traceOf(log, [])),
     };
-    const run = reportWindow(request, { checkpoint: clean, events: [], summary });
+    const run = reportWindow(request, { checkpoint: matcher.withoutState(clean), events: [], summary });
     return withWarnings(run, matcher.scans.warnings(events * this.#logs.processes.length));
   }
 }

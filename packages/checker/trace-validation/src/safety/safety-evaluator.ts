@@ -64,6 +64,10 @@ export class SafetyEvaluator {
     return this.names.length === 0;
   }
 
+  get hasProperties(): boolean {
+    return this.#uses.properties;
+  }
+
   get checksSteps(): boolean {
     return this.#steps.length > 0;
   }

@@ -391,7 +391,7 @@ function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
  * Resolves an operator name, which may omit its instance path: `chosen` resolves to a name such as `V!chosen`. The
  * shortest path wins.
  */
-function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
+export function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
   if (operators.includes(name)) return name;
   const qualified = operators.filter((operator) => operator.endsWith(`!${name}`));
   return qualified.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];

@@ -1,4 +1,5 @@
-import { memoize, renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import { InPlaceState } from '@synod/compiler/internal';
+import { memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { partialOrderOf } from '../order.js';
@@ -36,6 +37,7 @@ import {
 } from './checkpoint.js';
 import { Epoch } from './epoch.js';
 import { greedyOrder } from './greedy-order.js';
+import { InPlaceMatcher } from './in-place.js';
 import { TakenSteps } from './taken-steps.js';
 
 /** Consecutive events, and the checkpoint before them. */
@@ -69,6 +71,10 @@ interface Reached {
  */
 export type BlockFailure = 'rejected' | 'undecided';
 
+/** An event that uses more of the in-place engine's credit takes longer than a memoized one. */
+const maxQuickCost = 2;
+const maxMemoizedParts = 1000;
+
 /** Matches a run block by block, and evaluates its invariants and properties in the same pass. */
 export class BlockMatcher {
   /** The checkpoint before the first event. Undefined if no initial state matches. */
@@ -77,6 +83,9 @@ export class BlockMatcher {
   cost = 0;
   /** The event at which the last block failed. */
   rejected: TraceEvent | undefined;
+  /** Set once the run is known to be long enough to pay for the in-place engine. */
+  isLong = false;
+  readonly #inPlace = once(() => InPlaceMatcher.open(this.#header, this.#space, this.#epoch.evaluator));
   readonly #header: TraceHeader;
   readonly #space: ExtendedSpace;
   readonly #options: InvariantOptions;
@@ -151,6 +160,8 @@ export class BlockMatcher {
    * @throws InputError if an event does not fit the specification, or a limit is reached
    */
   advance(from: Checkpoint, events: readonly TraceEvent[], guess?: Guess): Checkpoint | BlockFailure {
+    const accepted = this.isLong ? this.#advanceInPlace(from, events) : undefined;
+    if (accepted !== undefined) return accepted;
     const taken = new Set<string>();
     const block = {
       from,
@@ -166,6 +177,41 @@ export class BlockMatcher {
     this.rejected = 'event' in reached ? reached.event : undefined;
     if ('event' in reached) return from.isExhaustive ? 'rejected' : 'undecided';
     return this.#checkpointAfter(block, reached, taken);
+  }
+
+  #advanceInPlace(from: Checkpoint, events: readonly TraceEvent[]): Checkpoint | undefined {
+    const inPlace = from.states.length === 1 ? this.#inPlace() : undefined;
+    const [state] = from.states as [SavedState];
+    if (inPlace === undefined || this.#options.expired?.() === true) return undefined;
+    // Costly steps among few states are quicker to look up. An epoch finds out whether they repeat.
+    const isSmall = (): boolean =>
+      !(state.state instanceof InPlaceState) || state.state.parts < maxMemoizedParts;
+    if (this.#epoch.memoizes && from.position > maxMemoizedParts && inPlace.cost > maxQuickCost && isSmall())
+      return undefined;
+    const checks = {
+      invariants: this.#epoch.evaluator.names.filter(
+        (name) => !('event' in (from.restricted.get(violationOf(name).key) ?? [])),
+      ),
+      hasExcluded: from.hasExcluded,
+      allowsEmptyObject: from.firstWildcard !== undefined,
+    };
+    const next = inPlace.advance(state, events, checks, () => this.#renewed(from).space);
+    if (next === undefined) return undefined;
+    this.cost = 0;
+    this.rejected = undefined;
+    // A restriction that has not ended has the one possible state, and these events have excluded nothing.
+    const restricted = new Map(
+      Array.from(from.restricted, ([key, end]) => [key, 'event' in end ? end : [next]]),
+    );
+    return { ...from, position: from.position + events.length, states: [next], restricted };
+  }
+
+  /** For a report on a run that has matched, with nothing to find in its last state. That state may be slow to convert. */
+  withoutState(end: Checkpoint): Checkpoint {
+    const isClean = end.restricted.size + end.findings.failedNames.size === 0;
+    return isClean && end.states[0]?.state instanceof InPlaceState
+      ? { ...end, states: this.start?.states.slice(0, 1) ?? [] }
+      : end;
   }
 
   /**
@@ -247,12 +293,8 @@ export class BlockMatcher {
     );
   }
 
-  /**
-   * Starts a block, and returns a function that gives each of its events a kind.
-   *
-   * @param taken receives the new steps of repeatable actions
-   */
-  #binderAfter(from: Checkpoint, taken: Set<string>): (event: TraceEvent) => number {
+  /** The current epoch, or a new one if that is over. */
+  #renewed(from: Checkpoint): Epoch {
     const old = this.#epoch;
     if (old.isOver(from.states.length)) {
       this.#scans.add(old.space);
@@ -264,7 +306,16 @@ export class BlockMatcher {
         from.position >= this.#memoizesFrom,
       );
     }
-    const epoch = this.#epoch;
+    return this.#epoch;
+  }
+
+  /**
+   * Starts a block, and returns a function that gives each of its events a kind.
+   *
+   * @param taken receives the new steps of repeatable actions
+   */
+  #binderAfter(from: Checkpoint, taken: Set<string>): (event: TraceEvent) => number {
+    const epoch = this.#renewed(from);
     const markRepeat = epoch.binder.markRepeats(this.#header, {
       has: (step) => taken.has(step) || from.taken.isBefore(step, from.position),
       add: (step) => taken.add(step),

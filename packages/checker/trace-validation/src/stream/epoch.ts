@@ -75,7 +75,7 @@ export class Epoch {
     const room =
       this.events > 2 * binder.kinds.length ? Math.min(maxFrontiers * width, maxFrontierStates) : 0;
     const limit = this.memoizes ? maxEntries + room : minEntries;
-    return this.events > 0 && (renewal.isFull() || entries > limit);
+    return renewal.stateCount() > 0 && (renewal.isFull() || entries > limit);
   }
 
   /** Whether its frontiers have recurred, or at least its events and states. */

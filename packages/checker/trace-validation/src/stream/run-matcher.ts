@@ -204,6 +204,7 @@ export class RunMatcher {
     const { log, options, isFollowed = false } = this.request;
     const { search, queue } = this;
     if (search === undefined) return;
+    search.matcher.isLong = !isFollowed || this.events > maxUnstreamedEvents;
     while (this.failure === undefined && queue.length > reserve) {
       if (this.causal === undefined) {
         const failure = search.takeInOrder(queue, isFollowed);

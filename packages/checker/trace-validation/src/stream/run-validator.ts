@@ -70,8 +70,14 @@ export class RunValidator extends RunMatcher {
     const isDoubtful = this.causal !== undefined && history?.head.checkpoint.findings.failedNames.size !== 0;
     const maxKeptEvents = showsStates === true || isDoubtful ? maxExplainedEvents : maxUnstreamedEvents;
     const isMatched = unmatched.length + this.unmatched.length === 0;
-    if (history && isMatched && this.events > maxKeptEvents)
-      return this.#reportWindow(history.head.checkpoint, [], options);
+    if (history && isMatched && this.events > maxKeptEvents) {
+      const { checkpoint } = history.head;
+      return this.#reportWindow(
+        showsStates === true ? checkpoint : this.search?.matcher.withoutState(checkpoint),
+        [],
+        options,
+      );
+    }
     const stored = history && !isMatched ? this.#reportStored(history, options) : undefined;
     if (stored !== undefined) return stored;
     const { checkpoint, events: matched = [] } = history?.all() ?? {};

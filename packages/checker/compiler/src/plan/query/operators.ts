@@ -96,7 +96,7 @@ export function preservingSuccessorQuery<T>(work: () => T): T {
   }
 }
 
-type Known = KnownValue | undefined;
+export type Known = KnownValue | undefined;
 
 /** The operators through which a specialized plan reads the query. */
 export type QueryOperator = 'isQueriedAction' | 'restrict' | 'parameter' | 'after' | 'tuple' | PartOperator;
@@ -163,7 +163,7 @@ function difference(left: TlaValue | Value, right: TlaValue | Value): readonly T
   return typeof left === 'number' && typeof right === 'number' ? [left - right] : [];
 }
 
-function knownEntry(known: KnownValue, argument: TlaValue): Known {
+export function knownEntry(known: KnownValue, argument: TlaValue): Known {
   return known.at === undefined ? mapKnown(known, (value) => valueAt(value, argument)) : known.at(argument);
 }
 

@@ -32,10 +32,11 @@ export function specializeForQueries(
   return { ...lowered, actions, next: { step: 'either', branches, span } };
 }
 
-/** The plan for the steps of one action, in a result of `specializeForQueries`. */
-export function planOfAction({ actions, next }: Lowered, action: string): Plan | undefined {
+/** The plan for the steps of one action, or of all, in a result of `specializeForQueries`. */
+export function planOfAction({ actions, next }: Lowered, action: string | undefined): Plan | undefined {
   const index = actions.findIndex(({ name }) => name === action);
-  const branch = index >= 0 && next?.step === 'either' ? next.branches[index + 1] : undefined;
+  const branch =
+    (index >= 0 || action === undefined) && next?.step === 'either' ? next.branches[index + 1] : undefined;
   return branch?.step === 'when' ? branch.next : undefined;
 }
 

@@ -1,0 +1,96 @@
+import { getOrCompute } from '../cache.js';
+import { call as callOf } from '../ir/formula.js';
+import type { Lowered, Named } from '../ir/model.js';
+import { planOfAction } from '../plan/query/specialize.js';
+import { planTerm, type Step } from './code/actions.js';
+import { type Scope, Translator } from './code/formulas.js';
+import { compile } from './code/generate.js';
+import { and, asTest, asValue, conjuncts } from './code/logic.js';
+import { newName, share, type Term } from './code/terms.js';
+import { giveUp } from './values/budget.js';
+import type { Value } from './values/values.js';
+
+export type OfState<Result> = (...variables: Value[]) => Result;
+
+export interface Action {
+  readonly formals: readonly string[];
+  readonly run: (step: Step, ...variables: Value[]) => void;
+}
+
+/** Resolves the names in a trace, which may omit the prefix of an instance. Undefined if there is no such thing. */
+export interface Names {
+  readonly action: (logged: string) => string | undefined;
+  readonly operator: (logged: string) => string | undefined;
+}
+
+/** The code of a model. Each part is compiled when a trace first needs it. */
+export class Program {
+  /** It takes the variables of a state, and then those of its successor. Undefined if there are no constraints. */
+  readonly isWithinConstraints: OfState<boolean> | undefined;
+  readonly #lowered: Lowered;
+  readonly #names: Names;
+  readonly #translator: Translator;
+  readonly #scope: Scope & { readonly now: readonly Term[] };
+  readonly #actions = new Map<string | undefined, Action>();
+  readonly #operators = new Map<string, OfState<Value>>();
+  readonly #invariants = new Map<string, OfState<boolean>>();
+
+  constructor(lowered: Lowered, names: Names) {
+    const { variables, constraints, actionConstraints, lowering } = lowered;
+    const [now, next] = [variables.map(() => newName('state')), variables.map(() => newName('state'))];
+    this.#lowered = lowered;
+    this.#names = names;
+    this.#translator = new Translator(lowering);
+    this.#scope = { names: new Map(), now, next: variables.map(() => undefined) };
+    const tests = [
+      ...this.#tests(constraints, { now: next, next: [] }),
+      ...this.#tests(actionConstraints, { next }),
+    ];
+    this.isWithinConstraints = tests.length === 0 ? undefined : compile([...now, ...next], and(...tests));
+  }
+
+  /** @param logged undefined for the next-state relation */
+  action(logged: string | undefined): Action {
+    return (
+      this.#actions.get(logged) ?? getOrCompute(this.#actions, logged, () => this.#compileAction(logged))
+    );
+  }
+
+  operator(logged: string): OfState<Value> {
+    return getOrCompute(this.#operators, logged, () => {
+      const definition =
+        this.#lowered.operators.get(this.#names.operator(logged) ?? '')?.definition() ??
+        giveUp('an unknown operator');
+      return compile(
+        this.#scope.now,
+        asValue(this.#translator.term(callOf(definition, definition.body.span), this.#scope)),
+      );
+    });
+  }
+
+  invariants(names: readonly string[]): OfState<boolean> {
+    return getOrCompute(this.#invariants, names.join(), () => {
+      const all = this.#lowered.invariants.filter(({ name }) => names.includes(name));
+      if (!names.every((wanted) => all.some(({ name }) => name === wanted))) giveUp('an unknown invariant');
+      return compile(this.#scope.now, and(...this.#tests(all, {})));
+    });
+  }
+
+  /** Each conjunct keeps its value while the variables that it reads do not change. */
+  #tests(formulas: readonly Named[], states: Partial<Scope>): readonly Term[] {
+    return formulas
+      .flatMap(({ body }) => conjuncts(asTest(this.#translator.term(body, { ...this.#scope, ...states }))))
+      .map(share);
+  }
+
+  #compileAction(logged: string | undefined): Action {
+    const name =
+      logged === undefined ? undefined : (this.#names.action(logged) ?? giveUp('an unknown action'));
+    const plan = planOfAction(this.#lowered, name) ?? giveUp('an unknown action');
+    const step = newName('step');
+    return {
+      formals: this.#lowered.actions.find((action) => action.name === name)?.formals ?? [],
+      run: compile([step, ...this.#scope.now], planTerm(plan, this.#translator, this.#scope, step)),
+    };
+  }
+}

@@ -1,0 +1,46 @@
+// Nothing in this folder reports an error. It gives up, and the ordinary engine repeats the work.
+
+/** There is only one, because capturing a stack takes longer than a step. */
+export const gaveUp: Error = new Error('in-place evaluation gave up');
+
+export function giveUp(reason: string): never {
+  gaveUp.cause = reason;
+  throw gaveUp;
+}
+
+/** Undefined if the evaluation gives up. An exhausted budget stays so, and fails again at the next charge. */
+export function attempt<T>(evaluate: () => T): T | undefined {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error === gaveUp) return undefined;
+    throw error;
+  }
+}
+
+/** The work that may still be done, and the depth of the recursion in progress. */
+export const budget: { credit: number; depth: number } = { credit: 0, depth: 0 };
+
+/** The ordinary engine may avoid a pass over a long collection, so each of its elements costs this much, and not 1. */
+export const scanWeight = 32;
+const maxShortPass = 64;
+
+export function charge(elements: number): void {
+  budget.credit -= elements > maxShortPass ? scanWeight * elements : elements;
+  if (budget.credit < 0) giveUp('too much work');
+}
+
+/** The ordinary engine does not overflow its stack at this depth. */
+const maxDepth = 200;
+
+/** Calls a recursive operator. The ordinary engine may cache the result, so this costs as much as a scanned element. */
+export function recurse<T>(operator: (...operands: unknown[]) => T, ...operands: unknown[]): T {
+  charge(scanWeight);
+  if (budget.depth === maxDepth) giveUp('deep recursion');
+  budget.depth += 1;
+  try {
+    return operator(...operands);
+  } finally {
+    budget.depth -= 1;
+  }
+}

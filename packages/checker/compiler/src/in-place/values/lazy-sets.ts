@@ -1,0 +1,96 @@
+// The sets that specifications use as types.
+import { charge } from './budget.js';
+import { canonical, sorted } from './canonical.js';
+import { has, isSubset, same, unlike, valuesIn } from './compare.js';
+import { functionOn, isSequence } from './functions.js';
+import {
+  type Answer,
+  asSet,
+  domain,
+  elements,
+  enumerated,
+  Fields,
+  isFunction,
+  isRecord,
+  isSet,
+  Lazy,
+  List,
+  type Operand,
+  type Shape,
+  tuple,
+  type Value,
+} from './values.js';
+
+export const naturals: Lazy = new Lazy(Infinity, (value) =>
+  typeof value === 'number' ? value >= 0 : unlike(value),
+);
+export const integers: Lazy = new Lazy(Infinity, (value) => typeof value === 'number' || unlike(value));
+export const strings: Lazy = new Lazy(Infinity, (value) => typeof value === 'string' || unlike(value));
+export const booleans: List = new List([false, true]);
+
+/** The set of the values that are made from one element of each set. */
+function combinations(sets: readonly Operand[], make: (items: Value[]) => Value): List {
+  let rows: Value[][] = [[]];
+  for (const items of sets.map(elements)) {
+    charge(rows.length * items.length);
+    rows = rows.flatMap((row) => items.map((item) => [...row, item]));
+  }
+  return new List(rows.map(make));
+}
+
+export function subsets(base: Operand): Lazy {
+  const enumerate = (): List => {
+    const all = elements(base);
+    return combinations(
+      all.map(() => booleans),
+      (row) => new List(all.filter((_, i) => row[i])),
+    );
+  };
+  return new Lazy(
+    2 ** asSet(base).size,
+    (value) => (isSet(value) ? isSubset(value, base) : undefined),
+    enumerate,
+  );
+}
+
+/** Whether a value is a record of this shape or, without one, a tuple of this size. */
+export function hasForm(value: Value, size: number, shape: Shape | undefined): Answer {
+  if (!isFunction(value)) return unlike(value);
+  const f = canonical(value);
+  if (!(f instanceof Fields)) return shape === undefined || f.size === 0 ? f.size === size : undefined;
+  return shape !== undefined && isRecord(f) ? f.shape.id === shape.id : undefined;
+}
+
+/** `[a : S, b : T]` or, without a shape, `S \X T`. */
+export function product(sets: readonly Operand[], shape?: Shape): Lazy {
+  const test = (value: Value): Answer => {
+    let answer = hasForm(value, sets.length, shape);
+    if (answer !== true) return answer;
+    const { items } = canonical(value as Fields);
+    for (let i = 0; answer && i < items.length; i++) answer = has(sets[i] as Operand, items[i] as Value);
+    return answer;
+  };
+  const size = sets.reduce<number>((count, set) => count * asSet(set).size, 1);
+  return new Lazy(size, test, () =>
+    combinations(sets, (items) => (shape ? new Fields(shape, items) : tuple(items))),
+  );
+}
+
+/** `[from -> to]` */
+export function functions(from: Operand, to: Operand): Lazy {
+  const [all, range] = [enumerated(from), asSet(to)];
+  return new Lazy(
+    range.size ** all.size,
+    (value) => (isFunction(value) ? same(domain(value), all) && valuesIn(value, range) : unlike(value)),
+    () =>
+      combinations(
+        sorted(all).map(() => to),
+        (items) => functionOn(all, (_, i) => items[i] as Value),
+      ),
+  );
+}
+
+export function sequences(of: Operand): Lazy {
+  const set = asSet(of);
+  return new Lazy(Infinity, (value) => (isSequence(value) ? valuesIn(value, set) : unlike(value)));
+}

@@ -1,0 +1,103 @@
+import { giveUp } from './budget.js';
+import { both, has, isIn, same } from './compare.js';
+import { newTable, put } from './tables.js';
+import {
+  type Answer,
+  asSet,
+  elements,
+  enumerated,
+  Interval,
+  integer,
+  isLazy,
+  Keys,
+  Lazy,
+  List,
+  type Operand,
+  type SetValue,
+  universe,
+  type Value,
+} from './values.js';
+
+export function setOf(items: readonly Value[]): SetValue {
+  if (items.length < 2 || items.length > universe.maxSmallSize) return distinct(items);
+  const kept: Value[] = [];
+  for (const item of items) if (!isIn(item, new List(kept))) kept.push(item);
+  return new List(kept);
+}
+
+/** Like `setOf`, for some elements of a set. */
+export const distinct = (items: readonly Value[]): SetValue =>
+  items.length > universe.maxSmallSize ? new Keys(newTable(items)) : new List(items);
+
+/** As in the ordinary engine. */
+const maxEagerInterval = 64;
+
+export function interval(low: Operand, high: Operand): Interval {
+  const size = Math.max(0, integer(high) - integer(low) + 1);
+  return new Interval(low as number, size, size > maxEagerInterval);
+}
+
+export function add(set: SetValue, value: Value): SetValue {
+  if (isIn(value, set)) return set;
+  if (set instanceof Interval && value === set.low + set.size)
+    return new Interval(set.low, set.size + 1, false);
+  return set instanceof Keys ? new Keys(put(set.version, value, value)) : distinct([...elements(set), value]);
+}
+
+export function remove(set: SetValue, value: Value): SetValue {
+  if (!isIn(value, set)) return set;
+  if (set instanceof Keys) return new Keys(put(set.version, value, undefined));
+  return distinct(elements(set).filter((element) => same(element, value) !== true));
+}
+
+/** @param select filters an enumerated set */
+export function filter(
+  set: Operand,
+  test: (element: Value) => boolean,
+  select?: (set: SetValue) => SetValue,
+): SetValue | Lazy {
+  if (!isLazy(set)) return distinct(elements(set).filter((element) => test(element)));
+  return new Lazy(
+    Number.NaN,
+    (value) => has(set, value) && test(value),
+    () => select?.(enumerated(set)) ?? (filter(enumerated(set), test) as SetValue),
+  );
+}
+
+export function unionOfAll(sets: readonly Operand[]): SetValue | Lazy {
+  const enumerate = (): SetValue => setOf(sets.flatMap(elements));
+  if (!sets.some(isLazy)) return enumerate();
+  const test = (value: Value): Answer => {
+    let miss: Answer = false;
+    let isMember = false;
+    for (const set of sets) {
+      const answer = has(set, value);
+      isMember ||= answer === true;
+      miss = both(miss, answer);
+    }
+    return isMember && miss === undefined ? giveUp('types differ') : isMember || miss;
+  };
+  return new Lazy(
+    sets.map(asSet).some(({ size }) => size === Infinity) ? Infinity : Number.NaN,
+    test,
+    enumerate,
+  );
+}
+
+export function union(a: Operand, b: Operand): SetValue | Lazy {
+  if (isLazy(a) || isLazy(b)) return unionOfAll([a, b]);
+  return asSet(a).size < asSet(b).size
+    ? elements(a).reduce(add, b as SetValue)
+    : elements(b).reduce(add, a as SetValue);
+}
+
+export function difference(a: Operand, b: Operand): SetValue | Lazy {
+  const removesFew = asSet(b).size < asSet(a).size && !isLazy(a) && !isLazy(b);
+  return removesFew ? elements(b).reduce(remove, a as SetValue) : filter(a, (element) => !isIn(element, b));
+}
+
+export function intersection(a: Operand, b: Operand): SetValue | Lazy {
+  if (isLazy(a) && isLazy(b)) giveUp('two lazy sets');
+  const scansRight = (asSet(b).size < asSet(a).size && !isLazy(b)) || isLazy(a);
+  return scansRight ? filter(b, (element) => isIn(element, a)) : filter(a, (element) => isIn(element, b));
+}

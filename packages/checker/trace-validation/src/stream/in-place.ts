@@ -1,0 +1,179 @@
+// Decides when the in-place engine takes events, and audits it.
+import {
+  type InPlaceChecks,
+  type InPlaceEngine,
+  InPlaceState,
+  type JsonEvent,
+} from '@synod/compiler/internal';
+import { isStressTest, type Pattern, renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import type { ExtendedSpace, StateSpace, TraceHeader } from '@synod/state-space/internal';
+import { EvaluationError, InputError } from '@synod/tla';
+import { LazyParameters, LazyPatterns } from '../pattern/plain-values.js';
+import { readPattern } from '../pattern/read.js';
+import type { SafetyEvaluator } from '../safety/safety-evaluator.js';
+import { Binder, qualifyOperator } from '../search/bind.js';
+import { Matcher } from '../search/matcher.js';
+import type { TraceEvent } from '../trace.js';
+
+/** The elements of long collections that an event may visit on average. Beyond that, the ordinary engine may be faster. */
+const creditPerEvent = 100;
+/** For building indexes and views: so much at first, and so much for each part of a state and each event of a pause. */
+const [initialCredit, creditPerPart] = [300_000, 20];
+
+/** Converting one part of a state, there and back, takes about as long as this many events on the ordinary engine. */
+const eventsPerPart = 0.25;
+/** Events in place must outweigh what giving up has wasted this many times. If not, a pause makes up for it. */
+const wasteRatio = 10;
+
+const auditedEvents = 4;
+/** The events that pay for an audit: so many in any case, and so many for each part of the state. */
+const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 40];
+
+export class InPlaceMatcher {
+  /** The credit that each of the last events has used. */
+  cost = 0;
+  readonly #engine: InPlaceEngine;
+  readonly #binder: Binder;
+  /** The number of events that it was offered. The other positions count the same. */
+  #position = 0;
+  #resumesAt = 0;
+  #pause = 0;
+  /** The events that have not paid for an audit yet. It starts with enough for a small state. */
+  #auditCredit = 3 * eventsPerAudit;
+  #nextAudit = 0;
+  /** The most credit that one call has used. The ordinary engine would need as much to start afresh. */
+  #peakCost = 0;
+
+  /** Undefined if the run must stay on the ordinary engine. */
+  static open(
+    header: TraceHeader,
+    space: ExtendedSpace,
+    evaluator: SafetyEvaluator,
+  ): InPlaceMatcher | undefined {
+    const { format, hidden, repeatable = [], place } = header;
+    if (
+      format !== 'synod' ||
+      hidden.length + repeatable.length > 0 ||
+      evaluator.hasProperties ||
+      space.interpret
+    )
+      return undefined;
+    const binder = new Binder(space, header);
+    const operator = (logged: string): string | undefined => {
+      const name = qualifyOperator(logged, space.operators ?? []);
+      return name !== undefined && space.operator(name) ? name : undefined;
+    };
+    const names = { operator, action: (logged: string) => binder.action(logged, 'action', place).action };
+    const engine = renewalOf(space).inPlace?.(names, (json) => readPattern(json, '', place));
+    return engine && new InPlaceMatcher(engine, binder);
+  }
+
+  private constructor(engine: InPlaceEngine, binder: Binder) {
+    this.#engine = engine;
+    this.#binder = binder;
+    engine.credit = initialCredit;
+  }
+
+  /**
+   * The only state after some events, in which the invariants have held. Undefined if the ordinary engine must take them.
+   *
+   * @param auditor returns a space whose states will be freed
+   * @throws Error if the ordinary engine disagrees
+   */
+  advance(
+    from: SavedState,
+    events: readonly TraceEvent[],
+    checks: InPlaceChecks,
+    auditor: () => StateSpace,
+  ): SavedState | undefined {
+    const engine = this.#engine;
+    const isInPlace = from.state instanceof InPlaceState;
+    const isPaused = !isInPlace && this.#position < this.#resumesAt;
+    this.#position += events.length;
+    engine.credit += events.length * (isPaused ? creditPerPart : creditPerEvent);
+    if (isPaused) return undefined;
+    const start = isInPlace ? (from.state as InPlaceState) : engine.decode(from.state as never);
+    if (!isInPlace) engine.credit += creditPerPart * (start?.parts ?? 0);
+    const { credit } = engine;
+    const logged = events.map(jsonEventOf);
+    const split = start && this.#isAuditDue(start, events.length) ? auditedEvents : 0;
+    const audited = split === 0 ? start : start && engine.run(start, logged.slice(0, split), checks);
+    if (audited && split > 0) this.#audit(auditor(), from, events.slice(0, split), audited, checks);
+    const state = audited && engine.run(audited, logged.slice(split), checks);
+    this.cost = (credit - engine.credit) / events.length;
+    this.#peakCost = Math.max(this.#peakCost, credit - engine.credit);
+    if (state !== undefined) return { state };
+    const wanted = wasteRatio * (events.length / 2 + eventsPerPart * (start?.parts ?? this.#position));
+    const hasPaid = this.#position - this.#resumesAt > wanted && engine.credit > 0;
+    this.#pause = hasPaid || isStressTest ? 0 : Math.max(wanted, 2 * this.#pause);
+    this.#resumesAt = this.#position + this.#pause;
+    engine.credit = Math.max(0, engine.credit);
+    return undefined;
+  }
+
+  /** The first events are audited at any cost. */
+  #isAuditDue(state: InPlaceState, events: number): boolean {
+    this.#auditCredit += events;
+    if (this.#position < this.#nextAudit) return false;
+    const price = eventsPerAudit + eventsPerAuditedPart * (state.parts + this.#peakCost);
+    if (this.#nextAudit > 0 && price > this.#auditCredit) return false;
+    this.#auditCredit -= price;
+    this.#nextAudit = this.#position + Math.min(4 * this.#position, eventsPerAudit);
+    return true;
+  }
+
+  /** Earlier events may have been accepted wrongly too, so a disagreement leaves the run without a verdict. */
+  #audit(
+    space: StateSpace,
+    from: SavedState,
+    events: readonly TraceEvent[],
+    to: InPlaceState,
+    checks: InPlaceChecks,
+  ): void {
+    const { load } = renewalOf(space);
+    const invariants = space.invariants?.filter(({ name }) => checks.invariants.includes(name)) ?? [];
+    let cause: unknown;
+    try {
+      const matcher = new Matcher(
+        space,
+        events.map((event) => this.#binder.resolve(event)),
+        [],
+      );
+      let state = load(from);
+      const agrees = events.every((_, kind) => {
+        const successors = [...matcher.directly(kind, state)];
+        state = successors[0] as number;
+        return successors.length === 1 && invariants.every(({ holds }) => holds(state));
+      });
+      if (agrees && state === load({ state: to })) return;
+    } catch (error) {
+      if (!(error instanceof InputError || error instanceof EvaluationError)) throw error;
+      cause = error;
+    }
+    const { file, line } = events[0]?.place ?? {};
+    throw new Error(`${file}:${line}: the in-place engine and the ordinary one disagree`, { cause });
+  }
+}
+
+/** JSON that is no TLA+ value becomes `null`, at which the engine gives up. */
+const jsonOf = ({ type, json }: Pattern): Pattern['json'] => (type === 'resembles' ? null : json);
+
+function fieldsOf(patterns: TraceEvent['state']): JsonEvent['state'] {
+  if (patterns instanceof LazyPatterns) return patterns.json;
+  return patterns.size === 0
+    ? undefined
+    : Object.fromEntries(Array.from(patterns, ([name, pattern]) => [name, jsonOf(pattern)]));
+}
+
+function jsonEventOf({ action, parameters, step, state, derived }: TraceEvent): JsonEvent {
+  const values = parameters instanceof LazyParameters ? parameters.patterns : parameters?.values;
+  return {
+    action,
+    isStep: step !== false,
+    parameters: Array.isArray(values)
+      ? values.map(jsonOf)
+      : values && fieldsOf(values as TraceEvent['state']),
+    state: fieldsOf(state),
+    derived: fieldsOf(derived),
+  };
+}
