@@ -1,5 +1,10 @@
 // Paxos.tla has no action for a decision, so a run conforms whatever it decides, unless its events observe `chosen`.
-import type { EventPayload, Trace, TraceReport } from '@synod/trace-validation/internal';
+import {
+  type EventPayload,
+  observationJson,
+  type Trace,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
 
 /** Notices whether the events of a Paxos run have its decisions checked. */
 export interface DecisionWatch {
@@ -18,7 +23,8 @@ export function watchDecisions({ spec, format }: Trace['header']): DecisionWatch
       if (!applies) return;
       // Another module of the same name may have an action that decides.
       if (action !== undefined && !/Phase[12][ab]$/.test(action)) applies = false;
-      for (const [name, { json }] of derived) {
+      if (derived.size === 0) return;
+      for (const [name, json] of Object.entries(observationJson(derived))) {
         if (!/(?:^|!)(?:chosen|Chosen\(.*\)|log)$/.test(name) || !namesValue(json)) continue;
         hasDecision = true;
         maySupplyVote ||= action === undefined && step !== false;

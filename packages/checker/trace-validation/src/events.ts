@@ -1,6 +1,6 @@
 import type { Observation } from '@synod/state-space/internal';
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
-import { LazyParameters } from './pattern/plain-values.js';
+import { LazyParameters, LazyPatterns } from './pattern/plain-values.js';
 import { hasClocks } from './stamps.js';
 import type { EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
 
@@ -84,7 +84,9 @@ interface ObservationJson {
   readonly [name: string]: Json;
 }
 
-function observationJson(observation: Observation): ObservationJson {
+/** Builds no patterns. */
+export function observationJson(observation: Observation): ObservationJson {
+  if (observation instanceof LazyPatterns) return observation.json;
   return Object.fromEntries(Array.from(observation, ([name, { json }]) => [name, json]));
 }
 

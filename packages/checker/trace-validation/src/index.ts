@@ -10,7 +10,7 @@ export { ProcessLogs } from './causal/process-logs.js';
 export { findUnheard } from './causal/unheard.js';
 export { combinePasses } from './causal/validator.js';
 export * from './core-internal.js';
-export { parametersJson, payloadJson } from './events.js';
+export { observationJson, parametersJson, payloadJson } from './events.js';
 export { explainViolation } from './explain/violation.js';
 export { LineOrderChecker, lineOrderReason } from './line-order.js';
 export { loggedActions, loggedEvents } from './logged-events.js';

@@ -25,15 +25,15 @@ export const maxDepth = 500;
  * @throws InputError if the JSON is not a valid pattern
  */
 export function readPattern(json: Json, field: string, place: Place): Pattern {
-  const plain = readPlain(json);
-  if (plain !== undefined) return plain;
+  const scalars = readScalars(json);
+  if (scalars !== undefined) return scalars;
   if (nestsDeeper(json, maxDepth))
     throw new InvalidValueError(`the value is nested more than ${maxDepth} levels deep`, field, place);
   return readPart(json, field, place);
 }
 
-/** Reads a scalar or a record of plain values, which cannot fail and so needs no path. Returns undefined for all else. */
-function readPlain(json: Json, levels = 8): Pattern | undefined {
+/** Reads a scalar or a record of such values, which cannot fail and so needs no path. Returns undefined for all else. */
+function readScalars(json: Json, levels = 8): Pattern | undefined {
   if (typeof json === 'string' || typeof json === 'boolean')
     return { type: 'whole', value: json, key: key(json), json };
   // Adding 0 turns -0 into 0.
@@ -47,14 +47,12 @@ function readPlain(json: Json, levels = 8): Pattern | undefined {
   const entries = new Array<PatternEntry>(names.length);
   for (let i = 0; i < names.length; i++) {
     const name = names[i] as string;
-    const pattern = name[0] === '#' ? undefined : readPlain((json as Values)[name] as Json, levels - 1);
+    const pattern = name[0] === '#' ? undefined : readScalars((json as Values)[name] as Json, levels - 1);
     if (pattern === undefined) return undefined;
     entries[i] = entry(name, pattern);
   }
   return { type: 'at', json, entries };
 }
-
-const readScalars = (json: Json): Pattern => readPlain(json) as Pattern;
 
 const digitGroups: readonly string[] = Array.from({ length: 1000 }, (_, n) => `${1000 + n}`.slice(1));
 
@@ -228,12 +226,13 @@ export function createPatternReader(source: object = {}): PatternReader {
     fieldLimits,
   );
   const compound = memoized(readPattern, valueCache, (patterns) => patterns);
+  const readLater = (json: Json): Pattern => readScalars(json) ?? compound(json, '', {});
   const member = (json: Json, field: string, step: PropertyKey, place: Place): Pattern => {
     if (rawParameters && field === 'params' && !nestsDeeper(json, maxDepth)) return rawPattern(json);
-    return readPlain(json) ?? compound(json, appendToPath(field, step), place);
+    return readScalars(json) ?? compound(json, appendToPath(field, step), place);
   };
   const readObservation: Read<Values, Observation> = (values, field, place) => {
-    if (isLazy && field === 'state' && arePlain(values)) return new LazyPatterns(values, readScalars);
+    if (isLazy && field !== 'init' && arePlain(values)) return new LazyPatterns(values, readLater);
     const patterns = new Map<string, Pattern>();
     for (const name in values) patterns.set(name, member(values[name] as Json, field, name, place));
     return patterns;
@@ -242,7 +241,7 @@ export function createPatternReader(source: object = {}): PatternReader {
     if (rawParameters && !nestsDeeper(params as Json, maxDepth))
       return new LazyParameters(new LazyPatterns(params, rawPattern)) as EventParameters;
     if (isLazy && arePlain(params))
-      return new LazyParameters(new LazyPatterns(params, readScalars)) as EventParameters;
+      return new LazyParameters(new LazyPatterns(params, readLater)) as EventParameters;
     return Array.isArray(params)
       ? { by: 'position', values: params.map((json: Json, index) => member(json, field, index, place)) }
       : { by: 'name', values: readObservation(params as Values, field, place) };
