@@ -326,6 +326,8 @@ function describeEvent({ process, seq }: TraceEvent): string {
  */
 export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   if (order === 'total') return;
+  const hasOwnTime = event.process !== undefined && event.clock?.has(event.process) === true;
+  if (hasClocks(order) && hasOwnTime && event.seq !== undefined) return;
   const fields = hasClocks(order) ? (['process', 'seq', 'clock'] as const) : intervalFields;
   const missing = fields.find((field) => event[field] === undefined);
   const fail = (message: string): never => {
@@ -333,11 +335,9 @@ export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   };
   if (missing !== undefined)
     fail(`${missing}: with "order": "${order}", every event needs ${formatList(fields)}.`);
-  const { process = '', clock } = event;
-  if (hasClocks(order) && clock?.has(process) !== true) {
-    fail(`clock: missing the entry for ${describeValue(process)}, the process that logged the event.`);
-  }
-  if (order !== 'interval') return;
+  if (hasClocks(order))
+    fail(`clock: missing the entry for ${describeValue(event.process)}, the process that logged the event.`);
+  if (order !== 'interval' || (event.start as number) < (event.end as number)) return;
   const [start, end] = [timeText(event, 'start'), timeText(event, 'end')];
   if (compareDecimals(start, end) > 0) fail(`start: ${start} is after "end", which is ${end}.`);
 }

@@ -123,7 +123,7 @@ function createEventReader({ header, file }: Mapping, source: LogSource) {
     source.part === true || header.partition !== undefined ? undefined : createSequenceChecker(order);
   return {
     read({ json, place, rule, key, scope }: MappedLine): TraceEvent {
-      let event: TraceEvent;
+      let event: { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] };
       try {
         event = readEvent(json, patternReader, place);
       } catch (error) {
@@ -135,8 +135,8 @@ function createEventReader({ header, file }: Mapping, source: LogSource) {
       }
       checkOrder(event, order);
       sequenceChecker?.add(event);
-      Object.assign(event, { rule: rule.title });
-      if (scope !== undefined) Object.assign(event, { scope });
+      event.rule = rule.title;
+      if (scope !== undefined) event.scope = scope;
       return key === undefined ? event : Object.assign(event, { key, final: rule.final });
     },
     /** Call after the last event. */

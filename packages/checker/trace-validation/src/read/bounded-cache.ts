@@ -11,6 +11,9 @@ export interface CacheLimits {
 /** The first and the longest pause, as multiples of the number of lookups that filled the cache. */
 const [minPause, maxPause] = [32, 512];
 
+/** After its trial, a cache that is hardly ever hit skips some lookups for each miss. The rest notice later repeats. */
+const [trialLookups, skipsPerMiss] = [1000, 250];
+
 /**
  * Holds a cache of parsed text, and replaces it when it is full. Filling a cache costs more than parsing, so one that
  * rarely helped is not used for a while.
@@ -32,9 +35,9 @@ export class BoundedCache<Cache> {
 
   /** Returns the cache for one lookup, or undefined during a pause. */
   use(): Cache | undefined {
-    if (this.#lookupsToSkip > 0) this.#lookupsToSkip -= 1;
-    else this.#cache ??= this.#create();
-    return this.#cache;
+    if (this.#lookupsToSkip === 0) return (this.#cache ??= this.#create());
+    this.#lookupsToSkip -= 1;
+    return undefined;
   }
 
   /** Records the length of the text that was looked up, and how much the cache grew as a result. */
@@ -42,6 +45,8 @@ export class BoundedCache<Cache> {
     this.#lookups += 1;
     this.#requested += length + entryOverhead;
     this.#size += growth;
+    const isLosing = this.#size - 0.9 * this.#requested > this.#limits.capacity / 32;
+    if (isLosing && growth > 0 && this.#lookups > trialLookups) this.#lookupsToSkip = skipsPerMiss;
     if (this.#size <= this.#limits.capacity) return;
     const hasHelped = this.#requested > this.#limits.minReuse * this.#size;
     this.#lookupsToSkip = hasHelped ? 0 : this.#pause * this.#lookups;

@@ -65,7 +65,8 @@ export async function streamBatches(source: TraceSource): Promise<BatchedStream>
   return { header: header as TraceHeader, warnings, leftOut, batches, events: events() };
 }
 
-const cacheLimits: CacheLimits = { capacity: 2_000_000, minReuse: 1.5 };
+/** A miss costs several times what a hit saves. */
+const cacheLimits: CacheLimits = { capacity: 2_000_000, minReuse: 4 };
 
 /** Yields an empty batch as soon as the header has been read, and then the events. */
 async function* readBatches(
