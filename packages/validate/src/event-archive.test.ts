@@ -1,4 +1,4 @@
-import { readTrace, type TraceEvent } from '@synod/trace-validation/internal';
+import { payloadJson, readTrace, type TraceEvent } from '@synod/trace-validation/internal';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createArchive } from './event-archive.js';
@@ -44,7 +44,7 @@ const line = fc
   .tuple(payload, order, fc.option(fc.record({ start: time, end: time })))
   .map(([first, second, third]) => ({ ...first, ...second, ...third }));
 const mappedFields = fc.record(
-  { laneOf: name, scope: name, key: name, final: fc.boolean() },
+  { laneOf: name, scope: name, rule: name, key: name, final: fc.boolean() },
   { requiredKeys: [] },
 );
 
@@ -77,4 +77,11 @@ it('restores events from several compressed blocks', async () => {
   const archive = createArchive();
   for (let start = 0; start <= events.length; start += 50) archive.add(events.slice(start, start + 50));
   expect(archive.read()).toEqual(events);
+  // Messages list the entries of a clock and of a state in their logged order.
+  const text = (event: TraceEvent): string => JSON.stringify([payloadJson(event), [...(event.clock ?? [])]]);
+  const lazy = events.map((_, index) => archive.at(index) as TraceEvent);
+  expect(lazy.map(text)).toEqual(events.map(text));
+  const copy = createArchive();
+  copy.add(lazy);
+  expect(copy.read()).toEqual(events);
 });

@@ -20,6 +20,8 @@ interface Cursor {
   rank: number;
   /** The latest time of this process that the observer's next event has heard of. */
   heard: number;
+  /** The cursors that its last clock named, by position. The next clock usually names the same. */
+  readonly named: (Cursor | undefined)[];
 }
 
 /**
@@ -35,7 +37,7 @@ export function* passOf(logs: Logs, observer: Observer, from: Cut = []): Generat
   const isOneFile = new Set(places.map((place) => place?.file)).size === 1;
   const rankOf = isOneFile ? ({ place }: TraceEvent): number => place.line ?? 0 : clockSum;
   const open = (process: string, log: EventList, index = 0): Cursor =>
-    load({ process, log, index, event: undefined, time: 0, rank: 0, heard: 0 }, rankOf);
+    load({ process, log, index, event: undefined, time: 0, rank: 0, heard: 0, named: [] }, rankOf);
   const cursors = Array.from(logs, ([process, log], lane) => open(process, log, from[lane]));
   const byName = new Map(cursors.map((cursor) => [cursor.process, cursor]));
   const own = observer === null ? open('', []) : (byName.get(observer) as Cursor);
@@ -77,8 +79,12 @@ function unblocked(start: Cursor, byName: ReadonlyMap<string, Cursor>): Cursor {
 }
 
 function blockerOf(cursor: Cursor, byName: ReadonlyMap<string, Cursor>): Cursor | undefined {
-  for (const [process, count] of cursor.event?.clock ?? []) {
-    const other = byName.get(process);
+  const { event, named } = cursor;
+  if (event?.clock === undefined) return undefined;
+  let position = 0;
+  for (const [process, count] of event.clock) {
+    if (named[position]?.process !== process) named[position] = byName.get(process);
+    const other = named[position++];
     if (other !== undefined && other !== cursor && other.time <= count) return other;
   }
   return undefined;

@@ -23,7 +23,7 @@ export class ProcessLogs {
   gap: Place | undefined;
   readonly #logs = new Map<string, ProcessLog>();
   /** For each process, the first event that has the highest clock entry for it. */
-  readonly #bestInformed = new Map<string, TraceEvent>();
+  readonly #bestInformed = new Map<string, { readonly count: number; readonly event: TraceEvent }>();
   readonly #fileRanks: Map<string | undefined, number>;
   /** The file and line of each event, as one number. */
   readonly #places: number[] = [];
@@ -55,8 +55,8 @@ export class ProcessLogs {
       this.#places.push(fileRank * 2 ** 32 + (place.line ?? 0));
       if (event.midRun) this.gap ??= place;
       for (const [name, count] of clock)
-        if (count > (this.#bestInformed.get(name)?.clock?.get(name) ?? 0))
-          this.#bestInformed.set(name, event);
+        if (count > (this.#bestInformed.get(name)?.count ?? 0))
+          this.#bestInformed.set(name, { count, event });
     }
     for (const { events: archive, waiting } of grown) {
       const ready: TraceEvent[] = [];
@@ -87,7 +87,7 @@ export class ProcessLogs {
     const latest = new Map(logs.map(([name, log]) => [name, ownTime(log.at(log.length - 1) as TraceEvent)]));
     for (const [name, { logged }] of header.loggedClocks ?? [])
       if (logged > (latest.get(name) ?? 0)) latest.set(name, logged);
-    for (const event of this.#bestInformed.values()) assertClockIsLogged(event, latest);
+    for (const { event } of this.#bestInformed.values()) assertClockIsLogged(event, latest);
   }
 
   /** Returns the index of each event in line order, file by file. */
@@ -104,11 +104,12 @@ export class ProcessLogs {
 function buffered(log: EventList): EventList {
   if (Array.isArray(log)) return log;
   let start = 0;
-  let events: readonly (TraceEvent | undefined)[] = [];
+  let events: (TraceEvent | undefined)[] = [];
   const at = (index: number): TraceEvent | undefined => {
     if (index < start || index >= start + events.length) {
       start = index - (index % blockEvents);
-      events = Array.from({ length: Math.min(blockEvents, log.length - start) }, (_, i) => log.at(start + i));
+      events = [];
+      for (let i = start; i < Math.min(start + blockEvents, log.length); i++) events.push(log.at(i));
     }
     return events[index - start];
   };

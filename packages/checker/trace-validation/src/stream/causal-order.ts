@@ -101,12 +101,15 @@ export function extendPast(
 ): Past | undefined {
   if (order === 'total') return past;
   const clock = new Map(past.clock);
+  const raise = (time: number, name: string): void => {
+    if (time > (clock.get(name) ?? -1)) clock.set(name, time);
+  };
   let { lastToStart } = past;
   for (const event of events) {
     if (hasClocks(order)) {
       // A missing entry counts as 0.
       if (ownTime(event) <= (clock.get(event.process ?? '') ?? (clock.size === 0 ? -1 : 0))) return undefined;
-      event.clock?.forEach((time, name) => clock.set(name, Math.max(time, clock.get(name) ?? 0)));
+      event.clock?.forEach(raise);
     } else if (lastToStart === undefined || compareTimes(lastToStart, 'start', event, 'start') < 0)
       lastToStart = event;
     else if (compareTimes(event, 'end', lastToStart, 'start') < 0) return undefined;
