@@ -1,6 +1,7 @@
 import {
   getOrCreate,
   isStressTest,
+  once,
   type Renewal,
   renewalOf,
   type SavedState,
@@ -18,6 +19,8 @@ import { Binder, type EventKind } from '../search/bind.js';
 import type { Matcher } from '../search/matcher.js';
 import { defaultStrategyThreshold } from '../search/search.js';
 import { Frontiers, initialFrontier, noFrontier } from '../search/total/frontiers.js';
+import { InPlaceMatcher } from '../stream/in-place.js';
+import { maxUnstreamedEvents } from '../stream/sizes.js';
 import type { TraceEvent } from '../trace.js';
 
 /** Stands for a frontier that the shared search could not compute. */
@@ -37,6 +40,10 @@ export interface Run {
   frontier: number;
   /** The same, without the behaviours that violate an invariant or an enforced property. */
   safeFrontier: number;
+  /** Its only state, while it is matched in place. Both frontiers are then those of an earlier event. */
+  inPlace: SavedState | undefined;
+  /** How many of its last events have led where no run had been. */
+  novelEvents: number;
   /** Whether the events match, with nothing to warn about. Any other run needs a validation of its own. */
   isClean: boolean;
   /** Whether the kinds of its events determine its verdict. */
@@ -69,6 +76,9 @@ interface Tables {
 
 const entrySize = 3;
 
+/** A run that has shared nothing with the others for this many events is matched in place. */
+const minNovelEvents = isStressTest ? 1 : 16;
+
 /** The number of entries that the tables may have beyond one for each thing that a renewal must move. */
 const maxEntries = isStressTest ? 4 : 40_000;
 
@@ -84,7 +94,9 @@ export class SharedSearch {
   readonly #original: StateSpace;
   readonly #prototype: Matcher;
   readonly #startsClean: boolean;
+  readonly #inPlace = once(() => InPlaceMatcher.open(this.#header, this.#original, this.#tables.evaluator));
   #tables: Tables;
+  #events = 0;
   /** The number of kinds before the last renewal. */
   #earlierKinds = 0;
   /** The number of runs and states that the last renewal moved. */
@@ -136,6 +148,8 @@ export class SharedSearch {
       search: this,
       frontier: initialFrontier,
       safeFrontier: initialFrontier,
+      inPlace: undefined,
+      novelEvents: 0,
       isClean: this.#startsClean,
       isPlain: true,
       history: [],
@@ -215,17 +229,52 @@ export class SharedSearch {
   }
 
   push(run: Run, event: TraceEvent): void {
-    const kind = this.#kindOf(run, event);
+    const isInPlace = ++this.#events > maxUnstreamedEvents && this.#advanceInPlace(run, event);
+    const kind = isInPlace ? undefined : this.#kindOf(run, event);
     const isPlain = kind !== undefined && (event.start ?? event.end ?? event.clock) === undefined;
     run.history.push(isPlain ? this.#shapeOf(kind, event) : { kind: -1, event }, event.place.line, event.seq);
     if (!isPlain) {
       run.isPlain = false;
       (run.lineOrder ??= new LineOrderChecker(this.#header)).add(event);
-      if (kind === undefined || run.lineOrder.warnings.length > 0) run.isClean = false;
+      if ((kind === undefined && !isInPlace) || run.lineOrder.warnings.length > 0) run.isClean = false;
     }
-    if (run.frontier < 0) return;
+    if (isInPlace || this.frontierOf(run) < 0) return;
+    const misses = this.#misses;
     if (kind === undefined) run.frontier = unknownFrontier;
     else this.#advance(run, kind);
+    run.novelEvents = this.#misses > misses ? run.novelEvents + 1 : 0;
+  }
+
+  /** The frontier after all events of a run, which is no longer matched in place. */
+  frontierOf(run: Run): number {
+    if (run.inPlace === undefined) return run.frontier;
+    const { renewal, frontiers, safeFrontiers } = this.#tables;
+    const states = [renewal.load(run.inPlace)];
+    run.inPlace = undefined;
+    run.novelEvents = 0;
+    run.safeFrontier = safeFrontiers?.intern(states) ?? run.safeFrontier;
+    return (run.frontier = frontiers.intern(states));
+  }
+
+  #advanceInPlace(run: Run, event: TraceEvent): boolean {
+    const matcher = run.isClean && run.novelEvents >= minNovelEvents ? this.#inPlace() : undefined;
+    if (matcher === undefined) return false;
+    const mayEnter = (): boolean => run.novelEvents >= matcher.entryCost && this.states(run)?.length === 1;
+    const from = run.inPlace ?? (mayEnter() ? this.save(run.frontier)[0] : undefined);
+    if (from === undefined) return false;
+    const { evaluator, space } = this.#tables;
+    const checks = { invariants: evaluator.names, hasExcluded: true, allowsEmptyObject: false };
+    // The run must not pass if its step is interrupted.
+    run.isClean = false;
+    const next = interruptible(this.#isGuarded ? undefined : this.#options.expired, () =>
+      matcher.advance(from, [event], checks, () => space),
+    );
+    run.isClean = true;
+    if (next === undefined) return false;
+    run.inPlace = next;
+    this.size += 1;
+    this.#misses += 1;
+    return true;
   }
 
   #createTables(

@@ -179,7 +179,12 @@ export class InstanceValidator {
     this.#open.delete(key);
     this.#unchecked.delete(instance);
     const conforms = this.#settle(instance);
-    this.#finished.add(final, key, conforms, Array.isArray(run) ? unknownFrontier : run.frontier);
+    this.#finished.add(
+      final,
+      key,
+      conforms,
+      Array.isArray(run) ? unknownFrontier : run.search.frontierOf(run),
+    );
   }
 
   /** While following: checks the instances that cannot be checked event by event. Call it when the log is idle. */

@@ -1,5 +1,6 @@
 // Decides when the in-place engine takes events, and audits it.
 import {
+  type EncodedState,
   type InPlaceChecks,
   type InPlaceEngine,
   InPlaceState,
@@ -32,6 +33,8 @@ const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 
 export class InPlaceMatcher {
   /** The credit that each of the last events has used. */
   cost = 0;
+  /** The events on the ordinary engine that take as long as converting the last state did. */
+  entryCost = 0;
   readonly #engine: InPlaceEngine;
   readonly #binder: Binder;
   /** The number of events that it was offered. The other positions count the same. */
@@ -92,8 +95,7 @@ export class InPlaceMatcher {
     this.#position += events.length;
     engine.credit += events.length * (isPaused ? creditPerPart : creditPerEvent);
     if (isPaused) return undefined;
-    const start = isInPlace ? (from.state as InPlaceState) : engine.decode(from.state as never);
-    if (!isInPlace) engine.credit += creditPerPart * (start?.parts ?? 0);
+    const start = isInPlace ? (from.state as InPlaceState) : this.#enter(from);
     const { credit } = engine;
     const logged = events.map(jsonEventOf);
     const split = start && this.#isAuditDue(start, events.length) ? auditedEvents : 0;
@@ -111,15 +113,23 @@ export class InPlaceMatcher {
     return undefined;
   }
 
+  #enter({ state }: SavedState): InPlaceState | undefined {
+    const start = this.#engine.decode(state as EncodedState);
+    const parts = start?.parts ?? 0;
+    this.#engine.credit += creditPerPart * parts;
+    this.entryCost = eventsPerPart * parts;
+    return start;
+  }
+
   /** The first events are audited at any cost. */
   #isAuditDue(state: InPlaceState, events: number): boolean {
     this.#auditCredit += events;
     if (this.#position < this.#nextAudit) return false;
     const price = eventsPerAudit + eventsPerAuditedPart * (state.parts + this.#peakCost);
-    if (this.#nextAudit > 0 && price > this.#auditCredit) return false;
-    this.#auditCredit -= price;
+    const isDue = this.#nextAudit === 0 || price <= this.#auditCredit;
+    if (isDue) this.#auditCredit -= price;
     this.#nextAudit = this.#position + Math.min(4 * this.#position, eventsPerAudit);
-    return true;
+    return isDue;
   }
 
   /** Earlier events may have been accepted wrongly too, so a disagreement leaves the run without a verdict. */

@@ -95,11 +95,18 @@ export function planTerm(root: Plan, translator: Translator, start: Scope, step:
           visit(plan.consequent, scope),
           visit(plan.alternative, scope),
         );
+      case 'procedure':
+        return visit(plan.next, scope);
       case 'bind':
         return visit(plan.next, translator.withDefinitions(plan.definitions, scope));
       case 'every': {
         jumps.set(plan.id, () => literal(true));
-        const isBlocked = translator.some(each, plan.bounds, scope, (inner) => not(visit(plan.body, inner)));
+        const isBlocked = translator.some(
+          (set, test) => call(each, set, test),
+          plan.bounds,
+          scope,
+          (inner) => not(visit(plan.body, inner)),
+        );
         return call('&&', not(isBlocked), visit(plan.next, scope));
       }
       case 'join':

@@ -4,7 +4,7 @@ import { type Definition, type Formula, type FormulaBound, splitBounds } from '.
 import { expandUnchanged } from '../../ir/substitute.js';
 import type { Name } from '../../ir/traverse.js';
 import type { Lowering } from '../../lower/environment.js';
-import { exists, image } from '../loops/scans.js';
+import { image } from '../loops/scans.js';
 import { recurse } from '../values/budget.js';
 import { shapeOf } from '../values/canonical.js';
 import { certain, isIn } from '../values/compare.js';
@@ -14,21 +14,10 @@ import { functions, hasForm, product } from '../values/lazy-sets.js';
 import { filter, setOf } from '../values/sets.js';
 import { apply } from '../values/tables.js';
 import { enumerated, Fields, type Shape, tuple, universe, type Value } from '../values/values.js';
-import { chooseTerm, functionTerm } from './idioms.js';
+import { chooseTerm, existsTerm, functionTerm } from './idioms.js';
 import { and, asTest, asValue, defined, not, or } from './logic.js';
 import { operatorTerm } from './operators.js';
-import {
-  bind,
-  call,
-  fail,
-  lambda,
-  literal,
-  newName,
-  type Operator,
-  share,
-  type Term,
-  term,
-} from './terms.js';
+import { bind, call, fail, lambda, literal, newName, share, type Term, term } from './terms.js';
 
 /** The terms of the variables. One that is not assigned has none. */
 interface States {
@@ -124,9 +113,9 @@ export class Translator {
       case 'unchanged':
         return of(expandUnchanged(f, this.#lowering));
       case 'exists':
-        return this.some(exists, f.bounds, scope, (inner) => asTest(this.term(f.body, inner)));
+        return this.some(existsTerm, f.bounds, scope, (inner) => asTest(this.term(f.body, inner)));
       case 'forall':
-        return not(this.some(exists, f.bounds, scope, (inner) => not(this.term(f.body, inner))));
+        return not(this.some(existsTerm, f.bounds, scope, (inner) => not(this.term(f.body, inner))));
       default:
         return this.#collection(f, scope);
     }
@@ -179,14 +168,18 @@ export class Translator {
   }
 
   /** Nested loops in the ordinary engine's order: all sets are evaluated first, and the first name varies fastest. */
-  some(scan: Operator, bounds: readonly FormulaBound[], scope: Scope, body: (inner: Scope) => Term): Term {
+  some(
+    loop: (set: Term, test: Term) => Term,
+    bounds: readonly FormulaBound[],
+    scope: Scope,
+    body: (inner: Scope) => Term,
+  ): Term {
     const all = splitBounds(bounds);
     const sets = all.map(({ set }) => this.term(set, scope));
     const nest = (i: number, outer: Scope): Term =>
       i < 0
         ? body(outer)
-        : call(
-            scan,
+        : loop(
             sets[i] as Term,
             lambda((x) => withElement(all[i] as FormulaBound, x, outer, (inner) => nest(i - 1, inner))),
           );

@@ -1,24 +1,41 @@
 // Loops that have a quicker equivalent.
 import { extreme } from '../loops/indexes.js';
-import { choose, exists } from '../loops/scans.js';
+import { choose, exists, image } from '../loops/scans.js';
 import { equal, isIn } from '../values/compare.js';
 import { functionOn, patch } from '../values/functions.js';
-import { setOf } from '../values/sets.js';
+import { difference, setOf } from '../values/sets.js';
 import { apply } from '../values/tables.js';
 import { domain } from '../values/values.js';
-import { less, negate } from './logic.js';
-import { call, literal, operands, type Term } from './terms.js';
+import { and, asValue, defined, less, negate, not } from './logic.js';
+import { bind, call, literal, operands, rewriter, share, type Term, term } from './terms.js';
 
-/** Recognizes `CHOOSE x \in S : \A y \in S : y <= x`, and the same for the smallest element. */
+/** Recognizes `\E x \in S \ {a} : P`, so that an index on S serves. */
+export function existsTerm(set: Term, test: Term): Term {
+  const [from, removed] = operands(set);
+  const [only, second] = set.op === difference && removed.op === setOf ? operands(removed)[0].args : [];
+  if (only === undefined || second !== undefined) return call(exists, set, test);
+  const body = and(not(call(equal, ...test.binds, share(only))), ...test.args);
+  return and(defined(call(isIn, only, share(from))), call(exists, from, term('lambda', [body], test.binds)));
+}
+
+/** Recognizes `CHOOSE x \in S : \A y \in S : t(y) <= t(x)`, and the same for the smallest. */
 export function chooseTerm(set: Term, test: Term): Term {
   const [body] = operands(test);
   const [loop] = operands(body);
   const inner = body.op === negate && loop.op === exists && loop.args[0] === set ? loop.args[1] : undefined;
-  const [x, y] = [test.binds[0], inner?.binds[0]] as [Term, Term?];
-  if (y && inner?.args[0] === call(less, x, y)) return call(extreme, set, literal(true));
-  return y && inner?.args[0] === call(less, y, x)
-    ? call(extreme, set, literal(false))
-    : call(choose, set, test);
+  if (inner?.args[0]?.op !== less) return call(choose, set, test);
+  const [x, y] = [test.binds[0], inner.binds[0]] as [Term, Term];
+  const [low, high] = operands(inner.args[0]);
+  const [own, other] = low.free.has(x) ? [low, high] : [high, low];
+  if (own.free.has(y) || rewriter((part) => (part === x ? y : undefined))(own) !== other)
+    return call(choose, set, test);
+  if (own === x) return call(extreme, set, literal(own === low));
+  const best = call(
+    extreme,
+    call(image, share(set), term('lambda', [asValue(other)], [y])),
+    literal(own === low),
+  );
+  return bind(best, (rank) => call(choose, set, term('lambda', [call(equal, own, rank)], [x])));
 }
 
 /** Recognizes a function that copies most of another, such as `[x \in S |-> IF x = k THEN v ELSE f[x]]`. */

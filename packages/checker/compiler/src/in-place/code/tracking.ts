@@ -13,16 +13,27 @@ import {
   readWhole,
 } from '../loops/watches.js';
 import { attempt } from '../values/budget.js';
-import { equal, isIn } from '../values/compare.js';
+import { equal, has, isIn } from '../values/compare.js';
 import { length } from '../values/functions.js';
+import { integers } from '../values/lazy-sets.js';
 import { apply } from '../values/tables.js';
-import { domain } from '../values/values.js';
+import { asFunction, asSet, domain, isLazy, Lazy, type SetValue } from '../values/values.js';
 import { less } from './logic.js';
 import { type Compile, isDomainOf, type Lookup, lookupOf, orUndefined } from './lookups.js';
 import { cardinality } from './operators.js';
 import { bind, call, literal, newName, operands, rewriter, share, type Term, term } from './terms.js';
 
 const images = new Set<unknown>([domain, length, cardinality]);
+
+/** A filter of a lazy interval fails on a value of another type, even if nothing is left. */
+const asLazy = (found: SetValue, isInterval: boolean): SetValue | Lazy =>
+  isInterval
+    ? new Lazy(
+        found.size,
+        (value) => has(integers, value) && has(found, value),
+        () => found,
+      )
+    : found;
 
 /** @param at a lambda. The new body takes its element, and then the `instance` */
 export function track(
@@ -54,12 +65,18 @@ export function track(
     });
   const joined = (set: Term, { table, conditions, probes }: Lookup): Term => {
     const found = bind(read(probes), (values) =>
-      bind(call(readRows, instance, watch(table ?? set), conditions, values), (rows) =>
-        call('??', call(lookUp, rows, conditions, values), table ? call(domain, rows) : rows),
+      bind(
+        call(table ? asFunction : asSet, call(readRows, instance, watch(table ?? set), conditions, values)),
+        (rows) => call('??', call(lookUp, rows, conditions, values), table ? call(domain, rows) : rows),
       ),
     );
     if (table === undefined || set === call(domain, table)) return found;
-    return call('if', read(call(isDomainOf, set, orUndefined(table))), found, read(set));
+    return call(
+      'if',
+      read(call(isDomainOf, set, orUndefined(table))),
+      call(asLazy, found, read(call(isLazy, set))),
+      read(set),
+    );
   };
   const read = rewriter((part): Term | undefined => {
     const [first, second] = operands(part);

@@ -5,6 +5,7 @@ import { noteOn } from '../values/tables.js';
 import {
   elements,
   emptySet,
+  enumerated,
   type FunctionValue,
   Interval,
   integer,
@@ -180,7 +181,8 @@ export function lookUp(
 const byElement: readonly Condition[] = [{ relation: '<', column: (element) => element }];
 
 /** The largest or the smallest of some integers. */
-export function extreme(set: Operand, isLargest: boolean): Value {
+export function extreme(value: Operand, isLargest: boolean): Value {
+  const set = enumerated(value);
   if (set instanceof Interval && set.size > 0) return isLargest ? set.low + set.size - 1 : set.low;
   const items =
     indexOf(set, byElement)?.buckets.get(true) ??

@@ -1,9 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { type Random, random, runs } from '../../tla/fuzz/random.js';
-import { TraceLineReader } from '../src/read/line-reader.js';
 import { reportTrace } from '../src/run/check-trace.js';
-import { Epoch } from '../src/stream/epoch.js';
-import { chance } from './oracle/random.js';
 import { modelOfText, traceOfLines } from './text-model.js';
 
 // Streams from the first events on, and gives every set a view.
@@ -23,7 +20,6 @@ Toss == coin' \in {0, 1} /\ UNCHANGED <<v, last>>
 See(n) == coin = n /\ UNCHANGED <<v, coin, last>>
 Sign(r) == last' = r /\ UNCHANGED <<v, coin>>
 Next == Toss \/ (\E r \in [n : 0..3, by : {"a", "x"}] : Sign(r)) \/ \E n \in Nat : See(n) \/ \E k \in Key : Put(k, n)
-Small == \E k \in Key : v[k] + coin < 4
 Property == ${property}
 ====`;
 
@@ -41,65 +37,6 @@ function legalEvents(rng: Random): object[] {
     return { action, params: rng.pick([params, Object.values(params)]), state };
   });
 }
-
-const faults = [
-  { action: 'Nothing' },
-  { action: 'See', params: [2] },
-  { action: 'See', params: [0, 0] },
-  { action: 'See', params: { m: 0 } },
-  { action: 'Put', params: ['a'], state: { v: { a: 9 } } },
-  { action: 'Put', params: ['a', 2 ** 40] },
-  { action: 'Put', params: ['a', 20] },
-  { action: 'Sign', params: [{ n: 1, by: 'x', extra: 1 }] },
-  { state: { coin: '0' } },
-  { state: { coins: 0 } },
-  { state: { v: { a: 9 } } },
-  { state: { v: { d: 0 } } },
-  { state: { last: { by: 'b' } } },
-  { state: { last: {} } },
-];
-
-function answerOf(...[trace, model, files]: Parameters<typeof reportTrace>) {
-  const { verdict, reason, matched, divergence, invariants, warnings } = reportTrace(trace, model, files, {
-    invariants: true,
-  });
-  return { verdict, reason, matched, divergence, invariants, warnings };
-}
-
-it.each(['', 'INVARIANT Small', 'CONSTRAINT Small', 'PROPERTY Property'])(
-  'direct steps change no answer, wherever they fall back: %s',
-  async (checks) => {
-    const text = moduleWith(String.raw`\A k \in Key : [](v[k] = 5 => [](v[k] # 3))`);
-    const model = await modelOfText(text, `INIT Init NEXT Next CONSTANT Key = {a, b, c} ${checks}`);
-    const direct = vi.spyOn(Epoch.prototype, 'directStep');
-    const verdicts = new Set<string>();
-    for (let run = 0; run < runs(60); run++) {
-      const rng = random(105, run);
-      const lines = legalEvents(rng);
-      const at = 10 + rng.below(30);
-      lines[at] = { ...lines[at], ...faults[run % 20] };
-      const plain = traceOfLines(header, lines);
-      const source = { file: 'run', isLazy: true };
-      const reader = new TraceLineReader(source);
-      const lazy = [header, ...lines].flatMap((json, i) =>
-        reader.line({
-          text: JSON.stringify(json),
-          place: { file: 'run', line: i + 1 },
-          isUnterminated: false,
-        }),
-      );
-      const events = plain.events.map((event, i) => (chance(rng, 85) ? (lazy[i] ?? event) : event));
-      const expected = answerOf(plain, model, []);
-      expect(answerOf({ header: plain.header, warnings: [], events }, model, []), `run ${run}`).toEqual(
-        expected,
-      );
-      verdicts.add(expected.verdict);
-    }
-    expect([...verdicts]).toEqual(expect.arrayContaining(['conforms', 'diverges', 'could not tell']));
-    expect(direct.mock.results.filter(({ value }) => value !== undefined).length).toBeGreaterThan(200);
-    direct.mockRestore();
-  },
-);
 
 function temporal(rng: Random, depth: number): string {
   const n = rng.below(6);

@@ -1,0 +1,77 @@
+import { InPlaceEngine } from '@synod/compiler/internal';
+import { afterEach, expect, it, vi } from 'vitest';
+import { Watch } from '../../compiler/dist/in-place/loops/watches.js';
+import { reportTrace } from '../src/run/check-trace.js';
+import { modelOfText, traceOfLines } from './text-model.js';
+
+afterEach(() => void vi.restoreAllMocks());
+
+const text = String.raw`---- MODULE M ----
+EXTENDS Integers
+VARIABLES users, posts, clock, list
+Init == users = 1..30 /\ posts = {[id |-> u, by |-> u] : u \in 1..20} /\ clock = 0 /\ list = <<>>
+Tick == clock' = clock + 1 /\ UNCHANGED <<users, posts, list>>
+Leave(u) == users' = users \ {u} /\ UNCHANGED <<posts, clock, list>>
+Probe == ENABLED Tick /\ UNCHANGED <<users, posts, clock, list>>
+Push == list' = <<clock, list>> /\ UNCHANGED <<users, posts, clock>>
+Next == Tick \/ Probe \/ Push \/ \E u \in users : Leave(u)
+AuthorsExist == \A p \in posts : p.by \in users
+====`;
+
+const leave = (u: number) => ({ action: 'Leave', params: [u] });
+
+/** Validates ticks with some other events among them, and counts the events that the in-place engine was given. */
+async function validate(length: number, eventAt: (index: number) => object | undefined) {
+  const model = await modelOfText(text, 'INIT Init NEXT Next INVARIANT AuthorsExist');
+  const events = Array.from({ length }, (_, i) => eventAt(i) ?? { action: 'Tick' });
+  const { mock } = vi.spyOn(InPlaceEngine.prototype, 'run').mockClear();
+  const report = reportTrace(traceOfLines({ trace: 1, spec: 'M' }, events), model, ['run'], {
+    invariants: true,
+  });
+  const counts = { accepted: 0, wasted: 0 };
+  mock.calls.forEach(
+    ([, block], i) => (counts[mock.results[i]?.value ? 'accepted' : 'wasted'] += block.length),
+  );
+  return { ...report, ...counts };
+}
+
+it('takes all of a long run, and nothing of a short one', async () => {
+  expect(await validate(10_000, () => undefined)).toMatchObject({
+    verdict: 'conforms',
+    accepted: 0,
+    wasted: 0,
+  });
+  expect(await validate(10_001, () => undefined)).toMatchObject({ verdict: 'conforms', accepted: 10_001 });
+});
+
+it('finds a missing dependency of an invariant at run time', async () => {
+  const leaving = (last: number) =>
+    validate(30_000, (i) => ({ 100: leave(30), 200: leave(29), 5000: leave(last) })[i]);
+  const faulty = await leaving(1);
+  expect(faulty.invariants).toMatchObject([{ status: 'violated', line: 5002 }]);
+  expect(faulty.accepted).toBeGreaterThan(29_000);
+  vi.spyOn(Watch.prototype, 'update').mockImplementation(function (this: Watch, value) {
+    this.value = value;
+  });
+  expect((await leaving(28)).verdict).toBe('conforms');
+  await expect(leaving(1)).rejects.toThrow('disagree');
+});
+
+it.each([
+  [100, 0],
+  [5000, 20_000],
+])('wastes little if it gives up at every %ith event', async (interval, minAccepted) => {
+  const { verdict, accepted, wasted } = await validate(30_000, (i) =>
+    i % interval === 99 ? { action: 'Probe' } : undefined,
+  );
+  expect(verdict).toBe('conforms');
+  expect(wasted).toBeGreaterThan(0);
+  expect(wasted).toBeLessThan(2000);
+  expect(accepted).toBeGreaterThan(minAccepted);
+});
+
+it('hands over a linked list of any length', async () => {
+  const { verdict, accepted } = await validate(30_000, (i) => ({ action: i === 29_000 ? 'Probe' : 'Push' }));
+  expect(verdict).toBe('conforms');
+  expect(accepted).toBeGreaterThan(28_000);
+});
