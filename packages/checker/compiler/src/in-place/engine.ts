@@ -7,7 +7,8 @@ import { LoggedValues } from './logged.js';
 import { enterSlots, type Slots } from './loops/sites.js';
 import { type Names, Program } from './program.js';
 import { type JsonEvent, type StepContext, successorOf } from './step.js';
-import { budget, gaveUp, scanWeight } from './values/budget.js';
+import { attempt, budget, gaveUp, scanWeight } from './values/budget.js';
+import { listText } from './values/canonical.js';
 import { countParts, importer, intern } from './values/convert.js';
 import { enterUniverse, type Universe, type Value } from './values/values.js';
 
@@ -16,6 +17,8 @@ export interface EncodedState {
   readonly heap: EngineHeap;
   readonly words: Int32Array;
 }
+
+const maxKeyWork = 500;
 
 /** A state that stays valid, whatever steps are taken from it or from any other. */
 export class InPlaceState {
@@ -34,6 +37,13 @@ export class InPlaceState {
   get parts(): number {
     budget.credit = Infinity;
     return this.values.reduce<number>((sum, value) => sum + countParts(value), 0);
+  }
+
+  /** Equal for equal states. Undefined if it is large. */
+  get key(): string | undefined {
+    enterUniverse(this.universe);
+    budget.credit = maxKeyWork;
+    return attempt(() => listText('<', this.values));
   }
 
   /** @param heap where to put the values, unless another heap has them already */

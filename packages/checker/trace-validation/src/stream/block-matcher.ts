@@ -1,5 +1,12 @@
 import { InPlaceState } from '@synod/compiler/internal';
-import { memoize, once, renewalOf, type SavedState } from '@synod/state-space/core/internal';
+import {
+  getOrCreate,
+  isStressTest,
+  memoize,
+  once,
+  renewalOf,
+  type SavedState,
+} from '@synod/state-space/core/internal';
 import type { ExtendedSpace, TraceHeader } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
 import { partialOrderOf } from '../order.js';
@@ -71,9 +78,8 @@ interface Reached {
  */
 export type BlockFailure = 'rejected' | 'undecided';
 
-/** An event that uses more of the in-place engine's credit takes longer than a memoized one. */
-const maxQuickCost = 2;
-const maxMemoizedParts = 1000;
+/** This many states are likely to include one twice, if a run has few enough states for an epoch. */
+const maxSampledStates = 300;
 
 /** Matches a run block by block, and evaluates its invariants and properties in the same pass. */
 export class BlockMatcher {
@@ -96,6 +102,9 @@ export class BlockMatcher {
   /** The position from which memoizing is tried again, after the events did not repeat. */
   #memoizesFrom = 0;
   #hasReordered = false;
+  /** Some small states that were reached in place, with their positions. Once one recurs, memoizing gets its turn. */
+  readonly #sampled = new Map<string, number>();
+  #hasRecurred = false;
 
   /** @throws InputError if the header does not fit the specification */
   constructor(header: TraceHeader, original: ExtendedSpace, options: InvariantOptions) {
@@ -183,11 +192,7 @@ export class BlockMatcher {
     const inPlace = from.states.length === 1 ? this.#inPlace() : undefined;
     const [state] = from.states as [SavedState];
     if (inPlace === undefined || this.#options.expired?.() === true) return undefined;
-    // Costly steps among few states are quicker to look up. An epoch finds out whether they repeat.
-    const isSmall = (): boolean =>
-      !(state.state instanceof InPlaceState) || state.state.parts < maxMemoizedParts;
-    if (this.#epoch.memoizes && from.position > maxMemoizedParts && inPlace.cost > maxQuickCost && isSmall())
-      return undefined;
+    if (this.#epoch.memoizes && this.#hasRecurred) return undefined;
     const checks = {
       invariants: this.#epoch.evaluator.names.filter(
         (name) => !('event' in (from.restricted.get(violationOf(name).key) ?? [])),
@@ -197,6 +202,12 @@ export class BlockMatcher {
     };
     const next = inPlace.advance(state, events, checks, () => this.#renewed(from).space);
     if (next === undefined) return undefined;
+    const key =
+      this.#sampled.size < maxSampledStates && !isStressTest && !this.#hasRecurred
+        ? (next.state as InPlaceState).key
+        : undefined;
+    if (key !== undefined)
+      this.#hasRecurred = getOrCreate(this.#sampled, key, () => from.position) !== from.position;
     this.cost = 0;
     this.rejected = undefined;
     // A restriction that has not ended has the one possible state, and these events have excluded nothing.

@@ -31,8 +31,6 @@ const auditedEvents = 4;
 const [eventsPerAudit, eventsPerAuditedPart] = isStressTest ? [0, 0] : [10_000, 40];
 
 export class InPlaceMatcher {
-  /** The credit that each of the last events has used. */
-  cost = 0;
   /** The events on the ordinary engine that take as long as converting the last state did. */
   entryCost = 0;
   readonly #engine: InPlaceEngine;
@@ -102,7 +100,6 @@ export class InPlaceMatcher {
     const audited = split === 0 ? start : start && engine.run(start, logged.slice(0, split), checks);
     if (audited && split > 0) this.#audit(auditor(), from, events.slice(0, split), audited, checks);
     const state = audited && engine.run(audited, logged.slice(split), checks);
-    this.cost = (credit - engine.credit) / events.length;
     this.#peakCost = Math.max(this.#peakCost, credit - engine.credit);
     if (state !== undefined) return { state };
     const wanted = wasteRatio * (events.length / 2 + eventsPerPart * (start?.parts ?? this.#position));

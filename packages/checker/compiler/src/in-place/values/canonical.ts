@@ -33,6 +33,7 @@ function textOf(value: Value): string {
 
 /** Unlike a concatenation, the result of `join` is flat, so it takes no more memory than its characters. */
 export function listText(tag: string | number, items: readonly Value[]): string {
+  charge(Math.min(items.length, 8) + (items.length >> 2));
   const parts = [textMark, tag];
   for (const item of items) parts.push(textOf(item));
   parts.push(')');
