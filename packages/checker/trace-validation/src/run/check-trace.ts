@@ -78,8 +78,19 @@ export function decideTrace(
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
   if (reason !== undefined) throw new InputError(code, reason, validation.outcome.first?.place);
-  const isInvariant = report.invariants?.some(({ message }) => message === report.reason) === true;
+  const isInvariant = options.invariants === true && hingesOnInvariant(found);
   throw new InputError(isInvariant ? 'invariant' : 'unchecked', report.reason as string);
+}
+
+/** Whether an invariant or a property has a problem, while the comparison of the events is decided. */
+function hingesOnInvariant({ instances, invariants, unchecked = [] }: TraceReport): boolean {
+  const [first, ...others] = (instances?.reports ?? []).map(
+    (instance) => instance.invariants?.map(({ names }) => names.join()) ?? [],
+  );
+  // A problem that several instances share was released with the code `unchecked`.
+  if (first !== undefined) return first[0] !== undefined && !others.flat().includes(first[0]);
+  const undecided = unchecked.filter(({ status }) => status === 'undecided');
+  return invariants !== undefined && !undecided.some(({ kind }) => kind === 'trace' || kind === 'comparison');
 }
 
 /**
