@@ -2,6 +2,7 @@
 import { Checklist } from '@synod/checklist/internal';
 import { type Deadline, type StateSpace } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
+import type { Doubt } from '../report/doubts.js';
 import type { TraceReport } from '../report/report.js';
 import { SlowFormulaError } from '../report/slow-formula.js';
 import type { ReportOptions } from '../run/report-run.js';
@@ -18,8 +19,11 @@ export const auditWork = 40_000;
 /** Once the search is slow, the passes may use this much more work for each of their events. */
 const workPerEvent = 20;
 
+/** A search that tried this many pairs in vain suggests that the order matters, so the passes get more work. */
+const longSearchPairs = 20_000;
+const longSearchWork = 10 * auditWork;
+
 const momentMs = 1000;
-const maxAuditMs = 2000;
 
 export interface AuditRequest extends RunRequest {
   /** Receives the report of a failed pass, if the search for another order is slow. */
@@ -28,13 +32,28 @@ export interface AuditRequest extends RunRequest {
   readonly budget?: Budget;
 }
 
-/** @param logsOf returns a prefix of the run with at least this many events, or all of it */
+/** Returns a prefix of the run with at least this many events, or all of it. */
+type LogsOf = (events: number) => ProcessLogs;
+
 export function audited<Found extends StreamedRun>(
   request: AuditRequest,
-  logsOf: (events: number) => ProcessLogs,
+  logsOf: LogsOf,
   search: (options: ReportOptions & WatchedOptions) => Found,
 ): Found {
-  const { options, budget = { work: auditWork } } = request;
+  const { run, stalledPairs } = searchBesidePasses(request, logsOf, search);
+  const doubt = orderDoubt(request, logsOf, run, stalledPairs < longSearchPairs ? 0 : longSearchWork);
+  if (doubt === undefined) return run;
+  if (request.budget !== undefined) request.budget.work = 0;
+  return withDoubt(run, doubt);
+}
+
+/** How far these passes get depends on the clock. So a report has their failure only once they end, or on a timeout. */
+function searchBesidePasses<Found extends StreamedRun>(
+  request: AuditRequest,
+  logsOf: LogsOf,
+  search: (options: ReportOptions & WatchedOptions) => Found,
+): { readonly run: Found; readonly stalledPairs: number } {
+  const { options } = request;
   let failure: TraceReport | undefined;
   function* auditAll(space: StateSpace): Generator<void> {
     const logs = logsOf(Infinity);
@@ -43,35 +62,48 @@ export function audited<Found extends StreamedRun>(
     if (failure !== undefined) request.onSuspicion?.(failure);
   }
   let passes: Generator<void> | undefined;
+  let stalledPairs = 0;
   const share = timeSharer(options);
-  const run = search({
-    ...options,
-    onPair: (space, isFurthest) => share((passes ??= auditAll(space)), isFurthest),
-  });
+  const onPair = (space: StateSpace, isFurthest: boolean): void => {
+    if (!isFurthest) stalledPairs += 1;
+    share((passes ??= auditAll(space)), isFurthest);
+  };
+  const run = search({ ...options, onPair });
   const result = run.result ?? run.windowResult;
   const isAtLimit = result instanceof InputError && result.code === 'limit';
   if (isAtLimit && passes !== undefined && options.expired?.() !== true) finish(passes);
   const isCutShort = run.report.verdict === 'could not tell' && (isAtLimit || options.expired?.() === true);
-  if (isCutShort && failure !== undefined) return withSuspicion(run, failure);
-  if (run.report.verdict !== 'conforms' || result === undefined || result instanceof InputError) return run;
+  return { run: isCutShort && failure !== undefined ? withSuspicion(run, failure) : run, stalledPairs };
+}
+
+/** Why a run that conforms may do so in only some orders. */
+function orderDoubt(
+  request: AuditRequest,
+  logsOf: LogsOf,
+  run: StreamedRun,
+  extraWork: number,
+): Doubt | undefined {
+  const { options, budget = { work: auditWork } } = request;
+  const result = run.result ?? run.windowResult;
+  if (run.report.verdict !== 'conforms' || result === undefined || result instanceof InputError)
+    return undefined;
   // A check that fails in every order is reported as such.
   const invariants = run.report.invariants === undefined ? options.invariants : false;
-  if (budget.work > 0 && (failure === undefined || invariants === false)) {
+  // One long instance must leave some work for the others.
+  const share = request.budget === undefined ? budget.work : Math.ceil(budget.work / 4);
+  const own = { work: Math.max(0, share) + extraWork };
+  if (own.work > 0) {
     const rest = { ...request, options: { ...options, invariants } };
-    // One long instance must leave some work for the others.
-    const allowance = request.budget === undefined ? budget.work : Math.ceil(budget.work / 4);
-    const own = { work: allowance, until: performance.now() + maxAuditMs };
-    failure = finish(failedPass(rest, logsOf(allowance / 4), result.validation.space, own));
-    budget.work -= performance.now() > own.until ? budget.work : allowance - own.work;
+    const failure = finish(failedPass(rest, logsOf(own.work / 4), result.validation.space, own));
+    if (failure !== undefined) return orderDependence(failure);
+    budget.work -= Math.max(0, share - own.work);
   }
-  const hasTimedOut = budget.work > 0 && options.expired?.() === true;
   const checks = invariants === false ? undefined : (result.validation as Run).progress?.reorderedFor;
-  const doubt =
-    (failure && orderDependence(failure)) ??
-    (checks && reorderedFor(checks)) ??
-    (hasTimedOut ? untriedPasses : undefined);
-  if (doubt === undefined) return run;
-  budget.work = 0;
+  if (checks !== undefined) return reorderedFor(checks);
+  return budget.work > 0 && options.expired?.() === true ? untriedPasses : undefined;
+}
+
+function withDoubt<Found extends StreamedRun>(run: Found, doubt: Doubt): Found {
   const checklist = new Checklist();
   checklist.add({ kind: 'comparison', name: doubt.name });
   checklist.waive({ kind: 'comparison', name: doubt.name }, doubt.waiver, doubt.reason);

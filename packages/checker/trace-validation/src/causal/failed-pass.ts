@@ -19,8 +19,6 @@ import { screenPasses } from './screen.js';
 /** The work that is left for the passes. Each event of each pass counts, and so do transitions and long loops. */
 export interface Budget {
   work: number;
-  /** A backstop for evaluation that nothing counts, such as recursion. */
-  readonly until?: number;
 }
 
 /** @param searched the space of the search, for a model that has none of its own */
@@ -77,8 +75,7 @@ function budgeted(space: StateSpace, budget: Budget): StateSpace {
     if (!isArraySample(query)) budget.work -= Math.max(1, found.length);
     // A pass can build far larger states than any that occurred.
     for (const { elements } of renewal.takeScans()) budget.work -= elements / elementsPerStep;
-    if (budget.work < 0 || performance.now() > (budget.until ?? Infinity))
-      throw limitError('the passes take too much work', undefined);
+    if (budget.work < 0) throw limitError('the passes take too much work', undefined);
     return found;
   };
   return withRenewal({ ...space, steps }, { ...renewal, renew: () => budgeted(renewal.renew(), budget) });

@@ -1,0 +1,57 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { audited } from '../src/causal/audit.js';
+import { ProcessLogs } from '../src/causal/process-logs.js';
+import { reportRun } from '../src/run/report-run.js';
+import { modelOfText, traceOfLines } from './text-model.js';
+
+const module = String.raw`---- MODULE Tickets ----
+EXTENDS Naturals
+VARIABLES issued, used
+Init == issued = 0 /\ used = 0
+Issue == issued' = issued + 1 /\ UNCHANGED used
+Use == used < issued /\ used' = used + 1 /\ UNCHANGED issued
+Next == Issue \/ Use
+====`;
+
+/** b uses its last ticket without having heard of it. */
+function tickets(count: number) {
+  const events = Array.from({ length: count }, (_, seq) => [
+    { process: 'a', seq, clock: { a: seq + 1, b: seq }, action: 'Issue' },
+    { process: 'b', seq, clock: { a: Math.min(seq + 1, count - 1), b: seq + 1 }, action: 'Use' },
+  ]);
+  return traceOfLines({ trace: 1, spec: 'Tickets', order: 'clock' }, events.flat());
+}
+
+afterEach(() => vi.restoreAllMocks());
+
+describe.each([0, 5000])('if each reading of the clock adds %i ms', (tickMs) => {
+  it.each([
+    { count: 20, stalledPairs: 0, waivers: ['order-dependent'] },
+    { count: 7000, stalledPairs: 19_000, waivers: [] },
+    { count: 7000, stalledPairs: 20_000, waivers: ['order-dependent'] },
+  ])(
+    'ticket $count after $stalledPairs stalled pairs gives $waivers',
+    async ({ count, stalledPairs, waivers }) => {
+      const model = await modelOfText(module, 'INIT Init NEXT Next');
+      const log = tickets(count);
+      const files = ['run'];
+      const onSuspicion = vi.fn<() => void>();
+      let now = 0;
+      vi.spyOn(performance, 'now').mockImplementation(() => (now += tickMs));
+      const { report } = audited(
+        { log, model, files, options: {}, onSuspicion },
+        () => new ProcessLogs(files).add(log.events),
+        ({ onPair }) => {
+          for (let pair = 0; pair < stalledPairs; pair++) {
+            now += 100 * tickMs;
+            onPair?.(model.space, false);
+          }
+          return reportRun(log, model, files, {});
+        },
+      );
+      expect(report.verdict).toBe('conforms');
+      expect(report.unchecked?.map(({ waiver }) => waiver)).toEqual(waivers);
+      expect(onSuspicion).toHaveBeenCalledTimes(Number(tickMs > 0 && stalledPairs > 0));
+    },
+  );
+});
