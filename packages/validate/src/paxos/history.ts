@@ -41,7 +41,7 @@ export class History {
       seen.add(text);
     }
     for (const { lines } of index.values())
-      lines.sort((a, b) => this.#stepOf(a.index) - this.#stepOf(b.index));
+      if (lines.length > 1) lines.sort((a, b) => this.#stepOf(a.index) - this.#stepOf(b.index));
     return index;
   }
 
@@ -114,7 +114,8 @@ export class History {
   /** The highest vote below a proposal's ballot, of each acceptor that promised that ballot and has one. */
   lastVotes(proposal: Line): readonly Line[] {
     const earlier = this.lines('Accept', proposal.key).filter((vote) => isBelow(vote, proposal));
-    return nodesOf(earlier.length === 0 ? [] : this.promisesFor(proposal)).flatMap(
+    if (earlier.length === 0) return earlier;
+    return nodesOf(this.promisesFor(proposal)).flatMap(
       (acceptor) => highest(earlier.filter(({ node }) => node === acceptor)) ?? [],
     );
   }

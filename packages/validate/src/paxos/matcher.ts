@@ -176,12 +176,12 @@ export class LineMatcher {
     const own = this.#configurations.of(line, node);
     const all = this.#configurations.of(line);
     // The slot is number 1, where a Configure and its rivals start. Earlier changes are moved to 0.
-    const configured = (all.changes.length === 0 ? [] : [own, all]).flatMap((timeline) => {
+    const configured: Step[6][number][] = [];
+    for (const timeline of all.changes.length === 0 ? [] : [own, all]) {
       const change = timeline.at(number);
-      if (change === undefined) return [];
-      const start = action === 'Configure' && change.start === number ? 1 : 0;
-      return [[timeline === own ? numberOf(node) : 0, start, acceptorsOf(change)] as const];
-    });
+      const start = action === 'Configure' && change?.start === number ? 1 : 0;
+      if (change) configured.push([timeline === own ? numberOf(node) : 0, start, acceptorsOf(change)]);
+    }
     const members = acceptorsOf(all.at(number));
     if (action === 'Configure') {
       const acceptors = acceptorsOf(changeOf(line, lines.constants));
@@ -190,9 +190,9 @@ export class LineMatcher {
     const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
     const promises = (isAcceptorLine(line) ? [node] : voters).map((acceptor) => {
       const floor = this.#floor(line, acceptor);
-      const hasPromised =
-        floor !== undefined && this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0;
-      return [numberOf(acceptor), floor === undefined ? [] : encode(floor), hasPromised] as const;
+      if (floor === undefined) return [numberOf(acceptor), [], false] as const;
+      const promised = floor === ballot || this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0;
+      return [numberOf(acceptor), encode(floor), promised] as const;
     });
     const value = getOrCreate(values, valueId, () => values.size);
     const isRequested = this.#stored.get(valueId) > 0;

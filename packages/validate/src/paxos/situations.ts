@@ -6,12 +6,12 @@ import type { Line } from './lines.js';
 
 export function countSituations(run: History): NonNullable<TraceReport['situations']> {
   // No line has the key 0, so this lists every situation even if there is no slot.
-  const totals = situationsIn(0, run);
+  const totals = Object.keys(situationsIn(0, run)).map((name) => ({ name, count: 0 }));
   for (const { key, action } of run.run.firstLines()) {
-    const counts = action === 'Request' ? {} : situationsIn(key, run);
-    for (const name in counts) totals[name] = Number(totals[name]) + Number(counts[name]);
+    const counts = action === 'Request' ? undefined : Object.values(situationsIn(key, run));
+    if (counts) totals.forEach((total, index) => (total.count += Number(counts[index])));
   }
-  return Object.entries(totals).map(([name, count]) => ({ name, count: Number(count) }));
+  return totals;
 }
 
 function situationsIn(slot: number, run: History): { [name: string]: number | boolean } {

@@ -102,7 +102,7 @@ export class SlotModel {
   /** Returns false if the step is disabled. */
   next(state: SlotState, step: Step): SlotState | false {
     this.work += 1;
-    return getOrCreate(state.successors, JSON.stringify(step), () => {
+    return getOrCreate(state.successors, stepKey(step), () => {
       this.work += 8;
       this.#reclaim();
       let next: SlotState | false = false;
@@ -167,6 +167,19 @@ export class SlotModel {
     const create = (): SlotState => ({ engine, words: engine.successor.slice(), successors: new Map() });
     return getOrCreate(this.#states, engine.successor[0] as number, create);
   }
+}
+
+const stepActions = [...Object.keys(signatures), 'DecideInOneLog'];
+
+/** Differs for different steps. A character for each number and each length is much faster than JSON. */
+export function stepKey(step: Step): string {
+  const codes: number[] = [];
+  const append = (part: unknown): boolean => {
+    if (Array.isArray(part)) return append(part.length) && part.every(append);
+    const code = typeof part === 'string' ? stepActions.indexOf(part) : Number(part);
+    return codes.push(code) < 1000 && Math.abs(code) < 2 ** 15;
+  };
+  return append(step) ? String.fromCharCode(...codes) : JSON.stringify(step);
 }
 
 function parametersOf(step: Step): readonly TlaValue[] {

@@ -26,6 +26,9 @@ export class LineStore {
   readonly texts: Texts = new Texts(this.#pager);
   readonly ballotOf: (id: number) => Ballot = cached((id) => JSON.parse(this.texts.textOf(id)) as Ballot);
   readonly ballotId: (ballot: Ballot) => number = cached((ballot) => this.texts.idOf(JSON.stringify(ballot)));
+  readonly #acceptorKeys = cached((groupId: number) =>
+    cached((node: string) => this.texts.idOf(`a${groupId} ${node}`)),
+  );
   readonly #rows = this.createArray();
   readonly #logged = new JsonList<LoggedRow>(this.#pager);
   /** The first and the last line of each key. Links count from 1. */
@@ -50,7 +53,7 @@ export class LineStore {
   }
 
   acceptorKey(groupId: number, node: string): number {
-    return this.texts.idOf(`a${groupId} ${node}`);
+    return this.#acceptorKeys(groupId)(node);
   }
 
   promiseKey(groupId: number, node: string, ballot: Ballot): number {

@@ -8,6 +8,8 @@ import { isStressTest } from '@synod/state-space/internal';
 import { describeFileError, InputError } from '@synod/tla';
 
 const pageBytes = isStressTest ? 64 : 4096;
+const wordMask = pageBytes / 4 - 1;
+const pagesPerByte = 1 / pageBytes;
 
 /** 48 MB, which holds the hash table of three million texts. */
 const maxResidentPages = isStressTest ? 8 : 12_288;
@@ -15,88 +17,89 @@ const maxResidentPages = isStressTest ? 8 : 12_288;
 /** An array of 32-bit integers, initially zero, or one of bytes. */
 export class PagedArray {
   readonly #pager: Pager;
-  readonly #pages: number[] = [];
+  readonly #pages: PageTable = [];
 
   constructor(pager: Pager) {
     this.#pager = pager;
   }
 
   get(index: number): number {
-    return this.#page(4 * index, false).readInt32LE((4 * index) & (pageBytes - 1));
+    return this.#frame(4 * index, false).words[index & wordMask] as number;
   }
 
   set(index: number, value: number): void {
-    this.#page(4 * index, true).writeInt32LE(value, (4 * index) & (pageBytes - 1));
+    this.#frame(4 * index, true).words[index & wordMask] = value;
   }
 
   /** Returns the offset after the text. */
   write(text: string, offset: number): number {
     const start = offset % pageBytes;
     // A UTF-16 code unit takes at most three bytes.
-    if (start + 3 * text.length <= pageBytes) return offset + this.#page(offset, true).write(text, start);
+    if (start + 3 * text.length <= pageBytes)
+      return offset + this.#frame(offset, true).bytes.write(text, start);
     const bytes = Buffer.from(text);
     for (let done = 0; done < bytes.length; )
-      done += bytes.copy(this.#page(offset + done, true), (offset + done) % pageBytes, done);
+      done += bytes.copy(this.#frame(offset + done, true).bytes, (offset + done) % pageBytes, done);
     return offset + bytes.length;
   }
 
   read(offset: number, end: number): string {
     const bytes = Buffer.allocUnsafe(end - offset);
     for (let done = 0; done < bytes.length; )
-      done += this.#page(offset + done, false).copy(bytes, done, (offset + done) % pageBytes);
+      done += this.#frame(offset + done, false).bytes.copy(bytes, done, (offset + done) % pageBytes);
     return bytes.toString();
   }
 
-  #page(offset: number, isWrite: boolean): Buffer {
-    const index = Math.floor(offset / pageBytes);
-    while (this.#pages.length <= index) this.#pages.push(this.#pager.allocate());
-    return this.#pager.bytesOf(this.#pages[index] as number, isWrite);
+  /** It is valid until the next use of the pager. */
+  #frame(offset: number, isWrite: boolean): Frame {
+    const page = (offset * pagesPerByte) | 0;
+    const entry = this.#pages[page];
+    const frame = typeof entry === 'object' ? entry : this.#pager.load(this.#pages, page);
+    frame.isReferenced = true;
+    if (isWrite) frame.isDirty = true;
+    return frame;
   }
 }
 
+/** For each page that has been used, its frame, or else its position in the file. */
+type PageTable = (Frame | number | undefined)[];
+
+/** `table[page]` is this frame. `bytes` and `words` are the same memory. */
 interface Frame {
   readonly bytes: Buffer;
+  readonly words: Int32Array;
+  readonly table: PageTable;
   readonly page: number;
+  readonly position: number;
   isDirty: boolean;
   isReferenced: boolean;
 }
 
 /** A page cache with clock eviction, in front of a temporary file. */
 export class Pager {
-  readonly #pages: (Frame | 'blank' | 'on disk')[] = [];
   readonly #frames: Frame[] = [];
+  #pageCount = 0;
   #hand = 0;
   #file: number | undefined;
-
-  allocate(): number {
-    return this.#pages.push('blank') - 1;
-  }
-
-  /** The bytes are valid until the next call. */
-  bytesOf(page: number, isWrite: boolean): Buffer {
-    const entry = this.#pages[page];
-    const frame = typeof entry === 'object' ? entry : this.#load(page, entry === 'blank');
-    frame.isReferenced = true;
-    frame.isDirty ||= isWrite;
-    return frame.bytes;
-  }
 
   close(): void {
     if (this.#file !== undefined) closeSync(this.#file);
   }
 
-  #load(page: number, isBlank: boolean): Frame {
-    const bytes = this.#evict() ?? Buffer.allocUnsafe(pageBytes);
-    const frame = { bytes, page, isDirty: isBlank, isReferenced: true };
-    if (isBlank) bytes.fill(0);
+  load(table: PageTable, page: number): Frame {
+    const { words = new Int32Array(pageBytes / 4), bytes = Buffer.from(words.buffer) } = this.#evict() ?? {};
+    const isBlank = table[page] === undefined;
+    const position = isBlank ? this.#pageCount++ : (table[page] as number);
+    const frame = { bytes, words, table, page, position, isDirty: isBlank, isReferenced: true };
+    if (isBlank) words.fill(0);
     else this.#transfer(readSync, frame);
-    this.#pages[page] = frame;
+    table[page] = frame;
     this.#frames[this.#hand] = frame;
     this.#hand = (this.#hand + 1) % maxResidentPages;
     return frame;
   }
 
-  #evict(): Buffer | undefined {
+  #evict(): Frame | undefined {
     let frame = this.#frames[this.#hand];
     for (; frame?.isReferenced === true; frame = this.#frames[this.#hand]) {
       frame.isReferenced = false;
@@ -104,13 +107,13 @@ export class Pager {
     }
     if (frame === undefined) return undefined;
     if (frame.isDirty) this.#transfer(writeSync, frame);
-    this.#pages[frame.page] = 'on disk';
-    return frame.bytes;
+    frame.table[frame.page] = frame.position;
+    return frame;
   }
 
   #transfer(
     call: (file: number, bytes: Buffer, ...range: [number, number, number]) => number,
-    { bytes, page }: Frame,
+    { bytes, position }: Frame,
   ): void {
     try {
       if (this.#file === undefined) {
@@ -119,7 +122,7 @@ export class Pager {
         // Even a killed process then leaves nothing behind.
         unlinkSync(path);
       }
-      if (call(this.#file, bytes, 0, pageBytes, page * pageBytes) < pageBytes)
+      if (call(this.#file, bytes, 0, pageBytes, position * pageBytes) < pageBytes)
         throw new Error('the disk is full');
     } catch (cause) {
       const message = `a run of this length needs a temporary file in ${tmpdir()}: ${describeFileError(cause)}. Set TMPDIR to a directory with space.`;
