@@ -5,7 +5,7 @@ import { hasQuorum, type PaxosConstants } from './constants.js';
 import { type Action, isSlotLine, type Line } from './lines.js';
 import type { Merge } from './merge.js';
 import type { RunLines } from './run-lines.js';
-import { cached } from './storage/cached.js';
+import { cached, cacheSize } from './storage/cached.js';
 
 /** The distinct lines with one key, and the number of repeats. */
 type Index = ReadonlyMap<Action, { readonly lines: Line[]; repeats: number }>;
@@ -17,7 +17,8 @@ export class History {
   readonly constants: PaxosConstants;
   readonly configurations: Configurations = new Configurations();
   readonly #stepOf: Merge['stepOf'];
-  readonly #indexOf = cached((key: number) => this.#index(key));
+  /** Most are used once, and a small cache lets them die young. */
+  readonly #indexOf = cached((key: number) => this.#index(key), cacheSize / 16);
   readonly #floors = cached((groupId: number) => this.#findFloors(groupId));
 
   /** @param merged limits it to the lines that were taken */

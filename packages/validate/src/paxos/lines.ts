@@ -74,12 +74,14 @@ export function isAcceptorLine({ action }: Pick<Line, 'action'>): boolean {
  * @throws InputError from the reader, unless an event is a known action with all of its parameters
  */
 export function lineReader({ firstBallot }: PaxosConstants): (event: TraceEvent) => LineFields {
-  const parseBallot = cached((text: string) => readBallot(JSON.parse(text) as Json));
+  const parseBallot = cached((text: string | number) => readBallot(JSON.parse(`${text}`) as Json));
   let sample = firstBallot;
   let hasSlots: boolean | undefined;
   let hasGroups: boolean | undefined;
   const ballotOf = (json: Json, event: TraceEvent): Ballot => {
-    const ballot = parseBallot(JSON.stringify(json)) ?? fail(event, `ballot must be ${ballotAdvice}`);
+    const ballot =
+      parseBallot(Number.isFinite(json) ? (json as number) : JSON.stringify(json)) ??
+      fail(event, `ballot must be ${ballotAdvice}`);
     sample ??= ballot;
     if (ballot.form !== sample.form) fail(event, formMismatch(ballot, sample));
     return ballot;

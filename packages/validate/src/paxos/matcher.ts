@@ -10,7 +10,7 @@ import { isAcceptorLine, isSlotLine, type Line } from './lines.js';
 import type { RuleName } from './rules.js';
 import type { RunLines } from './run-lines.js';
 import type { ModelLoader, SlotModel, SlotState, Step } from './slot-model.js';
-import { cacheSize } from './storage/cached.js';
+import { cached, cacheSize } from './storage/cached.js';
 import type { PagedArray } from './storage/pager.js';
 
 /** A line that the module does not allow. */
@@ -52,6 +52,7 @@ export class LineMatcher {
   readonly #active = new Map<number, Slot>();
   /** The highest slot with a line, for each group of a run with Configure. */
   readonly #lastSlots = new Map<number, number>();
+  readonly #encoderOfOne = cached((only?: Ballot) => this.#encoder(new Map(only && [[only.key, only]])));
   #engine: unknown;
   #matched = 0;
 
@@ -157,11 +158,14 @@ export class LineMatcher {
       if (ballot.key !== '') ballots.set(ballot.key, ballot);
       if (!values.has(valueId)) values.set(valueId, values.size);
     }
-    const encode =
-      this.#settings.isGrowing === true
-        ? ({ code }: Ballot): readonly number[] => code
-        : ballotRanks(ballots, this.#lines.constants.firstBallot);
+    const [only] = ballots.values();
+    const encode = ballots.size > 1 ? this.#encoder(ballots) : this.#encoderOfOne(only);
     return { key, number, encode, values, state: this.#model.load(state) };
+  }
+
+  #encoder(ballots: ReadonlyMap<string, Ballot>): Slot['encode'] {
+    if (this.#settings.isGrowing === true) return ({ code }) => code;
+    return ballotRanks(ballots, this.#lines.constants.firstBallot);
   }
 
   #stepOf(line: Line, { number, encode, values }: Slot): Step {
@@ -190,9 +194,10 @@ export class LineMatcher {
     const voters = action === 'Propose' ? acceptorNames(own.at(number), lines.constants) : [];
     const promises = (isAcceptorLine(line) ? [node] : voters).map((acceptor) => {
       const floor = this.#floor(line, acceptor);
-      if (floor === undefined) return [numberOf(acceptor), [], false] as const;
-      const promised = floor === ballot || this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0;
-      return [numberOf(acceptor), encode(floor), promised] as const;
+      const hasPromised =
+        floor !== undefined &&
+        (floor === ballot || this.#stored.get(lines.promiseKey(groupId, acceptor, ballot)) > 0);
+      return [numberOf(acceptor), floor === undefined ? [] : encode(floor), hasPromised] as const;
     });
     const value = getOrCreate(values, valueId, () => values.size);
     const isRequested = this.#stored.get(valueId) > 0;

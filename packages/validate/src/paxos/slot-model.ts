@@ -171,15 +171,23 @@ export class SlotModel {
 
 const stepActions = [...Object.keys(signatures), 'DecideInOneLog'];
 
-/** Differs for different steps. A character for each number and each length is much faster than JSON. */
+/** Differs for different steps. It has one character for each number, which is much faster than JSON. */
 export function stepKey(step: Step): string {
   const codes: number[] = [];
-  const append = (part: unknown): boolean => {
-    if (Array.isArray(part)) return append(part.length) && part.every(append);
-    const code = typeof part === 'string' ? stepActions.indexOf(part) : Number(part);
-    return codes.push(code) < 1000 && Math.abs(code) < 2 ** 15;
-  };
-  return append(step) ? String.fromCharCode(...codes) : JSON.stringify(step);
+  return appendCodes(step, codes) ? String.fromCharCode(...codes) : JSON.stringify(step);
+}
+
+/** Returns false if the parts are too many or too large. A list starts with its length. */
+function appendCodes(parts: readonly unknown[], codes: number[]): boolean {
+  codes.push(parts.length);
+  for (const part of parts) {
+    if (typeof part === 'string') codes.push(stepActions.indexOf(part));
+    else if (Array.isArray(part)) {
+      if (!appendCodes(part, codes)) return false;
+    } else if (Math.abs(part as number) < 2 ** 15) codes.push(Number(part));
+    else return false;
+  }
+  return codes.length < 1000;
 }
 
 function parametersOf(step: Step): readonly TlaValue[] {

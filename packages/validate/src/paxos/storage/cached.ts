@@ -5,7 +5,10 @@ export const cacheSize: number = isStressTest ? 2 : 1000;
 const weightOf = (value: unknown): number => (typeof value === 'string' ? value.length >> 10 : 0);
 
 /** Memoizes the recent calls of a function. */
-export function cached<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+export function cached<Key, Value>(
+  compute: (key: Key) => Value,
+  size: number = cacheSize,
+): (key: Key) => Value {
   let values = new Map<Key, Value>();
   let weight = 0;
   return (key) => {
@@ -13,7 +16,7 @@ export function cached<Key, Value>(compute: (key: Key) => Value): (key: Key) => 
     if (known !== undefined) return known;
     const value = compute(key);
     weight += 1 + weightOf(key) + weightOf(value);
-    if (weight > cacheSize) {
+    if (weight > size) {
       values = new Map();
       weight = 0;
     }

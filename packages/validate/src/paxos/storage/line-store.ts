@@ -3,21 +3,17 @@ import type { Json } from '@synod/tla';
 import { parametersJson, type TraceEvent } from '@synod/trace-validation/internal';
 import { type Action, type Line, type LineFields, type Logged, signatures } from '../lines.js';
 import { cached } from './cached.js';
-import { PagedArray, Pager } from './pager.js';
+import { PagedArray, Pager, wordMask } from './pager.js';
 import { JsonList, Texts } from './texts.js';
 
 const actions = Object.keys(signatures) as readonly Action[];
 
-/** The columns of a line. Most hold the id of a text. */
-const column = { action: 0, node: 1, group: 2, key: 3, ballot: 4, value: 5, nextOfKey: 6, count: 7 } as const;
+/** The columns of a line. Most hold the id of a text. A row lies within one page. */
+const column = { action: 0, node: 1, group: 2, key: 3, ballot: 4, value: 5, nextOfKey: 6, layout: 7 };
+const rowLength = 8;
 
-type LoggedRow = readonly [
-  file: number,
-  line: number,
-  params: Json,
-  process: string | null,
-  seq: number | null,
-];
+/** What a report quotes of a line that has no layout. The column then holds the id of this, negated. */
+type Verbatim = readonly [params: Json, process: string | null, seq: number | null];
 
 /** The lines of a run, by index and by key. */
 export class LineStore {
@@ -30,7 +26,9 @@ export class LineStore {
     cached((node: string) => this.texts.idOf(`a${groupId} ${node}`)),
   );
   readonly #rows = this.createArray();
-  readonly #logged = new JsonList<LoggedRow>(this.#pager);
+  /** The file and the number of each line. */
+  readonly #places = this.createArray();
+  readonly #verbatim = new JsonList<Verbatim>(this.#pager);
   /** The first and the last line of each key. Links count from 1. */
   readonly #chains = this.createArray();
 
@@ -66,18 +64,17 @@ export class LineStore {
     const groupId = group === undefined ? 0 : idOf(group);
     const key = this.#keyOf(fields, groupId);
     const row = [actions.indexOf(action), idOf(node), groupId, key, this.ballotId(ballot), idOf(value)];
-    for (let i = 0; i < row.length; i++) this.#rows.set(this.length * column.count + i, row[i] as number);
     const { place, parameters, process = null, seq = null } = event;
-    this.length = this.#logged.push([
-      idOf(place.file ?? ''),
-      place.line ?? 0,
-      parameters === undefined ? null : parametersJson(parameters),
-      process,
-      seq,
-    ]);
+    const params = parameters === undefined ? null : parametersJson(parameters);
+    const layout = process === null && seq === null ? layoutOf(params) : 0;
+    row.push(0, layout || -this.#verbatim.push([params, process, seq]));
+    this.#rows.pageOf(this.length * rowLength, true).set(row, (this.length * rowLength) & wordMask);
+    this.#places.set(2 * this.length, idOf(place.file ?? ''));
+    this.#places.set(2 * this.length + 1, place.line ?? 0);
+    this.length += 1;
     const last = this.#chains.get(2 * key + 1);
     if (last === 0) this.#chains.set(2 * key, this.length);
-    else this.#rows.set((last - 1) * column.count + column.nextOfKey, this.length);
+    else this.#rows.set((last - 1) * rowLength + column.nextOfKey, this.length);
     this.#chains.set(2 * key + 1, this.length);
   }
 
@@ -90,11 +87,11 @@ export class LineStore {
   }
 
   at(index: number): Line {
-    return new StoredLine(this, index);
+    return new StoredLine(this, index, this.#rows.pageOf(index * rowLength, false));
   }
 
   *withKey(key: number): Generator<Line> {
-    for (let link = this.#chains.get(2 * key); link > 0; link = this.cell(link - 1, column.nextOfKey))
+    for (let link = this.#chains.get(2 * key); link > 0; link = this.#cell(link - 1, column.nextOfKey))
       yield this.at(link - 1);
   }
 
@@ -104,20 +101,47 @@ export class LineStore {
       if (this.#chains.get(2 * key) > 0) yield this.at(this.#chains.get(2 * key) - 1);
   }
 
-  cell(index: number, offset: number): number {
-    return this.#rows.get(index * column.count + offset);
+  #cell(index: number, offset: number): number {
+    return this.#rows.get(index * rowLength + offset);
   }
 
   loggedAt(index: number): Logged {
-    const [file, line, params, process, seq] = this.#logged.at(index + 1);
+    const layout = this.#cell(index, column.layout);
+    const [params, process, seq] =
+      layout < 0 ? this.#verbatim.at(-layout) : [paramsOf(layout, this.at(index)), null, null];
     return {
       ...(process !== null && { process }),
       ...(seq !== null && { seq }),
-      file: this.texts.textOf(file),
-      line,
+      file: this.texts.textOf(this.#places.get(2 * index)),
+      line: this.#places.get(2 * index + 1),
       params,
     };
   }
+}
+
+const names = ['', 'node', 'group', 'slot', 'ballot', 'value'] as const;
+
+/**
+ * Named scalars can be restored from their line, given four bits each: the name, and whether the line has the text
+ * without quotes. Returns 0 for other parameters.
+ */
+function layoutOf(params: Json): number {
+  if (Array.isArray(params)) return 0;
+  let layout = 0;
+  for (const name in params as object) {
+    const type = typeof (params as Record<string, Json>)[name];
+    const position = names.indexOf(name as 'node');
+    if (type === 'object' || type === 'undefined' || position < 0) return 0;
+    layout = 16 * layout + 2 * position + Number(type === 'string' && name !== 'value');
+  }
+  return layout;
+}
+
+function paramsOf(layout: number, line: Line): Record<string, Json> {
+  const name = names[(layout % 16) >> 1];
+  if (!name) return {};
+  const text = name === 'ballot' ? line.ballot.text : (line[name] as string);
+  return { ...paramsOf(layout >> 4, line), [name]: layout % 2 === 1 ? text : (JSON.parse(text) as Json) };
 }
 
 /** Only reports need most of the texts, so those are read on demand. */
@@ -131,15 +155,18 @@ class StoredLine implements Line {
   readonly groupId: number;
   readonly valueId: number;
 
-  constructor(store: LineStore, index: number) {
+  constructor(store: LineStore, index: number, page: Int32Array) {
     this.#store = store;
     this.index = index;
-    this.action = actions[store.cell(index, column.action)] as Action;
-    this.node = store.texts.textOf(store.cell(index, column.node));
-    this.ballot = store.ballotOf(store.cell(index, column.ballot));
-    this.key = store.cell(index, column.key);
-    this.groupId = store.cell(index, column.group);
-    this.valueId = store.cell(index, column.value);
+    const cell = (offset: number): number => page[((index * rowLength) & wordMask) + offset] as number;
+    this.action = actions[cell(column.action)] as Action;
+    this.key = cell(column.key);
+    this.groupId = cell(column.group);
+    this.valueId = cell(column.value);
+    // Reading a text may evict the page.
+    const ballotId = cell(column.ballot);
+    this.node = store.texts.textOf(cell(column.node));
+    this.ballot = store.ballotOf(ballotId);
   }
 
   get group(): string | undefined {

@@ -8,8 +8,8 @@ import { isStressTest } from '@synod/state-space/internal';
 import { describeFileError, InputError } from '@synod/tla';
 
 const pageBytes = isStressTest ? 64 : 4096;
-const wordMask = pageBytes / 4 - 1;
-const pagesPerByte = 1 / pageBytes;
+export const wordMask: number = pageBytes / 4 - 1;
+const pagesPerWord = 4 / pageBytes;
 
 /** 48 MB, which holds the hash table of three million texts. */
 const maxResidentPages = isStressTest ? 8 : 12_288;
@@ -24,35 +24,41 @@ export class PagedArray {
   }
 
   get(index: number): number {
-    return this.#frame(4 * index, false).words[index & wordMask] as number;
+    return this.pageOf(index, false)[index & wordMask] as number;
   }
 
   set(index: number, value: number): void {
-    this.#frame(4 * index, true).words[index & wordMask] = value;
+    this.pageOf(index, true)[index & wordMask] = value;
+  }
+
+  /** The page has the item at `index & wordMask`. It is valid until the next use of the pager. */
+  pageOf(index: number, isWrite: boolean): Int32Array {
+    return this.#frame((index * pagesPerWord) | 0, isWrite).words;
   }
 
   /** Returns the offset after the text. */
   write(text: string, offset: number): number {
     const start = offset % pageBytes;
     // A UTF-16 code unit takes at most three bytes.
-    if (start + 3 * text.length <= pageBytes)
-      return offset + this.#frame(offset, true).bytes.write(text, start);
+    if (start + 3 * text.length <= pageBytes) return offset + this.#bytesAt(offset, true).write(text, start);
     const bytes = Buffer.from(text);
     for (let done = 0; done < bytes.length; )
-      done += bytes.copy(this.#frame(offset + done, true).bytes, (offset + done) % pageBytes, done);
+      done += bytes.copy(this.#bytesAt(offset + done, true), (offset + done) % pageBytes, done);
     return offset + bytes.length;
   }
 
   read(offset: number, end: number): string {
     const bytes = Buffer.allocUnsafe(end - offset);
     for (let done = 0; done < bytes.length; )
-      done += this.#frame(offset + done, false).bytes.copy(bytes, done, (offset + done) % pageBytes);
+      done += this.#bytesAt(offset + done, false).copy(bytes, done, (offset + done) % pageBytes);
     return bytes.toString();
   }
 
-  /** It is valid until the next use of the pager. */
-  #frame(offset: number, isWrite: boolean): Frame {
-    const page = (offset * pagesPerByte) | 0;
+  #bytesAt(offset: number, isWrite: boolean): Buffer {
+    return this.#frame((offset / pageBytes) | 0, isWrite).bytes;
+  }
+
+  #frame(page: number, isWrite: boolean): Frame {
     const entry = this.#pages[page];
     const frame = typeof entry === 'object' ? entry : this.#pager.load(this.#pages, page);
     frame.isReferenced = true;
