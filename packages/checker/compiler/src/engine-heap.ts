@@ -40,6 +40,10 @@ export class EngineHeap {
     this.enter = bindInternTable(table);
   }
 
+  get operations(): number {
+    return this.#table.operations;
+  }
+
   get bytes(): number {
     return this.#table.bytes;
   }

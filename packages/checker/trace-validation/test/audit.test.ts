@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { audited } from '../src/causal/audit.js';
+import { failedPass } from '../src/causal/failed-pass.js';
 import { ProcessLogs } from '../src/causal/process-logs.js';
 import { reportRun } from '../src/run/report-run.js';
 import { modelOfText, traceOfLines } from './text-model.js';
@@ -54,4 +55,40 @@ describe.each([0, 5000])('if each reading of the clock adds %i ms', (tickMs) => 
       expect(onSuspicion).toHaveBeenCalledTimes(Number(tickMs > 0 && stalledPairs > 0));
     },
   );
+});
+
+it.each([
+  ['nothing costly', 'issued >= 0', true],
+  ['a recursive operator', 'Tree(issued, 13) > 0', false],
+  [
+    'a local one',
+    'LET RECURSIVE T(_) T(n) == IF n = 0 THEN issued ELSE T(n - 1) + T(n - 1) IN T(13) >= 0',
+    false,
+  ],
+  [
+    'a recursive function',
+    String.raw`LET f[n \in Nat] == IF n > 8000 THEN issued ELSE f[2 * n] + f[2 * n + 1] IN f[1] >= 0`,
+    false,
+  ],
+  [
+    'loops over small sets',
+    String.raw`\A a \in 1..60 : \A b \in 1..60 : \A c \in 1..60 : a + b + c > 0 - issued`,
+    false,
+  ],
+  ['one loop over several', String.raw`\A a, b, c \in 1..60 : a + b + c > 0 - issued`, false],
+])('charges the passes for an invariant with %s', async (_, invariant, isFound) => {
+  const definitions = `RECURSIVE Tree(_, _)
+Tree(k, n) == IF n = 0 THEN 1 ELSE Tree(2 * k, n - 1) + Tree(2 * k + 1, n - 1)
+Costly == ${invariant}
+====`;
+  const model = await modelOfText(
+    module.replace('====', definitions),
+    'INIT Init NEXT Next INVARIANT Costly',
+  );
+  const log = tickets(60);
+  const request = { log, model, files: ['run'], options: {} };
+  const passes = failedPass(request, new ProcessLogs(['run']).add(log.events), model.space, { work: 2000 });
+  let step = passes.next();
+  while (step.done !== true) step = passes.next();
+  expect(step.value !== undefined).toBe(isFound);
 });

@@ -181,8 +181,14 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
-  if (!w.analysis.isEvaluatedOnce(definition) || !w.analysis.hasEffects(body)) return w.value(body);
+  if (!w.analysis.isEvaluatedOnce(definition) || !w.analysis.hasEffects(body))
+    return countedBody(w, definition);
   return w.call('withSeed', String(hashOfKey(name)), w.thunk(body));
+}
+
+function countedBody(w: CodeWriter, definition: Definition): string {
+  if (w.followsTraces && w.analysis.isRecursive(definition)) w.push(`${w.call('recordOperations')};`);
+  return w.value(definition.body);
 }
 
 export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, render: Render): string {
@@ -227,7 +233,7 @@ function letDefinitionCode(w: CodeWriter, definition: Definition): string {
   // Registered before the body is written, so that recursive calls find it.
   variants.set(key, use);
   if (w.analysis.isRecursive(definition)) w.recursions.set(name, body.span);
-  const write = (inner: CodeWriter): string => inner.value(body);
+  const write = (inner: CodeWriter): string => countedBody(inner, definition);
   const names = bindParameters(w, definition).map((parameter) => parameter.name);
   const isStable = isValue && !mayChange(w, definition, entry);
   const code =

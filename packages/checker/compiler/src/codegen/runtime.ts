@@ -34,7 +34,7 @@ import { internFunction, pairOf, shapeOn, sortedSet, tupleOf, wordOf } from '../
 import { concrete, elementsOf, equal, isIn, setOf, sizeOf } from '../values/primitives.js';
 import { seededByArgument, withSeed } from '../values/random.js';
 import { keyOf, ResultCache } from '../values/result-cache.js';
-import { scanItems } from '../values/scans.js';
+import { recordOperations, scanItems } from '../values/scans.js';
 import {
   type ConcreteValue,
   type InternedValue,
@@ -105,6 +105,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   pairOf,
   patchedFunction,
   productOf,
+  recordOperations,
   recordSet,
   removeElement,
   recordWithLazyFields,

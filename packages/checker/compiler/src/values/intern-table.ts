@@ -92,6 +92,8 @@ export class InternTable {
   readonly scans: Map<Span, number> = new Map();
   /** Their total, which is never reset. It measures the cost of an evaluation. */
   scanned = 0;
+  /** The cost of what `scanned` leaves out, in the same unit: loops over small collections, and recursion. */
+  operations = 0;
   /** Set while a formula is evaluated speculatively. A scan that takes `scanned` beyond it throws. */
   maxScanned: number = Infinity;
   /** Enumerating a larger lazy set throws a RangeError. */

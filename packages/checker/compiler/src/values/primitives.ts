@@ -12,7 +12,7 @@ import { failAtLimit, rejectValues } from './errors.js';
 import { kindName, show } from './format.js';
 import { internFunction, internTable, shapeOn, sortedSet } from './intern-table.js';
 import { keyOf, ResultCache } from './result-cache.js';
-import { scanItems } from './scans.js';
+import { recordOperations, scanItems } from './scans.js';
 import {
   type ConcreteValue,
   countOf,
@@ -201,6 +201,7 @@ export function enumerateSet(value: LazySet, span: Span, isIteration: boolean = 
 
 /** Applies a lazy function to an argument in its domain. */
 export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteValue): Value {
+  recordOperations();
   let value = cache.get(argument);
   if (value === undefined) cache.set(argument, (value = compute(argument)));
   return value;

@@ -33,6 +33,7 @@ export function engineRenewal(
   return {
     isFull,
     stateCount: () => states.size,
+    operations: () => heap.operations,
     takeScans: () => heap.takeScans(),
     // The model outlives the run, and so would any garbage in its engine.
     renew: () => createSpace(isModelEngine || isFull() ? heap.createEngine() : engine),

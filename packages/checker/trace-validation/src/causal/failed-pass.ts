@@ -16,7 +16,7 @@ import type { ProcessLogs } from './process-logs.js';
 import { reportPass } from './report-pass.js';
 import { screenPasses } from './screen.js';
 
-/** The work that is left for the passes. Each event of each pass counts, and so do transitions and long loops. */
+/** The work that is left for the passes. Each event of each pass counts, and so do transitions, loops and recursion. */
 export interface Budget {
   work: number;
 }
@@ -67,12 +67,17 @@ export function* failedPass(
 }
 
 const elementsPerStep = 200;
+const operationsPerStep = 2000;
 
 function budgeted(space: StateSpace, budget: Budget): StateSpace {
   const renewal = renewalOf(space);
+  let charged = renewal.operations?.() ?? 0;
   const steps: StateSpace['steps'] = (state, query) => {
     const found = [...space.steps(state, query)];
-    if (!isArraySample(query)) budget.work -= Math.max(1, found.length);
+    const transitions = isArraySample(query) ? 0 : Math.max(1, found.length);
+    const operations = (renewal.operations?.() ?? 0) - charged;
+    charged += operations;
+    budget.work -= Math.max(transitions, Math.floor(operations / operationsPerStep));
     // A pass can build far larger states than any that occurred.
     for (const { elements } of renewal.takeScans()) budget.work -= elements / elementsPerStep;
     if (budget.work < 0) throw limitError('the passes take too much work', undefined);
