@@ -15,6 +15,7 @@ import {
   isFunction,
   isLarge,
   isSet,
+  List,
   type Operand,
   type SetValue,
   type Value,
@@ -41,7 +42,7 @@ export class LoggedValues {
     if (typeof json !== 'object') return typeof value === 'symbol' && value.description === json;
     if (Array.isArray(json)) return this.#matchesItems(value, json);
     let count = 0;
-    for (const name in json) {
+    for (const name of Object.keys(json ?? {})) {
       const part = (json as JsonObject)[name] as Json;
       if (name[0] === '#') return this.#matchesTagged(value, name, part, isWhole);
       const found = isFunction(value) ? this.#field(value, name) : undefined;
@@ -67,18 +68,22 @@ export class LoggedValues {
     return items.every((item, i) => this.matches(apply(value, i + 1), item, true));
   }
 
+  #matchesElements(set: SetValue, parts: readonly Json[]): boolean {
+    const keys = new Set<unknown>();
+    for (const part of parts) {
+      const found = this.#find(set, part, true);
+      if (found.length === 0) return false;
+      for (const element of found) keys.add(set instanceof List ? element : keyOf(element));
+    }
+    return keys.size === set.size;
+  }
+
   #matchesTagged(value: Value, tag: string, content: Json, isWhole: boolean): boolean {
     const parts = content as readonly Json[];
     if (tag === '#exact' || tag === '#tup') return this.matches(value, content, true);
     if (tag === '#contains')
       return isSet(value) && parts.every((part) => this.#find(value, part, false).length > 0);
-    if (tag === '#set') {
-      const found = isSet(value) ? parts.map((part) => this.#find(value, part, true)) : [[]];
-      return (
-        found.every(({ length }) => length > 0) &&
-        new Set(found.flat().map(keyOf)).size === (value as SetValue).size
-      );
-    }
+    if (tag === '#set') return isSet(value) && this.#matchesElements(value, parts);
     if (tag !== '#map' || !isFunction(value)) return giveUp(tag);
     if (parts.length === 0) return this.matches(value, {}, isWhole);
     const hasEntries = (parts as readonly [Json, Json][]).every(([key, part]) => {
@@ -96,7 +101,8 @@ export class LoggedValues {
   /** The name of a field may be a string, a model value or an integer. */
   #field(f: FunctionValue, name: string): Value | undefined {
     const symbol = this.#modelValue(name);
-    const [byString, bySymbol] = [entry(f, name), symbol && entry(f, symbol)];
+    const byString = entry(f, name);
+    const bySymbol = symbol && entry(f, symbol);
     if (byString !== undefined && bySymbol !== undefined) giveUp('an ambiguous key');
     return byString ?? bySymbol ?? (`${Number(name) | 0}` === name ? entry(f, Number(name) | 0) : undefined);
   }

@@ -34,21 +34,24 @@ export class View {
   /** Returns the function, or a table whose domain is the selection or the image. */
   update(set: SetValue, inputs: readonly (Operand | undefined)[]): Version<Value> {
     const affected = this.#wear < 6 * set.size + 1000 ? attempt(() => this.#affected(inputs)) : undefined;
-    for (const { argument, after } of changes(this.#set ?? set, set))
-      if (after === undefined) this.#record(argument, undefined);
-      else affected?.push(argument);
+    const changed = changes(this.#set ?? set, set);
     this.#set = set;
     if (affected === undefined) {
       this.#inputs = inputs.map((value) => (value === undefined ? undefined : new Watch(value)));
       this.#wear = 0;
     }
-    const stale = affected === undefined ? elements(set) : distinctIn(set, affected);
-    this.#wear += stale.length;
-    for (const element of stale) {
-      const result = this.#body(element, { element, inputs: this.#inputs });
-      this.#record(element, result === false && this.#output === 'selection' ? undefined : result);
-    }
+    for (const { argument, after } of changed)
+      this.#record(argument, after === undefined ? undefined : this.#evaluate(argument), after !== undefined);
+    for (const element of affected === undefined ? elements(set) : distinctIn(set, affected))
+      this.#record(element, this.#evaluate(element), false);
     return this.#output === 'image' ? this.#counts : this.#results;
+  }
+
+  #evaluate(element: Value): Value | undefined {
+    const result = this.#body(element, { element, inputs: this.#inputs });
+    this.#wear += 1;
+    if (this.#output !== 'selection') return result;
+    return result === true ? element : undefined;
   }
 
   #affected(inputs: readonly (Operand | undefined)[]): Value[] {
@@ -64,19 +67,10 @@ export class View {
     return stale;
   }
 
-  #record(element: Value, result: Value | undefined): void {
-    const old = this.#results.size === 0 ? undefined : entry(this.#results, element);
-    if (
-      old === undefined || result === undefined
-        ? old === result
-        : this.#output === 'selection' || same(old, result)
-    )
-      return;
-    this.#results = put(
-      this.#results,
-      element,
-      result === true && this.#output === 'selection' ? element : result,
-    );
+  #record(element: Value, result: Value | undefined, isNew: boolean): void {
+    const old = isNew || this.#results.size === 0 ? undefined : entry(this.#results, element);
+    if (old === undefined || result === undefined ? old === result : same(old, result)) return;
+    this.#results = put(this.#results, element, result);
     if (this.#output !== 'image') return;
     if (old !== undefined) this.#count(old, -1);
     if (result !== undefined) this.#count(result, 1);

@@ -33,8 +33,9 @@ class Readers {
   add(key: Key, element: Value): void {
     const known = this.#byKey.get(key);
     if (known === undefined) this.#byKey.set(key, element);
-    else if (Array.isArray(known)) known.at(-1) === element || known.push(element);
-    else if (known !== element) this.#byKey.set(key, [known, element]);
+    else if (Array.isArray(known)) {
+      if (known.at(-1) !== element) known.push(element);
+    } else if (known !== element) this.#byKey.set(key, [known, element]);
   }
 
   addAt(argument: Value, element: Value): void {
@@ -151,7 +152,7 @@ type Watched = Watch | Operand;
 
 export const inputAt = ({ inputs }: Instance, index: number): Watch =>
   inputs[index] ?? giveUp('an input has no value');
-export const peek = (source: Watched): Operand => (source instanceof Watch ? source.value : source);
+const peek = (source: Watched): Operand => (source instanceof Watch ? source.value : source);
 
 export function readWhole({ element }: Instance, source: Watched): Operand {
   if (source instanceof Watch && source.whole.at(-1) !== element) source.whole.push(element);

@@ -64,7 +64,7 @@ export function canonical(f: FunctionValue): Fields | Sequence {
 
 /** The elements in the order in which the ordinary engine visits them. */
 export function sorted(value: Operand): readonly Value[] {
-  const set = value instanceof List ? value : enumerated(value);
+  const set = isSet(value) ? value : enumerated(value);
   if (set.sorted !== undefined) return set.sorted;
   const items = elements(set);
   return (set.sorted ??= items.length < 2 ? items : items.toSorted(order));

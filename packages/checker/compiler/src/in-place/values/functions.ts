@@ -22,12 +22,12 @@ import { Version } from './versions.js';
 
 /** `[x \in set |-> at(x)]` */
 export function functionOn(set: Operand, at: (argument: Value, index: number) => Value): FunctionValue {
-  const all = set instanceof List && !isLarge(set) ? sorted(set) : elements(set);
+  const isFlat =
+    set instanceof List && !isLarge(set) && set.items.every((argument) => typeof argument !== 'object');
+  const all = isFlat ? sorted(set) : elements(set);
   const items = all.map(at);
   if (isOneToN(all)) return tuple(items);
-  if (!(set instanceof List) || isLarge(set) || all.some((argument) => typeof argument === 'object'))
-    return newTable(all, items);
-  return new Fields((set.shape ??= shapeOf(all)), items);
+  return isFlat ? new Fields((set.shape ??= shapeOf(all)), items) : newTable(all, items);
 }
 
 function asTable(f: FunctionValue): Version<Value> {

@@ -1,6 +1,6 @@
 // The sets that specifications use as types.
 import { charge } from './budget.js';
-import { canonical, sorted } from './canonical.js';
+import { canonical } from './canonical.js';
 import { has, isSubset, same, unlike, valuesIn } from './compare.js';
 import { functionOn, isSequence } from './functions.js';
 import {
@@ -79,14 +79,18 @@ export function product(sets: readonly Operand[], shape?: Shape): Lazy {
 /** `[from -> to]` */
 export function functions(from: Operand, to: Operand): Lazy {
   const [all, range] = [enumerated(from), asSet(to)];
-  return new Lazy(
-    range.size ** all.size,
-    (value) => (isFunction(value) ? same(domain(value), all) && valuesIn(value, range) : unlike(value)),
-    () =>
-      combinations(
-        sorted(all).map(() => to),
-        (items) => functionOn(all, (_, i) => items[i] as Value),
-      ),
+  let knownShape: Shape | undefined;
+  const test = (value: Value): Answer => {
+    if (!isFunction(value)) return unlike(value);
+    const hasDomain = (value instanceof Fields && value.shape === knownShape) || same(domain(value), all);
+    if (hasDomain && value instanceof Fields) knownShape = value.shape;
+    return hasDomain && valuesIn(value, range);
+  };
+  return new Lazy(range.size ** all.size, test, () =>
+    combinations(
+      elements(all).map(() => to),
+      (items) => functionOn(all, (_, i) => items[i] as Value),
+    ),
   );
 }
 

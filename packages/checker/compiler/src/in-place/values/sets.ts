@@ -26,7 +26,7 @@ export function setOf(items: readonly Value[]): SetValue {
 }
 
 /** Like `setOf`, for some elements of a set. */
-export const distinct = (items: readonly Value[]): SetValue =>
+const distinct = (items: readonly Value[]): SetValue =>
   items.length > universe.maxSmallSize ? new Keys(newTable(items)) : new List(items);
 
 /** As in the ordinary engine. */

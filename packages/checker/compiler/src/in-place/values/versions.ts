@@ -5,7 +5,7 @@ import { charge } from './budget.js';
 export type Key = number | boolean | string | symbol;
 
 export const textMark = '\0';
-export const isText = (key: Key): boolean => typeof key === 'string' && key.startsWith(textMark);
+export const isText = (key: Key): boolean => typeof key === 'string' && key !== '' && key.charCodeAt(0) === 0;
 
 /** The values that have been compared with each other. See `fits`. */
 export class Type {
